@@ -1,23 +1,25 @@
-/** The contents of data/<lab>/auto.json. Each scenario is a line `id size_bytes sha256 parameters`, the parameters as in a query. */
+/**
+ * The contents of data/<lab>/auto.json. Each scenario is a line `id size_bytes sha256 parameters`,
+ * with the parameters as a query string.
+ */
 export interface AutoSuiteData {
   readonly version: string;
-  /** The ids of the scenarios of `basic` that keep to the published ranges. */
+  /** The ids of the `basic` scenarios that stay within the published parameter ranges. */
   readonly basic: string;
-  /** Show whether a program has Assay's own flags: a published scenario with each, and one whose hash depends on them. */
+  /** A published scenario with Assay's own flags added, to detect which a program supports. */
   readonly probes: readonly string[];
   /** Short, varied runs within the published flags and ranges. */
   readonly short: readonly string[];
-  /** Runs that end just after a heal or an election, before a wrong state can recover. */
+  /** Runs that end just after a heal or an election, before a wrong state can correct itself. */
   readonly recovery: readonly string[];
-  /** Runs that catch bugs which the drawn ones miss, from fixtures/<lab>/fixed.tsv. */
+  /** Runs from fixtures/<lab>/fixed.tsv, which catch bugs that the generated runs miss. */
   readonly fixed?: readonly string[];
-  /** In a lab with `catch_up`: runs that end when the cut has healed, once for each replica. */
+  /** For a lab with `catch_up`: runs that stop right after the heal, one per replica. */
   readonly heal?: readonly string[];
-  /** What the known bugs do in those runs, in the form of a suite's `kills`. */
+  /** Which `heal` runs detect which known bugs, in the format of a suite's `kills`. */
   readonly heal_kills?: Readonly<Record<string, string>>;
 }
 
-/** The lines of all scenarios that only `auto` has. */
 export function listAutoLines(data: Partial<AutoSuiteData> = {}): string[] {
   const { probes = [], short = [], recovery = [], fixed = [], heal = [] } = data;
   return [...probes, ...short, ...recovery, ...fixed, ...heal];
@@ -25,5 +27,5 @@ export function listAutoLines(data: Partial<AutoSuiteData> = {}): string[] {
 
 export const AUTO = "auto";
 
-/** The error of a route that can only list or compare fixed scenarios. */
+/** The error for requesting `auto` where only fixed scenarios can be listed or compared. */
 export const AUTO_NEEDS_PROGRAM = `the ${AUTO} suite adapts to your program, so it needs assay exam or the current post_dumps.sh; use basic or thorough here`;

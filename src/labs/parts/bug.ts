@@ -1,6 +1,5 @@
 import type { ByteChange, Layout } from "../../dumps/layout/layout.ts";
 
-/** The description of a bug. */
 export interface BugText {
   /** Never rename or reuse an id. */
   readonly id: string;
@@ -8,15 +7,15 @@ export interface BugText {
   readonly title: string;
   /** One sentence: what exactly the program does wrong. */
   readonly description: string;
-  /** Says what a developer would notice. A protocol bug names its harm here, or {@link STAYS_SAFE} if it does none. */
+  /** What a developer would notice. For a protocol bug, its harm or {@link STAYS_SAFE}. */
   readonly effect: string;
-  /** How the bug breaks the protocol's safety guarantees, if it always does. `effect` then repeats this text. */
+  /** How the bug breaks the protocol's safety, if it always does. `effect` then repeats this. */
   readonly unsafe?: string;
-  /** The query string of a scenario in which the bug breaks an invariant, if it breaks none in the suites. */
+  /** A scenario (as a query string) in which the bug violates an invariant, if no suite has one. */
   readonly unsafe_in?: string;
-  /** Set if the bug is that a run does nothing at all. */
+  /** Set if the bug makes the program skip the whole run. */
   readonly skips_run?: true;
-  /** Given if only the suite `auto` shows the bug: the flags that a program needs for that. */
+  /** Set if only the `auto` suite detects the bug: the flags that the program must support. */
   readonly auto_flags?: readonly string[];
   /** Why programmers make this mistake: a language, an idiom or an oversight. */
   readonly cause: string;
@@ -30,14 +29,15 @@ export interface BugText {
 export const STAYS_SAFE = "This breaks no safety rule.";
 
 /**
- * `protocol`: the program breaks a rule of the simulation. `encoding`: it writes a correct state wrongly. `transport`: the dump or
- * its hash was changed after it was written; all labs share these bugs.
+ * `protocol`: the program breaks a simulation rule. `encoding`: it serialises a correct state
+ * incorrectly. `transport`: the dump or hash was altered after it was written (shared by all labs).
  */
 export type BugKind = "protocol" | "encoding" | "transport";
 
 /**
- * What the course says about a known bug, as far as we have seen its pages; model-labelled. `forbidden`: its text or a published hash
- * excludes it. `taught`: it is the course's own rule. `open`: the pages are silent or disagree.
+ * What the course says about a known bug, model-labelled from the pages that we have seen.
+ * `forbidden`: its text or a published hash rules it out. `taught`: it is the course's own rule.
+ * `open`: the pages are silent or disagree.
  */
 export const COURSE_STANCES = ["forbidden", "taught", "open"] as const;
 export type CourseStance = (typeof COURSE_STANCES)[number];
@@ -46,39 +46,36 @@ export type CourseStance = (typeof COURSE_STANCES)[number];
 export interface Bug extends BugText {
   readonly kind: BugKind;
   readonly course: CourseStance;
-  /** In how many ways a program can have the bug, at least 1. Each is tried. */
+  /** The number of variants of the bug, at least 1. Diagnosis tries each. */
   readonly variants: number;
-  /** False if no dump or digest can ever show the bug. It is listed only to inform. */
+  /** False if no dump or digest can reveal the bug, which is then listed only for information. */
   readonly is_observable: boolean;
 }
 
-/** The bugs of one kind, in the order of the catalogue. */
 export function bugsOf(bugs: readonly Bug[], kind: BugKind): readonly Bug[] {
   return bugs.filter((bug) => bug.kind === kind);
 }
 
-/** One way to have a bug. `variant` counts from 0. */
+/** One variant of a known bug. `variant` counts from 0. */
 export interface BugVariant {
   readonly bug: string;
   readonly variant: number;
 }
 
-/** All ways to have a bug. */
 export function variantsOf({ id, variants }: Bug): BugVariant[] {
   return Array.from({ length: variants }, (_, variant) => ({ bug: id, variant }));
 }
 
-/** A bug with a wrong set of rules or a wrong layout for each variant. */
+/** A bug as a lab declares it, with a modified rule set or layout for each variant. */
 export type BugDefinition<R> = Omit<BugText, "effect"> &
   ({ readonly effect: string } | { readonly unsafe: string }) & {
     readonly variants: readonly [R, ...R[]];
-    /** Default: `forbidden`. */
+    /** The course's stance on the bug. Default: `forbidden`. */
     readonly course?: CourseStance;
-    /** Default: true. */
+    /** See {@link Bug.is_observable}. Default: true. */
     readonly is_observable?: boolean;
   };
 
-/** Turns a declared bug into a row of the catalogue. */
 export function toCatalogueEntry<R>(
   kind: BugKind,
   { variants, is_observable = true, course = "forbidden", ...text }: BugDefinition<R>,
@@ -87,7 +84,7 @@ export function toCatalogueEntry<R>(
   return { ...text, effect, kind, course, variants: variants.length, is_observable };
 }
 
-/** The catalogue of a lab's own bugs. */
+/** Builds a lab's bug catalogue, and the lookup for its encoding bugs' layouts. */
 export function knownBugs<R, T>(
   protocol: readonly BugDefinition<R>[],
   encoding: readonly BugDefinition<Layout<T>>[],
@@ -101,7 +98,7 @@ export function knownBugs<R, T>(
   };
 }
 
-/** Returns a function that builds one set of rules per variant, by overriding some of the correct rules. */
+/** Returns a function that builds one rule set per variant by overriding `correctRules`. */
 export function withChanges<R extends object>(correctRules: R) {
   return (first: Partial<R>, ...others: readonly Partial<R>[]): readonly [R, ...R[]] => [
     { ...correctRules, ...first },
@@ -109,7 +106,7 @@ export function withChanges<R extends object>(correctRules: R) {
   ];
 }
 
-/** The rules or layout of a variant. Throws an Error if it doesn't exist, since ids come from the catalogue. */
+/** Returns a variant's rules or layout. An unknown id is an internal error, not bad input. */
 export function resolveVariant<R>(
   bugs: readonly BugDefinition<R>[],
   { bug, variant }: BugVariant,
@@ -119,7 +116,7 @@ export function resolveVariant<R>(
   return bugVariant;
 }
 
-/** The rules of a program that has several bugs. If two change the same rule, the later one wins. */
+/** Merges the rule changes of several bugs. If two change the same rule, the later one wins. */
 export function rulesWith<R extends object>(
   correctRules: R,
   bugs: readonly BugDefinition<R>[],
@@ -135,10 +132,10 @@ export function rulesWith<R extends object>(
     : { ...correctRules, ...Object.fromEntries(changes.flat()) };
 }
 
-/** A wrong way to write a state: a known bug or a mutation of the layout. */
+/** An incorrect way to serialise a state: a known bug or a layout mutation. */
 export type WrongEncoding = BugVariant | ByteChange;
 
-/** The layout for a wrong encoding, or the correct layout if `encoding` is undefined. */
+/** Returns the layout for `encoding`, or the correct layout if that is undefined. */
 export function layoutOf<T>(
   layout: Layout<T>,
   bugs: readonly BugDefinition<Layout<T>>[],
@@ -150,11 +147,11 @@ export function layoutOf<T>(
 }
 
 /**
- * A likely misreading of the specification that no mutation of our sources can simulate, for example another order of the steps
- * of a tick. A lab declares the misreadings that it can run.
+ * A likely misreading of the specification that no source mutation can simulate, such as reordering
+ * the steps of a tick.
  */
 export interface Misreading {
-  /** Stable, in kebab case. */
+  /** A stable id, in kebab case. */
   readonly id: string;
   /** One sentence: what exactly the program does wrong. */
   readonly sentence: string;
@@ -164,7 +161,6 @@ export interface Misreading {
   readonly section: string;
 }
 
-/** Finds a misreading by its id. Throws an Error if the lab doesn't have it. */
 export function misreadingOf<T extends Misreading>(all: readonly T[], id: string): T {
   const match = all.find((bug) => bug.id === id);
   if (match === undefined) throw new Error(`unknown misreading ${id}`);

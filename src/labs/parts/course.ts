@@ -3,11 +3,14 @@ import type { Lab, Scenario } from "../lab.ts";
 import type { Bug, CourseStance } from "./bug.ts";
 import { firstSuiteDetecting, type Suite } from "./suite.ts";
 
-/** Where the course's rules end, and only Assay's specification decides. */
+/** The stance on a behaviour that the course allows but Assay's specification doesn't. */
 
 export type CourseDifference = Exclude<CourseStance, "forbidden">;
 
-/** The course's stance on known bugs that are only differences from Assay's specification; undefined if one is a real bug. */
+/**
+ * Returns the course's stance on these bugs if it allows them all. Returns undefined if it forbids
+ * one, or if the published suite detects one.
+ */
 export function differenceOf(
   { suites }: { readonly suites: readonly Suite[] },
   ...bugs: readonly Bug[]
@@ -18,14 +21,14 @@ export function differenceOf(
   return bugs.every(({ course }) => course === "taught") ? "taught" : "open";
 }
 
-/** Whether a program that follows the course may have another dump than Assay in this scenario. */
+/** Whether a correct program based on the course may write a different dump in this scenario. */
 export function isBeyondCourse(scenario: Scenario): boolean {
   const { lab, published, after, query } = scenario;
   if (lab.course === undefined) return false;
   const extensions = query.flatMap(([name]) =>
     lab.parameters[name]?.extension ? lab.parameters[name] : [],
   );
-  // The course requires equal snapshots after a heal.
+  // A healed follower's dump is determined, because the course requires it to equal the leader's.
   if (isHealedFollower(scenario) && extensions.every(({ is_view }) => is_view)) return false;
   if (after !== null) return true;
   if (published !== null) return false;
@@ -41,22 +44,25 @@ export function isFixedByCourse(state: Scenario): boolean {
   return run !== null && !isBeyondCourse(run);
 }
 
-/** The member that marks a mismatch in a scenario's dump. */
+/** Adds `beyond_course` to a report on a dump that the course doesn't determine. */
 export function courseMarkOfDump(scenario: Scenario): { beyond_course?: true } {
   return isBeyondCourse(scenario) ? { beyond_course: true } : {};
 }
 
-/** The member that marks a mismatch in digests or events. The course publishes neither. */
+/** Adds `beyond_course` to a report on digests or events. The course publishes neither. */
 export function courseMarkOfSteps({ course }: Lab): { beyond_course?: true } {
   return course === undefined ? {} : { beyond_course: true };
 }
 
-/** The same for a wrong state after a step. Once a cut has healed, the course fixes the states of all replicas. */
+/**
+ * Adds `beyond_course` to a report on the state after a step, unless a heal precedes it: the course
+ * then determines every replica's state.
+ */
 export function courseMarkOfState(scenario: Scenario, step: number): { beyond_course?: true } {
   return healBefore({ ...scenario, after: step }) ? {} : courseMarkOfSteps(scenario.lab);
 }
 
-/** A program's final dump in one scenario. */
+/** Whether a program's final dump matched in one scenario. */
 export interface FinalResult {
   readonly scenario: string | null;
   readonly agrees: boolean;
@@ -68,7 +74,10 @@ export interface CourseMarks {
   readonly has_published_hashes?: true | undefined;
 }
 
-/** The members that mark a whole program. It gets none if it misses a hash that the course fixes. */
+/**
+ * Returns the course flags for a report on a whole program. There are none if the program fails a
+ * scenario that the course determines.
+ */
 export function courseMarksOfProgram(lab: Lab, results: readonly FinalResult[]): CourseMarks {
   if (
     lab.course === undefined ||
@@ -79,7 +88,7 @@ export function courseMarksOfProgram(lab: Lab, results: readonly FinalResult[]):
   return { beyond_course: true, ...(hasAll && { has_published_hashes: true }) };
 }
 
-/** The member that marks an invariant which a program from the course can break. */
+/** Adds `course_may_break` to an invariant that a program based on the course may violate. */
 export function courseMarkOfInvariant({ course }: Lab, id: string): { course_may_break?: true } {
   return course?.may_break.includes(id) ? { course_may_break: true } : {};
 }

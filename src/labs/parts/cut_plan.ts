@@ -1,17 +1,17 @@
 import type { Link } from "../kernel/links.ts";
 
-/** The members of a scenario that a plan needs. */
+/** The scenario fields that a {@link CutPlan} needs. */
 export interface CutScenario {
   /** The parsed parameters by name. */
   readonly values: object;
-  /** The parameters as text, without defaults. */
+  /** The parameters as strings, without defaults. */
   readonly query: readonly (readonly [name: string, text: string])[];
   readonly steps: number;
-  /** The `unplugged` of the {@link EditedScenario} that this scenario came from. */
+  /** {@link EditedScenario.unplugged}, carried over from the last edit. */
   readonly unplugged?: string | null;
 }
 
-/** A configured cut. It lasts in the steps from <= step < until. */
+/** A cut in a scenario, lasting for the steps from <= step < until. */
 export interface PlannedCut {
   readonly from: number;
   readonly until: number;
@@ -19,13 +19,13 @@ export interface PlannedCut {
   readonly nodes: readonly number[];
   /** The links that lose all messages. */
   readonly links: readonly Link[];
-  /** The nodes that it unplugs: nothing that they send or are sent arrives. Empty for a split or a single link. */
+  /** The nodes that lose all messages in both directions. Empty for a split or a single link. */
   readonly unplugged: readonly number[];
-  /** For example `node 4 is cut off from all others`, without a full stop. */
+  /** A description without a full stop, such as `node 4 is cut off from all others`. */
   readonly words: string;
 }
 
-/** Which messages of a node a cut loses: all, those that it sends, or those to it. */
+/** Which of a node's messages a cut drops: all, outgoing or incoming. */
 export const LINK_DIRECTIONS = ["both", "from", "to"] as const;
 export type LinkDirection = (typeof LINK_DIRECTIONS)[number];
 
@@ -39,9 +39,15 @@ export interface NewCut {
   readonly until: number;
 }
 
-/** Cuts something off from the step `at` until the end of the run, or reconnects it. Nothing changes before that step. */
+/**
+ * An edit that disconnects or reconnects something from step `at` to the end of the run. Earlier
+ * steps are unaffected.
+ */
 export type CutSwitch =
-  /** A node, or its link to `other`. A node that is reconnected stays cut off from those that are still unplugged. */
+  /**
+   * Toggles a node, or only its link to `other`. A reconnected node still can't reach nodes that
+   * remain unplugged.
+   */
   | {
       readonly node: number;
       readonly other: number | null;
@@ -50,26 +56,30 @@ export type CutSwitch =
     }
   /** Cuts off a group of nodes from the others. */
   | { readonly side: readonly number[]; readonly at: number }
-  /** Ends one of the scenario's cuts, by its index. */
+  /** Ends the cut with index `place`. */
   | { readonly place: number; readonly at: number };
 
-/** A scenario after its cuts were edited. */
 export interface EditedScenario {
-  /** Its parameters as text. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** The unplugged nodes, where the parameters can't tell which they are; else null. */
+  /**
+   * Unplugged nodes as `tick,node,…`. Set only when every link is cut, because the links then don't
+   * identify the nodes.
+   */
   readonly unplugged: string | null;
 }
 
-/** Reads and changes what a lab's scenarios cut off. */
+/** Reads and edits the cuts in a lab's scenarios. */
 export interface CutPlan {
-  /** What can be cut. With `nodes`, a scenario has only one cut. A new one replaces it, or joins it if both last equally long. */
+  /**
+   * What can be cut. With `nodes`, a scenario has only one cut: a new cut replaces it, or is merged
+   * into it if both cover the same steps.
+   */
   readonly of: "links" | "nodes";
   /** The parameters that only configure cuts. */
   readonly parameters: readonly string[];
-  /** The scenario's cuts in order of their beginning. */
+  /** Lists the scenario's cuts, sorted by start. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
-  /** The scenario with only the cuts whose indexes are in `retained`, plus `added` if given. */
+  /** Keeps only the cuts whose indexes are in `retained`, and adds `added` unless it is null. */
   changed(scenario: CutScenario, retained: readonly number[], added: NewCut | null): EditedScenario;
   switched(scenario: CutScenario, change: CutSwitch): EditedScenario;
 }

@@ -3,8 +3,8 @@ import { ascii } from "../../dumps/layout/value.ts";
 import type { DumpInvariant, Invariant } from "../lab.ts";
 
 /**
- * Declares an invariant that is checked on a dump. `D` must be the type that {@link readDump} returns for the lab's layout. Only a test
- * checks that.
+ * Declares an invariant on a dump. `D` must match what {@link readDump} returns for the lab's
+ * layout. The compiler can't check that, but a test does.
  */
 export function dumpInvariant<D>(
   { id, statement }: Invariant,
@@ -13,23 +13,25 @@ export function dumpInvariant<D>(
   return { id, statement, violations: (dump: DumpObject) => violations(dump as D) };
 }
 
-/** Finds the lab's invariant that a dump invariant checks too. */
 export function findInvariant(invariants: readonly Invariant[], id: string): Invariant {
   const match = invariants.find((invariant) => invariant.id === id);
   if (match === undefined) throw new Error(`unknown invariant ${id}`);
   return match;
 }
 
-/** The number in a text such as `cmd-7`: a u32 without leading zeros, after `prefix`. Null for other texts. */
+/**
+ * Parses the number after `prefix`, as in `cmd-7`. Returns null unless it has at most ten digits
+ * and no leading zeros.
+ */
 export function numberIn(text: string, prefix: string): number | null {
   const digits = text.slice(prefix.length);
   return text.startsWith(prefix) && /^(0|[1-9][0-9]{0,9})$/.test(digits) ? Number(digits) : null;
 }
 
-/** A quotation has at most this many characters, because a submitted text may be very long. */
+/** Strings in a submitted dump may be very long, so quotations are truncated. */
 const MAX_QUOTED_LENGTH = 40;
 
-/** Quotes a text from a dump. Other characters than printable ASCII become `\xNN`. */
+/** Quotes a string from a dump, escaping all but printable ASCII as `\xNN`. */
 export function quoteDumpText(text: string): string {
   const bytes = Uint8Array.from(text.slice(0, MAX_QUOTED_LENGTH), (character) =>
     character.charCodeAt(0),

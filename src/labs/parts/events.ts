@@ -2,7 +2,7 @@ import type { GeneratorDefect } from "./generator.ts";
 
 /** The events that a simulation reports to its observer. */
 
-/** A message at its arrival, or at the time when it would have arrived if it is lost. */
+/** A message's delivery or loss. For a lost message, `tick` is when it would have arrived. */
 export interface MessageArrival {
   readonly kind: "delivered" | "lost";
   readonly tick: number;
@@ -15,7 +15,6 @@ export interface MessageArrival {
   readonly contents: Readonly<Record<string, unknown>>;
 }
 
-/** A message when it is sent. */
 export interface MessageSending {
   readonly kind: "sent";
   readonly tick: number;
@@ -26,7 +25,7 @@ export interface MessageSending {
   readonly contents: Readonly<Record<string, unknown>>;
 }
 
-/** An expired timer: an election is due, or a leader's heartbeat. */
+/** The expiry of an election timer or a leader's heartbeat timer. */
 export interface TimerExpiry {
   readonly kind: "timer";
   readonly tick: number;
@@ -36,7 +35,7 @@ export interface TimerExpiry {
 
 export type EventValue = string | number | boolean | null;
 
-/** An event of a kind that the lab declares, with the declared members. */
+/** A lab-specific event, with the fields that its {@link EventKind} declares. */
 export interface LabEvent {
   readonly kind: string;
   readonly tick: number;
@@ -54,25 +53,24 @@ export type Observer = (event: RunEvent) => void;
 /** Called for each message when it is sent, in order with the other events. */
 export type SendObserver = (event: MessageSending) => void;
 
-/** A member of an event, in addition to `kind`, `tick` and `node`. */
+/** An event field other than `kind`, `tick` and `node`. */
 export interface EventMember {
   readonly name: string;
   readonly type: "text" | "integer" | "flag";
   readonly isNullable?: boolean;
-  /** The section with the rule for its value. Default: that of the event. */
+  /** The specification section that defines this field's value. Default: the event's section. */
   readonly section?: string;
   readonly description: string;
 }
 
-/** The mark of an event in a diagram. */
+/** How a diagram draws an event. */
 export interface EventMark {
-  /** Filled if something succeeded, open if it failed. */
+  /** A filled mark means success, and an outlined one failure. */
   readonly isFilled: boolean;
-  /** Whether it marks a won election, which has a special shape. */
+  /** Set for a won election, which has a special shape. */
   readonly isElection?: true;
-  /** Its description in a legend. */
   readonly legend: string;
-  /** A few characters beside the mark. */
+  /** A few characters shown next to the mark. */
   readonly label: string;
 }
 
@@ -80,52 +78,64 @@ export interface EventMark {
 export interface EventRule {
   /** The heading of the rule's section. */
   readonly section: string;
-  /** The point of the rule at which the event is reported. Other events of the same rule come before or after it accordingly. */
+  /** The point within the rule at which the event is emitted, which fixes its order in the log. */
   readonly when: string;
 }
 
-/** The sections with the rules for events that all labs share, for example `kernel.md, "Ticks and messages"`. */
+/**
+ * The specification sections for the events that all labs share, such as
+ * `kernel.md, "Ticks and messages"`.
+ */
 export interface EventRules {
-  /** When a message arrives, and in which order. */
+  /** The section on when, and in which order, messages arrive. */
   readonly arrival: string;
-  /** Which messages are lost. Default: `arrival`. */
+  /** The section on which messages are lost. Default: `arrival`. */
   readonly loss?: string;
-  /** What a node does in each tick without a message. */
+  /** The section on what a node does in each tick, apart from handling messages. */
   readonly tick: string;
-  /** Checks a program's events for wrong random numbers or delivery order. `values` are the scenario's parameters. */
+  /**
+   * Creates a watcher that checks a program's events for wrong random numbers or delivery order.
+   * `values` are the scenario's parameters.
+   */
   foundation?(values: object): FoundationWatcher;
-  /** The procedures that run at the beginning of `step` without an event. `values` are the scenario's parameters. */
+  /**
+   * Lists the procedures that run at the start of `step` without emitting an event. `values` are
+   * the scenario's parameters.
+   */
   silentProcedures?(values: object, step: number): SilentProcedure[];
 }
 
 export interface SilentProcedure {
-  /** Its key in the `events` of the lab's rule steps. */
+  /** The procedure's key in `RuleSteps.events`. */
   readonly name: string;
-  /** Whether it changes the dumped node in a correct run. */
+  /** Whether the procedure changes the dumped node in a correct run. */
   readonly changesDump: boolean;
 }
 
-/** A timer of a node. Events refer to it by its name. */
+/** One of a node's timers. Events refer to it by `name`. */
 export interface TimerForm extends EventRule {
   readonly name: string;
-  /** The hidden column of the lab's scope with the tick in which the timer expires. */
+  /** The hidden trace column that holds the tick in which the timer expires. */
   readonly deadline?: string;
-  /** The only role that looks at the timer. */
+  /** Set if only this role checks the timer. */
   readonly role?: string;
-  /** The tick in which the timer expires if a node sets it in `tick`. `values` are the scenario's parameters. */
+  /** Computes when the timer expires if set in `tick`. `values` are the scenario's parameters. */
   due?(values: object, node: number, tick: number): number;
 }
 
-/** A lab's own kind of event. The names of messages and timers are reserved. */
+/** A lab-specific event kind. `kind` must not be one of {@link SHARED_EVENT_KINDS}. */
 export interface EventKind extends EventRule {
   readonly kind: string;
   readonly description: string;
-  /** Whether it happens in every call of its procedure. If it is missing, the rule that calls the procedure is broken. */
+  /**
+   * Set if every call of its procedure emits this event. If the event is missing, diagnosis then
+   * blames the rule that should have made the call.
+   */
   readonly occursOnEveryCall?: true;
-  /** Whether the node's next actions without a message also follow this event's rule. */
+  /** Set if the node's next actions are caused by this event, rather than by a message or timer. */
   readonly begins?: true;
   readonly members: readonly EventMember[];
-  /** The event on one line. */
+  /** Describes the event in one line. */
   words(event: LabEvent): string;
   mark(event: LabEvent): EventMark;
 }
@@ -138,17 +148,18 @@ export function isTimer(event: RunEvent): event is TimerExpiry {
   return event.kind === "timer";
 }
 
-/** The kinds of events for messages and timers. */
 export const SHARED_EVENT_KINDS: readonly string[] = ["sent", "delivered", "lost", "timer"];
 
-/** The declaration of an event's kind. Throws an Error if the lab hasn't declared it. */
 export function kindOf(kinds: readonly EventKind[], event: LabEvent): EventKind {
   const eventKind = kinds.find(({ kind }) => kind === event.kind);
   if (eventKind === undefined) throw new Error(`no event of kind ${event.kind} is declared`);
   return eventKind;
 }
 
-/** A bug in the random generator or the delivery order. The program's own events show it, whatever its protocol does. */
+/**
+ * A bug in the random generator or the delivery order. It can be detected from the program's own
+ * events, even if the protocol is wrong too.
+ */
 export type FoundationDefect =
   /** The random numbers are wrong. */
   | (GeneratorDefect & { readonly kind: "generator" })
@@ -160,7 +171,6 @@ export type FoundationDefect =
       readonly second: ArrivedMessage;
     };
 
-/** A message that arrives. */
 export interface ArrivedMessage {
   readonly type: string;
   readonly from: number;
@@ -171,6 +181,6 @@ export interface ArrivedMessage {
 /** Watches a program's events, in order, for a {@link FoundationDefect}. */
 export interface FoundationWatcher {
   take(event: Readonly<Record<string, unknown>>): void;
-  /** The worst defect so far; null if there is none. */
+  /** Returns the most fundamental defect seen so far, or null. */
   defect(): FoundationDefect | null;
 }

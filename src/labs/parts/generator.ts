@@ -1,8 +1,17 @@
+/**
+ * Detects a wrong splitmix64 from a program's observable behaviour.
+ *
+ * Each sample is one use of a random number, such as a message delay. The generator is suspect only
+ * if, for every kind of use, the correct splitmix64 fits no more samples than chance would. It is
+ * reported if a known wrong variant fits every sample, or if there are enough samples of several
+ * uses to rule out a mistake in a single rule.
+ */
+
 import { formatU64, type U64 } from "../../base/u64.ts";
 
 /** A common wrong implementation of splitmix64. `x` and the result are u64. */
 interface GeneratorVariant {
-  /** Whether a cast at a single call site could have the same effect. */
+  /** Set if a cast at one call site could have the same effect, so one wrong use isn't evidence. */
   readonly isCast?: true;
   /** What the program does. It completes "splitmix64 …". */
   readonly does: string;
@@ -21,7 +30,7 @@ interface Constants {
   readonly shifts?: readonly [bigint, bigint, bigint];
 }
 
-/** splitmix64 with other constants. */
+/** Builds a splitmix64 with some constants replaced. */
 function mixer({
   gamma = GAMMA,
   multipliers = [FIRST_MULTIPLIER, SECOND_MULTIPLIER],
@@ -38,7 +47,7 @@ function mixer({
 
 const correctMix = mixer({});
 
-/** Shifts that keep the sign, as >> does for a signed 64-bit number. */
+/** Computes splitmix64 with arithmetic shifts, as `>>` does on a signed 64-bit integer. */
 function mixWithSignedShifts(x: bigint): bigint {
   const shifted = (z: bigint, by: bigint): bigint => BigInt.asIntN(64, z) >> by;
   let z = BigInt.asUintN(64, x + GAMMA);
@@ -93,11 +102,11 @@ const VARIANTS: readonly GeneratorVariant[] = [
 
 /** An observed use of a random number by a program. */
 export interface RandomSample {
-  /** What the number was used for. Each use has its own rule, which may be wrong although the number is correct. */
+  /** What the number was used for, such as `delay`. A use can be wrong even if the number isn't. */
   readonly use: string;
   /** The argument of splitmix64. */
   readonly x: bigint;
-  /** Whether a result of splitmix64 leads to what the program did. */
+  /** Whether this splitmix64 result would produce the observed behaviour. */
   fits(random: bigint): boolean;
   /** The probability that a wrong number fits too, out of {@link PROBABILITY_SCALE}. At least 1. */
   readonly chance: number;
@@ -108,23 +117,22 @@ export interface GeneratorDefect {
   /** The number of samples. `right` counts those that fit the correct generator. */
   readonly drawings: number;
   readonly right: number;
-  /** What the program's splitmix64 does, if a common mistake fits every sample; else null. */
+  /**
+   * The common mistake that fits every sample, as it completes "splitmix64 …"; null if none does.
+   */
   readonly does: string | null;
 }
 
 /** Probabilities are integers; this value means 100 %. */
 export const PROBABILITY_SCALE = 10_000;
-/** A common mistake is only named if the odds against it fitting every sample by chance are at least this high. */
+/** A variant is reported only if the odds against it fitting by chance are at least this high. */
 const MIN_ODDS = 100 * PROBABILITY_SCALE;
 /** The significance threshold, in standard deviations. */
 const MIN_DEVIATIONS = 3;
-/** From this seed on, a program may lose digits in a double or in 32 bits, and get wrong numbers from a correct generator. */
+/** A program may truncate a seed this large, and so get wrong numbers from a correct generator. */
 const LARGE_SEED = 1n << 31n;
 
-/**
- * Detects a wrong random generator: for every use, the correct generator fits no more samples than chance would. Returns null if the
- * generator is correct, or if there are too few samples to tell.
- */
+/** Returns null if the generator looks correct, or if there are too few samples to tell. */
 export function findGeneratorDefect(
   all: readonly RandomSample[],
   seed: bigint,
@@ -144,7 +152,8 @@ export function findGeneratorDefect(
     odds < MIN_ODDS
       ? undefined
       : variants.find(({ mix }) => all.every(({ x, fits }) => fits(mix(x))));
-  // With only one use, that use's rule may be wrong instead. Each use also needs enough samples to reveal a correct generator.
+  // Require several uses, since a single one may just follow a wrong rule. Each use also needs
+  // enough samples that a correct generator would have stood out.
   const isSure =
     seed < LARGE_SEED &&
     uses.length > 1 &&
@@ -157,7 +166,7 @@ export function findGeneratorDefect(
   };
 }
 
-/** Whether `count` fitting samples exceed what chance would give by more than `deviations` standard deviations. */
+/** Whether `count` fits exceed chance by more than `deviations` standard deviations. */
 function isBeyondChance(count: number, all: readonly RandomSample[], deviations: number): boolean {
   const mean = all.reduce((sum, { chance }) => sum + chance, 0);
   const variance = all.reduce((sum, { chance }) => sum + chance * (PROBABILITY_SCALE - chance), 0);
@@ -165,7 +174,7 @@ function isBeyondChance(count: number, all: readonly RandomSample[], deviations:
   return beyond > 0 && beyond * beyond > deviations * deviations * variance;
 }
 
-/** The correct splitmix64. */
+/** Computes the correct splitmix64. */
 export function randomOf(x: bigint): bigint {
   return correctMix(x);
 }

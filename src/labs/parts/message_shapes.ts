@@ -1,46 +1,46 @@
 import { CONTENTS, RECEIVER, SEQUENCE, TYPE } from "../kernel/message_queue.ts";
 
-/** The type of a value in a message: an integer, a boolean, ASCII text, or an object with members in this order. */
+/** The type of a value in a message. Text is ASCII, and an object's fields are ordered. */
 export type ValueForm = "integer" | "flag" | "text" | { readonly [member: string]: ValueForm };
 
-/** A type of argument: how many 32-bit words of a message it takes, and how to convert them to JSON. */
+/** A message argument's type: its size in 32-bit words, and how to convert it to JSON. */
 export interface ArgumentKind<State> {
   readonly words: number;
   /** The type that {@link read} returns. */
   readonly form: ValueForm;
-  /** Reads the value at `words[at]`. Some words are ids in `state`. */
+  /** Reads the value at `words[at]`. A word may be an id that is looked up in `state`. */
   read(words: Int32Array, at: number, state: State): unknown;
 }
 
-/** An argument that is one integer. */
 export const NUMBER: ArgumentKind<unknown> = {
   words: 1,
   form: "integer",
   read: (words, at) => words[at],
 };
 
-/** A type of message as events describe it. */
+/** A message type, as event logs describe it. */
 export interface MessageForm {
   readonly name: string;
   /**
-   * A template for the end of the event's sentence: `asks for a vote in term {term}`. `{prev.index}` is a part of a value, and
-   * `{zxid}` all its parts joined by dots. `{ok?yes|no}` takes the second text if the value is false, 0 or empty.
+   * A template for the end of the event's sentence: `asks for a vote in term {term}`.
+   * `{prev.index}` selects a field, and `{zxid}` joins all fields with dots. `{ok?yes|no}` picks
+   * the second string if the value is false, 0 or empty.
    */
   readonly says: string;
-  /** The heading of the section with the receiver's rule. */
+  /** The heading of the specification section for this message's handler. */
   readonly section: string;
-  /** Whether nodes send it in a tick, without a message or an expired timer as the cause. */
+  /** Set if nodes send this message on a tick, without being prompted by a message or timer. */
   readonly isSentOnTick?: true;
   /** The contents by name, in the order of the event's JSON. */
   readonly contents: { readonly [member: string]: ValueForm };
 }
 
-/** A type of message with its arguments in the order of the message's words. */
+/** A message type, with its arguments in the order in which they are stored. */
 export interface MessageShape<State> extends Omit<MessageForm, "contents"> {
   readonly contents: readonly (readonly [name: string, kind: ArgumentKind<State>])[];
 }
 
-/** The number of words that the contents of the longest of these messages need. */
+/** Returns the number of words needed for the largest message's contents. */
 export function contentWordsOf<State>(shapes: readonly MessageShape<State>[]): number {
   const sizes = shapes.map(({ contents }) =>
     contents.reduce((sum, [, kind]) => sum + kind.words, 0),
@@ -48,7 +48,6 @@ export function contentWordsOf<State>(shapes: readonly MessageShape<State>[]): n
   return Math.max(0, ...sizes);
 }
 
-/** Converts message shapes to the form in which events describe them. */
 export function messageForms<State>(shapes: readonly MessageShape<State>[]): MessageForm[] {
   return shapes.map(({ contents, ...shape }) => ({
     ...shape,
@@ -56,7 +55,7 @@ export function messageForms<State>(shapes: readonly MessageShape<State>[]): Mes
   }));
 }
 
-/** A message with the names of its type and contents. */
+/** A decoded message, with names for its type and fields. */
 export interface DescribedMessage {
   readonly from: number;
   readonly to: number;

@@ -1,32 +1,32 @@
 import type { BugVariant } from "./bug.ts";
 
 /**
- * The contents of data/<lab>/changes.json: the results of `node scripts/mutants/main.ts classify` for all mutations of a lab's simulation
- * (src/labs/mutations). Each mutation has a short key, see {@link mutationKey}; keys are joined without a separator. A missing mutation is
- * newer than the file. Mutations with the same dumps and digests in all listed scenarios form a class.
+ * The contents of data/<lab>/changes.json, which `node scripts/mutants/main.ts classify` writes
+ * after running all of a lab's mutations. Mutations are stored as concatenated
+ * {@link mutationKey}s; one that is absent is newer than the file. Mutations with the same dumps
+ * and digests in all listed scenarios form a class.
  */
 export interface MutationData {
-  /** The ids of the suites' scenarios that were run. `random` more were drawn with `seed`. */
+  /** The ids of the suite scenarios that were run, besides `random` ones generated from `seed`. */
   readonly scenarios: string;
   readonly random: number;
   readonly seed: number;
   /** Mutations that had no effect on dumps and digests. */
   readonly unseen: string;
-  /** Mutations that had no effect except that a run failed or exceeded its work limit. */
+  /** Mutations whose only effect was to make a run crash or exceed its work limit. */
   readonly broken: string;
   /** The keys of each class, with a space between classes. */
   readonly classes: string;
   /**
-   * For each class, a letter for each listed scenario. `.` means no effect, `l` only the digests differ, `e` the work limit was
-   * exceeded, `c` the run failed. Any other letter means a wrong final dump and is derived from its hash, see {@link letterOf}. So
-   * only the few classes with a submission's letter must be run.
+   * One letter per class and listed scenario: `.` no effect, `l` only the digests differ, `e` work
+   * limit exceeded, `c` crash. Any other letter is the {@link letterOf} a wrong final dump, so
+   * diagnosis need only run the few classes whose letter matches a submission's.
    */
   readonly outcomes: string;
-  /** By the index of a class, the known bugs with the same dumps and digests, as `bug:variant`. */
+  /** By class index: the known bugs with the same dumps and digests, as `bug:variant`. */
   readonly bugs: Readonly<Record<string, string>>;
 }
 
-/** The parsed {@link MutationData}. */
 export interface MutationTable {
   readonly scenarios: readonly string[];
   readonly random: number;
@@ -37,9 +37,9 @@ export interface MutationTable {
 }
 
 export interface MutationClassRow {
-  /** The keys of its mutations, at least one. Only the first is run. */
+  /** The keys of the class's mutations, at least one. Only the first is run. */
   readonly members: readonly string[];
-  /** A letter for each of the listed scenarios. */
+  /** One letter per listed scenario; see {@link MutationData.outcomes}. */
   readonly outcomes: string;
   readonly bugs: readonly BugVariant[];
 }
@@ -79,10 +79,10 @@ function parseVariants(text: string): BugVariant[] {
   }));
 }
 
-/** The letters for wrong dumps: without `l`, `e` and `c`. */
+/** 64 letters for wrong dumps. `l`, `e` and `c` are reserved for other outcomes. */
 const WRONG_DUMP_LETTERS = "0123456789abdfghijkmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_+=*";
 
-/** The letter for a wrong final dump: six bits of its SHA-256. */
+/** Encodes six bits of a wrong final dump's SHA-256 as a letter. */
 export function letterOf(sha256: string): string {
   return WRONG_DUMP_LETTERS[Number.parseInt(sha256.slice(0, 2), 16) & 63] as string;
 }
@@ -95,7 +95,7 @@ export function isWrongDumpLetter(letter: string): boolean {
 const KEY_LENGTH = 5;
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_";
 
-/** The short key of a mutation: a hash of its id. `classify` checks that a lab's keys are unique. */
+/** Hashes a mutation's id to a short key. `classify` checks that a lab's keys are unique. */
 export function mutationKey(id: string): string {
   const hash = textHash(id);
   let key = "";
@@ -103,7 +103,7 @@ export function mutationKey(id: string): string {
   return key;
 }
 
-/** The 32-bit FNV-1a hash of a text's UTF-16 units. Ids and keys are made of it, so it must stay as it is. */
+/** Computes 32-bit FNV-1a over UTF-16 units. Don't change it: stored ids and keys depend on it. */
 export function textHash(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

@@ -4,21 +4,19 @@ import type { RunEvent } from "./events.ts";
 export interface Episode {
   /** For example `election`, `leadership` or `cut`. */
   readonly kind: string;
-  /** The steps from <= step < until. The range is empty if the run hasn't reached the episode. */
+  /** The steps from <= step < until. Empty if the run ends before the episode starts. */
   readonly from: number;
   readonly until: number;
-  /** The nodes involved. */
   readonly nodes: readonly number[];
   /** A few words: `Term 2: node 3 is elected`. */
   readonly title: string;
-  /** A description in a sentence or two. */
   readonly sentences: readonly string[];
 }
 
-/** By row of the lab's scope: the values of its columns. */
+/** The values of the trace columns, one row per node. */
 export type NodeRows = readonly (readonly (number | string)[])[];
 
-/** The scenario of a run: its number of steps and its parsed parameters. */
+/** The scenario fields that a narrator needs. `values` are its parsed parameters. */
 export interface NarratedScenario {
   readonly steps: number;
   readonly values: object;

@@ -2,31 +2,31 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { formatU64, parseU64, type U64 } from "../../base/u64.ts";
 
 /**
- * Parameters as data. A lab declares each parameter once. The declaration parses and validates text from a query or a command line,
- * formats values, and is the source of the documentation.
+ * A lab declares each parameter once, as data. The declaration drives parsing, validation,
+ * formatting and the documentation.
  */
 
 /** Parses and formats values of one type. `parse` returns null if the text is invalid. */
 export interface ParameterType<T> {
   /** The type's name in the documentation: `u64`, `u32`, … */
   readonly name: string;
-  /** Describes a valid text. It completes "expected …". */
+  /** Describes a valid value. It completes "expected …". */
   readonly expected: string;
-  /** A regular expression (ECMA-262) that every valid text matches. */
+  /** A regular expression (ECMA-262) that every valid value matches. */
   readonly pattern: string;
   /** Bounds of an integer, both inclusive, as decimal digits. */
   readonly minimum?: string;
   readonly maximum?: string;
   readonly values?: readonly string[];
-  /** For a list of groups: the names of the numbers in a group. */
+  /** For a list of tuples: the names of a tuple's numbers. */
   readonly members?: readonly string[];
   parse(text: string): T | null;
-  /** Says that a list is too long, in words that follow the parameter's name; null if it isn't. */
+  /** If a list is too long, returns the error message, which follows the parameter's name. */
   excess?(text: string): string | null;
   format(value: T): string;
-  /** The value as JSON. A u64 becomes a decimal string, so that readers don't round it. */
+  /** Converts a value to JSON. A u64 becomes a decimal string, so that parsers don't round it. */
   toJson(value: T): unknown;
-  /** Simpler values, the simplest first, to make a failing scenario smaller. */
+  /** Lists simpler values, simplest first, for shrinking a failing scenario. */
   shrink(value: T): readonly T[];
 }
 
@@ -39,11 +39,11 @@ export interface Parameter<T> {
   readonly required: boolean;
   /** The default value or a description of it; null for a required parameter. */
   readonly default: string | null;
-  /** Whether Assay added the parameter to the published lab. */
+  /** Whether Assay defines the parameter, and the course doesn't. */
   readonly extension: boolean;
-  /** Whether no fixed suite and no random scenario has the parameter. Reports and diagnosis ignore it unless it is set. */
+  /** Set if no fixed suite or random scenario uses it. Reports then omit it unless it is passed. */
   readonly is_opt_in?: boolean;
-  /** Whether it only chooses which state of a run is dumped, so that it can be combined with a scenario's name. */
+  /** Set if it only selects which state is dumped, so it can be combined with a scenario name. */
   readonly is_view?: boolean;
 }
 
@@ -75,7 +75,7 @@ export const u64: ParameterType<U64> = {
       .concat(hi > 0 ? [{ hi: 0, lo }] : []),
 };
 
-/** An integer in the range `minimum` .. `maximum`. `reason` explains a range that is smaller than that of a u32. */
+/** A u32 within `minimum` .. `maximum`. Errors quote `reason` to explain a narrower range. */
 export function u32(minimum = 0, maximum = 0xffff_ffff, reason = ""): ParameterType<number> {
   return {
     name: "u32",
@@ -94,7 +94,7 @@ export function u32(minimum = 0, maximum = 0xffff_ffff, reason = ""): ParameterT
   };
 }
 
-/** Smaller integers from `minimum` towards `value`, without `value` itself. */
+/** Lists a few integers from `minimum` up to, but not including, `value`. */
 function shrunkIntegers(minimum: number, value: number): number[] {
   const distance = value - minimum;
   const steps = [distance, Math.floor(distance / 2), Math.floor(distance / 8), 1];
@@ -116,7 +116,7 @@ export function choice<const Name extends string>(...names: readonly Name[]): Pa
   };
 }
 
-/** A comma-separated list of at least one group. Each group has `names.length` u32. */
+/** A comma-separated list of one or more tuples, each of `names.length` u32 values. */
 export function tuples<const Name extends string>(
   names: readonly Name[],
   maxGroups: number,
@@ -161,7 +161,7 @@ export function tuples<const Name extends string>(
       if (groups.length < 2) return [];
       const half = groups.length >> 1;
       const halves = [groups.slice(0, half), groups.slice(half)];
-      // Remove an eighth of a long list at a time, or a single group of a short one.
+      // Also try removing each eighth of a long list, or each tuple of a short one.
       const chunkSize = groups.length > 12 ? Math.floor((groups.length + 7) / 8) : 1;
       const starts = groups.flatMap((_, i) => (i % chunkSize === 0 ? [i] : []));
       return [...halves, ...starts.map((i) => groups.toSpliced(i, chunkSize))];
@@ -203,12 +203,10 @@ function unknownParameter(declaration: ParameterDeclarations, name: string): Pro
   };
 }
 
-/** The error for a required parameter without a value. */
 export function missingParameter(name: string, expected: string): ProblemItem {
   return { parameter: name, detail: `${name} is missing; expected ${expected}` };
 }
 
-/** The error for an invalid text. */
 export function invalidParameter(name: string, text: string, expected: string): ProblemItem {
   return { parameter: name, detail: `${name} is ${quoteInput(text)}; expected ${expected}` };
 }
@@ -218,7 +216,7 @@ export function withArticle(word: string): string {
   return `${/^[aeiou]/i.test(word) ? "an" : "a"} ${word}`;
 }
 
-/** Quotes a text from a caller. Long texts are cut to fit a log line. */
+/** Quotes user input, truncated to fit a log line. */
 export function quoteInput(text: string): string {
   return JSON.stringify(text.length > 80 ? `${text.slice(0, 80)}…` : text);
 }

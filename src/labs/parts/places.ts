@@ -1,41 +1,48 @@
-/** The purpose of a function in the specification's words, because readers don't know its name. */
+/**
+ * Describes a simulation function in the specification's terms, since users don't know its name.
+ */
 export interface RulePlace {
-  /** Whether this is a helper that all rules call. If a call to it is missing, the caller's rule is broken. */
+  /** Set for a helper that all rules call. A missing call is then blamed on the caller's rule. */
   readonly isCalledByAll?: true;
-  /** Ends the sentence "Your program differs in …". */
+  /** A noun phrase that fits after "The cause is in …". */
   readonly about: string;
-  /** What goes wrong in a program that breaks the rule: a sentence without its full stop. */
+  /** The symptom of breaking the rule, as a sentence without a full stop. */
   readonly wrong: string;
-  /** The section of the rule, and its name there. */
+  /** The specification section that has the rule, and a key term for the rule in that section. */
   readonly section: string;
   readonly word: string;
 }
 
-/** Descriptions by the name of a function, constant or rule of the simulation, or by a file such as `links.ts`. */
+/** Keyed by the name of a simulation function, constant, rule or file (such as `links.ts`). */
 export type Places = Readonly<Record<string, RulePlace>>;
 
 /**
- * Says what goes wrong in a program that breaks a rule. The key is the rule's name in the specification: a procedure, a message, or a
- * field with a wrong initial value.
+ * The symptom of breaking each rule, keyed by its name in the specification: a procedure, a
+ * message, or a field (for a wrong initial value).
  */
 export type BrokenRules = Readonly<Record<string, string>>;
 
-/** Groups of keys of {@link Places} and {@link BrokenRules} that are one cause in a report. The first key is its id. */
+/**
+ * Keys of {@link Places} and {@link BrokenRules}, grouped if reports treat them as one cause. A
+ * group's first key is the cause's id.
+ */
 export type SameRules = readonly (readonly string[])[];
 
 /** The rule that a mutation breaks, as the build determines it. */
 export interface BrokenRule {
-  /** What goes wrong: a key of {@link Places} or {@link BrokenRules}. */
+  /** The key of the symptom in {@link Places} or {@link BrokenRules}. */
   readonly breaks: string;
-  /** The changed code: a key of {@link Places}; null if the specification has it under its own name. */
+  /** The mutated code's key in {@link Places}; null if the specification uses the same name. */
   readonly place: string | null;
-  /** Whether every name in the mutation's sentence is in the specification. Otherwise readers can't understand the sentence. */
+  /**
+   * Whether the mutation's sentence uses only names from the specification, so users can read it.
+   */
   readonly is_spoken: boolean;
-  /** The wrong and the correct initial value of a constant or a field; null for other mutations. */
+  /** The wrong and the correct value, if the mutation changes a constant or an initial value. */
   readonly values: readonly [own: string, right: string] | null;
 }
 
-/** Returns a function that creates a {@link RulePlace} in this section of the specification. */
+/** Returns a function that creates a {@link RulePlace} in the given section. */
 export function placesIn(section: string) {
   return (word: string, about: string, wrong: string): RulePlace => ({
     about,

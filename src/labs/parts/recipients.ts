@@ -1,8 +1,8 @@
 import type { Scenario } from "../lab.ts";
 
 /**
- * Tracks which node would receive a client request: `steps` are the steps that change it, `values` the new recipients. Step -1 is
- * the initial state, and node -1 means no recipient.
+ * Finds which node would receive a client request over a run. The recipient becomes `values[i]`
+ * after step `steps[i]`. Step -1 is the initial state, and node -1 means no recipient.
  */
 export function recipientsIn(scenario: Scenario): { steps: number[]; values: number[] } {
   const [steps, values] = [[-1], [-1]];

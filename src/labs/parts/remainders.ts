@@ -6,7 +6,7 @@ export type Remainder = (hi: number, lo: number, divisor: number) => number;
 const HIGHEST_BIT = 0x8000_0000;
 const WORD = 0x1_0000_0000;
 
-/** The remainder of a signed 64-bit integer. It may be negative. */
+/** Computes the remainder as a signed 64-bit integer, so it may be negative. */
 export const signedRemainder: Remainder = (hi, lo, divisor) => {
   if (hi >= 0 && hi < HIGHEST_BIT) return moduloU32(hi, lo, divisor);
   const rest = moduloU32(lo === 0 ? -hi : ~hi, -lo, divisor);
@@ -17,10 +17,10 @@ function magnitude(value: number): number {
   return value < 0 ? -value : value;
 }
 
-/** Wrong remainders of programs in languages without unsigned or 64-bit integers. None is negative. */
+/** Wrong remainders typical of languages without unsigned or 64-bit integers. None is negative. */
 export const REMAINDERS: readonly (readonly [
   id: string,
-  /** Completes "the remainder of the random number …". */
+  /** Completes "computed from the random number …". */
   how: string,
   remainder: Remainder,
 ])[] = [

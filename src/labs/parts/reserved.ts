@@ -1,9 +1,9 @@
 /**
- * Names that a lab's parameters can't have, because queries, links to the web UI and command lines use them for something else. A
- * test compares the list with all three.
+ * Names that a lab's parameters can't have, because the API, web UI links or the CLI already use
+ * them. A test checks this list against all three.
  */
 export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
-  // Queries of the endpoints
+  // API query parameters
   "scenario",
   "after",
   "format",
@@ -22,7 +22,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "fields",
   "of",
   "path",
-  // Links to the web UI, in addition to those above
+  // Web UI links, in addition to the above
   "lab",
   "guess",
   "sha256",
@@ -39,7 +39,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "bug",
   "unplugged",
   "follow",
-  // The command line, in addition to those above
+  // CLI options, in addition to the above
   "program",
   "names",
   "suite",
@@ -74,7 +74,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "message",
 ]);
 
-/** Flags that say what a program prints (conformance/README.md). Parameters can't use them. */
+/** Flags that select a program's output (conformance/README.md). Parameters can't use them. */
 export const CONTRACT_FLAGS: ReadonlySet<string> = new Set([
   "--dump",
   "--dump-after",

@@ -3,44 +3,53 @@ import type { RuleId } from "./rule_id.ts";
 type StepsBy = Readonly<Record<string, readonly RuleId[]>>;
 
 /**
- * Maps messages, fields and events to the steps of a lab's specification that produce them. A lab exports this as `ruleSteps` of
- * `rule_steps.ts`. Only the build reads that file, and fails if an id doesn't exist.
+ * Maps messages, fields and events to the specification steps that produce them. Each lab exports
+ * this as `ruleSteps` from its rule_steps.ts. Only the build reads that file, and it fails on an
+ * unknown id.
  */
 export interface RuleSteps {
-  /** By type of message. `Type true` and `Type false` have the steps that send it with this flag. */
+  /** The steps that send each message type. A key such as `Type true` narrows this by a flag. */
   readonly sends?: StepsBy;
-  /** By field of a node's state. `role Leader` has the steps that set this value. */
+  /** The steps that set each node field. A key such as `role Leader` narrows this by value. */
   readonly sets?: StepsBy;
-  /** The fields that no dump has and no message carries. A rule that reads one may seem broken because the field was set wrongly. */
+  /**
+   * Fields that appear in no dump or message. A wrong value in one can make a correct rule that
+   * reads it look broken.
+   */
   readonly hidden?: readonly string[];
-  /** By field of the dump, such as `entries[].key`, if its steps are the same whatever rule was running. */
+  /**
+   * The steps behind a dump field, such as `entries[].key`, if they never depend on the context.
+   */
   readonly fields?: StepsBy;
-  /** By kind of event, or by `kind member` if a member has its own steps. Also by the name of a procedure that has no event. */
+  /** The steps behind each event kind (`kind`), event field (`kind field`) or silent procedure. */
   readonly events?: StepsBy;
-  /** By `Type content`, `Type content.part`, or `Type content.part on Handled` while the sender handles that message. */
+  /**
+   * Where message fields get their values. Keys are `Type field`, `Type field.part`, or
+   * `Type field.part on Handled` if it applies only while handling that message.
+   */
   readonly contents?: Readonly<Record<string, ContentRule>>;
-  /** By role: its part of the rule for a tick. */
+  /** The steps of `on_tick` that apply to each role. */
   readonly ticks?: StepsBy;
-  /** By the `word` of a mutation, unless that is the name of a procedure or a step in its section. */
+  /** The steps for a mutation's `word`, if that word doesn't itself name a procedure or step. */
   readonly places?: StepsBy;
-  /** The steps of the loop that deliver messages and let the nodes tick, and the step with which a leader takes a command. */
+  /** The steps that deliver messages, tick the nodes, and hand a command to the leader. */
   readonly loop?: Readonly<Record<"deliver" | "tick" | "command", readonly RuleId[]>>;
-  /** The order in which a broadcast goes to the peers. */
+  /** The steps that define the order in which a broadcast goes to the peers. */
   readonly broadcast?: readonly RuleId[];
-  /** Where a leader gives up its role. Absent if it may do so without a message. */
+  /** The steps in which a leader steps down. Absent if it may do so without a message. */
   readonly resigning?: readonly RuleId[];
-  /** The step before every handler, which applies if a message has a newer term than its receiver. */
+  /** The step that runs before any handler if a message has a newer term than its receiver. */
   readonly newer?: readonly RuleId[];
 }
 
 /** Where a value in a message comes from, if not from the step that sends it. */
 export interface ContentRule {
   readonly steps: readonly RuleId[];
-  /** The step that passes the value on, if that isn't the one that sends the message. */
+  /** The steps that copy the value into the message, if they aren't the ones that send it. */
   readonly passed?: readonly RuleId[];
-  /** Whether the sender's dump has the value. If the dumped value is correct, the program follows this rule. */
+  /** Set if the value is also in the sender's dump, so a correct dump clears these steps. */
   readonly isDumped?: true;
-  /** The hidden column with the value. It tells which rule set the value last. */
+  /** The hidden trace column that holds the value, for finding the rule that last set it. */
   readonly column?: string;
 }
 
@@ -49,29 +58,28 @@ export function stepsIn(page: string) {
   return (...anchors: string[]): RuleId[] => anchors.map((anchor) => `${page}#${anchor}` as const);
 }
 
-/** A paragraph, an item of a list, a row of a table or a block of code. */
+/** A paragraph, list item, table row or code block in the specification. */
 export interface RuleStep {
   readonly id: RuleId;
   /** The text in the specification, with its number and line breaks, but without links. */
   readonly text: string;
   readonly isCode?: true;
-  /** The step that it is listed under. */
+  /** The step that this one is nested under. */
   readonly parent?: RuleId;
-  /** The procedures that it calls. */
   readonly calls?: readonly RuleId[];
-  /** The fields of a node's state that it names. */
+  /** The node fields that the step mentions. */
   readonly names?: readonly string[];
-  /** The known bugs that break it, as `LAB-BUG`. */
+  /** The known bugs that break the step, as `LAB-BUG`. */
   readonly bugs?: readonly string[];
-  /** Whether it has a condition, and whether that may end the rule. */
+  /** `if` for a conditional step; `stop` if the condition may also end the rule. */
   readonly condition?: "if" | "stop";
 }
 
 export interface Rule {
   readonly id: RuleId;
-  /** As reports name it: `LAB.md, "Node state"`. */
+  /** The section as reports cite it: `LAB.md, "Node state"`. */
   readonly section: string;
-  /** The steps of a `section` stand alone. Those of the other kinds run in order. */
+  /** The steps of a `section` are independent. Those of the other kinds run in order. */
   readonly kind: "section" | "sequence" | "procedure" | "handler";
   /** For a handler: the introduction that explains its message. */
   readonly lead?: string;

@@ -3,17 +3,19 @@ import { isIntegerType } from "../../dumps/layout/numbers.ts";
 import { ascii } from "../../dumps/layout/value.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
 
-/** Runbook rows that precede each lab's own: for submissions that aren't dumps, and integers in the wrong byte order. */
+/**
+ * The runbook rows that precede each lab's own. They detect submissions that aren't dumps,
+ * truncated dumps and reversed byte order.
+ */
 
 const NOT_A_DUMP = "not-a-dump";
 const SENT_PREFIX = "sent-";
 
-/** Whether the row with this id says that the submission isn't a dump. */
 export function isNotADumpRow(id: string): boolean {
   return id === NOT_A_DUMP || id.startsWith(SENT_PREFIX);
 }
 
-/** A row for submissions whose first bytes show that they aren't dumps. */
+/** Builds a row that recognises a submission that isn't a dump by its first bytes. */
 function notADump(what: string, where: string, culprit: string, pattern: RegExp): RunbookRow {
   return {
     id: SENT_PREFIX + what,
@@ -24,7 +26,7 @@ function notADump(what: string, where: string, culprit: string, pattern: RegExp)
   };
 }
 
-/** The first characters, without the zeros and the byte-order mark of UTF-16, which PowerShell writes. */
+/** Decodes the first bytes for matching. Strips the zeros and BOM of PowerShell's UTF-16. */
 function beginningOf(head: Uint8Array): string {
   const isMarked = (head[0] === 0xff && head[1] === 0xfe) || (head[0] === 0xfe && head[1] === 0xff);
   const rest = isMarked ? head.subarray(2) : head;
@@ -41,18 +43,18 @@ function isReversed({ type, expected, actual }: DivergenceSite): boolean {
   );
 }
 
-/** Whether a text is the expected one with a few wrong characters. */
+/** Whether at least half of the field's bytes are correct. */
 function isMisspelt({ expected, actual }: DivergenceSite): boolean {
   const agreeing = expected.filter((byte, i) => byte === actual[i]).length;
   return agreeing * 2 >= expected.length;
 }
 
-/** Whether the magic comes at the beginning of a later line. */
+/** Whether the magic starts a later line, after some other output. */
 function hasLineBeforeMagic({ kind, head, expected }: DivergenceSite): boolean {
   return kind === "magic" && ascii(head).includes(`\\x0a${ascii(expected)}`);
 }
 
-/** Whether the bytes after the expected dump are a line's end, and nothing else. */
+/** Whether only a line ending follows the expected dump. */
 export function endsWithNewline(place: DivergenceSite): boolean {
   const extra = place.actual_size_bytes - place.expected_size_bytes;
   return extra <= 2 && place.actual.every((byte) => byte === 0x0a || byte === 0x0d);

@@ -1,30 +1,35 @@
 /**
- * Selects the source code of a lab's simulation. Each mutation of it is a hypothesis about a wrong program (src/labs/mutations).
- * Only the build reads this. Paths are relative to src/.
+ * Selects the simulation code to mutate. Each mutation is a hypothesis about a wrong program
+ * (src/labs/mutations). Only the build reads this. Paths are relative to src/.
  */
 export interface SimulationSources {
-  /** The module of the cluster. Its imports from the kernel, labs/cluster and the lab's folder are included. */
+  /**
+   * The entry module. Its imports from the kernel, labs/cluster and the lab's folder are included.
+   */
   readonly cluster: string;
-  /** Imported modules that aren't a part of the simulation, for example names of messages. */
+  /** Imported modules to exclude, such as message names. */
   readonly apart: readonly string[];
   /** In these modules, only the listed functions and constants are mutated. */
   readonly only: Readonly<Record<string, readonly string[]>>;
-  /** Functions, classes and constants that aren't rules, for example for memory management. They aren't mutated. */
+  /** Functions, classes and constants that aren't mutated, such as memory management. */
   readonly except: readonly string[];
   /**
-   * Names that don't belong to a rule, for example observers and work limits. Statements that use them aren't mutated, nor are
-   * conditions that use them, with their branches.
+   * Names unrelated to the rules, such as observers and work limits. A statement that uses one
+   * isn't mutated, and neither is a condition that uses one, or its branches.
    */
   readonly beside: readonly string[];
   /**
-   * Code that only our simulation has, so other programs are unlikely to get it wrong: functions that calculate with halves of
-   * 64-bit numbers, constants for memory offsets, and the modules and methods that store messages.
+   * Code specific to Assay's implementation, which other programs are unlikely to get wrong in the
+   * same way: arithmetic on 32-bit halves, memory offsets, and message storage.
    */
   readonly own: {
     readonly halves: readonly string[];
     readonly memory: readonly string[];
     readonly messages: readonly string[];
   };
-  /** The constant with the correct rules. Conditions that only test a rule aren't mutated, but the rule is. */
+  /**
+   * The constant that holds the correct rules. Its values are mutated, rather than the conditions
+   * that test them.
+   */
   readonly rules: string;
 }

@@ -1,28 +1,30 @@
 import { AUTO } from "./auto_data.ts";
 import type { Bug, BugVariant } from "./bug.ts";
 
-/** A scenario of a suite: its parameters as text, and the hashes and size of the expected dump. */
+/** A suite's scenario: its parameters as strings, and the expected hashes and dump size. */
 export interface SuiteScenario {
   /** Stable and unique in the lab. Several suites may contain the scenario. */
   readonly id: string;
   readonly title: string;
   readonly parameters: Readonly<Record<string, string>>;
-  /** The hash of the final dump. */
+  /** The SHA-256 of the final dump. */
   readonly sha256: string;
   readonly size_bytes: number;
   /**
-   * SHA-256 of the whole output of `--digests`: for each step a line with its number from 0, a space and 64 hex digits in lower case.
-   * It covers every state of the run. No lab publishes it, so it is computed.
+   * The SHA-256 of the whole `--digests` output, which covers every state of the run. Each line has
+   * the step (from 0), a space and 64 lower-case hex digits. The course doesn't publish this hash,
+   * so Assay computes it.
    */
   readonly digests_sha256: string;
 }
 
-/** A scenario as the lab has published it. */
+/** A scenario as the course published it. */
 export type PublishedScenario = Omit<SuiteScenario, "digests_sha256">;
 
 /**
- * The effect of known bugs on a suite. By the bug's id, a text for each of its variants, with a character for each scenario. `.`
- * means a correct dump: the scenario doesn't detect the bug. In the same scenario, equal characters mean equal dumps.
+ * Which scenarios of a suite detect which known bugs. Maps a bug id to one string per variant, with
+ * one character per scenario. `.` means that the dump is correct despite the bug. Within a
+ * scenario, equal characters mean equal dumps.
  */
 export type Kills = Readonly<Record<string, readonly string[]>>;
 
@@ -31,7 +33,7 @@ export const SURVIVES = ".";
 /** How many mutations of the lab's simulation a suite detects. */
 export interface MutationScore {
   readonly tried: number;
-  /** Mutations that affect a dump or the digests in any suite or in a random scenario. The score is relative to these. */
+  /** The score's denominator: mutations that affect a dump or digest in any scenario tried. */
   readonly seen: number;
   /** Mutations that affect a final dump of the suite. */
   readonly by_dump: number;
@@ -49,29 +51,28 @@ export interface EarlierVersion {
   readonly size: number;
 }
 
-/** Scenarios that are run together. */
 export interface Suite {
   readonly id: string;
   /** Changes whenever a scenario is added, removed or changed. */
   readonly version: string;
   readonly earlier?: readonly EarlierVersion[];
   readonly title: string;
-  /** Whether the lab has published the hashes. Otherwise they were computed by the specification. */
+  /** Whether the course published the hashes. Otherwise Assay computed them. */
   readonly is_published: boolean;
   readonly scenarios: readonly SuiteScenario[];
   readonly kills: Kills;
-  /** The ids of its scenarios whose expected dump is also the wrong dump that a known bug gives in a published scenario. */
+  /** The scenarios whose expected dump equals a known bug's dump in a published scenario. */
   readonly ambiguous?: readonly string[];
   /** Null if the mutations haven't been tried on the suite. */
   readonly mutation: MutationScore | null;
 }
 
-/** Whether this is the suite for programs that only know the published flags. */
+/** Whether this is the suite for programs that support only the published flags. */
 export function isBasic({ id }: Pick<Suite, "id">): boolean {
   return id === "basic";
 }
 
-/** The suites that classify mutations, that a diagnosis suggests scenarios from, and that a proof covers: all but `basic`. */
+/** Returns the suites used for classifying mutations and for diagnosis: all but `basic`. */
 export function diagnosticSuites(suites: readonly Suite[]): Suite[] {
   return suites.filter((suite) => !isBasic(suite));
 }
@@ -79,7 +80,7 @@ export function diagnosticSuites(suites: readonly Suite[]): Suite[] {
 /** Maps former ids of suites to their current ids. */
 const OLDER_IDS: Readonly<Record<string, string>> = { complete: "catalogue" };
 
-/** Finds a suite by its id or a former one. The result has the id that was asked for. Returns null if there is none. */
+/** Finds a suite by its current or former id, or returns null. The result has the requested id. */
 export function suiteById(suites: readonly Suite[], id: string): Suite | null {
   const now = Object.hasOwn(OLDER_IDS, id) ? OLDER_IDS[id] : id;
   const match = suites.find((suite) => suite.id === now);
@@ -88,8 +89,8 @@ export function suiteById(suites: readonly Suite[], id: string): Suite | null {
 }
 
 /**
- * Finds the earlier version of a suite whose scenarios are exactly `ids`, such as one that a user saved; otherwise returns the
- * current version. Ids that aren't in the suite are ignored.
+ * Returns the earlier version of a suite whose scenarios are exactly `ids`, as in a list that a
+ * user saved, or else the current version. Ignores ids that aren't in the suite.
  */
 export function versionWith(suite: Suite, ids: ReadonlySet<string>): Suite {
   const { scenarios, earlier = [] } = suite;
@@ -115,7 +116,7 @@ export interface ListedSuite {
   readonly alias_of?: string;
 }
 
-/** The suites, followed by an alias for each former id, so that programs that look for a former id still find it. */
+/** Lists the suites plus an alias for each former id, so that older clients still find them. */
 export function withOlderIds(suites: readonly Suite[]): ListedSuite[] {
   const older = Object.entries(OLDER_IDS).flatMap(([id, alias_of]) => {
     const suite = suiteById(suites, id);
@@ -124,12 +125,12 @@ export function withOlderIds(suites: readonly Suite[]): ListedSuite[] {
   return withBasicLast([...suites.map((suite) => ({ suite })), ...older]);
 }
 
-/** The order of lists in JSON, whose readers may rely on the positions of the other suites. */
+/** Moves `basic` to the end, because JSON clients may rely on the other suites' positions. */
 export function withBasicLast(suites: readonly ListedSuite[]): ListedSuite[] {
   return suites.toSorted((a, b) => Number(isBasic(a.suite)) - Number(isBasic(b.suite)));
 }
 
-/** The scenarios of each suite that aren't in an earlier one, for lists that name each scenario once. */
+/** Maps each suite to its scenarios that no earlier suite has, so that each is listed once. */
 export function distinctSuiteScenarios(
   suites: readonly Suite[],
 ): ReadonlyMap<Suite, readonly SuiteScenario[]> {
@@ -144,8 +145,8 @@ export function distinctSuiteScenarios(
 }
 
 /**
- * The ids that `idsOf` returns for the suites, each once. `thorough` is only used if the others give none, because it contains them and
- * many more.
+ * Collects `idsOf` over the suites, without duplicates. Falls back to `thorough` only if the other
+ * suites yield nothing, because it is much larger.
  */
 export function idsPreferringSmallSuites(
   suites: readonly Suite[],
@@ -159,12 +160,12 @@ export function idsPreferringSmallSuites(
   return [...new Set(ids)];
 }
 
-/** Whether the bug's effect on the suite is known. It isn't for transport bugs. */
+/** Whether the suite records the bug's effect. It doesn't for transport bugs. */
 export function isKnownTo({ kills }: Suite, bug: string): boolean {
   return Object.hasOwn(kills, bug);
 }
 
-/** The bug's effect on the suite, a row for each variant; empty if unknown. */
+/** Returns the bug's rows in {@link Kills}, one per variant; empty if unknown. */
 function rowsOf(suite: Suite, bug: string): readonly string[] {
   return isKnownTo(suite, bug) ? (suite.kills[bug] ?? []) : [];
 }
@@ -198,7 +199,7 @@ export function failingScenariosOf(suite: Suite, bug: string): FailingScenarios 
   return { always, sometimes };
 }
 
-/** The scenarios in which each of these bugs gives different bytes, whatever its variant. */
+/** Lists the scenarios in which no two of these bugs give the same dump, in any variant. */
 export function distinguishingScenarios(suite: Suite, bugs: readonly string[]): readonly string[] {
   if (!bugs.every((bug) => isKnownTo(suite, bug))) return [];
   return suite.scenarios.flatMap(({ id }, column) => {
@@ -216,7 +217,6 @@ export function isRuledOut(suite: Suite, { id }: Bug, passed: ReadonlySet<string
   return rows.length > 0 && rows.every(isCaught);
 }
 
-/** The first suite that detects all variants of the bug; null if there is none. */
 export function firstSuiteDetecting(suites: readonly Suite[], bug: Bug): Suite | null {
   const match = diagnosticSuites(suites).find((suite) => {
     const all = new Set(suite.scenarios.map(({ id }) => id));
@@ -225,12 +225,15 @@ export function firstSuiteDetecting(suites: readonly Suite[], bug: Bug): Suite |
   return match ?? null;
 }
 
-/** The name of the first suite that detects the bug, which may be `auto`; null if there is none. */
+/** Returns the name of the first suite that detects the bug, possibly `auto`; null if none does. */
 export function nameOfSuiteDetecting(suites: readonly Suite[], bug: Bug): string | null {
   return bug.auto_flags ? AUTO : (firstSuiteDetecting(suites, bug)?.id ?? null);
 }
 
-/** The scenarios of that suite that detect the bug, for example `published A C E (F in some readings)`; empty if none does. */
+/**
+ * Lists the first suite that detects the bug and its failing scenarios, such as
+ * `published A C E (F in some variants)`. Returns "" if no suite does.
+ */
 export function describeDetection(suites: readonly Suite[], bug: Bug): string {
   if (bug.auto_flags) return `${AUTO}, with ${bug.auto_flags.join(" and ")}`;
   const suite = firstSuiteDetecting(suites, bug);
@@ -241,7 +244,7 @@ export function describeDetection(suites: readonly Suite[], bug: Bug): string {
   return `${suite.id} ${always.join(" ")}${some === "" ? "" : ` (${some})`}`;
 }
 
-/** A scenario's id without the lab. Users copy ids such as `zab/A` from reports. */
+/** Strips the lab from an id such as `zab/A`, which users copy from reports. */
 export function idInLab({ id: lab }: { readonly id: string }, name: string): string {
   return name.startsWith(`${lab}/`) ? name.slice(lab.length + 1) : name;
 }

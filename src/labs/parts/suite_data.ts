@@ -5,9 +5,9 @@ export interface SuiteData {
   /** The `digests_sha256` of each published scenario, by id. */
   readonly listings: Readonly<Record<string, string>>;
   readonly catalogue: GeneratedSuiteData;
-  /** The suite also contains the published scenarios and those of `catalogue`, which aren't repeated here. */
+  /** Only the additional scenarios: the suite also includes the published and `catalogue` ones. */
   readonly thorough: GeneratedSuiteData;
-  /** {@link Kills} for all scenarios in the order of the suites, with spaces between the variants of a bug. */
+  /** {@link Kills} for all scenarios in suite order, with spaces between a bug's variants. */
   readonly kills: Readonly<Record<string, string>>;
   /** {@link Suite.ambiguous} for all suites, with spaces between the ids. */
   readonly ambiguous: string;
@@ -15,19 +15,21 @@ export interface SuiteData {
   readonly mutation: MutationScoreData | null;
 }
 
-/** A generated suite. */
 export interface GeneratedSuiteData {
   readonly version: string;
-  /** How many of these scenarios each earlier version had. Users have saved them. */
+  /** The number of scenarios in each earlier version, which users may have saved. */
   readonly earlier?: Readonly<Record<string, number>>;
-  /** Each as `id size_bytes sha256 digests_sha256 parameters title`, the parameters as in a query. */
+  /**
+   * Each is `id size_bytes sha256 digests_sha256 parameters title`, with a query string for the
+   * parameters.
+   */
   readonly scenarios: readonly string[];
 }
 
-/** The suite of a new lab until `npm run suites` has generated one. No other suite may be empty. */
+/** A new lab's placeholder until `npm run suites` has run. No other suite may be empty. */
 export const UNGENERATED_SUITE = { version: "0", scenarios: [] } as const;
 
-/** The data of a new lab. */
+/** A new lab's placeholder data. */
 export const EMPTY_SUITE_DATA: SuiteData = {
   listings: {},
   catalogue: UNGENERATED_SUITE,
@@ -42,13 +44,13 @@ export interface MutationScoreData {
   readonly tried: number;
   readonly seen: number;
   readonly random: number;
-  /** By suite: `by_dump by_listing`. */
+  /** Each suite's counts, as the string `by_dump by_listing`. */
   readonly shown: Readonly<Record<string, string>>;
-  /** The `by_scenario` of all suites together, in the form of a query. */
+  /** The `by_scenario` counts of all suites, as one query string. */
   readonly by_scenario: string;
 }
 
-/** The suites of a lab: `published` if it has published hashes, `catalogue`, `basic` if given, and `thorough` once it has been generated. */
+/** Builds a lab's suites: `catalogue`, plus `published`, `basic` and `thorough` if it has them. */
 export function suitesOf(
   published: readonly PublishedScenario[],
   { listings, catalogue, thorough, kills, ambiguous, mutation }: SuiteData,
@@ -153,7 +155,7 @@ export function sliceKills(kills: SuiteData["kills"], from: number, until: numbe
   );
 }
 
-/** Null if the suite is newer than the results. */
+/** Extracts one suite's mutation score. Returns null if the suite hasn't been scored yet. */
 function scoreOf(
   { tried, seen, shown, random, by_scenario }: MutationScoreData,
   { id, scenarios }: Pick<Suite, "id" | "scenarios">,

@@ -1,6 +1,9 @@
 import type { Misreading } from "./bug.ts";
 
-/** The tick in which a timer expires that a node set in tick `start`. Called in every tick, `now`, in which the timer may expire. */
+/**
+ * Returns the tick in which a timer set in tick `start` expires. It is called in every tick (`now`)
+ * in which the timer could expire.
+ */
 export type DeadlineRule = (timer: string, node: number, start: number, now: number) => number;
 
 /** A timer that a program set in tick `start`, and that expired `ticks` later. */
@@ -12,13 +15,13 @@ export interface TimerSample {
 }
 
 export interface WrongConstant {
-  /** In words: `heartbeat interval`. */
+  /** The constant's name in messages, such as `heartbeat interval`. */
   readonly name: string;
   readonly expected: number;
   readonly actual: number;
 }
 
-/** Wrong timer constants. A lab can't list these misreadings, because any value is possible, so the id holds the values. */
+/** A set of wrong timer constants. A lab can't list all possible values, so the id encodes them. */
 export interface TimerMisreading extends Misreading {
   readonly constants: readonly WrongConstant[];
 }
@@ -33,13 +36,16 @@ export interface TimerFit {
 }
 
 export interface TimerConstants {
-  /** Wrong constants that reproduce all samples, the likeliest first. `values` are the scenario's parameters. */
+  /**
+   * Finds wrong constants that reproduce all samples, likeliest first. `values` are the scenario's
+   * parameters.
+   */
   fit(values: object, samples: readonly TimerSample[]): TimerFit[];
-  /** Null if the id doesn't name wrong constants. */
+  /** Decodes the wrong constants in a misreading's id. Returns null for any other id. */
   misreading(id: string): TimerMisreading | null;
 }
 
-/** `your heartbeat interval is 40, not 50` */
+/** Formats wrong constants, as in `your heartbeat interval is 40, not 50`. */
 export function describeConstants(constants: readonly WrongConstant[]): string {
   return constants
     .map(({ name, expected, actual }) => `your ${name} is ${actual}, not ${expected}`)

@@ -1,20 +1,20 @@
 import type { PeerSet } from "../kernel/peer_set.ts";
 import type { ScopeColumn, ScopeValue } from "../lab.ts";
 
-/** Helpers that declare the columns of a trace and format their values, the same in every lab. */
+/** Helpers for declaring trace columns and formatting their values consistently across labs. */
 
 const NOBODY = "none";
 
-/** The nodes of a set, in ascending order: `0 2`. */
+/** Formats a set of nodes in ascending order: `0 2`. */
 export function formatNodeSet(set: PeerSet, nodes: number): string {
   if (set.size === 0) return NOBODY;
-  // Avoid arrays here: a trace may do this for 64 nodes in thousands of steps.
+  // Avoid allocating an array: a trace may format 64 nodes in each of thousands of steps.
   let text = "";
   for (let id = 0; id < nodes; id++) if (set.has(id)) text += text === "" ? id : ` ${id}`;
   return text;
 }
 
-/** The known values by node, for example `0:3 2:1`. */
+/** Formats one value per node, such as `0:3 2:1`, skipping those for which `text` returns null. */
 export function formatByNode(values: Int32Array, text: (value: number) => string | null): string {
   let all = "";
   for (let id = 0; id < values.length; id++) {
@@ -24,7 +24,6 @@ export function formatByNode(values: Int32Array, text: (value: number) => string
   return all === "" ? NOBODY : all;
 }
 
-/** A node's id, or `none`. */
 export function formatNodeId(id: number): string {
   return id < 0 ? NOBODY : String(id);
 }
