@@ -11,30 +11,34 @@ interface VoteReply {
   readonly isYes: boolean;
 }
 
-/** Reads candidacies from a lab's states and messages. An election's "number" is its term or ballot. */
+/** Reads candidacies from a lab's states and messages. A "number" is a term or ballot. */
 export interface CandidacyAdapter extends CandidacyTexts {
   readonly leading: string;
   readonly candidateRole: string;
-  /** The node's current number, for example `4` or `2.1`. */
+  /** Returns the node's current term or ballot, such as `4` or `2.1`. */
   numberOf(row: Row): string;
-  /** The term or ballot of a vote request; null for other messages. */
+  /** Returns the term or ballot of a vote request; null for other messages. */
   requestIn(message: MessageArrival): string | null;
   /** Reads the reply to a vote request; null for other messages. */
   replyIn(message: MessageArrival): VoteReply | null;
-  /** The sender's number in a message. A higher one ends the receiver's candidacy. */
+  /**
+   * Returns the term or ballot that a message reveals. A higher one ends the receiver's candidacy.
+   */
   reportedIn(message: MessageArrival): string | null;
-  /** Whether only leaders send this message. Absent if two candidates never share a number. */
+  /** Whether only leaders send this message. Absent if candidates never share a term or ballot. */
   isFromLeader?(message: MessageArrival): boolean;
 }
 
-/** Collects candidacies in labs whose elections have numbers: the terms of Raft, the ballots of Paxos. */
+/**
+ * Collects the candidacies in a run, for labs with numbered elections: Raft terms, Paxos ballots.
+ */
 export class Candidacies implements ElectionListener {
   private readonly adapter: CandidacyAdapter;
   private readonly context: ElectionContext;
   private readonly all: Candidacy[] = [];
-  /** By node: its current candidacy. */
+  /** Each node's current candidacy. */
   private readonly open = new Map<number, Candidacy>();
-  /** By node, in the current step: the first number received that is higher than its own, or equal and from a leader. */
+  /** By node: the first term or ballot received in this step that would make it step down. */
   private readonly reported = new Map<number, string>();
 
   constructor(adapter: CandidacyAdapter, context: ElectionContext) {
@@ -52,7 +56,7 @@ export class Candidacies implements ElectionListener {
     if (event.kind === "delivered") this.recordRival(event, receiver);
   }
 
-  /** Records the message's number if it ends the receiver's candidacy or leadership. */
+  /** Records the message's term or ballot if it ends the receiver's candidacy or leadership. */
   private recordRival(message: MessageArrival, receiver: Row): void {
     const { adapter, reported } = this;
     const { to } = message;

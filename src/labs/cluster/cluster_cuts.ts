@@ -17,7 +17,7 @@ interface Values {
 
 const CUT_PARAMETERS = ["partition", "outage"];
 
-/** Cuts links of a simulated network: `partition` for the whole run, `outage` for a while. */
+/** Edits the cuts of a simulated network: `partition` is permanent, and `outage` temporary. */
 export const clusterCuts: CutPlan = {
   of: "links",
   parameters: CUT_PARAMETERS,
@@ -80,7 +80,7 @@ export const clusterCuts: CutPlan = {
   },
 };
 
-/** The cut with an earlier end; none if it would end before it begins. */
+/** Ends the cut at `at`, or drops it if it wouldn't have started by then. */
 function endedAt(cut: UserCut, at: number): UserCut[] {
   return at <= cut.from ? [] : [{ ...cut, until: at, end: at }];
 }
@@ -103,7 +103,7 @@ function restoreLink(cut: UserCut, ends: readonly number[], at: number): UserCut
   return [...endedAt(cut, at), ...(rest.length === 0 ? [] : [after])];
 }
 
-/** Adds a cut. It absorbs cuts of the same links that lie within it or end exactly where it begins. */
+/** Adds a cut, merging in any cut of the same links that lies within it or ends where it starts. */
 function addCut(userCuts: readonly UserCut[], added: UserCut): UserCut[] {
   const text = linksText(added.links);
   const same = userCuts.filter(({ links }) => linksText(links) === text);
@@ -127,7 +127,7 @@ function withCuts(scenario: CutScenario, userCuts: readonly UserCut[]): EditedSc
     partition.some((link) => link.src === src && link.dst === dst);
   const isWhole = ({ from, end }: UserCut) => from === 0 && end >= scenario.steps;
   const whole = userCuts.filter(isWhole).flatMap(({ links }) => links.filter(isPartitioned));
-  // An outage after the end of this run is kept, in case the run gets longer.
+  // Keep outages that have no effect in this run, in case the user lengthens it.
   const later = outage.filter(({ from, until }) => from >= until || from >= scenario.steps);
   const outages = userCuts.flatMap((cut) =>
     cut.links
@@ -148,7 +148,10 @@ function withCuts(scenario: CutScenario, userCuts: readonly UserCut[]): EditedSc
   return { parameters, unplugged: unpluggedText(userCuts, nodes) };
 }
 
-/** If simultaneous cuts cover every link, the links don't show which nodes were unplugged. Lists those as `tick,node,…`. */
+/**
+ * Lists unplugged nodes as `tick,node,…` where simultaneous cuts cover every link, because the
+ * links then don't identify them. Returns null if there are none.
+ */
 function unpluggedText(userCuts: readonly UserCut[], nodes: number): string | null {
   const groups = Map.groupBy(userCuts, ({ from, end }) => `${from},${end}`);
   const reported = [...groups.values()].flatMap((cuts) => {
@@ -177,7 +180,10 @@ function linksIn({ node, other, way }: Pick<NewCut, "node" | "other" | "way">, n
   );
 }
 
-/** The nodes at which to draw a cut: both ends of a single link; for several links, few nodes that touch all of them. */
+/**
+ * Chooses the nodes at which to draw a cut: both ends of a single link, or else a small set of
+ * nodes that touches every link.
+ */
 function nodesToMark(links: readonly Link[]): number[] {
   const ends = new Set(links.flatMap(({ src, dst }) => [src, dst]));
   if (ends.size <= 2) return [...ends].sort((a, b) => a - b);
@@ -196,7 +202,7 @@ function nodesToMark(links: readonly Link[]): number[] {
   return nodes.sort((a, b) => a - b);
 }
 
-/** A parameter that lists groups of numbers, each group once. */
+/** Formats a list parameter as a query entry, without duplicate tuples. Omits an empty list. */
 function formatListParameter(
   name: string,
   groups: readonly (readonly number[])[],

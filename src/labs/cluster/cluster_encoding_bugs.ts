@@ -12,7 +12,10 @@ import type { BugDefinition } from "../parts/bug.ts";
 const MAGIC = "magic";
 const ROLE = "nodes[].role";
 
-/** Mistakes in the fields that the dumps of all clusters have: the magic, roles, counts and the order of nodes. `roles` are the names. */
+/**
+ * Builds the encoding bugs for the fields that all cluster dumps share: the magic, roles, counts
+ * and node order. `roles` are the role names, by enum value.
+ */
 export function clusterEncodingBugs<C>(
   layout: Layout<C>,
   magic: string,
@@ -25,7 +28,7 @@ export function clusterEncodingBugs<C>(
     `${roles[0]} is ${first}, ${roles[1]} ${second} and ${roles[2]} ${third}.`;
 
   return {
-    /** `wrong` is the magic with another last digit. */
+    /** `wrong` is the magic with a different last digit. */
     magicDigit: (wrong: string): EncodingBug => ({
       id: "magic-digit",
       title: "The magic ends with a wrong digit",
@@ -37,7 +40,7 @@ export function clusterEncodingBugs<C>(
       variants: at(MAGIC, () => [constantText(MAGIC, wrong)]),
     }),
 
-    /** `wrong` is the magic without the part that `lacking` names. */
+    /** `wrong` is the magic without one character, which `lacking` describes. */
     magicShort: (wrong: string, lacking: string): EncodingBug => ({
       id: "magic-short",
       title: "The magic is one byte short",

@@ -10,12 +10,13 @@ import {
 } from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
-/** Further samples add no information. */
+/** More samples than this add no information. */
 const MAX_SAMPLES = 400;
 const DELAYS = 3;
 /**
- * The probability that a wrong delay matches by chance, out of PROBABILITY_SCALE. It is above one in three because short delays are
- * skipped more often than long ones: an earlier message on the link may have held the message up.
+ * The probability that a wrong delay matches by chance, out of PROBABILITY_SCALE. It exceeds 1/3
+ * because samples favour long delays: a message that may have waited for an earlier one on its link
+ * isn't sampled.
  */
 const DELAY_MATCH_PROBABILITY = 4_500;
 
@@ -27,7 +28,7 @@ interface SentMessage {
 
 type Arrival = ArrivedMessage & { readonly tick: number };
 
-/** Finds the first two messages of a tick that aren't in the order of sender and seq. */
+/** Finds the first two messages that arrive in one tick but aren't ordered by sender and seq. */
 class OrderWatcher {
   defect: Extract<FoundationDefect, { kind: "order" }> | null = null;
   private latest: Arrival | null = null;
@@ -40,15 +41,15 @@ class OrderWatcher {
   }
 }
 
-/** Watches the delays of messages, the first election timers, and the order in which the messages of a tick arrive. */
+/** Checks a program's message delays, first election timeouts and delivery order. */
 export class ClusterFoundation implements FoundationWatcher {
   private readonly seed: bigint;
   private readonly rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">;
   private readonly samples: RandomSample[] = [];
   private readonly in_flight = new Map<number, SentMessage>();
-  /** By link: when its latest message arrived. */
+  /** The tick of the last arrival on each link. */
   private readonly previous = new Map<string, number>();
-  /** The nodes whose timer may have been set again. */
+  /** The nodes whose election timer may have been reset since tick 0. */
   private readonly reached = new Set<unknown>();
   private readonly arrivals = new OrderWatcher();
   private readonly deliveries = new OrderWatcher();
@@ -73,14 +74,14 @@ export class ClusterFoundation implements FoundationWatcher {
   defect(): FoundationDefect | null {
     const defect = findGeneratorDefect(this.samples, this.seed);
     if (defect !== null) return { kind: "generator", ...defect };
-    // A loss in the wrong tick looks out of order, whatever order the program has.
+    // Ignore lost messages if their ticks are wrong, since they would always look out of order.
     return (this.areLossesOnTime ? this.arrivals : this.deliveries).defect;
   }
 
   private arrive({ tick, from, to, seq, type }: Arrival, isDelivered: boolean): void {
     const sent = this.in_flight.get(seq);
     this.in_flight.delete(seq);
-    // A message that is lost or delivered in the tick of its sending hasn't waited in the queue.
+    // Skip a message that ends in the tick in which it was sent: it was never queued.
     if (sent?.tick === tick) return;
     const arrived = { tick, from, to, seq, type };
     this.arrivals.take(arrived);
@@ -97,7 +98,7 @@ export class ClusterFoundation implements FoundationWatcher {
     this.addSample({ use: "delay", x, fits, chance: DELAY_MATCH_PROBABILITY });
   }
 
-  /** A node sets its first timer in tick 0. */
+  /** Samples a node's first election timeout, whose start is known to be tick 0. */
   private expire({ tick, node }: { readonly tick: number; readonly node: number }): void {
     if (this.reached.has(node)) return;
     this.reached.add(node);

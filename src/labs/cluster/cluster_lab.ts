@@ -9,7 +9,10 @@ import {
 import { clusterTimerConstants } from "./fit_timing.ts";
 import { clusterShortening } from "./shorter_run.ts";
 
-/** The declarations shared by all labs that use the simulated network. A command's payload is `prefix` and a number. */
+/**
+ * Returns the declarations shared by all labs that use the simulated network. Command payloads are
+ * `prefix` followed by a number.
+ */
 export function clusterLab(id: string, prefix: string) {
   return {
     id,

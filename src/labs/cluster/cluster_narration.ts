@@ -13,17 +13,17 @@ import { type Cut, cutsOf, describeCut, LinkCuts } from "./cuts.ts";
 
 /** Reads leaders and their proposals from a lab's states and events. */
 export interface LeaderAdapter {
-  /** The role of a node that leads. */
+  /** The name of the leader's role. */
   readonly leading: string;
-  /** Names the term, epoch or ballot in a leader's row: `epoch 2`. */
+  /** Formats the term, epoch or ballot in a leader's row, such as `epoch 2`. */
   reignOf(row: NodeRows[number]): string;
-  /** Whether a majority has accepted the leader's epoch. Absent if winning the election already implies that. */
+  /** Whether a majority has accepted the leader's epoch. Absent if being elected implies it. */
   isAccepted?(row: NodeRows[number]): boolean;
-  /** The command that an event proposes; null for other events. */
+  /** Returns the command that an event proposes; null for other events. */
   commandIn(event: LabEvent): string | null;
 }
 
-/** The facts needed to describe elections, besides the events and states of a run. */
+/** What describing an election needs, besides the run's events and states. */
 export interface ElectionContext {
   readonly nodes: number;
   readonly cuts: LinkCuts;
@@ -44,11 +44,10 @@ interface Leadership {
   readonly from: number;
   /** The node's state in the last step in which it led. */
   row: NodeRows[number];
-  /** The commands that it proposes. */
   readonly proposed: string[];
 }
 
-/** The narration of a lab in which nodes elect a leader over a simulated network. */
+/** Builds the narration for a lab whose nodes elect a leader over the simulated network. */
 export function clusterNarration(
   adapter: LeaderAdapter,
   createListener: ElectionListenerFactory,
@@ -64,9 +63,9 @@ class ClusterNarrator implements Narrator {
   private rows: NodeRows;
   private stepsMade = 0;
   private readonly leaders = new Map<number, Leadership>();
-  /** The commands of the current step. */
+  /** The commands proposed in the current step. */
   private proposed: { readonly node: number; readonly command: string }[] = [];
-  /** Finished leaderships. They are emitted after the elections, which matter more if there are too many episodes to list. */
+  /** Finished leaderships. They are emitted last, so that a truncated list keeps the elections. */
   private readonly ended: Episode[] = [];
 
   constructor(
@@ -96,7 +95,7 @@ class ClusterNarrator implements Narrator {
 
   step(step: number, rows: NodeRows): void {
     const { leaders } = this;
-    // The role is the first column of these labs' scopes.
+    // The role is the first trace column in these labs.
     const isLeading = (node: number) => rows[node]?.[0] === this.adapter.leading;
     for (const [node, row] of rows.entries()) {
       if (!isLeading(node)) continue;
@@ -104,7 +103,7 @@ class ClusterNarrator implements Narrator {
       if (leadership === undefined) leaders.set(node, { node, from: step, row, proposed: [] });
       else leadership.row = row;
     }
-    // A leader may still propose in the step in which it steps down.
+    // Record proposals first, since a leader may propose in the step in which it steps down.
     for (const { node, command } of this.proposed) leaders.get(node)?.proposed.push(command);
     this.proposed = [];
     for (const node of rows.keys()) {
@@ -125,7 +124,7 @@ class ClusterNarrator implements Narrator {
     for (const episode of this.ended) this.emit(episode);
   }
 
-  /** Does nothing if the node doesn't lead. */
+  /** Closes the node's leadership episode, if it has one. */
   private endLeadership(node: number, until: number, end: string): void {
     const leadership = this.leaders.get(node);
     if (leadership === undefined) return;
@@ -142,7 +141,7 @@ class ClusterNarrator implements Narrator {
     });
   }
 
-  /** The episode for a run without candidates. */
+  /** Builds the episode for a run without any election. */
   private quietEpisode(): Episode {
     const last = this.stepsMade - 1;
     return {
@@ -170,7 +169,7 @@ function episodeOfCut({ from, until, links }: Cut, steps: number, nodes: number)
   };
 }
 
-/** `no new command`, `cmd-0`, `cmd-0 and cmd-1`, `5 commands, cmd-0 to cmd-4`. */
+/** Formats commands as `no new command`, `cmd-0 and cmd-1` or `5 commands, cmd-0 to cmd-4`. */
 function describeCommands(commands: readonly string[]): string {
   if (commands.length < 3) return commands.join(" and ") || "no new command";
   return `${commands.length} commands, ${commands[0]} to ${commands.at(-1)}`;

@@ -4,7 +4,7 @@ import type { U64 } from "../../base/u64.ts";
 import type { Link, Outage } from "../kernel/links.ts";
 import { type Parameter, tuples, u32, u64, type Values } from "../parts/parameter_types.ts";
 
-/** The parameters of a cluster over the simulated network, with defaults applied. */
+/** The parameters of a cluster on the simulated network, with defaults applied. */
 export interface ClusterParameters {
   readonly seed: U64;
   readonly nodes: number;
@@ -87,7 +87,7 @@ export function commandsIn({ proposals, request = [] }: ClusterParameters): numb
   return proposals + request.length;
 }
 
-/** Applies defaults and checks rules that involve several parameters. Throws a Problem that lists all violations. */
+/** Applies defaults and validates the links and outages. Throws a Problem that lists all errors. */
 export function resolveCluster(values: Values<typeof declaration>): ClusterParameters {
   const problems: ProblemItem[] = [];
   const { nodes, partition = [], outage = [] } = values;
@@ -130,7 +130,7 @@ function checkLinks(
   });
 }
 
-/** Partitions and outages are sets, so sort them and remove duplicates. Each request counts, in any order. */
+/** Sorts the lists. Duplicate links and outages are dropped, but duplicate requests each count. */
 export function normalizeCluster(parameters: ClusterParameters): ClusterParameters {
   return {
     ...parameters,
@@ -146,8 +146,9 @@ function distinct<T extends object>(list: readonly T[]): T[] {
 }
 
 /**
- * A scenario in which (i + 1) * rounds, which schedules the commands, exceeds 32 bits. A program that overflows proposes late
- * commands too early, and so in an earlier term. A correct program runs it in milliseconds, but takes minutes to print its digests.
+ * A scenario in which (i + 1) * rounds, which schedules the commands, exceeds 32 bits. A program
+ * that overflows proposes later commands too early, and so in an earlier term. A correct program
+ * runs it in milliseconds, but needs minutes to print its digests.
  */
 export const OVERFLOW_SCENARIO: ReadonlyMap<string, string> = new Map([
   ["seed", "1"],

@@ -5,8 +5,8 @@ export const WRONG_HEARTBEATS = "Heartbeats aren't sent when they are due";
 const WRONG_TIMER = "The election timer expires in the wrong tick";
 
 /**
- * Describes the shared parts of a cluster. `arrival` is the section about the arrival of messages. `fields` are the fields of a node's
- * state with a number as their initial value.
+ * Describes the simulation code that all clusters share. `arrival` is the specification section on
+ * message arrival, and `fields` are the node fields with a numeric initial value.
  */
 export function clusterPlaces(lab: string, arrival: string, fields: readonly string[]): Places {
   const arrives: RulePlace = {
@@ -113,7 +113,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
 }
 
-/** Adds the descriptions of broken rules that all clusters share to a lab's own. */
+/** Adds the symptoms that all clusters share to a lab's own. */
 export function clusterRules(labRules: BrokenRules): BrokenRules {
   return {
     start_election: "A node starts its election incorrectly",

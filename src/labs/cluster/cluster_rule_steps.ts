@@ -15,8 +15,8 @@ export function clusterLoopSteps(lab: string) {
 }
 
 /**
- * Maps each `word` of `clusterPlaces`, and the `where` of a misreading, to steps of the specification. `set` names a node field that
- * holds a set, and `arrival` is the lab's own step for the delay of a message.
+ * Maps each `word` in `clusterPlaces`, and each misreading's `where`, to specification steps. `set`
+ * is a node field that holds a set, and `arrival` is the lab's step for message delays.
  */
 export function clusterPlaceSteps(lab: string, set: string, arrival: readonly RuleId[] = []) {
   const steps = stepsIn(lab);

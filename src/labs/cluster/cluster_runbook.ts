@@ -3,12 +3,12 @@ import { EXTRA_BYTES, endsWithNewline } from "../parts/runbook.ts";
 
 /** Runbook rows for labs whose dump is a list of nodes. */
 
-/** Returns a predicate: whether the first difference is in a field of one of these kinds. */
+/** Returns a predicate that matches a first difference in any of these field kinds. */
 export function matchKinds(...list: readonly string[]) {
   return ({ kind }: DivergenceSite): boolean => list.includes(kind);
 }
 
-/** How much higher the submitted u32 is. Negative if it is lower, 0 for other fields. */
+/** Returns the submitted u32 minus the expected one, or 0 if the field isn't a u32. */
 export function excess({ type, expected, actual }: DivergenceSite): number {
   if (type !== "u32le" || expected.length !== 4 || actual.length !== 4) return 0;
   return numberOf(actual) - numberOf(expected);
@@ -18,7 +18,7 @@ function numberOf(bytes: Uint8Array): number {
   return bytes.reduceRight((number, byte) => number * 256 + byte, 0);
 }
 
-/** The advice for a number that grows with each election, such as an epoch, if it is too high. */
+/** Builds the advice for an epoch or similar election counter that is too high. */
 export function tooManyElections(
   subject: string,
   isInField: (place: DivergenceSite) => boolean,
@@ -29,7 +29,7 @@ export function tooManyElections(
   };
 }
 
-/** Only zab has published this row. */
+/** Takes `source` because the course publishes this row for only one of the labs. */
 export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {
     id: "node_count",

@@ -2,8 +2,8 @@ import type { TimerForm } from "../parts/events.ts";
 import { deadlinesWith, EXPECTED_TIMING } from "./timing.ts";
 
 /**
- * The two timers of a cluster with a leader. `deadline` names the column with the election deadline; `election` and `heartbeat`
- * describe when each timer fires.
+ * Declares a node's election and heartbeat timers. `deadline` is the trace column with the election
+ * deadline; `election` and `heartbeat` describe when each timer fires.
  */
 export function clusterTimers(deadline: string, election: string, heartbeat: string): TimerForm[] {
   const section = "on_tick";

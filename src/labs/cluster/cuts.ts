@@ -1,3 +1,11 @@
+/**
+ * Converts a scenario's one-way link faults into the cuts that a user would describe.
+ *
+ * Links are first grouped by start and end. Within a group, a node that loses all its links becomes
+ * an unplugged node, and the remaining links become a split or separate link cuts. Finally, cuts
+ * that an unplugged node already covers are dropped.
+ */
+
 import { joinList, nounWithIds } from "../../base/text/lists.ts";
 import type { Link, Outage } from "../kernel/links.ts";
 
@@ -8,28 +16,28 @@ export interface Cut {
   readonly links: readonly Link[];
 }
 
-/** A cut as a user would describe it: a node is unplugged, the cluster is split, or a link is cut. */
+/** A cut as a user would describe it: an unplugged node, a split cluster or a broken link. */
 export interface UserCut extends Cut {
-  /** The nodes that it unplugs: nothing that they send or are sent arrives. Empty for a split or a single link. */
+  /** The nodes that lose all messages in both directions. Empty for a split or a single link. */
   readonly unplugged: readonly number[];
   /** The configured end, which may lie after the run. */
   readonly end: number;
 }
 
-/** A node that is unplugged from a tick on. */
+/** A node that is unplugged starting in tick `from`. */
 export interface UnpluggedNode {
   readonly from: number;
   readonly node: number;
 }
 
-/** A sentence names up to this many links one by one. */
+/** A description lists up to this many links individually. */
 const MAX_NAMED_LINKS = 6;
-/** Up to this many links with the same start and end become separate cuts. */
+/** Simultaneous faults between up to this many pairs of nodes become separate cuts. */
 const MAX_SEPARATE_LINKS = 3;
 
 /**
- * A scenario's cuts, sorted by start. A partition lasts for the whole run. Links with the same start and end are grouped into
- * unplugged nodes, splits and single links. If every link is cut, any node could be an unplugged one, so `chosen` names them.
+ * Lists a scenario's cuts, sorted by start. If every link is cut, the links don't show which nodes
+ * the user unplugged, so `chosen` supplies them.
  */
 export function cutsOf(
   { partition = [], outage = [] }: { partition?: readonly Link[]; outage?: readonly Outage[] },
@@ -60,7 +68,6 @@ export function cutsOf(
     .sort((a, b) => a.from - b.from || a.until - b.until);
 }
 
-/** All links of a node. */
 export function linksOf(node: number, nodes: number): Link[] {
   return linksBetween(
     [node],
@@ -68,7 +75,7 @@ export function linksOf(node: number, nodes: number): Link[] {
   );
 }
 
-/** The links between two sides, in both directions. */
+/** Lists the links between two groups of nodes, in both directions. */
 export function linksBetween(side: readonly number[], others: readonly number[]): Link[] {
   return side.flatMap((a) =>
     others.flatMap((b) => [
@@ -78,7 +85,7 @@ export function linksBetween(side: readonly number[], others: readonly number[])
   );
 }
 
-/** Whether a cut is redundant: each of its links touches a node that `other` unplugs for the whole time. */
+/** Whether a cut is redundant: all its links touch nodes that `other` unplugs throughout. */
 function isWithin({ from, until, links, unplugged }: UserCut, other: UserCut): boolean {
   return (
     other.from <= from &&
@@ -113,7 +120,7 @@ function splitIntoUserCuts(
     ({ src, dst }) => !unpluggedIds.includes(src) && !unpluggedIds.includes(dst),
   );
   if (unpluggedIds.length === 0) {
-    // The node counts as unplugged if its remaining links are covered by other cuts.
+    // A node also counts as unplugged if other cuts cover the rest of its links.
     const ends = [...counts.keys()].filter((id) => counts.get(id) === links.length);
     const [only, ...more] = ends.filter((id) => all.isIsolated(id, nodes, from, until));
     if (only !== undefined && more.length === 0) return [unplug(only)];
@@ -124,7 +131,7 @@ function splitIntoUserCuts(
   ];
 }
 
-/** Splits links by pair of nodes. They stay one group if they separate two sides, or if there are many. */
+/** Groups links by pair of nodes, unless they form a split or there are too many pairs. */
 function splitByNodePair(links: readonly Link[]): (readonly Link[])[] {
   if (links.length === 0) return [];
   if (sidesOf(links) !== null) return [links];
@@ -137,11 +144,14 @@ function splitByNodePair(links: readonly Link[]): (readonly Link[])[] {
 interface Sides {
   readonly side: readonly number[];
   readonly others: readonly number[];
-  /** Whether the links from the others to the side are cut too. */
+  /** Whether the links from `others` to `side` are cut too. */
   readonly isBothWays: boolean;
 }
 
-/** Finds two groups of nodes such that `links` are exactly the links from one to the other, or both ways; otherwise null. */
+/**
+ * Finds two groups of nodes such that `links` are exactly the links from one to the other, or in
+ * both directions. Returns null if there are none.
+ */
 function sidesOf(links: readonly Link[]): Sides | null {
   const has = new Set(links.map(({ src, dst }) => `${src},${dst}`));
   const first = Math.min(...links.map(({ src }) => src));
@@ -157,7 +167,7 @@ function sidesOf(links: readonly Link[]): Sides | null {
   return isWhole ? { side: sorted(side), others: sorted(others), isBothWays } : null;
 }
 
-/** Describes cut links, for example `node 4 is cut off from all others`, without a full stop. */
+/** Describes cut links without a full stop, such as `node 4 is cut off from all others`. */
 export function describeCut(links: readonly Link[], nodes: number): string {
   const count = new Set(links.map(({ src, dst }) => `${src},${dst}`)).size;
   if (count === nodes * (nodes - 1)) return "every link is cut";
@@ -185,7 +195,7 @@ function describeSides({ side, others, isBothWays }: Sides, nodes: number): stri
 
 /** The ticks in which each link is cut. */
 export class LinkCuts {
-  /** By link, as `src,dst`: its cuts in order of their beginning. */
+  /** Each link's cuts, sorted by start and keyed by `src,dst`. */
   private readonly times = new Map<string, Cut[]>();
 
   constructor(cuts: readonly Cut[]) {

@@ -9,7 +9,7 @@ import type { ElectionContext } from "./cluster_narration.ts";
 export interface CandidacyTexts {
   /** The word for an election's number: `term` or `ballot`. */
   readonly noun: string;
-  /** What a candidate needs: `vote` or `promise`. */
+  /** What a candidate collects: `vote` or `promise`. */
   readonly support: string;
 }
 
@@ -18,7 +18,7 @@ export interface Candidacy {
   readonly node: number;
   readonly number: string;
   readonly from: number;
-  /** The tick in which it ends; the length of the run if it doesn't. */
+  /** The tick in which the candidacy ends, or the run's length if it never does. */
   until: number;
   readonly supporters: Set<number>;
   /** The number of granted votes that the network lost. */
@@ -26,7 +26,7 @@ export interface Candidacy {
   refusals: number;
   lostRequests: number;
   end: "won" | "timer" | "stepped down" | "run over";
-  /** If it stepped down: the term or ballot that made it do so. */
+  /** The term or ballot that made the candidate step down, if it did. */
   reported: string | null;
 }
 
@@ -35,16 +35,16 @@ interface Election {
   readonly number: string;
   readonly candidacies: readonly Candidacy[];
   readonly winner: Candidacy | null;
-  /** Why nobody wins; null if somebody does. */
+  /** Why the election has no winner; null if it has one. */
   readonly failure: { readonly kind: string; readonly words: string } | null;
 }
 
-/** This many consecutive elections that fail for the same reason become one episode. */
+/** This many consecutive elections that fail for the same reason are merged into one episode. */
 const MIN_FOLDED_ELECTIONS = 3;
 /** The longest time for a request and its reply, in ticks. */
 const ROUND_TRIP_TICKS = 2 * LONGEST_DELAY + 1;
 
-/** An episode for each election, in the order of their numbers. */
+/** Turns candidacies into election episodes, ordered by term or ballot. */
 export function describeElections(
   texts: CandidacyTexts,
   context: ElectionContext,
@@ -112,14 +112,14 @@ class ElectionDescriber {
       kind: "told",
       words: `node ${last.node} learns of ${noun} ${last.reported}`,
     };
-    // A candidacy that outlasted a round trip failed for another reason.
+    // Blame the higher term or ballot only if it came before the replies could have arrived.
     if (learns && last.until - last.from < ROUND_TRIP_TICKS) return learns;
     const unheard = candidacies.find((candidacy) => candidacy.lostSupport > 0);
     if (unheard !== undefined) {
       return { kind: "answers", words: `${support}s for node ${unheard.node} are lost` };
     }
     const { refusals, supporters } = first;
-    // The refused votes would have completed a majority. The votes of the other nodes are unknown.
+    // Blame the rejections if those votes would have completed a majority.
     if (candidacies.length === 1 && 1 + supporters.size + refusals >= majority) {
       return { kind: "refused", words: `too many nodes reject node ${first.node}` };
     }
@@ -143,7 +143,8 @@ class ElectionDescriber {
         sentences: [describeStart(candidacies)],
       };
     }
-    // Isolated nodes may use the same number much earlier or later.
+    // Keep only candidacies that overlap the winner's: an isolated node may reach the same term or
+    // ballot much earlier or later.
     const together = candidacies.filter(
       ({ from, until }) => from <= winner.until && until >= winner.from,
     );
@@ -162,7 +163,7 @@ class ElectionDescriber {
     };
   }
 
-  /** One episode for several failed elections. */
+  /** Merges consecutive failed elections into one episode. */
   foldedEpisode(streak: readonly Election[]): Episode {
     const { noun } = this.texts;
     const all = streak.flatMap(({ candidacies }) => candidacies).sort((a, b) => a.from - b.from);
@@ -208,7 +209,7 @@ function nodesOf(candidacies: readonly Candidacy[]): number[] {
   return [...new Set(candidacies.map(({ node }) => node))].sort((a, b) => a - b);
 }
 
-/** The first tick after these candidacies. The tick in which a node steps down belongs to them. */
+/** Returns the tick after the last candidacy ends, counting the tick in which a node steps down. */
 function endTickOf(candidacies: readonly Candidacy[]): number {
   return Math.max(
     ...candidacies.map(({ until, end }) => (end === "stepped down" ? until + 1 : until)),

@@ -1,4 +1,3 @@
-/** A node with an election timer. */
 export interface TimedNode {
   isTimerExpired(tick: number): boolean;
 }
@@ -10,8 +9,9 @@ export const MAX_ELECTION_TIMEOUT = 300;
 export const NEVER = 2 ** 30;
 
 /**
- * Finds the first tick in which a node's election timer has expired, by binary search with the node's own (possibly buggy) rule.
- * Assumes that an expired timer stays expired. Works on a copy of the node, because the rule caches its result.
+ * Finds the tick in which a node's election timer expires, by binary search with the node's own
+ * (possibly buggy) rule. Assumes that an expired timer stays expired. Works on a copy of the node,
+ * because the rule caches its result.
  */
 export function electionDeadline(node: TimedNode): number {
   const copy: TimedNode = Object.assign(Object.create(Object.getPrototypeOf(node)), node);

@@ -1,3 +1,11 @@
+/**
+ * Infers a program's timer constants from the timeouts in its event log.
+ *
+ * The heartbeat interval is read off directly. For the election timer, every plausible span is
+ * tried: the first sample then gives the minimum, and the other samples must agree. A fit is
+ * confirmed only if it explains more unexpected samples than it has free parameters.
+ */
+
 import { capitalise } from "../../base/text/sentences.ts";
 import {
   describeConstants,
@@ -13,9 +21,14 @@ const NAMES: readonly (readonly [keyof Timing, string])[] = [
   ["span", "election timeout range"],
 ];
 
-/** Extra samples needed to confirm a fit: one sample always fits, and a second fits by chance in a few percent of runs. */
+/**
+ * Confirming a fit takes this many samples beyond its unknowns. One sample always fits, and a
+ * second fits by chance in a few percent of runs.
+ */
 const SPARE_SAMPLES = 2;
-/** The shortest of several timers expires first, so the span may be many times as long as any sample. */
+/**
+ * The largest span to try. It may far exceed any sample, since short timers tend to expire first.
+ */
 const MAX_SPAN = { times: 20, ticks: 100_000 };
 
 /** The constants of one timer that reproduce its samples. */
@@ -25,7 +38,7 @@ type FittedConstants<K extends keyof Timing> = Pick<Timing, K> & {
   readonly wrong: number;
 };
 
-/** The timer constants of a cluster. `page` is the lab's page of the specification. */
+/** Builds the timer fitter for a cluster lab. `page` is the lab's specification page. */
 export function clusterTimerConstants(page: string): TimerConstants {
   return {
     misreading: (id) => timerMisreading(page, id),
@@ -67,7 +80,7 @@ function fitHeartbeat(samples: readonly TimerSample[]): FittedConstants<"heartbe
     : { heartbeat, unknowns: 1, wrong: samples.length };
 }
 
-/** For each span, the first sample gives the minimum, and the others test it. Fewer unknowns come first, then round numbers. */
+/** Finds each (min, span) that fits all samples, sorted by fewest unknowns, then by roundness. */
 function fitElection(
   values: object,
   all: readonly TimerSample[],
@@ -78,7 +91,7 @@ function fitElection(
   const minOf = ({ node, start, ticks }: TimerSample, span: number): number =>
     ticks - jitter(values, node, start, span);
   const unexpected = all.filter((sample) => minOf(sample, expected.span) !== expected.min);
-  // Timers that draw the same random number count once.
+  // Count timers that draw the same random number only once: they aren't independent evidence.
   const wrong = new Set(unexpected.map(({ node, start }) => node ^ start)).size;
   const longest = all.reduce((max, { ticks }) => Math.max(max, ticks), expected.span);
   const fits: FittedConstants<"min" | "span">[] = [];
@@ -86,7 +99,7 @@ function fitElection(
     const min = minOf(first, span);
     if (min < 0 || all.some((sample) => minOf(sample, span) !== min)) continue;
     const unknowns = countUnknowns(min, span);
-    // Two free values fit nearly any two samples.
+    // Require more than two samples for two unknowns, which would fit almost any two.
     if (unknowns < 2 || wrong > 2) fits.push({ min, span, unknowns, wrong });
   }
   const roundness = ({ min, span }: FittedConstants<"min" | "span">): number =>
@@ -96,7 +109,8 @@ function fitElection(
 
 function countUnknowns(min: number, span: number): number {
   const changed = Number(min !== EXPECTED_TIMING.min) + Number(span !== EXPECTED_TIMING.span);
-  // One wrong constant changes both if a program uses it for both, or subtracts it from a maximum.
+  // Count one unknown if both values may come from one constant: they are equal, or sum to the
+  // correct maximum.
   const isTied = min === span || min + span === EXPECTED_TIMING.min + EXPECTED_TIMING.span;
   return isTied ? Math.min(changed, 1) : changed;
 }

@@ -1,10 +1,10 @@
 import type { DumpObject } from "../../dumps/layout/read_dump.ts";
 import type { Leadership } from "../lab.ts";
 
-/** The number of the leader's role in every cluster's dump. */
+/** The leader role's enum value in every cluster lab's dump. */
 const LEADER = 2;
 
-/** `fields` are those of a node, besides its role, that depend on who was elected. */
+/** `fields` are the node fields, other than the role, that depend on who was elected. */
 export function clusterLeadership(...fields: readonly string[]): Leadership {
   return {
     role: "nodes[].role",

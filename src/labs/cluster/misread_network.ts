@@ -27,9 +27,9 @@ export interface NetworkVariant {
   readonly counts: "cluster" | "sender" | "link";
   /** The keys by which the messages that arrive in a tick are sorted. */
   readonly order: readonly ("src" | "dst" | "seq")[];
-  /** Whether a cut link loses the messages that arrive during the cut, or those that are sent then. */
+  /** Whether a cut drops the messages that arrive during it, or those that are sent during it. */
   readonly loses: "arriving" | "sent";
-  /** Which cuts drop a message before it gets a seq: none, partitions, or both partitions and outages. */
+  /** Which cuts drop a message before it gets a seq. `all` means partitions and outages. */
   readonly silent: "none" | "partition" | "all";
   /** Converts a random number to a delay in ticks, from 0. */
   readonly delay: Remainder;
@@ -37,7 +37,7 @@ export interface NetworkVariant {
   readonly min_gap: number;
 }
 
-/** The number of different delays. */
+/** The number of possible delays. */
 const DELAYS = 3;
 
 export const CORRECT_NETWORK: NetworkVariant = {
@@ -49,7 +49,7 @@ export const CORRECT_NETWORK: NetworkVariant = {
   min_gap: 0,
 };
 
-/** A message in flight. Its lane contains no other message. */
+/** A message in transit, with a lane (buffer) of its own. */
 interface Message {
   readonly src: number;
   readonly dst: number;
@@ -59,7 +59,7 @@ interface Message {
   readonly lane: Lane;
 }
 
-/** A network that misreads the specification. It is simple rather than fast, because it only runs to test hypotheses. */
+/** A network that misreads the specification. It only tests hypotheses, so it needn't be fast. */
 export class MisreadNetwork extends SimulatedNetwork {
   private readonly variant: NetworkVariant;
   private readonly rules: NetworkRules;
@@ -70,15 +70,15 @@ export class MisreadNetwork extends SimulatedNetwork {
   private readonly cut: Links;
   private readonly partition: Links;
   private readonly arriving = new Map<number, Message[]>();
-  /** The next seq by sender or by link, or under 0 for the cluster. */
+  /** The next seq per sender or per link. A cluster-wide counter uses key 0. */
   private readonly next = new Map<number, number>();
-  /** By link: the arrival of its previous message, in ticks. */
+  /** The arrival tick of the last message on each link. */
   private readonly previous = new Map<number, number>();
   private readonly halves = new Int32Array(2);
   private count = 0;
   private in_flight = 0;
   private now = 0;
-  /** The tick in which the message that is being delivered was sent. */
+  /** The tick in which the message now being delivered was sent. */
   private sent_tick = 0;
 
   constructor(parameters: NetworkParameters, options: NetworkOptions, variant: NetworkVariant) {

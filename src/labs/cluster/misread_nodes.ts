@@ -5,11 +5,10 @@ import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
-/** A misreading of the rules that all nodes share. An absent member means the correct rule. */
+/** A misreading of the rules that all labs' nodes share. An absent field means the correct rule. */
 export interface NodeVariant {
-  /** The size of a quorum. */
   readonly quorum?: (nodes: number) => number;
-  /** Converts a random number to the ticks that are added to an election timer. */
+  /** Converts a random number to the ticks added to the minimum election timeout. */
   readonly spread?: Remainder;
   /** Types of messages that always reset the receiver's election timer. */
   readonly signs_of_life?: readonly number[];
@@ -24,7 +23,7 @@ export interface MisreadableNode {
   isTimerExpired(tick: number): boolean;
 }
 
-/** Makes new nodes misread the specification. */
+/** Patches newly created nodes to follow a misreading. */
 export function applyNodeVariant(
   nodes: readonly MisreadableNode[],
   { quorum, spread }: NodeVariant,
@@ -44,12 +43,12 @@ export function applyNodeVariant(
   }
 }
 
-/** Resets the receiver's timer for some types of messages, and then delivers the message. */
+/** Delivers messages, first resetting the receiver's election timer for the given `types`. */
 export class TimerResettingReceiver implements Receiver {
   private readonly receiver: Receiver;
   private readonly nodes: readonly MisreadableNode[];
   private readonly types: readonly number[];
-  /** The tick in which messages arrive. */
+  /** The current tick, which the loop must update. */
   tick = 0;
 
   constructor(receiver: Receiver, nodes: readonly MisreadableNode[], types: readonly number[]) {

@@ -2,8 +2,9 @@ import type { DumpInvariant, Invariant } from "../lab.ts";
 import { dumpInvariant, findInvariant, numberIn } from "../parts/dump_invariant.ts";
 
 /**
- * Helpers that declare invariants of a cluster's dump, per node or across nodes. The `…ById` forms take their statement from
- * `invariants`. Messages name a node by its index, because its id may be wrong.
+ * Returns helpers for declaring invariants on a cluster's dump. The `…ById` forms take their
+ * statement from `invariants`. Violations refer to nodes by index, because a dumped id may be
+ * wrong.
  */
 export function nodeInvariants<N extends { readonly id: number; readonly role: number }>(
   invariants: readonly Invariant[],
@@ -22,7 +23,6 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
     });
   const statementOf = (id: string): string => findInvariant(invariants, id).statement;
   return {
-    /** Invariants of each node's id and role. */
     idAndRoleInvariants: (roles: readonly [string, string, string]): DumpInvariant[] => [
       perNode(
         "ids-ascending",
@@ -51,7 +51,10 @@ export function quorumOf(nodes: readonly unknown[]): number {
   return Math.floor(nodes.length / 2) + 1;
 }
 
-/** Reports nodes that lead the same term or epoch. `led` has each node's, or null for non-leaders; `word` is "term" or "epoch". */
+/**
+ * Reports nodes that lead the same term or epoch (`word`). `led` has the one that each node leads,
+ * or null.
+ */
 export function* findDuplicateLeaders(
   word: string,
   led: readonly (number | bigint | null)[],
@@ -65,7 +68,7 @@ export function* findDuplicateLeaders(
   }
 }
 
-/** Reports the entries of the list `name` whose command number isn't above the previous one. */
+/** Reports entries of the list `name` whose command number isn't above the previous one. */
 export function* findUnorderedCommands(
   name: string,
   entries: readonly { readonly payload: string }[],

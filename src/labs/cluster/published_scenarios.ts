@@ -1,11 +1,13 @@
 import type { PublishedScenario } from "../parts/suite.ts";
 
-/** The size and hash of a scenario's dump as published by the lab. */
 type PublishedDump = readonly [size_bytes: number, sha256: string];
 
 const E = { seed: "42", nodes: "3", rounds: "1000", proposals: "3", partition: "0,1,0,2,1,0,2,0" };
 
-/** The scenarios that all published cluster labs share. Their hashes only check the simulation; they never replace its result. */
+/**
+ * The published scenarios that all cluster labs share. Their published hashes only verify the
+ * simulation; expected dumps are always computed.
+ */
 const SCENARIOS = {
   A: ["Three nodes, five proposals", { seed: "42", nodes: "3", rounds: "1000", proposals: "5" }],
   B: ["Five nodes, twenty proposals", { seed: "7", nodes: "5", rounds: "2000", proposals: "20" }],
@@ -20,7 +22,7 @@ const SCENARIOS = {
 
 type ScenarioId = keyof typeof SCENARIOS;
 
-/** `remarks` are appended to the titles of some scenarios. */
+/** Pairs the shared scenarios with a lab's hashes. `remarks` are appended to their titles. */
 export function publishedScenarios(
   published: Readonly<Record<ScenarioId, PublishedDump>>,
   remarks: Partial<Record<ScenarioId, string>> = {},

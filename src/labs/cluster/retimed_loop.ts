@@ -6,7 +6,10 @@ import type { MisreadableNode } from "./misread_nodes.ts";
 /** The nodes of all labs have `heartbeat_due`, though some keep it private. */
 type HeartbeatNode = MisreadableNode & { heartbeat_due: number };
 
-/** Runs a cluster whose timers follow another rule. It works from outside, so that correct runs pay nothing for it. */
+/**
+ * Runs a cluster with different timer deadlines. It patches the nodes from outside, so that correct
+ * runs have no overhead.
+ */
 export class RetimedLoop {
   private readonly cluster: ClusterParts & { step(): void };
   private readonly nodes: readonly HeartbeatNode[];
@@ -14,7 +17,7 @@ export class RetimedLoop {
   /** By node: the tick in which it last set its heartbeat timer. */
   private readonly starts = new Map<number, number>();
 
-  /** The cluster must not have run yet. */
+  /** The cluster must not have run yet, because this replaces its nodes' timers. */
   constructor(cluster: RetimedLoop["cluster"], deadline: DeadlineRule) {
     this.cluster = cluster;
     this.nodes = cluster.nodes as readonly MisreadableNode[] as readonly HeartbeatNode[];
@@ -24,7 +27,10 @@ export class RetimedLoop {
     }
   }
 
-  /** During a tick, heartbeat_due is 0 or NEVER. Any other value afterwards shows that the node has set the timer. */
+  /**
+   * Runs a tick with heartbeat_due forced to 0 (due) or NEVER. Any other value afterwards means
+   * that the node reset its timer.
+   */
   step(): void {
     const { tick } = this.cluster;
     for (const node of this.nodes) {

@@ -2,7 +2,10 @@ import type { Shortening } from "../define.ts";
 import type { ClusterParameters } from "./cluster_parameters.ts";
 import { outagesText } from "./fault_plans.ts";
 
-/** Commands are spread over the run, so fewer rounds move them, unless there are none or one in each tick. Else `request` names their ticks. */
+/**
+ * Commands are spread evenly over a run, so reducing `rounds` usually moves them. When it would,
+ * they are passed as explicit `request` ticks instead.
+ */
 export const clusterShortening: Shortening<ClusterParameters> = {
   shorten({ rounds, proposals, outage, request = [] }, ticks) {
     const due = dueTicks(rounds, proposals).filter((tick) => tick < ticks);

@@ -1,7 +1,7 @@
 import { formatU64, moduloU32, type U64 } from "../../base/u64.ts";
 import { HI, LO, SplitMix64 } from "./splitmix64.ts";
 
-/** Seeded random draws for scenarios and test traffic: the same seed gives the same run. */
+/** A seeded random source for generating scenarios and test traffic reproducibly. */
 export class Draws {
   private readonly generator: SplitMix64;
 
@@ -9,14 +9,14 @@ export class Draws {
     this.generator = new SplitMix64(seed.hi, seed.lo);
   }
 
-  /** An integer 0 .. bound-1. */
+  /** Draws an integer in 0 .. bound - 1. */
   below(bound: number): number {
     const { out } = this.generator;
     this.generator.next();
     return moduloU32(out[HI] as number, out[LO] as number, bound);
   }
 
-  /** An integer minimum .. maximum. */
+  /** Draws an integer in minimum .. maximum, inclusive. */
   between(minimum: number, maximum: number): number {
     return minimum + this.below(maximum - minimum + 1);
   }
@@ -25,7 +25,7 @@ export class Draws {
     return items[this.below(items.length)] as T;
   }
 
-  /** Any u64 in decimal digits. Half of the draws are 0, a number below 100 or the largest u64, which often break programs. */
+  /** Draws a u64 in decimal. Half of the draws are edge cases: 0, below 100, or the maximum. */
   u64(): string {
     const { out } = this.generator;
     this.generator.next();
