@@ -6,7 +6,7 @@ type Numbers = Pick<KvParameters, "ops" | "replica" | "stop"> & {
   readonly cut_until: number | null;
 };
 
-/** docs/specification/kv.md, "Operations". */
+/** Describes heal() for diagnosis; see docs/specification/kv.md, "Operations". */
 export const catchUp: CatchUp = {
   procedure: "heal()",
   parameters: { replica: "replica", stop: "stop" },

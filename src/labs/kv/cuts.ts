@@ -21,7 +21,7 @@ interface ReplicaCut {
 const CUT_PARAMETERS = ["cut", "cut_from", "cut_until"];
 const REPLACED_PARAMETERS = ["workload", ...CUT_PARAMETERS, "stop"];
 
-/** The workload `partition` cuts off replicas until heal() runs (docs/specification/kv.md, "Workload"). */
+/** Edits the single cut of the `partition` workload (docs/specification/kv.md, "Workload"). */
 export const cuts: CutPlan = {
   of: "nodes",
   parameters: CUT_PARAMETERS,
@@ -95,7 +95,6 @@ function addToCut(
   return { ids: [...ids].sort((a, b) => a - b), from: time.from, until: time.until };
 }
 
-/** Refuses a second cut, because a scenario can have only one. */
 function secondCutProblem({ words, from, until }: PlannedCut): Problem {
   const detail = `${capitalise(words)} in ${describeStepRange("operation", from, until)}. A run can have only one cut, so remove that one first`;
   return new Problem("invalid-parameters", [{ parameter: "cut", detail }]);

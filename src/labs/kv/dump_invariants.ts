@@ -30,7 +30,7 @@ function perEntry(
   });
 }
 
-/** docs/specification/kv.md, "Invariants": those that can be checked on a snapshot alone. */
+/** The invariants in docs/specification/kv.md that can be checked on a snapshot alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
   dumpInvariant<Dump>(
     { id: "term-is-one", statement: "current_term is 1." },

@@ -15,7 +15,7 @@ import { byInsertion, keyNumber, layoutWithEntries } from "./map_orders.ts";
 
 const { changed, at } = layoutEditor(layout);
 
-/** Live keys sorted by the number in their name. Each number is parsed only once. */
+/** Sorts the live keys by the number in their name, parsing each number only once. */
 function byNumber(snapshot: Snapshot): Entry[] {
   return allEntries(snapshot)
     .map((entry) => ({ entry, number: keyNumber(entry) }))
@@ -23,7 +23,10 @@ function byNumber(snapshot: Snapshot): Entry[] {
     .map(({ entry }) => entry);
 }
 
-/** The entries plus tombstones for deleted keys that were once live, or with `includesDeadKeys` for the key of every Del. */
+/**
+ * Lists the entries plus a tombstone for each deleted key. With `includesDeadKeys`, that includes
+ * keys that were never put.
+ */
 function withTombstones(snapshot: Snapshot, includesDeadKeys: boolean): Entry[] {
   const { state, log, keys } = snapshot;
   const isTombstone = new Map<number, boolean>();
@@ -38,18 +41,17 @@ function withTombstones(snapshot: Snapshot, includesDeadKeys: boolean): Entry[] 
   return [...allEntries(snapshot), ...deleted].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** The layout with tombstones. `includesDeadKeys` adds tombstones for keys that weren't live when they were deleted. */
 function tombstones(includesDeadKeys: boolean): Layout<Snapshot> {
   return withEmptyValues((snapshot) => withTombstones(snapshot, includesDeadKeys));
 }
 
-/** The layout of a replica that also has the empty key, with an empty value. */
+/** The layout for a replica that also holds the empty key, with an empty value. */
 export const layoutWithEmptyKey = withEmptyValues((snapshot) => [
   { key: "", value: null },
   ...allEntries(snapshot),
 ]);
 
-/** The layout for entries whose values may be empty. */
+/** Builds a layout that writes `items`, whose values may be empty. */
 function withEmptyValues(items: (snapshot: Snapshot) => Entry[]): Layout<Snapshot> {
   return editLayout(layout, (field, kind) => {
     switch (kind) {
@@ -67,7 +69,7 @@ function withEmptyValues(items: (snapshot: Snapshot) => Entry[]): Layout<Snapsho
   });
 }
 
-/** The value's eight bytes as a text of eight characters; empty for a tombstone. */
+/** Encodes a value as a string of eight bytes, or "" for a tombstone. */
 function valueBytes({ value }: Entry): string {
   if (value === null) return "";
   const half = (word: number): number[] => [0, 8, 16, 24].map((shift) => (word >>> shift) & 0xff);

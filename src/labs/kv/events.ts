@@ -16,7 +16,7 @@ import { VALUES } from "./cluster.ts";
 import type { KvParameters } from "./parameters.ts";
 import { resolve } from "./parameters.ts";
 
-/** Further operations add no information. */
+/** Sampling more operations than this adds no information. */
 const MAX_OPERATIONS = 60;
 const DRAWS_PER_OPERATION = 3;
 
@@ -65,12 +65,15 @@ class WorkloadFoundation implements FoundationWatcher {
     this.samples.push({ use, x: this.argument(at), fits, chance });
   }
 
-  /** The argument that the stateful generator passes to splitmix64 for output number `at`. */
+  /** Returns the splitmix64 input that produces the generator's output number `at`. */
   private argument(at: number): bigint {
     return BigInt.asUintN(64, this.seed + BigInt(at) * GAMMA);
   }
 
-  /** If the correct generator gives most of the values, in any order, the numbers are correct and their use is wrong. */
+  /**
+   * Whether the correct generator yields most of the program's values in some order. If so, the
+   * numbers are right and only their use is wrong.
+   */
   private isOnlyUsageWrong(): boolean {
     const outputs = new Set<bigint>();
     for (let at = 0; at < (DRAWS_PER_OPERATION + 1) * MAX_OPERATIONS; at++) {
@@ -119,7 +122,7 @@ export const eventRules: EventRules = {
       values as Parameters<typeof resolve>[0],
     );
     if (workload !== "partition") return [];
-    // The leader is never replayed.
+    // heal() replays only followers that were cut off, never the leader (replica 0).
     const isReplayed = replica !== 0 && cut?.some(({ id }) => id === replica) === true;
     return [
       ...(step === cut_from ? [{ name: "partition()", changesDump: false }] : []),

@@ -23,7 +23,10 @@ import { runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
 import { shortening } from "./shorter_run.ts";
 
-/** The published scenarios (docs/specification/kv.md). Their hashes only check the simulation; they never replace its result. */
+/**
+ * The published scenarios (docs/specification/kv.md). Their hashes only verify the simulation;
+ * expected dumps are always computed.
+ */
 const scenarios: readonly PublishedScenario[] = [
   {
     id: "A",
@@ -41,7 +44,7 @@ const scenarios: readonly PublishedScenario[] = [
   },
 ];
 
-/** The cut is a set, so sort it. */
+/** Sorts the replicas in the cut, since their order doesn't matter. */
 function normalize(parameters: KvParameters): KvParameters {
   return { ...parameters, cut: parameters.cut?.toSorted((a, b) => a.id - b.id) };
 }

@@ -3,7 +3,7 @@ import type { Cluster } from "./cluster.ts";
 import type { Replica } from "./replica.ts";
 import { ReplicaStates } from "./replica_states.ts";
 
-/** docs/specification/kv.md, "Invariants". They hold after every operation. */
+/** The invariants in docs/specification/kv.md, which hold after every operation. */
 export const invariants: readonly Invariant[] = [
   {
     id: "state-is-replay",
@@ -22,13 +22,15 @@ export const invariants: readonly Invariant[] = [
   },
 ];
 
-/** The state after a prefix of the log: the entry that wrote each live key. The log only grows, so the replay can be continued. */
+/**
+ * An incremental replay of the log. `writers` maps each live key to the entry that last wrote it.
+ */
 interface Replay {
   replayed: number;
   readonly writers: Map<number, number>;
 }
 
-/** Checks a cluster after each operation. Call it after every operation, because some invariants compare two of them. */
+/** Checks a cluster's invariants. Call it after every operation, since some compare two states. */
 export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly states: ReplicaStates;
@@ -42,7 +44,6 @@ export class InvariantChecker {
     this.replays = cluster.replicas.map(() => ({ replayed: 0, writers: new Map() }));
   }
 
-  /** The violations after the last operation. */
   check(): BrokenInvariant[] {
     const problems: BrokenInvariant[] = [];
     for (const replica of this.cluster.replicas) {
@@ -50,7 +51,7 @@ export class InvariantChecker {
       const add = (broken: string, how: string) => problems.push([broken, `replica ${id} ${how}`]);
       if (!this.isReplay(replica))
         add("state-is-replay", "has a state that doesn't match its committed operations");
-      // By construction, each log is a prefix of the leader's unless it is too long.
+      // Checking the length is enough, because all replicas share the leader's log.
       if (log_length > this.cluster.log.length)
         add("logs-agree", `has entry ${log_length}, which the leader lacks`);
       if (commit_index > log_length)

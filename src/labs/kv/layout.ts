@@ -28,10 +28,12 @@ export interface Entry {
   readonly value: U64 | null;
 }
 
-/** The size of a value, a u64, in bytes. */
 const VALUE_BYTES = 8;
 
-/** Live keys in ascending byte order (k10 comes before k2). Each entry is created when it is written, since there may be a million. */
+/**
+ * Lists the live keys in byte order (k10 before k2). Entries are created lazily, since there may be
+ * a million.
+ */
 function entries({ state, keys, log }: Snapshot): Sequence<Entry> {
   const slots = state.inOrder();
   return {
@@ -45,13 +47,13 @@ function entries({ state, keys, log }: Snapshot): Sequence<Entry> {
   };
 }
 
-/** All entries at once, for encoding bugs. */
+/** Materialises all entries, for encoding bugs that reorder them. */
 export function allEntries(snapshot: Snapshot): Entry[] {
   const sequence = entries(snapshot);
   return Array.from({ length: sequence.length }, (_, i) => sequence.at(i) as Entry);
 }
 
-/** docs/specification/kv.md, "Snapshot". */
+/** The dump format, as specified in docs/specification/kv.md, "Snapshot". */
 export const layout: Layout<Snapshot> = [
   magic("DSEDKV20"),
   u64le("commit_index", ({ commit_index }) => commit_index),

@@ -2,9 +2,9 @@ import type { ByteChange, Layout, RepeatField } from "../../dumps/layout/layout.
 import { layoutEditor } from "../../dumps/layout/layout_bugs.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
 
-/** The orders of keys in the maps of some languages. */
+/** Simulates the key orders of some languages' maps. */
 
-/** The layout with other entries or another order. */
+/** Builds a layout that writes `items` instead of the sorted entries. */
 export function layoutWithEntries(
   items: (snapshot: Snapshot) => Entry[],
 ): readonly [Layout<Snapshot>] {
@@ -15,13 +15,13 @@ export function layoutWithEntries(
 
 export const keyNumber = ({ key }: Entry): number => Number(key.slice(1));
 
-/** The slots of the live keys in order of insertion, and the largest number of keys so far. */
+/** The live keys' slots in insertion order, and the peak number of live keys. */
 interface InsertionOrder {
   readonly slots: Iterable<number>;
   readonly max: number;
 }
 
-/** A key that is deleted and put again moves to the end. */
+/** Replays the log to find the insertion order. A key that is deleted and put again goes last. */
 function insertionOrderOf({ state, log }: Snapshot): InsertionOrder {
   const live = new Set<number>();
   let max = 0;
@@ -41,14 +41,13 @@ function entriesOf(snapshot: Snapshot, slots: Iterable<number>): Entry[] {
   return [...slots].flatMap((slot) => bySlot.get(slot) ?? []);
 }
 
-/** Live keys in order of insertion. */
 export function byInsertion(snapshot: Snapshot): Entry[] {
   return entriesOf(snapshot, insertionOrderOf(snapshot).slots);
 }
 
 const INITIAL_BUCKETS = 16;
 
-/** Live keys in the order of Java's HashMap: by bucket, then by insertion. */
+/** Sorts the live keys as Java's HashMap iterates them: by bucket, then by insertion. */
 export function byJavaHash(snapshot: Snapshot): Entry[] {
   const { slots, max } = insertionOrderOf(snapshot);
   let buckets = INITIAL_BUCKETS;

@@ -12,24 +12,26 @@ import type { Rules } from "./rules.ts";
 type Draw = "kind" | "key" | "value";
 type Part = "cut" | "heal" | "operation";
 
-/** An interpretation of docs/specification/kv.md, "Workload", correct or wrong. Draws are u64. */
+/** An interpretation of docs/specification/kv.md, "Workload", correct or wrong. Draws are u64s. */
 export interface WorkloadVariant {
-  /** The purposes of an operation's three draws, in order. */
+  /** What an operation's three random draws are used for, in order. */
   readonly draws: readonly Draw[];
-  /** The kind of an operation, 0 .. 3. */
+  /** Converts a draw to an operation kind, 0 .. 3. */
   readonly kind: (draw: bigint) => bigint;
   readonly deletes: (kind: number) => boolean;
-  /** The number of a key. If it is negative, the key's name has a minus sign. */
+  /** Converts a draw to a key number. If that is negative, the key's name has a minus sign. */
   readonly key: (draw: bigint, keys: bigint) => bigint;
-  /** The value. Its lower 64 bits are written. */
+  /** Converts a draw to a value, of which the lower 64 bits are written. */
   readonly value: (draw: bigint) => bigint;
-  /** The parts of an iteration, in order. */
+  /** The phases of an iteration, in order. */
   readonly parts: readonly Part[];
   /** What happens to an operation without a quorum. */
   readonly failed: "stays" | "is-proposed-again" | "is-withdrawn";
 }
 
-/** Negative keys are stored under substitute numbers that count down from this one. Random keys are lower. */
+/**
+ * Negative keys are stored under substitute numbers, counting down from this. Real keys are lower.
+ */
 const FIRST_SUBSTITUTE_KEY = 0xffff_ffff;
 const MODULUS = BigInt(VALUES);
 
@@ -43,7 +45,7 @@ export const CORRECT_WORKLOAD: WorkloadVariant = {
   failed: "stays",
 };
 
-/** The workload with the rules of a cluster, so that known bugs can be combined with misreadings. */
+/** Derives a workload from a cluster's rules, so that known bugs combine with misreadings. */
 function workloadOf({ kindIsHighBits, firstDeletingKind, valueIsReduced }: Rules): WorkloadVariant {
   return {
     ...CORRECT_WORKLOAD,
@@ -59,12 +61,12 @@ interface Operation {
   readonly value: U64;
 }
 
-/** A cluster that misreads the workload. It is simple rather than fast, because it only runs to test hypotheses. */
+/** A cluster that misreads the workload. It only tests hypotheses, so it needn't be fast. */
 export class MisreadCluster extends Cluster {
   private readonly variant: WorkloadVariant;
-  /** The operation to propose again. */
+  /** The operation that missed a quorum, if this variant proposes it again. */
   private failed: Operation | null = null;
-  /** Maps each negative key to its substitute number, because KeySlots can't hold negative numbers. */
+  /** Maps each negative key to its substitute number, because KeySlots can't hold negatives. */
   private readonly negative = new Map<number, number>();
 
   constructor(
@@ -76,7 +78,7 @@ export class MisreadCluster extends Cluster {
     this.variant = { ...workloadOf(this.rules), ...variant };
   }
 
-  /** The layout of snapshots. It writes negative numbers in the names of keys. */
+  /** The snapshot layout, with substitute numbers changed back to the negative keys. */
   get layout(): Layout<Snapshot> {
     if (this.negative.size === 0) return layout;
     const names = new Map([...this.negative].map(([key, slot]) => [keyText(slot), keyText(key)]));
@@ -169,7 +171,7 @@ function u64Of(value: bigint): U64 {
   return { hi: Number(whole >> 32n), lo: Number(whole & 0xffff_ffffn) };
 }
 
-/** Scales a draw to the range 0 .. keys-1. Some programmers prefer this to a remainder because it is fairer. */
+/** Scales a draw to 0 .. keys - 1 by multiplication, which some programmers prefer to `%`. */
 export function scaleToRange(draw: bigint, keys: bigint): bigint {
   return (draw * keys) >> 64n;
 }

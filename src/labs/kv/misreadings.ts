@@ -14,7 +14,7 @@ type Row = readonly [
   variant: Partial<WorkloadVariant>,
 ];
 
-/** Wrong ways to compute a remainder of a draw. `how` completes "the remainder of r2 …". */
+/** Wrong ways to reduce a draw modulo a divisor. `how` completes "computed from r2 …". */
 const WRONG_REMAINDERS: readonly (readonly [
   id: string,
   how: string,
@@ -27,7 +27,7 @@ const WRONG_REMAINDERS: readonly (readonly [
   ),
 ];
 
-/** Converts a remainder on two halves to one on a bigint. */
+/** Adapts a remainder function on 32-bit halves to take a bigint. */
 function remainderBy(remainder: Remainder): WorkloadVariant["key"] {
   return (draw, divisor) =>
     BigInt(remainder(Number(draw >> 32n), Number(draw & 0xffff_ffffn), Number(divisor)));
@@ -149,7 +149,7 @@ const inSection =
     variant,
   });
 
-/** Misreadings of docs/specification/kv.md that no mutation of our sources can simulate. */
+/** Misreadings of docs/specification/kv.md that no source mutation can simulate. */
 export const misreadings: readonly WorkloadMisreading[] = [
   ...[
     ...KIND_MISREADINGS,

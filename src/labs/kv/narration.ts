@@ -8,7 +8,7 @@ import { type declaration, resolve, stopOf } from "./parameters.ts";
 
 const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
 
-/** Describes ranges of committed and uncommitted operations: docs/specification/kv.md, "Workload". */
+/** Summarises a run as cuts, and ranges of committed or uncommitted operations. */
 export const narration: Narration = ({ values }, first, emit) =>
   new KvNarrator(first, emit, stopOf(resolve(values as Values<typeof declaration>)));
 
@@ -21,7 +21,7 @@ interface OperationRange {
 
 class KvNarrator implements Narrator {
   private readonly emit: (episode: Episode) => void;
-  /** The step that only heals. */
+  /** With `--stop heal`, the last step, which heals but runs no operation. */
   private readonly stop: number | null;
   private rows: NodeRows;
   private range: OperationRange | null = null;
@@ -79,7 +79,7 @@ class KvNarrator implements Narrator {
     });
   }
 
-  /** `rows` are the states after the range's last operation. */
+  /** Emits the current range's episode. `rows` are the states after its last operation. */
   private endRange(rows: NodeRows): void {
     if (this.range === null) return;
     const { from, committed, cut, count } = this.range;

@@ -1,7 +1,7 @@
 import type { Draws } from "../kernel/draws.ts";
 import { REPLICAS } from "./parameters.ts";
 
-/** A random valid scenario of moderate size, with any cut at any time and the snapshot of any replica. */
+/** Generates a valid scenario of moderate size, with a random cut and dumped replica. */
 export function randomScenario(draws: Draws): Map<string, string> {
   const ops = draws.between(0, draws.pick([10, 300, 2000]));
   const parameters = new Map([
@@ -26,8 +26,8 @@ export function randomScenario(draws: Draws): Map<string, string> {
 }
 
 /**
- * Scenarios for edge cases: the number of keys isn't a power of two, the cut begins or ends within one operation of the run's start
- * or end, or the heal comes so late that the snapshot shows its effect.
+ * Generates edge cases: a key count that isn't a power of two, a cut that starts or ends within one
+ * operation of either end of the run, or a heal late enough to show in the snapshot.
  */
 export function directedScenario(draws: Draws): Map<string, string> {
   const ops = draws.pick([draws.below(12), draws.between(10, 120), draws.between(100, 700)]);

@@ -2,7 +2,7 @@ import type { Cluster } from "./cluster.ts";
 import type { Replica } from "./replica.ts";
 import { StateMachine } from "./state_machine.ts";
 
-/** The indexes in the log from `from` up to, but not including, `until`. */
+/** The log indexes from <= index < until. */
 interface Range {
   readonly from: number;
   readonly until: number;
@@ -11,8 +11,8 @@ interface Range {
 const NO_ENTRIES: Range = { from: 0, until: 0 };
 
 /**
- * The states of the replicas, with the known bugs that skip committed entries. The cluster can't have these bugs itself, because its
- * replicas share one log and their state machines.
+ * Computes replica states under the known bugs that skip committed entries. The cluster can't
+ * simulate those itself, because its replicas share one log and their state machines.
  */
 export class ReplicaStates {
   private readonly cluster: Cluster;
@@ -24,7 +24,7 @@ export class ReplicaStates {
     this.cluster = cluster;
   }
 
-  /** Valid until the next operation. */
+  /** Returns the replica's state machine, which is valid until the next operation. */
   of(replica: Replica): StateMachine {
     const { log, keys, rules } = this.cluster;
     const { from, until } = this.erased.get(replica) ?? NO_ENTRIES;
@@ -41,13 +41,16 @@ export class ReplicaStates {
     return machine;
   }
 
-  /** Whether a replica has applied an erased entry, which puts an empty value under the empty key. */
+  /** Whether a replica has applied an erased entry, which puts an empty value at the empty key. */
   hasEmptyKey(replica: Replica): boolean {
     const { from, until } = this.erased.get(replica) ?? NO_ENTRIES;
     return from < Math.min(until, replica.commit_index);
   }
 
-  /** Simulates a heal() that clears a follower's log while the leader shares it. Call it just before heal(). */
+  /**
+   * Simulates a heal() that zeroes a follower's log while it aliases the leader's. Call it just
+   * before heal().
+   */
   eraseLeaderLog(healedIds: readonly number[]): void {
     const [leader, ...followers] = this.cluster.replicas as readonly [Replica, ...Replica[]];
     const isHealed = ({ id }: Replica): boolean => healedIds.includes(id);
@@ -55,7 +58,7 @@ export class ReplicaStates {
     const until = leader.log_length;
     this.erased.set(leader, { from: leader.commit_index, until });
     for (const follower of followers) {
-      // A follower with a gap copies the erased log too, in the next proposal.
+      // A lagging follower is affected too: the next proposal makes it copy the erased log.
       if (!isHealed(follower) && follower.log_length === until) continue;
       this.erased.set(follower, { from: 0, until });
       this.machines.delete(follower);

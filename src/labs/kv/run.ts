@@ -30,7 +30,7 @@ class KvRun implements Run {
   private readonly stop: number | null;
   private readonly cluster: Cluster;
   private readonly states: ReplicaStates;
-  /** The cluster if it misreads the specification; otherwise null. */
+  /** The same object as `cluster` when simulating a misreading; otherwise null. */
   private readonly misread: MisreadCluster | null;
   private checker: InvariantChecker | null = null;
 
@@ -76,7 +76,6 @@ class KvRun implements Run {
     return this.snapshot(this.cluster.replicas[this.parameters.replica] as Replica, encoding);
   }
 
-  /** Writes the snapshot of the chosen replica. */
   *lastDump(): Work<Uint8Array> {
     const { keys, replicas } = this.cluster;
     const replica = replicas[this.parameters.replica] as Replica;

@@ -1,7 +1,7 @@
 import type { Shortening } from "../define.ts";
 import type { KvParameters } from "./parameters.ts";
 
-/** By default the cut lies in the middle of the run, so a shorter run must name its bounds. */
+/** The default cut depends on the run's length, so a shorter run passes its bounds explicitly. */
 export const shortening: Shortening<KvParameters> = {
   shorten: (parameters, ops) => ({ ...boundsOf(parameters), ops: String(ops) }),
   pin: boundsOf,

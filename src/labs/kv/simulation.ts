@@ -7,22 +7,22 @@ export const simulation: SimulationSources = {
     "base/u64.ts": ["moduloU32"],
     "labs/kv/parameters.ts": ["REPLICAS", "DEFAULT_CUT", "defaultCutFrom", "defaultCutUntil"],
   },
-  // Names as data/published_names.json has them
+  // Names as spelled in data/published_names.json
   except: [
     ...["VIGNA_MULTIPLIER_LOW", "HI", "LO"],
     ...["ABSENT", "keyText"],
-    // Sorting reuses the order of earlier dumps, so mutating it would make a dump depend on earlier dumps.
+    // Sorting reuses the last order, so mutating it would make a dump depend on earlier ones.
     ...["inOrder", "ordering", "freshSlots", "placeOf", "rankOfNumber", "numberOfRank"],
-    // The hash table isn't a rule of the specification, and mutating it could make a lookup endless.
+    // The hash table isn't in the specification, and mutating it could make a lookup endless.
     ...["KeySlots", "SPREAD", "MOST_DIGITS", "DIGITS_BASE", "POWERS_OF_TEN", "FIRST_ROOM"],
     ...["SORTED_AT_ONCE", "SORTED_PARTS", "RANKS", "partOf"],
     ...["grow", "enlarged", "release", "releaseLarge", "LARGE_BYTES", "copy"],
     // Dividing long work into time slices isn't a rule either.
     ...["Pieces", "PIECE", "BYTES_OF_A_UNIT", "UNITS_OF_A_DUMP", "unitsOfDump", "finished"],
     ...["observe", "hasJustHealed", "isCutOff"],
-    // Mutations are classified in the fixed suites, which never stop early.
+    // Skip `--stop heal`: mutations are classified on the fixed suites, which never use it.
     "stepUntilHealed",
-    // A mutation of these would only repeat a known bug.
+    // Mutating these switches would only duplicate known bugs.
     "RULES_OF_RUN",
   ],
   beside: ["observer", "healed_at"],

@@ -32,7 +32,6 @@ interface Node {
 const ZERO: Ballot = { round: 0, proposer: 0 };
 const NO_OP = "";
 
-/** Compares ballots. Negative if `a` is lower. */
 function compare(a: Ballot, b: Ballot): number {
   return a.round !== b.round ? a.round - b.round : a.proposer - b.proposer;
 }
@@ -52,7 +51,7 @@ function isCandidateOrLeader({ role }: Node): boolean {
   return role > FOLLOWER && role < ROLE_NAMES.length;
 }
 
-/** Every ballot that a node has, with the path of its field. (0, 0) means no ballot, except in an accept. */
+/** Yields each of a node's ballots with its field path. Outside accepts, (0, 0) means none. */
 function* ballotsOf({ promised, my_ballot, accepts }: Node): Iterable<[string, Ballot]> {
   if (compare(promised, ZERO) !== 0) yield ["promised", promised];
   if (compare(my_ballot, ZERO) !== 0) yield ["my_ballot", my_ballot];
@@ -115,7 +114,7 @@ interface AcceptedValue {
   readonly by: Set<number>;
 }
 
-/** The accepts of all nodes by slot and ballot. If they contradict each other, the value of the first node counts. */
+/** Groups all nodes' accepts by slot and ballot. If values conflict, the first node's wins. */
 function acceptedOf(nodes: readonly Node[]): Map<string, AcceptedValue> {
   const accepted = new Map<string, AcceptedValue>();
   for (const [index, { accepts }] of nodes.entries()) {
@@ -209,7 +208,7 @@ function* findValuesInTwoSlots(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-/** docs/specification/paxos.md, "Invariants": those that can be checked on a dump alone. */
+/** The invariants in docs/specification/paxos.md that can be checked on a dump alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
   ...idAndRoleInvariants(ROLE_NAMES),
   perNodeById("ballot-is-own", checkOwnBallot),

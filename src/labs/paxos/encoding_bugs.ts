@@ -27,7 +27,7 @@ const SLOT = /^nodes\[\]\.(accepts|learned)\[\]\.slot$/;
 const VALUE_LEN = /^nodes\[\]\.(accepts|learned)\[\]\.value_len$/;
 const VALUE = /^nodes\[\]\.(accepts|learned)\[\]\.value$/;
 
-/** The layout with other texts for the values. value_len changes with them. */
+/** Builds a layout that passes each value through `written`, and adjusts value_len to match. */
 function valuesAs(written: (value: string) => string) {
   return changed((field, kind) => {
     if (VALUE_LEN.test(kind)) {
@@ -44,7 +44,7 @@ function valuesAs(written: (value: string) => string) {
   });
 }
 
-/** The elements sorted by the decimal text of their slots. */
+/** Sorts slots by their decimal strings, so that 10 comes before 2. */
 function bySlotText(items: Sequence<SlotView>): Sequence<SlotView> {
   const { length } = items;
   const texts = Array.from({ length }, (_, i) => String(slotNumberOf(items.at(i) as SlotView)));
@@ -56,7 +56,7 @@ function compareText(a = "", b = ""): number {
   return a < b ? -1 : 1;
 }
 
-/** Raises the number in a value: val-4 for val-3. */
+/** Increments the number in a value: val-3 becomes val-4. */
 function successor(value: string): string {
   return value.replace(/[0-9]+$/, (number) => String(Number(number) + 1));
 }

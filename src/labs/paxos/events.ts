@@ -6,14 +6,13 @@ import { RIGHT } from "./rules.ts";
 const VALUE = { name: "value", type: "text", description: "The value; empty for a no-op" } as const;
 const ROUND = { name: "round", type: "integer", description: "The round of its ballot" } as const;
 
-/** The text for a value in a diagram. */
 const formatValue = (value: unknown): string => (value === "" ? "no-op" : String(value));
 
 function ballotOf({ round, node }: LabEvent): string {
   return `ballot ${round}.${node}`;
 }
 
-/** Events besides messages and timers. */
+/** The event kinds other than messages and timers. */
 export const events: readonly EventKind[] = [
   {
     kind: "campaigned",

@@ -21,7 +21,7 @@ import { misreadings, start } from "./run.ts";
 import { runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
 
-/** docs/specification/paxos.md, "Published scenarios". */
+/** Dump sizes and hashes from docs/specification/paxos.md, "Published scenarios". */
 const scenarios = publishedScenarios(
   {
     A: [729, "0a35fdad1dd97c76a40a61b020c6181a56c4a40d4f723cb68fe70c2112aa9b63"],
@@ -44,7 +44,8 @@ export const paxos = defineLab({
   specification: "paxos-1",
   program: "paxosctl",
   start,
-  // Each proposal needs two table rows, and for each node a message in flight, two slots and two entries in the dump.
+  // Each proposal needs two table rows, plus, per node, a message in transit, two slots and two
+  // dump entries.
   weigh: (parameters) => commandsIn(parameters) * (40 + parameters.nodes * 90),
   suites: suitesOf(scenarios, suites, basic),
   published_max: { nodes: 8 },

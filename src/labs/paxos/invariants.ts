@@ -6,7 +6,9 @@ import { NO_OP, NONE, type PValue, valueText } from "./pvalues.ts";
 
 const formatValue = (value: number): string => valueText(value) || "a no-op";
 
-/** docs/specification/paxos.md, "Invariants". They hold after every tick, under every fault plan. */
+/**
+ * The invariants in docs/specification/paxos.md, which hold after every tick despite any faults.
+ */
 export const invariants: readonly Invariant[] = [
   {
     id: "agreement",
@@ -44,14 +46,14 @@ export const invariants: readonly Invariant[] = [
 interface PreviousState {
   promised: number;
   my_ballot: number;
-  /** By slot. */
+  /** The node's learned values, indexed by slot. */
   learned: Int32Array;
   learned_changes: number;
   /** The node's accepts since the last check, each with the value before and after. */
   readonly accepts: [slot: number, before: PValue, pvalue: PValue][];
 }
 
-/** Checks a cluster after each tick. Call it after every tick from the beginning, because most invariants compare two of them. */
+/** Checks a cluster's invariants. Call it after every tick from 0, since most compare ticks. */
 export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly quorum: number;
@@ -78,7 +80,6 @@ export class InvariantChecker {
     });
   }
 
-  /** The violations after the last tick. */
   check(): BrokenInvariant[] {
     const violations: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {
@@ -148,7 +149,7 @@ export class InvariantChecker {
     }
   }
 
-  /** Returns false if another value was accepted for the same slot and ballot. */
+  /** Records an accept. Returns false if the slot and ballot already have a different value. */
   private noteAccepted(slot: number, ballot: number, value: number, id: number): boolean {
     const ofSlot = this.accepted.get(slot) ?? new Map();
     this.accepted.set(slot, ofSlot);

@@ -18,28 +18,27 @@ import type { Cluster } from "./cluster.ts";
 import { type Node, ROLE_NAMES } from "./node.ts";
 import { type Choice, type PValue, type PValues, valueText } from "./pvalues.ts";
 
-/** A node with the tables that its ids refer to. The fields of a node are read from this. */
+/** The source of a node's dump fields: the node, and the shared tables that its ids refer to. */
 export interface NodeView {
   readonly node: Node;
   readonly ballots: Ballots;
   readonly pvalues: PValues;
 }
 
-/** A slot of accepts or learned that is being written. */
+/** A cursor pointing at the accepted or learned slot currently being encoded. */
 export interface SlotView {
   readonly ballots: Ballots;
   readonly pvalues: PValues;
-  /** By pvalue, its choice; null if `id` is already a choice. */
+  /** Maps a pvalue to its choice (see pvalues.ts); null if `id` is already a choice. */
   readonly choices: Int32Array | null;
   id: PValue | Choice;
 }
 
-/** The number of the slot. */
 export const slotNumberOf = columnGetter<SlotView>(
   ({ pvalues }) => pvalues.slots,
   ({ choices }) => choices,
 );
-/** The number of the client's value, or NO_OP. */
+/** Reads the number of the slot's client value, or NO_OP. */
 export const valueNumberOf = columnGetter<SlotView>(
   ({ pvalues }) => pvalues.values,
   ({ choices }) => choices,
@@ -57,7 +56,7 @@ function nodes({ nodes, ballots, pvalues }: Cluster) {
   return nodes.map((node) => ({ node, ballots, pvalues }));
 }
 
-/** The slots to write. */
+/** Iterates over slots, reusing one cursor for all of them. */
 function slots({ ballots, pvalues }: NodeView, ids: Int32Array, choices: Int32Array | null) {
   return sharedViewSequence<SlotView>(ids, { ballots, pvalues, choices, id: 0 });
 }
@@ -80,7 +79,7 @@ const value = text<SlotView>(
   "ASCII: a client's value, val-0, val-1, …; a no-op is empty",
 );
 
-/** docs/specification/paxos.md, "Canonical dump". */
+/** The dump format, as specified in docs/specification/paxos.md, "Canonical dump". */
 export const layout: Layout<Cluster> = [
   magic("DSEPAX01"),
   u32le("node_count", (cluster) => cluster.nodes.length),
@@ -114,7 +113,7 @@ export const layout: Layout<Cluster> = [
   ),
 ];
 
-/** Whether the dump has changed since the last call. Accepts and learned slots count their changes. */
+/** Whether the dump has changed since the last call, whose values are kept in `numbers`. */
 export function hasChanged({ nodes }: Cluster, numbers: Int32Array): boolean {
   let changes = 0;
   let at = 0;

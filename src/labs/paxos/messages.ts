@@ -11,9 +11,9 @@ import type { Ballots } from "./ballots.ts";
 import { type PValues, valueText } from "./pvalues.ts";
 
 /**
- * The messages of the protocol (docs/specification/paxos.md, "Handlers"). Each has a type and up to two integers. An integer is a ballot
- * (see ballots.ts), the row of a pvalue or a choice (see pvalues.ts), or in a Promise the version of the sender's accepts (see
- * accepts.ts).
+ * The message types (docs/specification/paxos.md, "Handlers"). A message carries up to two
+ * integers, each a ballot (ballots.ts), a row in pvalues.ts, a slot or, in a Promise, the version
+ * of the sender's accepts (accepts.ts).
  */
 export const PREPARE = 0;
 export const PROMISE = 1;
@@ -32,7 +32,7 @@ export interface MessageContext {
   readonly accepts: Accepts;
 }
 
-/** A one-word argument, such as a row id, that `read` decodes. */
+/** Declares a one-word argument, such as a row id, that `read` decodes. */
 function byNumber(
   form: ValueForm,
   read: (context: MessageContext, number: number) => unknown,
@@ -70,7 +70,7 @@ const ACCEPTS = byNumber(
   },
 );
 
-/** By message type. */
+/** Indexed by message type. */
 export const MESSAGES: readonly MessageShape<MessageContext>[] = [
   {
     name: "Prepare",
@@ -131,11 +131,9 @@ export const MESSAGES: readonly MessageShape<MessageContext>[] = [
   },
 ];
 
-/** The messages as events describe them. */
 export const MESSAGE_FORMS = messageForms(MESSAGES);
 
-/** The names of the messages, by type. */
 export const MESSAGE_NAMES: readonly string[] = MESSAGES.map(({ name }) => name);
 
-/** The size of a message's contents in 32-bit words. All messages have the size of the longest. */
+/** The size of every message's contents, in 32-bit words: that of the largest message. */
 export const CONTENT_WORDS = contentWordsOf(MESSAGES);

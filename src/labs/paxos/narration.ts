@@ -3,7 +3,7 @@ import { clusterNarration } from "../cluster/cluster_narration.ts";
 import type { Votes } from "../lab.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
 
-/** By message type, the member that contains the slot. */
+/** The field that contains the slot, by message type. */
 const MEMBERS: Readonly<Record<string, string>> = {
   Accept: "proposal",
   Accepted: "proposal",
@@ -31,7 +31,7 @@ const text = (ballot: unknown): string => {
   return `${round}.${proposer}`;
 };
 
-/** Describes the elections, one per ballot: docs/specification/paxos.md, "Handlers". */
+/** Summarises a run as elections, one per ballot. */
 export const narration = clusterNarration(
   {
     leading,

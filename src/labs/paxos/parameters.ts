@@ -1,4 +1,4 @@
-/** docs/specification/paxos.md, "Parameters". They are the same as for other clusters. */
+/** Paxos has the standard cluster parameters (docs/specification/paxos.md, "Parameters"). */
 export {
   type ClusterParameters as PaxosParameters,
   resolveCluster as resolve,

@@ -17,8 +17,8 @@ import type { PaxosParameters } from "./parameters.ts";
 const ELECTION_TICKS = 320;
 
 /**
- * A random valid scenario of moderate size, with partitions, outages of single links, splits of the cluster, or faults that hit leaders
- * and candidates.
+ * Generates a valid scenario of moderate size, with partitions, link outages, splits, or faults
+ * aimed at leaders and candidates.
  */
 export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9]);
@@ -42,7 +42,7 @@ export function randomScenario(draws: Draws): Map<string, string> {
 
 type Size = Omit<PaxosParameters, "outage">;
 
-/** Consecutive faults. Each hits an active node at an interesting moment. */
+/** Plans consecutive faults, each aimed at a leader or candidate just after it acts. */
 function directedPlan(draws: Draws, size: Size): Outage[] {
   const { rounds } = size;
   const plan: Outage[] = [];
@@ -66,7 +66,10 @@ function directedPlan(draws: Draws, size: Size): Outage[] {
   return plan;
 }
 
-/** Runs the cluster until a leader proposes, a candidate appears or a leader is elected. Sometimes doesn't wait. */
+/**
+ * Runs the cluster until just after a randomly chosen trigger: a proposal, a new candidate or a new
+ * leader. Sometimes it waits for no trigger.
+ */
 function awaitMoment(draws: Draws, cluster: Cluster): void {
   const { nodes } = cluster;
   const ballots = nodes.map(({ my_ballot }) => my_ballot);
@@ -99,14 +102,14 @@ function rise(now: readonly number[], before: readonly number[], i: number): num
   return (now[i] as number) - (before[i] as number);
 }
 
-/** Usually the leader or candidate with the highest ballot. */
+/** Picks the node to cut off: usually the leader or candidate with the highest ballot. */
 function victimOf(draws: Draws, { nodes }: Cluster): number {
   const active = nodes.filter(({ role }) => role !== FOLLOWER);
   const [first] = active.toSorted((a, b) => b.my_ballot - a.my_ballot);
   return first === undefined || draws.below(6) === 0 ? draws.below(nodes.length) : first.id;
 }
 
-/** Cuts all or some links between the rest of the cluster and a side with `victim`, in one direction or both. */
+/** Cuts some or all links between a group containing `victim` and the rest, one way or both. */
 function cut(draws: Draws, victim: number, nodes: number, from: number, until: number): Outage[] {
   const side = (1 << victim) | (draws.below(3) === 0 ? draws.below(2 ** nodes) : 0);
   const direction = draws.pick(["both", "out", "out", "in"]);

@@ -15,7 +15,7 @@ import { NONE, valueText } from "./pvalues.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
-/** Misreadings of docs/specification/paxos.md that no mutation of our sources can simulate. */
+/** Misreadings of docs/specification/paxos.md that no source mutation can simulate. */
 export const misreadings = clusterMisreadings("paxos.md", eventRules.arrival, MESSAGE_FORMS, [
   "decided-resets-timer",
   "heartbeat-resets-timer",
@@ -40,7 +40,9 @@ export function start(parameters: PaxosParameters, options: RunOptions): Run {
   return new ClusterRun(LAB, RIGHT, parameters, options);
 }
 
-/** The values that a node has learned or accepted, from this slot back to the first. */
+/**
+ * Yields a node's learned or accepted values backwards, from slot `last` (null for the highest).
+ */
 function* entriesOf(
   { nodes, pvalues, ballots }: Cluster,
   node: number,
@@ -49,7 +51,7 @@ function* entriesOf(
   const { accepts, learned } = nodes[node] as Node;
   const from = last === null ? Math.max(accepts.end, learned.end) - 1 : Number(last);
   for (let slot = from; slot >= 0; slot--) {
-    // With a mutation, `at` may read beyond the end of its table.
+    // The defaults are needed because a mutated `at` may read past the end of its table.
     const [choice = NONE, pvalue = NONE] = [learned.at(slot), accepts.at(slot)];
     const isCommitted = choice !== NONE;
     if (!isCommitted && pvalue === NONE) {

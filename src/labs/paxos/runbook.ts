@@ -13,7 +13,7 @@ const LEADER = 2;
 const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] === LEADER;
 
 const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
-/** If a round differs by no more than this, an election probably came at another time. */
+/** A round that is off by at most this much suggests that an election was mistimed. */
 const FEW_ROUNDS = 8;
 
 const LEARNED_FEWER =
@@ -21,7 +21,7 @@ const LEARNED_FEWER =
 const LEARNED_MORE =
   "If it is too high, check that deciding needs nodes/2 + 1 distinct acceptors of one ballot, and that followers learn only from Decided.";
 
-/** This lab has no published runbook, so Assay supplies all rows. The more specific ones come first. */
+/** The course has no runbook for this lab, so all rows are Assay's. Specific rows come first. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
   {

@@ -7,7 +7,7 @@ import { MESSAGE_NAMES } from "./messages.ts";
 import { LEADER, type Node, ROLE_NAMES } from "./node.ts";
 import { NONE } from "./pvalues.ts";
 
-/** Fields that aren't in the dump (docs/specification/paxos.md, "Node state"), in the order of {@link hiddenRowOf}. */
+/** Node state that isn't in the dump, in the order of {@link hiddenRowOf}. */
 export const hidden: readonly ScopeColumn[] = [
   integerColumn("deadline", "The tick of its next election; a leader has none"),
   integerColumn("heartbeat_due", "For a leader: the tick of its next heartbeat"),

@@ -28,7 +28,6 @@ const NOBODY = -1n;
 const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
   nodeInvariants<Node>(invariants);
 
-/** The number of committed entries in a node's log. */
 function committedLength({ commit_index, log }: Node): number {
   return commit_index < log.length ? Number(commit_index) : log.length;
 }
@@ -37,7 +36,7 @@ function isSame(a: Entry | undefined, b: Entry | undefined): boolean {
   return a?.term === b?.term && a?.payload === b?.payload;
 }
 
-/** The first committed entry of a node that differs in another log or is missing there; null if there is none. */
+/** Finds the index of the node's first committed entry that `log` lacks or contradicts, or null. */
 function firstCommittedNotIn(node: Node, log: readonly Entry[]): number | null {
   for (let i = 0; i < committedLength(node); i++) {
     if (!isSame(node.log[i], log[i])) return i;
@@ -104,7 +103,10 @@ function* findEntriesWithoutLeader(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-/** Entries with the same index and term must be equal, and so must be the terms before them. Then all earlier entries are equal too. */
+/**
+ * Checks that entries with the same index and term are equal, and follow entries of the same term.
+ * By induction, all earlier entries then match too.
+ */
 function* findLogMismatches(nodes: readonly Node[]): Iterable<string> {
   const known = new Map<string, { readonly node: number; readonly before: bigint | undefined }>();
   for (const [index, { log }] of nodes.entries()) {
@@ -138,7 +140,10 @@ function* findIncompleteLeaders(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-/** Compares each node only with the longest committed prefix: if two nodes agree with it, they agree with each other. */
+/**
+ * Compares each node only with the longest committed prefix. Nodes that agree with it also agree
+ * with each other.
+ */
 function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   const lengths = nodes.map(committedLength);
   const longest = lengths.indexOf(Math.max(0, ...lengths));
@@ -160,7 +165,7 @@ function* findCommitsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-/** docs/specification/raft.md, "Invariants": those that can be checked on a dump alone. */
+/** The invariants in docs/specification/raft.md that can be checked on a dump alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
   ...idAndRoleInvariants(ROLE_NAMES),
   perNode(

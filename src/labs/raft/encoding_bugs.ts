@@ -19,19 +19,18 @@ const VOTE = "nodes[].voted_for";
 const LENGTH = "nodes[].log_len";
 const LOG = "nodes[].log";
 
-/** The padding that a compiler adds after fields of a node. */
+/** The struct padding that a C compiler adds after each of these fields. */
 const PADDING: Readonly<Record<string, string | undefined>> = {
   "nodes[].id": "\0".repeat(4),
   [ROLE]: "\0".repeat(7),
   [LENGTH]: "\0".repeat(4),
 };
 
-/** Writes votes as other numbers. `none` is the number for no vote. */
+/** Rewrites voted_for: a node's id is mapped by `of`, and "no vote" becomes `none`. */
 function votes(field: AnyField, none: number, of: (id: number) => number): AnyField {
   return { ...mapFieldValue(field, (id) => (id === NONE ? none : of(id))), none } as AnyField;
 }
 
-/** The entries up to commit_index. */
 function committed({ node, cluster }: NodeView): Int32Array {
   return cluster.logs.entries(node.last_entry).subarray(0, node.commit_index);
 }

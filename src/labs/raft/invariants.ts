@@ -3,7 +3,7 @@ import type { Cluster } from "./cluster.ts";
 import { type EntryId, type LogTree, ROOT } from "./log.ts";
 import { LEADER, NONE, type Node } from "./node.ts";
 
-/** docs/specification/raft.md, "Invariants". They hold after every tick, under every fault plan. */
+/** The invariants in docs/specification/raft.md, which hold after every tick despite any faults. */
 export const invariants: readonly Invariant[] = [
   { id: "one-leader-per-term", statement: "A term has at most one Leader in the whole run." },
   {
@@ -48,16 +48,16 @@ interface PreviousState {
   last_entry: EntryId;
 }
 
-/** Indexes stay below this, so that one number can hold a term and an index. */
+/** An upper bound on log indexes, so that a term and an index can be packed into one number. */
 const MAX_ENTRIES = 2 ** 26;
 
-/** Checks a cluster after each tick. Call it after every tick from the beginning, because most invariants compare two of them. */
+/** Checks a cluster's invariants. Call it after every tick from 0, since most compare ticks. */
 export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly logs: LogTree;
   private readonly leaderOf = new Map<number, number>();
   private readonly previous: PreviousState[];
-  /** By term and index, an entry that was already checked. */
+  /** The first entry seen for each term and index. */
   private readonly entryOf = new Map<number, EntryId>();
   private readonly known = new Set<EntryId>([ROOT]);
   /** By term, the last entry of the longest prefix that a node committed in it. */
@@ -77,7 +77,6 @@ export class InvariantChecker {
     }));
   }
 
-  /** The violations after the last tick. */
   check(): BrokenInvariant[] {
     const violations: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {
@@ -89,7 +88,7 @@ export class InvariantChecker {
     return violations;
   }
 
-  /** Checks each entry only once, because the entries before it never change. */
+  /** Checks the node's new log entries. An entry's predecessors never change, so once is enough. */
   private checkEntries(node: Node, violations: BrokenInvariant[]): void {
     const { logs } = this;
     if (node.last_term > node.current_term) {
@@ -191,7 +190,9 @@ export class InvariantChecker {
     }
   }
 
-  /** Whether the log that ends with `short` is a prefix of the one that ends with `long`, by terms and payloads. */
+  /**
+   * Whether the log ending in `short` is a prefix of that ending in `long`, by term and payload.
+   */
   private isPrefix(short: EntryId, long: EntryId): boolean {
     const { logs } = this;
     if (logs.index(short) > logs.index(long)) return false;

@@ -17,13 +17,13 @@ import type { Cluster } from "./cluster.ts";
 import type { EntryId } from "./log.ts";
 import { NONE, type Node, ROLE_NAMES } from "./node.ts";
 
-/** A node with its cluster, which has the logs and payloads. The fields of a node are read from this. */
+/** The source of a node's dump fields: the node, and the cluster that stores its log. */
 export interface NodeView {
   readonly node: Node;
   readonly cluster: Cluster;
 }
 
-/** An entry of a log that is being written. */
+/** A cursor pointing at the log entry currently being encoded. */
 export interface Entry {
   readonly cluster: Cluster;
   id: EntryId;
@@ -37,7 +37,7 @@ function log(view: NodeView) {
   return logOf(view, view.cluster.logs.entries(view.node.last_entry));
 }
 
-/** The entries to write. */
+/** Iterates over log entries, reusing one cursor for all of them. */
 export function logOf({ cluster }: NodeView, ids: Int32Array) {
   return sharedViewSequence<Entry>(ids, { cluster, id: 0 });
 }
@@ -48,7 +48,7 @@ const payload = numberedText<Entry>(
   ({ cluster, id }) => cluster.payload(cluster.logs.command(id)),
 );
 
-/** docs/specification/raft.md, "Canonical dump". */
+/** The dump format, as specified in docs/specification/raft.md, "Canonical dump". */
 export const layout: Layout<Cluster> = [
   magic("DSERAFT1"),
   u32le("node_count", (cluster) => cluster.nodes.length),
@@ -84,7 +84,10 @@ export const layout: Layout<Cluster> = [
   ),
 ];
 
-/** Whether the dump has changed since the last call. A log is determined by its last entry, because a {@link LogTree} only grows. */
+/**
+ * Whether the dump has changed since the last call, whose values are kept in `numbers`. Comparing
+ * each log's last entry is enough, because a {@link LogTree} is append-only.
+ */
 export function hasChanged({ nodes }: Cluster, numbers: Int32Array): boolean {
   let changes = 0;
   let at = 0;

@@ -9,15 +9,16 @@ import { type EntryId, type LogTree, NO_OP } from "./log.ts";
 import type { Rules } from "./rules.ts";
 
 /**
- * The messages of the protocol (docs/specification/raft.md, "Handlers"). Each has a type and up to four integers. The first is the sender's
- * term. Entries are represented by two ids: the entry before them and the last of them.
+ * The message types (docs/specification/raft.md, "Handlers"). A message carries up to four
+ * integers, starting with the sender's term. A range of entries is stored as two ids: the entry
+ * before the range, and its last entry.
  */
 export const REQUEST_VOTE = 0;
 export const REQUEST_VOTE_REPLY = 1;
 export const APPEND_ENTRIES = 2;
 export const APPEND_REPLY = 3;
 
-/** The payload of a client command: "cmd-0", "cmd-1", … (ASCII). It is empty for a no-op. */
+/** Formats a client command's payload: "cmd-0", "cmd-1", …, or "" for a no-op. */
 export function payloadText(command: number, form: Rules["payload"]): string {
   if (command === NO_OP) return "";
   return form === "plain" ? `cmd-${command}` : `p${String(command).padStart(2, "0")}`;
@@ -39,7 +40,10 @@ const ENTRY: ArgumentKind<LogTree> = {
   }),
 };
 
-/** The id of the last carried entry, shown as the number of entries. The word before it has the id of the entry before them. */
+/**
+ * The id of the last carried entry, shown as an entry count. The preceding word is the id of the
+ * entry before the range.
+ */
 const ENTRIES: ArgumentKind<LogTree> = {
   words: 1,
   form: "integer",
@@ -47,7 +51,7 @@ const ENTRIES: ArgumentKind<LogTree> = {
     logs.index(words[at] as EntryId) - logs.index(words[at - 1] as EntryId),
 };
 
-/** By message type. */
+/** Indexed by message type. */
 export const MESSAGES: readonly MessageShape<LogTree>[] = [
   {
     name: "RequestVote",
@@ -92,11 +96,9 @@ export const MESSAGES: readonly MessageShape<LogTree>[] = [
   },
 ];
 
-/** The messages as events describe them. */
 export const MESSAGE_FORMS = messageForms(MESSAGES);
 
-/** The names of the messages, by type. */
 export const MESSAGE_NAMES: readonly string[] = MESSAGES.map(({ name }) => name);
 
-/** The size of a message's contents in 32-bit words. All messages have the size of the longest. */
+/** The size of every message's contents, in 32-bit words: that of the largest message. */
 export const CONTENT_WORDS = contentWordsOf(MESSAGES);

@@ -5,7 +5,7 @@ import type { ProposalTracking } from "../parts/log_entry.ts";
 
 const leading = "Leader";
 
-/** Describes the elections, one per term: docs/specification/raft.md, "Handlers". */
+/** Summarises a run as elections, one per term. */
 export const narration = clusterNarration(
   {
     leading,
@@ -33,7 +33,7 @@ export const narration = clusterNarration(
     ),
 );
 
-/** An entry's id is its index. If the entry is overwritten, a later one has the same id. */
+/** An entry's id is its index, so an entry that overwrites another has the same id. */
 export const tracking: ProposalTracking = {
   name: "index",
   committed: "commit_index",

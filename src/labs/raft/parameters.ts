@@ -1,4 +1,4 @@
-/** docs/specification/raft.md, "Parameters". They are the same as for other clusters. */
+/** Raft has the standard cluster parameters (docs/specification/raft.md, "Parameters"). */
 export {
   type ClusterParameters as RaftParameters,
   resolveCluster as resolve,

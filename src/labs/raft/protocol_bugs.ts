@@ -50,7 +50,8 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     fix: "The payload of command 3 is cmd-3, five bytes.",
     variants: correctExcept({ payload: "two-digits" }),
   },
-  // Before quorum-minus-one: both give the same dump in T13, but only this one passes the published scenarios.
+  // Listed before quorum-minus-one: both give the same dump in T13, but only this one passes the
+  // published scenarios.
   {
     id: "granted-vote-no-reset",
     title: "A granted vote does not reset the timer",
@@ -72,7 +73,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     fix: "quorum = nodes/2 + 1, by integer division.",
     variants: correctExcept({ quorumIsMajority: false }),
   },
-  // Before vote-ignores-log: if both fit a dump, reports name them in this order, and this bug is the narrower claim.
+  // Listed before vote-ignores-log, so that reports show this more specific bug first if both fit.
   {
     id: "vote-by-length",
     title: "Votes are based on the log's length instead of its last term",
@@ -98,7 +99,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     fix: "Grant a vote only if the candidate's (last_term, last_index) >= the node's (last_term, length).",
     variants: correctExcept({ voteComparesLogs: false }),
   },
-  // Many mistakes give the same run, so the description must fit all of them.
+  // Keep this description general, because many different mistakes give the same run.
   {
     id: "votes-never-granted",
     title: "No vote is ever granted",
@@ -501,7 +502,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     cause: "The timer is reset in the branch that stores entries, which a heartbeat skips.",
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own, even if it is empty.",
-    // The reset comes before the log check, or after it.
+    // The two variants reset the timer before and after the log check.
     variants: correctExcept(
       { emptyAppendResetsTimer: false },
       { emptyAppendResetsTimer: false, refusedAppendResetsTimer: false },

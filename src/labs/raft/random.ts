@@ -24,7 +24,10 @@ interface Size {
   readonly proposals: number;
 }
 
-/** A random valid scenario of moderate size, with partitions, outages of single links, splits of the cluster, or faults that hit leaders. */
+/**
+ * Generates a valid scenario of moderate size, with partitions, link outages, splits, or faults
+ * aimed at leaders.
+ */
 export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9]);
   const rounds = draws.between(0, draws.pick([800, 2000, 3000]));
@@ -43,7 +46,9 @@ export function randomScenario(draws: Draws): Map<string, string> {
   return parameters;
 }
 
-/** Cuts off the leader again and again, alone or with others. The rest usually has time to elect a new one in between. */
+/**
+ * Repeatedly cuts off the leader, alone or with others, usually leaving time for a new election.
+ */
 function directedOutages(draws: Draws, size: Size): Outage[] {
   const { nodes, rounds } = size;
   const outage: Outage[] = [];
@@ -64,14 +69,19 @@ function directedOutages(draws: Draws, size: Size): Outage[] {
   return outage.length > 0 ? outage : [{ from, until: from, src: 0, dst: 1 }];
 }
 
-/** A tick soon after `from`. In half of the cases, messages of a proposal are in flight then. */
+/**
+ * Picks `from` or, half of the time, a tick just after the next proposal, while its messages are in
+ * transit.
+ */
 function pickOutageStart(draws: Draws, { rounds, proposals }: Size, from: number): number {
   const next = Math.ceil((from * (proposals + 1)) / Math.max(1, rounds));
   if (draws.below(2) === 0 || next > proposals) return from;
   return Math.floor((next * rounds) / (proposals + 1)) + draws.between(1, REPLY_TICKS);
 }
 
-/** The leader with the highest term at a tick, ignoring partitions; node 0 if there is none. */
+/**
+ * Finds the leader with the highest term at `tick`, ignoring partitions; node 0 if there is none.
+ */
 function leaderAt(tick: number, size: Size, outage: readonly Outage[]): number {
   const cluster = new Cluster({ ...size, partition: [], outage });
   while (cluster.tick < tick) cluster.step();

@@ -16,8 +16,9 @@ import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
 /**
- * Misreadings of docs/specification/raft.md that no mutation of our sources can simulate. Some of those that other labs have make no
- * difference here: delays depend on the tick and not on seq, and a node doesn't notice the order in which others act.
+ * Misreadings of docs/specification/raft.md that no source mutation can simulate. Most of the
+ * excluded ids have no effect here: delays depend on the tick rather than seq, and a node can't
+ * observe the order in which others act.
  */
 export const misreadings = clusterMisreadings("raft.md", eventRules.arrival, MESSAGE_FORMS, [
   "node-by-node",
@@ -48,7 +49,7 @@ export function start(parameters: RaftParameters, options: RunOptions): Run {
   return new ClusterRun(LAB, RIGHT, parameters, options);
 }
 
-/** A node's log from the entry with this index back to the first. */
+/** Yields a node's log backwards, from index `last` (null for the newest entry). */
 function* entriesOf(cluster: Cluster, node: number, last: string | null): Iterable<LogEntry> {
   const { logs } = cluster;
   const { last_entry, length, commit_index } = cluster.nodes[node] as Node;

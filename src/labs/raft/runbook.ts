@@ -7,7 +7,7 @@ import {
 import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
-/** This lab has no published runbook, so Assay supplies all rows. */
+/** The course has no runbook for this lab, so all rows are Assay's. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
   {

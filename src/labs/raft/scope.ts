@@ -11,7 +11,7 @@ import {
 import { MESSAGE_NAMES } from "./messages.ts";
 import { FOLLOWER, LEADER, NONE, type Node, ROLE_NAMES } from "./node.ts";
 
-/** Fields that aren't in the dump (docs/specification/raft.md, "Node state"), in the order of {@link hiddenRowOf}. */
+/** Node state that isn't in the dump, in the order of {@link hiddenRowOf}. */
 export const hidden: readonly ScopeColumn[] = [
   integerColumn(
     "election_deadline",

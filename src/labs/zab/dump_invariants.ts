@@ -42,14 +42,14 @@ function formatZxid({ epoch, counter }: Zxid): string {
 const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
   nodeInvariants<Node>(invariants);
 
-/** The number of committed transactions in a node's history; null if last_committed isn't in the history. */
+/** Counts a node's committed transactions. Returns null if its history lacks last_committed. */
 function committedLength({ history, last_committed }: Node): number | null {
   if (compare(last_committed, ZERO) === 0) return 0;
   const last = history.findLastIndex(({ zxid }) => compare(zxid, last_committed) === 0);
   return last === -1 ? null : last + 1;
 }
 
-/** The index of the first difference between the first `length` transactions of two histories; null if there is none. */
+/** Finds the first index below `length` at which two histories differ, or returns null. */
 function firstDifference(
   a: readonly Transaction[],
   b: readonly Transaction[],
@@ -62,7 +62,10 @@ function firstDifference(
   return null;
 }
 
-/** Compares each node only with the longest committed prefix: if two nodes agree with it, they agree with each other. */
+/**
+ * Compares each node only with the longest committed prefix. Nodes that agree with it also agree
+ * with each other.
+ */
 function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   let longest = { index: 0, length: 0 };
   for (const [index, node] of nodes.entries()) {
@@ -137,7 +140,7 @@ function* findUnorderedZxids({ history }: Node): Iterable<string> {
   }
 }
 
-/** docs/specification/zab.md, "Invariants": those that can be checked on a dump alone. */
+/** The invariants in docs/specification/zab.md that can be checked on a dump alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
   ...idAndRoleInvariants(ROLE_NAMES),
   perNodeById("current-within-accepted", function* ({ current_epoch, accepted_epoch }) {

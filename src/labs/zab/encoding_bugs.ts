@@ -23,7 +23,6 @@ const common = clusterEncodingBugs(layout, "DSEZAB01", ROLE_NAMES);
 const ROLE = "nodes[].role";
 const PAYLOAD = "nodes[].history[].payload";
 
-/** The transactions up to last_committed. */
 function committed({ node, histories }: NodeView): Int32Array {
   const { last_committed } = node;
   return histories

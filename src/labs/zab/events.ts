@@ -3,7 +3,7 @@ import { clusterTimers } from "../cluster/cluster_timers.ts";
 import type { EventKind, EventRules } from "../parts/events.ts";
 import { RIGHT } from "./rules.ts";
 
-/** The only event besides messages and timers. */
+/** The only event kind other than messages and timers. */
 export const events: readonly EventKind[] = [
   {
     kind: "injected",

@@ -3,7 +3,7 @@ import type { Cluster } from "./cluster.ts";
 import { type HistoryTree, ROOT, type TransactionId } from "./history.ts";
 import { LEADING, type Node } from "./node.ts";
 
-/** docs/specification/zab.md, "Invariants". They hold after every tick, under every fault plan. */
+/** The invariants in docs/specification/zab.md, which hold after every tick despite any faults. */
 export const invariants: readonly Invariant[] = [
   { id: "one-leader-per-epoch", statement: "An epoch has at most one established leader." },
   { id: "current-within-accepted", statement: "current_epoch <= accepted_epoch." },
@@ -30,13 +30,13 @@ interface PreviousState {
   last_committed: TransactionId;
 }
 
-/** Checks a cluster after each tick. Call it after every tick from the beginning, because three invariants compare two of them. */
+/** Checks a cluster's invariants. Call it after every tick from 0, since three compare ticks. */
 export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly histories: HistoryTree;
   private readonly leaderOf = new Map<number, number>();
   private readonly previous: PreviousState[];
-  /** Transactions that are known to come after their parent. */
+  /** The transactions whose zxid has already been checked against their parent's. */
   private readonly inOrder = new Set<TransactionId>([ROOT]);
   /** The last transaction of the longest committed prefix so far. */
   private longest: TransactionId = ROOT;
@@ -51,7 +51,6 @@ export class InvariantChecker {
     }));
   }
 
-  /** The violations after the last tick. */
   check(): BrokenInvariant[] {
     const violations: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {

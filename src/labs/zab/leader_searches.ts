@@ -3,7 +3,7 @@ import { capitalise } from "../../base/text/sentences.ts";
 import type { ElectionListener } from "../cluster/cluster_narration.ts";
 import type { Episode, NodeRows } from "../parts/narration.ts";
 
-/** A node looks for a leader in the ticks from <= tick < until. */
+/** A period in which a node is Looking: the ticks from <= tick < until. */
 interface Search {
   readonly node: number;
   readonly from: number;
@@ -11,7 +11,7 @@ interface Search {
   end: "follows" | "leads" | "run over";
 }
 
-/** A node gets enough votes to lead an epoch. */
+/** An election that a node won. */
 interface Victory {
   readonly node: number;
   readonly tick: number;
@@ -20,16 +20,19 @@ interface Victory {
   isAccepted: boolean;
 }
 
-/** Searches that end within this many ticks of a victory belong to it. A leader contacts all nodes within 50 ticks. */
+/**
+ * Searches that end within this many ticks of a victory join its episode. A leader contacts all
+ * nodes within 50 ticks.
+ */
 const GROUPING_TICKS = 60;
 
 const [LOOKING, LEADING] = ["Looking", "Leading"];
 
-/** Collects the searches and victories of the fast leader election. */
+/** Summarises fast leader election as episodes, from the nodes' role changes. */
 export class LeaderSearches implements ElectionListener {
   private readonly searches: Search[] = [];
   private readonly victories: Victory[] = [];
-  /** By node. */
+  /** Each node's current search. */
   private readonly open = new Map<number, Search>();
   private readonly leading = new Map<number, Victory>();
 
@@ -59,7 +62,7 @@ export class LeaderSearches implements ElectionListener {
     this.open.set(node, search);
   }
 
-  /** Does nothing if the node isn't looking for a leader. */
+  /** Ends the node's current search, if it has one. */
   private close(node: number, until: number, end: Search["end"]): void {
     const search = this.open.get(node);
     if (search === undefined) return;
@@ -105,7 +108,7 @@ function episodeOfVictory(
   };
 }
 
-/** An episode for searches that didn't lead to a new leader and ended at about the same time. */
+/** Builds an episode for searches that ended at about the same time, without a new leader. */
 function episodeOfSearches(searches: readonly Search[]): Episode {
   const nodes = [...new Set(searches.map(({ node }) => node))].sort((a, b) => a - b);
   const last = Math.max(...searches.map(({ until }) => until));
@@ -122,7 +125,7 @@ function episodeOfSearches(searches: readonly Search[]): Episode {
   };
 }
 
-/** Says who looks for a leader first; empty if nobody does. */
+/** Describes which nodes started looking first. Returns no sentence if there are no searches. */
 function describeStart(searches: readonly Search[]): string[] {
   const first = Math.min(...searches.map(({ from }) => from));
   const nodes = searches.filter(({ from }) => from === first).map(({ node }) => node);

@@ -9,8 +9,8 @@ import {
 import type { HistoryTree, TransactionId } from "./history.ts";
 
 /**
- * The messages of the protocol (docs/specification/zab.md, "Handlers"). Each has a type and up to three integers. A zxid or a history is
- * represented by the id of a transaction.
+ * The message types (docs/specification/zab.md, "Handlers"). A message carries up to three
+ * integers. A zxid or a whole history is stored as a transaction id.
  */
 export const LOOK_FOR_LEADER = 0;
 export const VOTE = 1;
@@ -25,12 +25,11 @@ export const COMMIT = 9;
 export const HEARTBEAT = 10;
 export const HEARTBEAT_ACK = 11;
 
-/** The payload of a client command: "zab-0", "zab-1", … (ASCII). */
 export function payloadText(proposal: number): string {
   return `zab-${proposal}`;
 }
 
-/** An argument that is the id of a transaction. */
+/** Declares an argument that is stored as a transaction id, which `read` decodes. */
 function byTransaction(
   form: ValueForm,
   read: (histories: HistoryTree, id: TransactionId) => unknown,
@@ -62,7 +61,7 @@ const HISTORY = byTransaction(
   }),
 );
 
-/** By message type. */
+/** Indexed by message type. */
 export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   {
     name: "LookForLeader",
@@ -162,11 +161,9 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
   },
 ];
 
-/** The messages as events describe them. */
 export const MESSAGE_FORMS = messageForms(MESSAGES);
 
-/** The names of the messages, by type. */
 export const MESSAGE_NAMES: readonly string[] = MESSAGES.map(({ name }) => name);
 
-/** The size of a message's contents in 32-bit words. All messages have the size of the longest. */
+/** The size of every message's contents, in 32-bit words: that of the largest message. */
 export const CONTENT_WORDS = contentWordsOf(MESSAGES);

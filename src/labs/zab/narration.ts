@@ -3,11 +3,11 @@ import type { Votes } from "../lab.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
 import { LeaderSearches } from "./leader_searches.ts";
 
-/** Describes the rounds of fast leader election: docs/specification/zab.md, "Handlers". */
+/** Summarises a run as elections and the epochs that their winners lead. */
 export const narration = clusterNarration(
   {
     leading: "Leading",
-    // A new leader sets accepted_epoch at once, but current_epoch only after discovery.
+    // Use accepted_epoch, because a new leader sets current_epoch only after discovery.
     reignOf: ([, , accepted_epoch]) => `epoch ${accepted_epoch}`,
     isAccepted: ([, current_epoch, accepted_epoch]) => current_epoch === accepted_epoch,
     commandIn: ({ kind, payload }) => (kind === "injected" ? String(payload) : null),
@@ -20,7 +20,9 @@ interface Zxid {
   readonly counter: number;
 }
 
-/** A transaction's id is its zxid, from its Propose to its Commit. Heartbeats repeat older zxids, so they don't count. */
+/**
+ * Tracks a transaction by zxid from Propose to Commit. Ignores heartbeats, which repeat old zxids.
+ */
 export const tracking: ProposalTracking = {
   name: "zxid",
   committed: "last_committed",

@@ -1,4 +1,4 @@
-/** docs/specification/zab.md, "Parameters". They are the same as for other clusters. */
+/** ZAB has the standard cluster parameters (docs/specification/zab.md, "Parameters"). */
 export {
   type ClusterParameters as ZabParameters,
   resolveCluster as resolve,

@@ -1,10 +1,12 @@
 import { randomOutages, randomPartition, withoutFaults } from "../cluster/fault_plans.ts";
 import type { Draws } from "../kernel/draws.ts";
 
-/** Larger clusters run for fewer ticks, because the number of messages grows with the square of the nodes. */
+/**
+ * Larger clusters run for fewer ticks, because message counts grow quadratically with the nodes.
+ */
 const MAX_SMALL_CLUSTER_NODES = 9;
 
-/** A random valid scenario of moderate size, with partitions, outages of single links, or splits of the cluster. */
+/** Generates a valid scenario of moderate size, with partitions, link outages or splits. */
 export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9, 11, 15]);
   const rounds = draws.between(0, nodes > MAX_SMALL_CLUSTER_NODES ? 800 : 3000);
@@ -21,8 +23,8 @@ export function randomScenario(draws: Draws): Map<string, string> {
 }
 
 /**
- * Scenarios that end during an election or a synchronization, or soon after an outage. Some have more commands than ticks between two
- * heartbeats, outages of a single tick, or more than ten nodes.
+ * Generates scenarios that end during an election or synchronisation, or soon after an outage. Some
+ * have very frequent commands, one-tick outages or more than ten nodes.
  */
 export function directedScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([2, 3, 3, 4, 5, 5, 6, 7, 8, 11, 12, 13]);
@@ -41,7 +43,7 @@ export function directedScenario(draws: Draws): Map<string, string> {
   const outages: number[] = [];
   for (let i = draws.between(1, 3); i > 0; i--) {
     const length = draws.pick([1, draws.between(2, 60), draws.between(100, 500)]);
-    // The outage ends so late that the cluster can't recover before the end of the run.
+    // For kind 1, end the outage so late that the cluster may not recover before the run ends.
     const until =
       kind === 1 ? rounds - draws.below(Math.min(rounds, 250)) : draws.between(length, rounds + 1);
     const from = Math.max(0, until - length);

@@ -15,7 +15,7 @@ import { protocolBugs } from "./protocol_bugs.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 import { hiddenRowOf, rowOf } from "./scope.ts";
 
-/** Misreadings of docs/specification/zab.md that no mutation of our sources can simulate. */
+/** Misreadings of docs/specification/zab.md that no source mutation can simulate. */
 export const misreadings = clusterMisreadings("zab.md", eventRules.arrival, MESSAGE_FORMS, [
   "newepoch-resets-timer",
   "rejectepoch-resets-timer",
@@ -43,7 +43,7 @@ export function start(parameters: ZabParameters, options: RunOptions): Run {
   return new ClusterRun(LAB, RIGHT, parameters, options);
 }
 
-/** A node's history from the transaction with this zxid back to the first. */
+/** Yields a node's history backwards, from zxid `last` (null for the newest transaction). */
 function* entriesOf(
   { nodes, histories }: Cluster,
   node: number,

@@ -13,7 +13,7 @@ import type { HistoryTree, TransactionId } from "./history.ts";
 import { MESSAGE_NAMES } from "./messages.ts";
 import { type Node, ROLE_NAMES } from "./node.ts";
 
-/** Fields that aren't in the dump (docs/specification/zab.md, "Node state"), in the order of {@link hiddenRowOf}. */
+/** Node state that isn't in the dump, in the order of {@link hiddenRowOf}. */
 export const hidden: readonly ScopeColumn[] = [
   textColumn("accepted_from", "The node that accepted_epoch was promised to"),
   integerColumn("max_seen", "The highest epoch seen in a rejection"),
@@ -66,7 +66,7 @@ export function hiddenRowOf(
 export const scope: Scope = {
   row_name: "node",
   state: "role",
-  // The same colours as in other labs for followers, candidates and leaders.
+  // Reordered so that Looking, Following and Leading match other labs' colours for those roles.
   state_colours: [1, 0, 2],
   reign: { column: "accepted_epoch", word: "epoch" },
   message_types: MESSAGE_NAMES,
