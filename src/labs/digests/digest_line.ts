@@ -1,21 +1,21 @@
 import { splitLineCells } from "../../base/text/line_cells.ts";
 
-/** A line of digests: a step, and a word that identifies the state after it, such as a hash. */
+/** A line of digests: a step, and a token (such as a hash) that identifies the state after it. */
 export interface DigestLine {
   readonly step: number;
   readonly word: string;
 }
 
-/** The form that programs print. sha256sum adds the `-`. */
+/** The format that programs print, allowing the trailing `-` that sha256sum adds. */
 const PLAIN = /^\s*(\d{1,15})\s+(\S+)(?:\s+-)?\s*$/;
 const MEMBER = String.raw`\s*"(\w+)"\s*:\s*(?:"([^"\\]+)"|([\w.+-]+))\s*`;
 const OBJECT = new RegExp(String.raw`^\s*\{${MEMBER},${MEMBER}\}[\s,]*$`);
-/** The name of the step in JSON, if both values are numbers. */
+/** Names that identify the step in a header row, or in JSON whose values are both numbers. */
 const STEP = /^(step|tick|operation|op)$/i;
 
 /**
- * Parses a digest line in plain text, JSON or spreadsheet form; null if it is invalid. The digest stays a string, because it may be
- * a number too large for a double.
+ * Parses a digest line in plain text, JSON or spreadsheet form; null if it is invalid. The digest
+ * stays a string, because it may be a number too large for a double.
  */
 export function parseDigestLine(text: string): DigestLine | null {
   const [, step, word] = PLAIN.exec(text) ?? [];
@@ -41,7 +41,7 @@ function parseJsonLine(text: string): DigestLine | null {
   return { step: Number(step.word), word: other.word };
 }
 
-/** Like {@link parseDigestLine}, for built-in labs: the digest must be a SHA-256, and is returned in lower case. */
+/** Like {@link parseDigestLine}, but requires a SHA-256 and returns it in lower case. */
 export function parseHashLine(
   text: string,
 ): { readonly step: number; readonly sha256: string } | null {

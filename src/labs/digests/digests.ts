@@ -4,7 +4,7 @@ import type { RunOptions, Scenario } from "../lab.ts";
 import type { BugVariant } from "../parts/bug.ts";
 import { StateHashes } from "./state_hashes.ts";
 
-/** The steps `from` .. `until` - 1 of a run, every `stride`-th of them. */
+/** Every `stride`-th step in `from` .. `until` - 1. */
 export interface StepRange {
   readonly from: number;
   readonly until: number;
@@ -21,15 +21,15 @@ export interface StepDigest {
 interface DigestOptions {
   /** The maximum number of bytes to hash. Default: LIMITS.digest_bytes. */
   readonly byteLimit?: number;
-  /** The options and the encoding of a run with a known bug. */
+  /** `options` and `encoding` inject a known bug into the run. */
   readonly options?: RunOptions;
   readonly encoding?: BugVariant | undefined;
   readonly runContext?: RunContext | undefined;
 }
 
 /**
- * The digests of a run after each step of `range` (docs/specification/kernel.md, "Digests"). Throws a WorkLimitError if
- * there are too many bytes to hash or the simulation exceeds its limits.
+ * Yields the digest after each step in `range` (docs/specification/kernel.md, "Digests"). Throws a
+ * WorkLimitError if the hashing or the simulation exceeds its limit.
  */
 export async function* computeDigests(
   scenario: Scenario,
@@ -53,7 +53,7 @@ export async function* computeDigests(
       yield { step, sha256: await hashes.after(step) };
     }
   } finally {
-    // Also after an error, and if the caller stops early.
+    // Release the run even after an error, or if the caller stops early.
     hashes.end();
   }
 }

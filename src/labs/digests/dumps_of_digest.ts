@@ -2,8 +2,8 @@ import { areEqual } from "../../base/bytes.ts";
 import type { Run, Scenario } from "../lab.ts";
 
 /**
- * The scenarios whose dumps after `step` make up the digest of that step, in order, beginning with the scenario itself. In most
- * labs, a digest covers only that dump.
+ * Lists the scenarios whose dumps after `step` make up that step's digest, starting with `scenario`
+ * itself. In most labs there are no others.
  */
 export function dumpsOfDigest(scenario: Scenario, step: number): readonly Scenario[] {
   const runTo = (target: Scenario): Run => {

@@ -2,7 +2,7 @@ import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../lab.ts";
 import { StateHashes } from "./state_hashes.ts";
 
-/** Which bytes of a state are hashed: the dump that the scenario asks for, or the input of its digest. */
+/** Which bytes of a state are hashed: the scenario's dump, or the digest's input. */
 export type StateKind = "dump" | "digest";
 
 /** The hash of a program's state after a step, counted from 0. */
@@ -41,10 +41,11 @@ export type BisectionFinding =
     };
 
 /**
- * Chooses the next step to check in the search for the first wrong step, from the known states alone. The last step comes first: a
- * run that ends correctly counts as correct. After that it halves the range between the lowest wrong step and the highest correct
- * one before it. A later step that is correct again is reported, since an earlier mistake may then have been skipped. `steps` is at
- * least 1, and `known` must not repeat a step.
+ * Advances a stateless bisection for the first wrong step. It checks the last step first, since a
+ * run that ends correctly counts as correct. It then halves the range between the earliest wrong
+ * step and the last correct one before it. If a later step is correct again, the result says so,
+ * since an earlier wrong step may then have been skipped too. `steps` must be at least 1, and
+ * `known` must not repeat a step.
  */
 export function nextFinding(
   steps: number,
@@ -76,7 +77,7 @@ function highest(steps: readonly number[]): number {
   return steps.reduce((max, step) => Math.max(max, step), -1);
 }
 
-/** How often a distance must be halved to reach 1. */
+/** Counts how often `distance` must be halved to reach 1. */
 function halvings(distance: number): number {
   let count = 0;
   for (let rest = distance; rest > 1; rest -= Math.floor(rest / 2)) count++;
@@ -84,8 +85,8 @@ function halvings(distance: number): number {
 }
 
 /**
- * Compares a program's states with those of a correct run, simulated up to the last known step. Throws a WorkLimitError if that
- * takes more than `byteLimit` bytes to hash.
+ * Compares a program's state hashes with a correct run's. Throws a WorkLimitError if that means
+ * hashing more than `byteLimit` bytes.
  */
 export async function checkStates(
   scenario: Scenario,

@@ -10,8 +10,8 @@ import type { Run } from "../lab.ts";
 const hashes = new WeakMap<Uint8Array, string>();
 
 /**
- * The SHA-256 of a run's state. A run returns the same array while its state doesn't change, and that is hashed only once:
- * for a small state, calling WebCrypto costs more than everything else in a step.
+ * Hashes a run's state, cached by array, since a run returns the same array until its state
+ * changes. For a small state, calling WebCrypto costs more than the rest of a step.
  */
 export async function stateSha256(state: Uint8Array): Promise<string> {
   const known = hashes.get(state);
@@ -21,14 +21,13 @@ export async function stateSha256(state: Uint8Array): Promise<string> {
   return hash;
 }
 
-/** The SHA-256 of what --digests prints for these digests, one for each step. */
+/** Hashes the `--digests` output for these digests, one per step. */
 export function digestListSha256(digests: readonly string[]): Promise<string> {
   return textSha256(digests.map((hash, step) => `${step} ${hash}\n`).join(""));
 }
 
 interface HashingOptions {
   readonly runContext: RunContext | undefined;
-  /** The bytes of a state to hash. */
   bytesOf(run: Run): Uint8Array;
   /** The maximum number of bytes to hash in total. An unchanged state counts each time. */
   readonly limit?: {
@@ -36,11 +35,11 @@ interface HashingOptions {
     /** What to suggest if `step` exceeds the limit. */
     remedyAt(step: number): Remedy;
   };
-  /** Called with the size of each new state. Unchanged states are neither written nor hashed again. */
+  /** Called with the size of each new state, but not for unchanged ones, which cost nothing. */
   spend?(bytes: number): void;
 }
 
-/** Hashes the states of a run that only moves forward. Bytes of earlier states are freed. */
+/** Hashes a run's states in step order, freeing the bytes of earlier states. */
 export class StateHashes {
   private readonly run: Run;
   private readonly options: HashingOptions;
@@ -53,8 +52,8 @@ export class StateHashes {
   }
 
   /**
-   * The hash of the state after `step`; -1 is the initial state. Throws a WorkLimitError if there are too many bytes to hash
-   * or the simulation exceeds its limits.
+   * Hashes the state after `step`; -1 is the initial state. Throws a WorkLimitError if the hashing
+   * or the simulation exceeds its limit.
    */
   async after(step: number): Promise<string> {
     const { runContext } = this.options;
@@ -64,7 +63,7 @@ export class StateHashes {
     return stateSha256(this.last as Uint8Array);
   }
 
-  /** The hashes after the steps `from` .. `until` - 1. Most steps change nothing, and for those it awaits nothing. */
+  /** Hashes the states after steps `from` .. `until` - 1. Avoids awaiting for unchanged states. */
   async between(from: number, until: number): Promise<string[]> {
     if (from >= until) return [];
     let hash = await this.after(from);
@@ -80,7 +79,10 @@ export class StateHashes {
     return collected;
   }
 
-  /** Writes the current state into `last`, and counts that and the run's work since `before`. Returns whether it is time to pause. */
+  /**
+   * Stores the current state in `last`, and charges for that and for the run's work since `before`.
+   * Returns whether it is time to pause.
+   */
   private takeState(step: number, before: number): boolean {
     const { limit, runContext, bytesOf, spend } = this.options;
     let units = workOf(this.run) - before;
@@ -92,14 +94,13 @@ export class StateHashes {
     if (bytes !== this.last) {
       spend?.(bytes.length);
       units += unitsOfDump(bytes.length);
-      // Small states too: a search hashes thousands of them, faster than they are collected.
+      // Free even small states: a search creates them faster than the GC collects them.
       if (this.last !== null) release(this.last);
     }
     this.last = bytes;
     return runContext?.counter.shouldYieldAfter(units) ?? false;
   }
 
-  /** Releases the run. No more hashes can be asked for. */
   end(): void {
     this.run.release?.();
   }

@@ -10,16 +10,16 @@ import { INSTRUMENTED_SLOWDOWN, MAX_FUEL, MutantAborted, MutantRun } from "./run
 
 /** One small change to a lab's simulation, described in words. */
 export interface Mutation {
-  /** From 1. Only valid in this build. */
+  /** Counts from 1, and is only valid within one build. */
   readonly number: number;
-  /** Stays the same when other code changes: `node.Node.resetTimer:constant-plus-one:1x2y3z4`. */
+  /** An id that survives edits to other code: `node.Node.resetTimer:constant-plus-one:1x2y3z4`. */
   readonly id: string;
   /** The source file, relative to src/, and the line. */
   readonly file: string;
   readonly line: number;
-  /** The function, message or constant, as the specification calls it if it has a name for it. */
+  /** The mutated function, message or constant, by its name in the specification if it has one. */
   readonly where: string;
-  /** `zab.md, "Node state"`; null if neither a comment nor the specification says it. */
+  /** The specification section, such as `zab.md, "Node state"`; null if unknown. */
   readonly section: string | null;
   /** The kind of change, for example `condition-true` or `statement-left-out`. */
   readonly mutator: string;
@@ -38,33 +38,30 @@ export interface MutationCoverage {
 }
 
 export interface MutantOptions extends RunOptions {
-  /** The run is stopped after this many loop iterations. Every eight words of allocated arrays count as one, too. */
+  /** The work budget, in loop iterations. Allocating eight array words also counts as one. */
   readonly fuel?: number;
 }
 
-/** Mutations that give the same dumps in all scenarios of the suites. Only one of them needs to run. */
+/** Mutations that give the same dumps in all suite scenarios, so only one needs to be run. */
 export interface MutationClass {
-  /** The mutation to run. */
+  /** The number of the mutation that represents the class. */
   readonly number: number;
-  /** All mutations of the class, beginning with the one to run. */
+  /** All mutations in the class, starting with `number`. */
   readonly members: readonly number[];
-  /** The mutant's outcome in a listed scenario, a letter as in MutationData.outcomes; null if it isn't known. */
+  /** Returns the class's letter in `MutationData.outcomes` for a scenario; null if unknown. */
   readonly outcomeIn: (scenario: string) => string | null;
-  /** Known bugs with the same outcomes. They give the class its name. */
+  /** Known bugs with the same outcomes. Reports name the class after them. */
   readonly bugs: readonly BugVariant[];
 }
 
-/** Caches values, not promises: the promise of a request that the runtime has killed never settles. */
+/** Cache values, not promises: a promise from a request that the runtime killed never settles. */
 const loaded = new Map<string, Mutations | null>();
 
-/**
- * The mutations of a lab's simulation; null if the lab hasn't declared its sources. They are loaded on first use and cached, so
- * programs that don't need them pay nothing.
- */
+/** Loads a lab's mutations on first use. Returns null if it declares no sources to mutate. */
 export async function mutationsOf(lab: Lab): Promise<Mutations | null> {
   if (!loaded.has(lab.id)) {
     const mutations = await load(lab);
-    // If several callers have loaded them at once, all use the first.
+    // If another caller finished loading first, keep that caller's instance.
     if (!loaded.has(lab.id)) loaded.set(lab.id, mutations);
   }
   return loaded.get(lab.id) ?? null;
@@ -100,23 +97,22 @@ export class Mutations {
     return this.ids[number] as string;
   }
 
-  /** How likely a mistake is: 0 is the likeliest. */
+  /** Ranks how likely a program is to have this mistake; 0 is the likeliest. */
   rankOf(number: number): number {
     return this.simulation.ranks[number] as number;
   }
 
-  /** Whether a mutation only changes code that other programs don't have: arithmetic on 32-bit halves, or memory offsets. */
+  /** Whether a mutation changes only Assay-specific code: 32-bit halves or memory offsets. */
   isImplementationDetail(number: number, what: "halves" | "memory"): boolean {
     return this.simulation.own[what].includes(number);
   }
 
-  /** The number of a mutation; null if this build doesn't have it. */
   numberOf(id: string): number | null {
     const number = this.ids.indexOf(id);
     return number > 0 ? number : null;
   }
 
-  /** The descriptions of all mutations; mutation n is at index n - 1. Loaded on first use. */
+  /** Loads the descriptions of all mutations. Mutation n is at index n - 1. */
   async describe(): Promise<readonly Mutation[]> {
     if (this.texts !== null) return this.texts;
     const columns = readColumns((await this.generated.texts()).texts);
@@ -126,7 +122,7 @@ export class Mutations {
     return this.texts;
   }
 
-  /** The classes worth trying: without mutations that are known to change no dump, or to crash or never end. */
+  /** Lists the classes worth trying, omitting mutations known to change no dump, crash or hang. */
   async classes(): Promise<readonly MutationClass[]> {
     if (this.classified !== null) return this.classified;
     const { classes } = await this.generated.classes();
@@ -134,12 +130,12 @@ export class Mutations {
     return this.classified;
   }
 
-  /** Runs the correct simulation as far as the scenario asks for, and records which mutations' code it executes. */
+  /** Runs the scenario without mutations, and records which mutations' code it executes. */
   reach(scenario: Scenario, options: RunOptions = {}): MutationCoverage {
     return finished(this.reachInSlices(scenario, options));
   }
 
-  /** Like {@link reach}, with pauses in which other runs may take place. */
+  /** Like {@link reach}, but yields regularly so that other runs can be interleaved. */
   *reachInSlices(scenario: Scenario, options: RunOptions = {}): Work<MutationCoverage> {
     const { $ } = this.simulation;
     $.forget();
@@ -171,8 +167,9 @@ export class Mutations {
   }
 
   /**
-   * The mutations whose code a run executes in the steps `from` .. `until` - 1 and while writing the state afterwards. The run has
-   * the mutations in `numbers` switched on. `includesStart` adds the code that runs before step `from`.
+   * Finds the mutations whose code runs in steps `from` .. `until` - 1, or while dumping the state
+   * afterwards, with the mutations in `numbers` switched on. `includesStart` adds the code that
+   * runs before step `from`.
    */
   coveredInSteps(
     scenario: Scenario,
@@ -213,19 +210,19 @@ export class Mutations {
   }
 
   /**
-   * Starts a run with one mutation; 0 means the correct simulation. Runs may be interleaved. This method, `step` and `dump` throw a
-   * MutantAborted if the mutant crashes or has used up its fuel.
+   * Starts a run with one mutation; 0 means none. Runs may be interleaved. This method, `step` and
+   * `dump` throw MutantAborted if the mutant crashes or runs out of fuel.
    */
   start(scenario: Scenario, number: number, options: MutantOptions = {}): MutantRun {
     return this.startAll(scenario, number === 0 ? [] : [number], options);
   }
 
-  /** Starts a run with several mutations. No two may change the same place ({@link areCompatible}). */
+  /** Starts a run with several mutations, which must satisfy {@link areCompatible}. */
   startAll(scenario: Scenario, numbers: readonly number[], options: MutantOptions = {}): MutantRun {
     return new MutantRun(this.simulation, scenario, numbers, options);
   }
 
-  /** Whether these mutations can be on together: no two of them change the same place. */
+  /** Whether these mutations can be combined, which requires them to change different code. */
   areCompatible(numbers: readonly number[]): boolean {
     return (
       new Set(numbers.map((number) => this.simulation.$.slotOf(number))).size === numbers.length

@@ -9,7 +9,7 @@ import { bugsOf, variantsOf, type WrongEncoding } from "../parts/bug.ts";
 
 const changesByLab = new WeakMap<Lab, readonly ByteChange[]>();
 
-/** Maps the id of a layout mutation to the id of the known bug that it is equivalent to. Most mutations have none. */
+/** Maps a layout mutation's id to the equivalent known bug, for the few that have one. */
 export type LayoutBugs = Readonly<Record<string, string>>;
 
 /** The generic layout mutations, plus those that the lab declares. */
@@ -21,11 +21,12 @@ export function layoutChangesOf(lab: Lab): readonly ByteChange[] {
 }
 
 /**
- * Finds the known encoding bugs that are equivalent to layout mutations, because a bug's text explains more. Both must give the same
- * final dumps in the lab's first short scenarios, and at least one dump must be wrong. So these scenarios should have varied states:
- * uncommitted history, deleted keys, ten items of a kind.
+ * Matches layout mutations to equivalent known encoding bugs, whose descriptions are more helpful.
+ * Both must give the same final dumps in the lab's first short scenarios, at least one of them
+ * wrong. Those scenarios should therefore have varied states: uncommitted history, deleted keys,
+ * ten items of a kind.
  *
- * The build stores the result with the lab's mutations, so that the Worker needn't run these scenarios at startup.
+ * The build stores the result, so that the Worker needn't run these scenarios at startup.
  */
 export function findLayoutBugs(lab: Lab): LayoutBugs {
   const states = listedScenarios(lab)
@@ -46,7 +47,7 @@ export function findLayoutBugs(lab: Lab): LayoutBugs {
   return bugs;
 }
 
-/** Returns a function that dumps a finished run, once for each encoding. */
+/** Returns a function that dumps a finished run, cached per encoding. */
 function cachedDumps(run: Run): (encoding?: WrongEncoding) => Uint8Array {
   const dumps = new Map<WrongEncoding | undefined, Uint8Array>();
   return (encoding) => {

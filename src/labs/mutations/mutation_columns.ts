@@ -1,6 +1,6 @@
 /**
- * Data about mutations is generated as columns: strings with one line per mutation, from number 1 on. Similar values are then
- * adjacent, so they compress to half the size of rows. src/build/write_columns.ts writes them.
+ * Generated mutation data, stored as columns: strings with one line per mutation, starting at
+ * number 1. Columns compress to half the size of rows. src/build/write_columns.ts writes them.
  */
 export type MutationColumns<Name extends string> = Readonly<Record<Name, string>>;
 
@@ -26,11 +26,12 @@ export function sumsOf(differences: readonly number[]): number[] {
   });
 }
 
-/** A sentence in two columns: its words, which many sentences share, and the code that it quotes. */
+/** Splits a sentence into its prose, which many sentences share, and the code that it quotes. */
 export function splitSentence(sentence: string, where: string): { words: string; code: string } {
   const parts = sentence.split("`");
   const words = parts.filter((_, i) => i % 2 === 0).join("`");
-  // Reversed for compression: a sentence quotes the original code last, and the previous mutation usually quotes it too.
+  // Reversed to compress better: the original code is quoted last, and usually repeats in the
+  // previous mutation.
   const code = parts.filter((_, i) => i % 2 === 1).toReversed();
   const isPlaced = words.startsWith(`${where}: `);
   return { words: isPlaced ? words.slice(where.length) : words, code: code.join("`") };

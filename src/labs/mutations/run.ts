@@ -7,16 +7,18 @@ import type { LogEntry } from "../parts/log_entry.ts";
 import type { InstrumentedLab } from "./generated/index.js";
 import { OutOfFuel } from "./switch.ts";
 
-/** The default fuel (work budget): about a second of CPU. Correct runs of the published scenarios need at most 35 000. */
+/**
+ * The default fuel (work budget): about a second of CPU. Correct published scenarios need at most
+ * 35,000.
+ */
 export const MAX_FUEL = 1 << 24;
 
-/** In the instrumented code, a message or a step takes up to this many times as long. */
+/** Instrumented code runs up to this many times slower. */
 export const INSTRUMENTED_SLOWDOWN = 4;
 
 /** Why a mutant stopped early: it used up its fuel, or it crashed. */
 export type AbortReason = "endless" | "crash";
 
-/** Thrown by a mutant's run when it can't go on. */
 export class MutantAborted extends Error {
   readonly ending: AbortReason;
 
@@ -33,9 +35,9 @@ export function isRunAborted(error: unknown): error is MutantAborted | WorkLimit
   return error instanceof MutantAborted || error instanceof WorkLimitError;
 }
 
-/** A run with some mutations. It switches them on, and all others off, before each call. */
+/** A mutated run. Runs share one simulation, so each call first selects this run's mutations. */
 export class MutantRun implements Run {
-  /** The fuel that is left for the steps. */
+  /** The fuel left for the remaining steps. */
   fuel: number;
   private readonly simulation: InstrumentedLab;
   private readonly numbers: readonly number[];
@@ -66,7 +68,7 @@ export class MutantRun implements Run {
     return this.run.step_index;
   }
 
-  /** 0 if the mutant has broken its message counter. */
+  /** The number of messages sent, or 0 if the mutation makes the counter throw. */
   get messages(): number {
     try {
       return this.run.messages;
@@ -91,7 +93,7 @@ export class MutantRun implements Run {
     $.select(this.numbers);
     try {
       run.step();
-      // A mutant that doesn't count its steps would never end.
+      // Abort if the step counter didn't advance by one, or the run might never end.
       if (run.step_index !== before + 1) throw new OutOfFuel();
     } catch (error) {
       throw new MutantAborted(error);
@@ -123,7 +125,7 @@ export class MutantRun implements Run {
   *log(node: number, last: string | null): Iterable<LogEntry> {
     const entries = this.withFuel(this.totalFuel, () => this.run.log?.(node, last) ?? []);
     const iterator = entries[Symbol.iterator]();
-    // A mutant's log may be endless.
+    // Cap the iteration, because a mutant's log may be endless.
     for (let count = 0; count < LIMITS.messages; count++) {
       const { done, value } = this.withFuel(this.totalFuel, () => iterator.next());
       if (done) return;
@@ -132,7 +134,7 @@ export class MutantRun implements Run {
     throw new MutantAborted(new OutOfFuel());
   }
 
-  /** Always empty: checking invariants has no fuel limit and relies on a correct history. */
+  /** Reports none, because the invariant checker has no fuel limit and assumes a valid history. */
   violations(): readonly BrokenInvariant[] {
     return [];
   }

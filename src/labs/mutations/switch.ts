@@ -1,4 +1,11 @@
-/** Thrown in the middle of a mutant's step when its fuel is used up: it would never end, or take too long. */
+/**
+ * The build compiles all of a lab's mutations into one instrumented simulation, in which each
+ * function also has a plain copy. A Switch selects the active mutations at run time, and runs the
+ * instrumented copy only of the functions that they change. It also meters fuel (a work budget,
+ * which stops endless loops) and records code coverage.
+ */
+
+/** Thrown when a mutant exhausts its work budget, usually in an endless loop. */
 export class OutOfFuel extends Error {
   constructor() {
     super("the mutant exceeded its work limit");
@@ -8,9 +15,12 @@ export class OutOfFuel extends Error {
 
 /** The locations of a lab's mutations, by mutation number. Index 0 is unused. */
 export interface MutationPlaces {
-  /** The first mutation at the same place. Only one mutation per place can be on. */
+  /**
+   * The mutation's slot: the number of the first mutation of the same code. Only one mutation per
+   * slot can be on.
+   */
   readonly slots: readonly number[];
-  /** The function that the mutation changes; 0 if it is outside of functions. */
+  /** The index of the function that the mutation changes; 0 for top-level code. */
   readonly bodies: readonly number[];
   /** The mutations that change a constant. */
   readonly in_constants: readonly number[];
@@ -18,26 +28,31 @@ export interface MutationPlaces {
   readonly body_count: number;
 }
 
-/** Controls a lab's instrumented simulation while it runs. Each lab has one. src/build generates the code that uses it. */
+/** Controls one lab's instrumented simulation. src/build generates the code that reads it. */
 export class Switch {
-  /** By slot: which of its mutations is on, from 1; 0 if none is. Small numbers keep the generated code short. */
+  /**
+   * By slot: its active mutation, from 1, or 0 for none. Small numbers keep generated code short.
+   */
   readonly s: Uint16Array;
   /** By function: whether to run its instrumented copy (1) or the plain one (0). */
   readonly b: Uint8Array;
   /** The remaining fuel. A loop iteration costs one unit, and so do eight allocated words. */
   f = 0;
-  /** By region of the sources: 1 if a run has executed it since {@link forget}. Only recorded while {@link watch} is on. */
+  /** By code region: 1 if it ran since {@link forget}. Only recorded while {@link watch} is on. */
   readonly c: Uint8Array;
-  /** Functions that set the modules' constants, in the order in which the modules were loaded. */
+  /** The functions that initialise each module's constants, in load order. */
   private readonly constants: (() => void)[] = [];
-  /** By mutation: 1 if it changes a constant. Switching it sets all constants again. */
+  /** By mutation: 1 if it changes a constant, so switching it must reinitialise all constants. */
   private readonly changesConstant: Uint8Array;
   /** By mutation: its slot and its function. */
   private readonly slots: Uint16Array;
   private readonly bodies: Uint16Array;
   private on: readonly number[] = [];
   private isWatching = false;
-  /** Stays true if the runtime kills a request in the middle of {@link select}. The next call then starts afresh. */
+  /**
+   * Stays true if the runtime kills a request during {@link select}, so the next call resets
+   * everything.
+   */
   private isSelecting = false;
 
   constructor({ slots, bodies, in_constants, region_count, body_count }: MutationPlaces) {
@@ -76,7 +91,7 @@ export class Switch {
     this.isSelecting = false;
   }
 
-  /** Starts or stops recording which regions are executed. Only the instrumented copies record that. */
+  /** Starts or stops recording coverage, which requires running the instrumented copies. */
   watch(isWatching: boolean): void {
     this.isWatching = isWatching;
     this.chooseBodies();
@@ -103,7 +118,7 @@ export class Switch {
     throw new OutOfFuel();
   }
 
-  /** Makes a typed array. Its memory costs fuel, because a mutant may ask for far too much. */
+  /** Allocates a typed array and charges fuel for it, because a mutant may ask for far too much. */
   array<A>(Type: new (length: number) => A, length: unknown): A {
     if (typeof length === "number") {
       this.f -= length >>> 3;

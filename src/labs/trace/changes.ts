@@ -4,7 +4,7 @@ import type { DigestPart } from "../lab.ts";
 
 /** A field that a step changes. */
 export interface ChangedField {
-  /** A path such as `nodes[2].history_len`. Keyed elements have their key instead of an index. */
+  /** A path such as `nodes[2].history_len`. Keyed elements show their key instead of an index. */
   readonly field: string;
   /** The decoded values; null if the state lacks the field. */
   readonly before: FieldValue | null;
@@ -12,12 +12,12 @@ export interface ChangedField {
 }
 
 export interface Changes {
-  /** The first changes, in the order of the dump. */
+  /** The first changes in dump order, up to the cap. */
   readonly listed: readonly ChangedField[];
   readonly total: number;
 }
 
-/** The fields that differ between two states. Both must have the same dumps in the same order. Lists up to `cap` fields. */
+/** Diffs two states, listing up to `cap` fields. Both must consist of the same dumps in order. */
 export function changesBetween(
   map: FieldMap,
   before: readonly DigestPart[],
@@ -45,22 +45,21 @@ export function changesBetween(
   return { listed, total };
 }
 
-/** A field of the current record. */
 interface RecordField {
   path(): string;
   value(): FieldValue | null;
 }
 
 /**
- * Reads a dump as records. A record is a single field, or all fields of a keyed element. Elements are paired by key, so an insertion
- * doesn't make all later ones differ.
+ * Reads a dump as records: single fields, or whole keyed elements. The diff merges two such streams
+ * and pairs elements by key, so an insertion doesn't make all later elements differ.
  */
 class RecordReader {
   /** The fields of the current record; empty at the end. */
   readonly leaves: Leaf[] = [];
   readonly offsets: number[] = [];
   readonly sizes: number[] = [];
-  /** The index of the key among these fields, if there is one. */
+  /** The index of the record's key in `leaves`, if it has one. */
   private key = 0;
   private readonly indexes: number[] = [];
   private readonly cursor: FieldCursor;
@@ -173,7 +172,7 @@ function merge(
     const isAfter = order >= 0;
     const oldLeaves = isBefore ? before.leaves : [];
     const newLeaves = isAfter ? after.leaves : [];
-    // In the same element, either side may have an optional part that the other lacks.
+    // Pair the fields by layout position, since either side may lack an optional field.
     for (let i = 0, j = 0; i < oldLeaves.length || j < newLeaves.length; ) {
       const [oldLeaf, newLeaf] = [oldLeaves[i], newLeaves[j]];
       const isInOld =
@@ -191,13 +190,13 @@ function merge(
   }
 }
 
-/** Compares the current records. A side that has ended comes last. */
+/** Orders the two current records. A reader that has ended sorts last. */
 function orderOf(before: RecordReader, after: RecordReader): number {
   if (before.isEnded) return 1;
   return after.isEnded ? -1 : before.compare(after);
 }
 
-/** How many repeats contain both fields. */
+/** Counts the repeated groups that enclose both fields. */
 function sharedRepeats(a: Leaf, b: Leaf): number {
   if (a === b) return a.repeats.length;
   let shared = 0;

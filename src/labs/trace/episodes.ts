@@ -3,17 +3,17 @@ import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import type { Run, Scenario } from "../lab.ts";
 import type { Episode, Narration } from "../parts/narration.ts";
 
-/** Examining a node's state takes as long as this many messages. */
+/** Examining one node's state costs as much as simulating this many messages. */
 const UNITS_PER_NODE = 2;
 
-/** The episodes of a run in order of their beginning. */
+/** A run's episodes, sorted by start. */
 export interface Episodes {
-  /** The first LIMITS.listed_episodes episodes that ended. */
+  /** The first LIMITS.listed_episodes episodes that the narrator emitted. */
   readonly listed: readonly Episode[];
   readonly total: number;
 }
 
-/** Summarises a correct run as episodes; empty if the lab doesn't support that. Throws a WorkLimitError. */
+/** Summarises a correct run as episodes, if the lab has a narration. May throw a WorkLimitError. */
 export function* narrate(scenario: Scenario): Work<Episodes> {
   const { narration } = scenario.lab;
   if (narration === undefined) return { listed: [], total: 0 };
@@ -43,13 +43,13 @@ function* collectEpisodes(run: Run, scenario: Scenario, narration: Narration): W
     if (counter.shouldYieldAfter(run.messages - sent + UNITS_PER_NODE * first.length)) yield;
   }
   narrator.end();
-  // A cut comes before what it causes.
+  // Among episodes that start together, list cuts first, since they cause the others.
   const place = ({ kind }: Episode): number => (kind === "cut" ? 0 : 1);
   listed.sort((a, b) => a.from - b.from || place(a) - place(b) || a.until - b.until);
   return { listed, total };
 }
 
-/** Like {@link narrate}, without pauses. */
+/** Like {@link narrate}, but never yields. */
 export function episodesOf(scenario: Scenario): Episodes {
   return finished(narrate(scenario));
 }

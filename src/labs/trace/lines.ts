@@ -6,49 +6,47 @@ import { advance } from "../expected.ts";
 import type { Run, Scenario, Scope, ScopeValue } from "../lab.ts";
 import type { RunEvent } from "../parts/events.ts";
 
-/** Examining a node's state takes as long as this many messages. */
+/** Examining one node's state costs as much as simulating this many messages. */
 const UNITS_PER_ROW = 4;
-/** The cost of a row with hidden fields, some of which are lists of all nodes. */
+/** The cost of a row with hidden columns, some of which list all nodes. */
 const UNITS_PER_FULL_ROW = 80;
 
 /** The cluster after a step. */
 export interface TraceLine {
   readonly step: number;
-  /** By node: the values of the scope's columns, followed by the hidden ones if asked for. */
+  /** One row per node: the trace columns, then the hidden ones if requested. */
   readonly rows: readonly (readonly ScopeValue[])[];
   /** The nodes that have changed since the previous step. */
   readonly changed: readonly number[];
-  /** The events of the step; null if they weren't asked for. */
+  /** The step's events; null if they weren't requested. */
   readonly events: readonly RunEvent[] | null;
 }
 
-/** The contents of a trace. */
+/** Selects what a trace includes. */
 export interface TraceSelection {
   /** Whether to leave out steps that change nothing. */
   readonly changes: boolean;
   readonly events: boolean;
-  /** The columns of the scope (default), or also the hidden ones. */
+  /** `all` adds the hidden columns. Default: `scope`. */
   readonly fields?: TracedFields;
 }
 
 export type TracedFields = "scope" | "all";
 
-/** The columns of a trace. */
 export function tracedColumns({ columns, hidden = [] }: Scope, fields: TracedFields) {
   return fields === "all" ? [...columns, ...hidden] : columns;
 }
 
-/** By node: its values in the order of the columns. */
+/** One row per node, in column order. */
 type TracedRows = readonly (readonly ScopeValue[])[];
 
-/** The values of a run's nodes in these columns. */
 export function tracedRows(run: Run, fields: TracedFields): TracedRows {
   const rows = run.scope();
   const hidden = fields === "all" ? run.hidden?.() : undefined;
   return hidden === undefined ? rows : rows.map((row, i) => [...row, ...(hidden[i] ?? [])]);
 }
 
-/** Traces a run step by step. Throws a Problem if it exceeds LIMITS.trace_rows, LIMITS.trace_events or a limit of the simulation. */
+/** Traces a run step by step. Throws a Problem if the trace or the simulation exceeds a limit. */
 export function* traceLines(
   scenario: Scenario,
   range: StepRange,
@@ -73,12 +71,12 @@ function* describeSteps(
   const maxStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
   const maxRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
   const unitsPerRow = isFull ? UNITS_PER_FULL_ROW : UNITS_PER_ROW;
-  // Each line needs the states after its step and before it. Without a stride, the latter is already known.
+  // Each line needs the states before and after its step. With stride 1, the former is known.
   const statesPerLine = stride === 1 ? 1 : 2;
   const reported = Math.ceil((until - from) / stride);
   checkLimit("node states", statesPerLine * reported * nodes, maxStates, from);
   if (!selection.changes) {
-    // The number of rows is known before the run.
+    // Fail early: if unchanged steps are included, the row count is known in advance.
     const rows = reported * nodes;
     const last = from + Math.floor(maxRows / nodes) * stride;
     checkLimit("rows", rows, maxRows, last);
@@ -92,7 +90,7 @@ function* describeSteps(
     const isReported = (step - from) % stride === 0;
     if (isReported && stride > 1) before = reuseUnchangedRows(tracedRows(run, fields), before);
     const events: RunEvent[] = [];
-    // A step may have a million events. Keep only enough to exceed the limit.
+    // A step may have a million events, so keep only enough to detect that the limit is exceeded.
     const capacity = LIMITS.trace_events + 1 - eventCount;
     run.observe(
       isReported && selection.events
@@ -121,7 +119,7 @@ function* describeSteps(
   return lines;
 }
 
-/** Like {@link traceLines}, without pauses. */
+/** Like {@link traceLines}, but never yields. */
 export function traceOf(
   scenario: Scenario,
   range: StepRange,
@@ -130,7 +128,7 @@ export function traceOf(
   return finished(traceLines(scenario, range, selection));
 }
 
-/** Reuses the objects of unchanged rows, so that many lines need little memory. */
+/** Shares unchanged rows with the previous line, to save memory. */
 function reuseUnchangedRows(rows: TracedRows, before: TracedRows): TracedRows {
   return rows.map((row, node) => {
     const known = before[node];

@@ -9,15 +9,15 @@ import { type ChangedField, changesBetween } from "./changes.ts";
 /** The events and state changes in one step of a correct run. */
 export interface StepSummary {
   readonly step: number;
-  /** The first events in order. */
+  /** The step's first events, up to LIMITS.listed_events. */
   readonly events: readonly RunEvent[];
   readonly events_total: number;
-  /** The first fields that it changes. */
+  /** The first changed fields, up to LIMITS.listed_changes. */
   readonly changes: readonly ChangedField[];
   readonly changes_total: number;
 }
 
-/** Describes what a correct run does in a step. Throws a WorkLimitError. */
+/** Describes what a correct run does in a step. May throw a WorkLimitError. */
 export function* summariseStep(
   scenario: Scenario,
   step: number,

@@ -6,7 +6,7 @@ import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import type { Run, Scenario, ScopeValue } from "../lab.ts";
 import { isMessage, type LocalEvent, type MessageArrival } from "../parts/events.ts";
 
-/** All data of some steps of a run, for a diagram. */
+/** Everything that a diagram needs about a range of steps. */
 export interface TraceWindow {
   readonly from: number;
   readonly until: number;
@@ -18,8 +18,8 @@ export interface TraceWindow {
 }
 
 /**
- * Collects the steps from <= step < until of a run. Throws a Problem if they exceed LIMITS.diagram_steps, LIMITS.diagram_messages or a
- * limit of the simulation.
+ * Collects the steps from <= step < until. Throws a Problem if the diagram or the simulation
+ * exceeds a limit.
  */
 export function* traceWindow(scenario: Scenario, from: number, until: number): Work<TraceWindow> {
   if (until - from > LIMITS.diagram_steps) {
@@ -37,7 +37,7 @@ function* collectWindow(run: Run, from: number, until: number): Work<TraceWindow
   const messages: MessageArrival[] = [];
   const events: LocalEvent[] = [];
   yield* advance(run, from);
-  // Count during the step, because a single step may have a million events.
+  // Check the limits on every event, because a single step may have a million.
   run.observe((event) => {
     if (isMessage(event)) {
       if (event.sent >= until) return;
@@ -57,12 +57,11 @@ function* collectWindow(run: Run, from: number, until: number): Work<TraceWindow
   return { from, until, states, messages: messages.sort(compareArrivals), events };
 }
 
-/** Sorts messages by arrival: by tick, then by sender, then by number. */
 function compareArrivals(a: MessageArrival, b: MessageArrival): number {
   return a.tick - b.tick || a.from - b.from || a.seq - b.seq;
 }
 
-/** Like {@link traceWindow}, without pauses. */
+/** Like {@link traceWindow}, but never yields. */
 export function windowOf(scenario: Scenario, from: number, until: number): TraceWindow {
   return finished(traceWindow(scenario, from, until));
 }
@@ -76,11 +75,11 @@ function tooLarge(from: number, until: number, limit: string): Problem {
   ]);
 }
 
-/** The number of steps in a diagram by default, and how many of them come before the marked one. */
+/** A diagram's default length in steps, and how many of those precede the marked step. */
 const DEFAULT_STEPS = 40;
 const STEPS_BEFORE_MARK = 25;
 
-/** The default window of a diagram: around the marked step, or at the beginning of the run. */
+/** Fills in missing window bounds, around the marked step or else at the start of the run. */
 export function defaultWindow(
   { steps }: Scenario,
   requested: { readonly from: number | null; readonly until: number | null },
