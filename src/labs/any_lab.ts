@@ -1,12 +1,13 @@
 import type { Provenance } from "./expected.ts";
 
 /**
- * The interface that all kinds of lab share. The API needs more in src/api/labs/lab_adapter.ts, exams in src/cli/exam/examine.ts
- * and bisections in src/cli/bisection/bisection.ts. Diagnosis, traces and events need a simulation. There are three kinds:
+ * The interface shared by all three kinds of lab:
  *
- * - a simulated lab computes the expected dump (src/engine/local_checker.ts). It also knows bugs and events: labs/lab.ts;
- * - a recorded lab reads it from files (src/recorded/recorded_lab.ts), in a folder or on an oracle;
+ * - a built-in lab computes the expected dump by simulation (src/engine/local_checker.ts);
+ * - a recorded lab reads it from stored files (src/recorded/recorded_lab.ts);
  * - a reference program writes it on demand (src/cli/lab_folder/expected_dumps.ts).
+ *
+ * Diagnosis, traces and events need a simulation, so they use `Lab` in lab.ts instead.
  */
 export interface AnyLab<Case> {
   /** The expected dump of a case: the final dump, or the dump after step `after`. */
@@ -15,27 +16,28 @@ export interface AnyLab<Case> {
   digestsOf(testCase: Case): Promise<DigestList | null>;
   /** Lists the fields of a dump with their values; null without a layout. */
   readonly annotate: ((dump: Uint8Array) => Iterable<string>) | null;
-  /** Fields that may differ, such as `saved_at`. If there are any, a different hash proves nothing. */
+  /**
+   * Fields that may differ, such as `saved_at`. If there are any, a hash mismatch proves nothing.
+   */
   readonly ignored: readonly string[];
 }
 
-/** An expected dump and its origin. */
 export interface ReferenceDump {
   readonly dump: Uint8Array;
   readonly sha256: string;
-  /** `recorded`: it is stored in the lab's folder. `reference`: the reference program has just written it. */
+  /** `recorded`: stored in the lab's folder. `reference`: just written by the reference program. */
   readonly provenance: Provenance | "recorded" | "reference";
-  /** The step after which it was taken; missing or null for the final dump. */
+  /** The step after which the dump was taken; absent or null for the final dump. */
   readonly after?: number | null;
-  /** Set if the lab has only the hash. `dump` then holds its digits, as programs print them. */
+  /** Set if the lab has only the hash. `dump` then holds the hash as hex digits. */
   readonly isHash?: true;
 }
 
-/** An expected dump, or what a manifest says about one that hasn't been read. */
+/** An expected dump, or just its hash and size from a manifest if it hasn't been read. */
 export type ExpectedHash =
   ReferenceDump | (Omit<ReferenceDump, "dump"> & { readonly size_bytes: number });
 
-/** null if only the hash is known. */
+/** Returns the dump's size in bytes, or null if only its hash is known. */
 export function expectedDumpSize(expected: ExpectedHash): number | null {
   if (expected.isHash) return null;
   return "dump" in expected ? expected.dump.length : expected.size_bytes;

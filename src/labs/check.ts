@@ -10,7 +10,7 @@ const NAME = /^[a-z][a-z0-9_]*$/;
 const HASH = /^[0-9a-f]{64}$/;
 const ID = /^[a-z][a-z0-9-]*$/;
 
-/** Checks a lab's declarations beyond what their types ensure. Returns a sentence for each issue. */
+/** Checks what the types can't about a lab's declarations. Returns one message per issue. */
 export function findLabIssues(lab: Lab): string[] {
   const names = (["title", "summary", "specification", "step_name", "program"] as const).flatMap(
     (name) => (lab[name].trim() === "" ? [`its ${name} is empty`] : []),
@@ -109,7 +109,7 @@ function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string
     }
     return suiteIssues;
   });
-  // Several suites may share a scenario; it must then be the same object.
+  // Suites may share a scenario, but only as the same object.
   const scenarios = new Set(suites.flatMap((suite) => suite.scenarios));
   return [
     ...issues,

@@ -3,19 +3,19 @@ import { didYouMean } from "../base/text/near_names.ts";
 import { idInLab, type SuiteScenario } from "./parts/suite.ts";
 
 /**
- * Decides what a scenario's name means beside other parameters. This step of `resolveScenario` needs only plain data, so the web UI
- * can also use it to fill in its form, without loading a lab.
+ * Combines a scenario name with other parameters. This step of `resolveScenario` needs only plain
+ * data, so the web UI can use it to fill in its form without loading a lab.
  */
 
 export type NamedScenario = Pick<SuiteScenario, "id" | "parameters">;
 
-/** The name of a lab's large run. */
+/** The scenario name of `Lab.large`. */
 export const LARGE = "large";
 
-/** Most programs take a scenario's name with this flag. In some labs, it also sets an ordinary parameter. */
+/** The flag for a scenario's name. In some labs, it also sets an ordinary parameter. */
 export const SCENARIO_FLAG = "--scenario";
 
-/** The names that a lab defines. */
+/** A lab's scenario names and parameter names. */
 export interface LabNames {
   readonly id: string;
   readonly scenarios: readonly NamedScenario[];
@@ -27,12 +27,12 @@ export interface LabNames {
   }[];
 }
 
-/** Spells a parameter's name in an error as the user typed it, for example as a flag. */
+/** Formats a parameter's name for an error the way the user typed it, such as `--seed`. */
 export type NameFormatter = (name: string) => string;
 
 /**
- * The parameters that `scenario=name` and `parameters` stand for together. Their values aren't validated yet. Throws a Problem if
- * the name is unknown, or a parameter would turn the scenario into another run.
+ * Merges the named scenario's parameters with `parameters`, without validating the values. Throws a
+ * Problem if the name is unknown, or if a parameter would change the run.
  */
 export function expandScenario(
   lab: LabNames,
@@ -46,7 +46,8 @@ export function expandScenario(
     lab.parameters.some((parameter) => parameter.name === key && !parameter.is_view),
   );
   const aliased = lab.parameters.find(({ flag }) => flag === SCENARIO_FLAG);
-  // Beside the parameters of a run, a misspelt value counts too, so that the error lists the flag's values.
+  // If run parameters are passed too, treat even an unknown name as a value of the lab's own
+  // --scenario flag, so that the error lists that flag's values.
   const isFlagValue = aliased?.values?.includes(name) || runParameters.length > 0;
   if (scenario === undefined && aliased !== undefined && isFlagValue) {
     if (parameters.has(aliased.name)) throw conflictProblem([aliased.name], formatName);
@@ -69,7 +70,7 @@ function conflictProblem(names: readonly string[], formatName: NameFormatter): P
   return new Problem("invalid-parameters", items);
 }
 
-/** The valid names, with numbered ones as ranges: `one of A, B, K01 .. K04`. Ends with a hint about the `unknown` name. */
+/** Lists the valid names as `one of A, B, K01 .. K04`, plus any hint about the `unknown` name. */
 export function describeNames(lab: Pick<LabNames, "id" | "scenarios">, unknown: string): string {
   const ids = lab.scenarios.map(({ id }) => id);
   const ranges = [...Map.groupBy(ids, (id) => id.replace(/\d+$/, "#")).values()].flatMap((group) =>
@@ -81,9 +82,9 @@ export function describeNames(lab: Pick<LabNames, "id" | "scenarios">, unknown: 
 }
 
 function suggestName(id: string, ids: readonly string[]): string {
-  // Exams give such names to random scenarios and to those of a suite file.
+  // Exams use names of this form for random scenarios and for those from a suite file.
   if (/^x-[0-9a-f]{8}$/.test(id))
     return "this scenario isn't in a built-in suite, so pass its parameters";
-  // A single letter is a misspelt published scenario, not a part of "large".
+  // Don't suggest "large" for a single letter, which is a mistyped published scenario.
   return didYouMean(id, id.length > 1 ? ids : ids.filter((other) => other !== LARGE), "");
 }

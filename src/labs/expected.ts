@@ -3,7 +3,7 @@ import { sha256Hex } from "../base/sha256.ts";
 import { finished, SLICE_UNITS, type Work } from "../base/work.ts";
 import type { Run, RunOptions, Scenario } from "./lab.ts";
 
-/** Whether a hash was published with the lab, or only computed from the specification. */
+/** Whether the course published a hash, or Assay computed it from the specification. */
 export type Provenance = "published" | "computed";
 
 /** The dump that a correct program writes for a scenario. */
@@ -50,7 +50,7 @@ export function* runScenario(scenario: Scenario, options?: RunOptions): Work<Run
   }
 }
 
-/** How many steps to simulate: all, or through step `after`. */
+/** Counts the steps to simulate: the whole run, or up to and including step `after`. */
 function countSteps({ after }: Scenario, { steps }: Run): number {
   return after === null ? steps : after + 1;
 }
@@ -79,8 +79,8 @@ export function simulate(scenario: Scenario): Uint8Array {
 }
 
 /**
- * Hashes a simulated dump. If one of the lab's suites has a hash for the scenario, the two must agree; a mismatch is reported as a
- * bug in Assay.
+ * Hashes a simulated dump. If one of the lab's suites has a hash for the scenario, the two must
+ * agree; a mismatch is reported as a bug in Assay.
  */
 export async function toExpected(scenario: Scenario, dump: Uint8Array): Promise<Expected> {
   return toExpectedWithHash(scenario, dump, await sha256Hex(dump));

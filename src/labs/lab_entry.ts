@@ -2,27 +2,26 @@ import { Problem } from "../base/errors.ts";
 import { magicOf } from "../dumps/layout/layout.ts";
 import type { Lab } from "./lab.ts";
 
-/** A lab that is loaded when it is needed. Most requests need only one. */
+/** A lab that is loaded on demand, since most requests need only one. */
 export interface LabEntry {
   readonly id: string;
   /** A copy of the lab's name, so that labs can be listed without loading them. */
   readonly name: string;
-  /** The constant at the beginning of its dumps, to recognise them; null if there is none. */
+  /** The magic that the lab's dumps start with; null if there is none. */
   readonly magic: string | null;
   load(): Promise<Lab>;
 }
 
-/** The labs of an app. Examples use the first one. */
+/** The labs that an app serves. Examples use the first one. */
 export type Registry = readonly [LabEntry, ...LabEntry[]];
 export type Labs = readonly [Lab, ...Lab[]];
 
-/** All labs of a registry, in its order. */
 export async function loadLabs(registry: Registry): Promise<Labs> {
   const [first, ...others] = registry;
   return Promise.all([first.load(), ...others.map((entry) => entry.load())]);
 }
 
-/** A registry of labs that are already loaded. */
+/** Wraps already loaded labs in a registry. */
 export function registryOf([first, ...others]: Labs): Registry {
   return [toLabEntry(first), ...others.map(toLabEntry)];
 }
@@ -32,14 +31,13 @@ function toLabEntry(lab: Lab): LabEntry {
   return { id, name, magic: magicOf(layout), load: async () => lab };
 }
 
-/** The lab whose magic bytes `dump` starts with; null if there is none. */
 export function findLabByMagic(registry: Registry, dump: Uint8Array): LabEntry | null {
   const hasMagic = ({ magic }: LabEntry): boolean =>
     magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
   return registry.find(hasMagic) ?? null;
 }
 
-/** Finds a lab or an entry by its id. Throws a Problem that names the valid ids. */
+/** Finds a lab or a registry entry by id. Throws a Problem that lists the valid ids. */
 export function findLabIn<T extends { readonly id: string }>(all: readonly T[], id: string): T {
   const match = all.find((lab) => lab.id === id);
   if (match !== undefined) return match;

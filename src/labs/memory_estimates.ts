@@ -1,19 +1,19 @@
 import type { Expected } from "./expected.ts";
 import type { Run, Scenario } from "./lab.ts";
 
-/** Estimates how much memory a cached value retains. The constants are sizes measured in V8, rounded up. */
+/** Estimates the memory that cached values retain, from sizes measured in V8 and rounded up. */
 
-/** The objects of a typed array and its buffer. */
+/** The fixed overhead of a typed array and its ArrayBuffer. */
 const BUFFER_BYTES = 256;
 
-/** A dump is a view of a larger buffer, and retains all of it. */
+/** Counts the whole underlying buffer, because a dump is a view that keeps all of it alive. */
 export function estimateBufferBytes({ buffer }: Uint8Array): number {
   return BUFFER_BYTES + buffer.byteLength;
 }
 
-/** A scenario with few parameters, and the small values that WeakMaps keep for it. */
+/** The size of a scenario with few parameters, including the WeakMap values keyed by it. */
 const SCENARIO_BYTES = 4 * 1024;
-/** A list, such as thousands of outages, is held as text, as parsed values and as JSON. */
+/** Bytes per character of the flags. A long list is held as a string, parsed and as JSON. */
 const FLAG_CHARACTER_BYTES = 32;
 
 export function estimateScenarioBytes({ flags }: Scenario): number {
@@ -30,9 +30,9 @@ const MESSAGE_BYTES = 16;
 
 export function estimateRunBytes(scenario: Scenario, run: Run): number {
   const nodes = Number(scenario.parameters["nodes"] ?? 1);
-  // Logs and queues grow with the messages, but only until they have room for all commands and links.
+  // Cap the growth: logs and queues stop growing once they can hold all commands and links.
   const maxGrowth = scenario.weight + nodes * nodes * LINK_BYTES;
   const growth = Math.min(run.messages * MESSAGE_BYTES, maxGrowth);
-  // A run builds its own tables from the scenario's lists.
+  // Count the scenario again, because a run builds its own tables from the scenario's lists.
   return estimateScenarioBytes(scenario) + nodes * NODE_BYTES + growth;
 }

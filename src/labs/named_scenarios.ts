@@ -57,8 +57,7 @@ export async function lookUpScenario(lab: Lab, name: string): Promise<NamedScena
 /** The unvalidated user input that selects a scenario, from any front end. */
 export interface ScenarioInput {
   /**
-   * A scenario name, or a value for the program's --scenario flag. It can also be passed in
-   * `parameters`.
+   * A scenario name, or a value for the program's --scenario flag. May be in `parameters` instead.
    */
   readonly scenario?: string | null | undefined;
   readonly parameters?: Iterable<readonly [name: string, text: string]>;

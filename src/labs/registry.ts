@@ -2,7 +2,7 @@ import type { Registry } from "./lab_entry.ts";
 import type { AutoSuiteData } from "./parts/auto_data.ts";
 
 // biome-ignore format: a lab is one line.
-/** All labs. A lab is a folder beside this file and a line here. */
+/** All built-in labs. To add one, add a folder next to this file and a line here. */
 export const REGISTRY: Registry = [
   { id: "zab", name: "ZAB", magic: "DSEZAB01", load: async () => (await import("./zab/index.ts")).zab },
   { id: "kv", name: "Key/value store", magic: "DSEDKV20", load: async () => (await import("./kv/index.ts")).kv },
@@ -10,7 +10,7 @@ export const REGISTRY: Registry = [
   { id: "paxos", name: "Multi-Paxos", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
 
-/** Loads the further scenarios of the suite `auto`, for the labs that have it. */
+/** Loads the scenarios that only the `auto` suite has, by lab id. */
 export const AUTO_SUITES: Readonly<
   Record<string, () => Promise<{ readonly auto: AutoSuiteData }>>
 > = {
@@ -20,5 +20,5 @@ export const AUTO_SUITES: Readonly<
   paxos: () => import("./paxos/auto.ts"),
 };
 
-/** The web UI opens on the README's example. This bug is the only cause that Assay finds for its dump. */
+/** The web UI's initial example, as in the README. Assay finds only this bug for its dump. */
 export const DEFAULT_EXAMPLE = { lab: "zab", example: "A", bug: "counter-from-zero" } as const;

@@ -17,7 +17,7 @@ export function bareFlagsOf({ lab, query }: Scenario): string {
   return pairs.join(" ");
 }
 
-/** The flags of a scenario that are Assay's own, and not the original lab's, without dashes. */
+/** Lists the scenario's flags that Assay defines and the course doesn't, without dashes. */
 export function assayFlagsOf({ lab, query }: Scenario): string[] {
   return assayFlagsIn(
     lab,
@@ -25,12 +25,12 @@ export function assayFlagsOf({ lab, query }: Scenario): string[] {
   );
 }
 
-/** The first flag of a scenario that --without names. */
+/** Returns the first of Assay's own flags that the scenario uses and --without excludes. */
 export function leftOutFlagOf(scenario: Scenario, without: readonly string[]): string | undefined {
   return assayFlagsOf(scenario).find((flag) => without.includes(flag));
 }
 
-/** Like {@link assayFlagsOf}, for names of parameters. */
+/** Like {@link assayFlagsOf}, but takes parameter names. */
 export function assayFlagsIn(lab: Lab, names: readonly string[]): string[] {
   return names.flatMap((name) => {
     const parameter = lab.parameters[name];
@@ -38,7 +38,10 @@ export function assayFlagsIn(lab: Lab, names: readonly string[]): string[] {
   });
 }
 
-/** The flags that choose a replica and end a run after its heal, without dashes; null if the lab has none. */
+/**
+ * Returns the flags that select a replica and stop a run after the heal, without dashes; null if
+ * the lab has none.
+ */
 export function catchUpFlagsOf(
   lab: Lab,
 ): { readonly replica: string; readonly stop: string } | null {

@@ -3,26 +3,27 @@ import { textSha256 } from "../base/sha256.ts";
 import type { Lab } from "./lab.ts";
 import type { Suite } from "./parts/suite.ts";
 
-/** The version of the code. */
 export const ENGINE_VERSION: string = packageJson.version;
 
-/** The version of all JSON reports and responses. It goes up if a member is removed or changes its meaning, not if one is added. */
+/**
+ * The version of all JSON reports and responses. Increment it when a field is removed or changes
+ * meaning, but not when one is added.
+ */
 export const SCHEMA_VERSION = 1;
 
 /** The versions that a response depends on. */
 export interface Versions {
   readonly engine: string;
-  /** The version of the lab's specification. */
   readonly specification: string;
-  /** SHA-256 of the lab's first suite, see {@link suiteSha256}. It is the published suite if there is one. */
+  /** The {@link suiteSha256} of the lab's first suite: the published one, if there is one. */
   readonly suite_sha256: string;
 }
 
 const hashes = new WeakMap<Suite, string>();
 
 /**
- * SHA-256 of a suite's scenarios and the hashes of their dumps, as canonical JSON. `digests_sha256` is left out, because no lab
- * publishes it.
+ * Hashes a suite's scenarios and their dump hashes as canonical JSON. Omits `digests_sha256`, which
+ * the course doesn't publish.
  */
 export async function suiteSha256(suite: Suite): Promise<string> {
   const known = hashes.get(suite);
@@ -40,7 +41,6 @@ export async function suiteSha256(suite: Suite): Promise<string> {
   return hash;
 }
 
-/** The versions to report in a response about `lab`. */
 export async function computeVersions(lab: Lab): Promise<Versions> {
   return {
     engine: ENGINE_VERSION,
