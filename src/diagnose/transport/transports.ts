@@ -66,9 +66,9 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
     title: "A carriage return and a newline after the dump",
     description: "\\r\\n follows the dump.",
     effect: "Two bytes too many at the end.",
-    cause: "A line was printed in text mode on Windows.",
+    cause: "The dump was printed as a line of text on Windows.",
     runbook: "end",
-    fix: "Write the bytes alone, to a stream in binary mode.",
+    fix: "Write only the raw bytes, in binary mode.",
     variants: [(dump) => followedBy(dump, "\r\n")],
   },
   {
@@ -88,23 +88,23 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
   },
   {
     id: "utf8-replaced",
-    title: "The dump went through a string",
+    title: "The dump was decoded as text",
     description: "Every byte that is not valid UTF-8 became EF BF BD.",
-    effect: "Bytes from 0x80 on are replaced by three bytes; small dumps may have none.",
+    effect: "Bytes above 0x7F become three bytes; small dumps may have none.",
     cause:
       "A dump decoded as text: String.from_utf8_lossy, Buffer.toString(), decode(errors='replace').",
     runbook: null,
-    fix: "Keep the dump in a byte array from the writer to the output.",
+    fix: "Keep the dump as bytes; never convert it to a string.",
     variants: [replaceInvalidBytes, replaceInvalidSequences],
   },
   {
     id: "newline-translated",
     title: "Newlines were translated",
     description: "Every 0A became 0D 0A.",
-    effect: "One byte too many for every byte 0A: a count or counter of ten shows it.",
-    cause: "A file opened in text mode on Windows, or a checkout that converts line ends.",
+    effect: "One extra byte for every 0A, as in a count or counter of 10.",
+    cause: "A file opened in text mode on Windows, or a checkout that converts newlines.",
     runbook: null,
-    fix: 'Open the file in binary mode ("wb", std::ios::binary). For standard output, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
+    fix: 'Open the file in binary mode ("wb", std::ios::binary). For stdout, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
     variants: [withCarriageReturns],
   },
 ];
@@ -116,9 +116,9 @@ const HASHING_BUGS: readonly BugDefinition<HashInput>[] = [
   {
     id: "hash-of-hex",
     title: "The hash of the hex text",
-    description: "The SHA-256 is that of the hex text of the dump.",
+    description: "The dump's hex text was hashed instead of its bytes.",
     effect: "The hash differs on every scenario.",
-    cause: "The dump was hashed as it was printed: ./program --dump | xxd -p | sha256sum.",
+    cause: "The dump was hashed as hex text: ./program --dump | xxd -p | sha256sum.",
     runbook: null,
     fix: "Hash the raw bytes.",
     variants: [hexText, (dump) => followedBy(hexText(dump), "\n")],
@@ -126,19 +126,19 @@ const HASHING_BUGS: readonly BugDefinition<HashInput>[] = [
   {
     id: "hash-with-newline",
     title: "The hash of the dump and a newline",
-    description: "The SHA-256 is that of the dump and a newline.",
+    description: "The dump was hashed with a trailing newline.",
     effect: "The hash differs on every scenario.",
     cause: "echo or println between the program and sha256sum.",
     runbook: null,
-    fix: "Hash the dump alone.",
+    fix: "Hash only the dump.",
     variants: [(dump) => followedBy(dump, "\n")],
   },
   {
     id: "hash-of-hash",
     title: "The hash of the hash",
-    description: "The SHA-256 is that of the 32 digest bytes, or of their hex text.",
+    description: "The dump's hash was hashed again, as 32 bytes or as hex text.",
     effect: "The hash differs on every scenario.",
-    cause: "The program prints the hash already, and its output was hashed again.",
+    cause: "The program already prints the hash, and its output was hashed again.",
     runbook: null,
     fix: "Send what the program prints, or hash what it writes with --dump.",
     variants: [
@@ -157,7 +157,7 @@ export const TRUNCATED = defineDetectedBug({
   cause:
     "A buffer not flushed before exit, a full disk or pipe, a crash, or curl -d, which strips bytes.",
   runbook: "ends-early",
-  fix: "Flush and close the output, and check its errors. Check that the whole file was copied.",
+  fix: "Flush and close the output, and check for errors. Make sure the whole file was copied.",
 });
 
 export const EMPTY = defineDetectedBug({
@@ -165,9 +165,9 @@ export const EMPTY = defineDetectedBug({
   title: "Nothing was submitted",
   description: "The submission has 0 bytes.",
   effect: "There is nothing to compare.",
-  cause: "The file does not exist or is empty, or the program printed nothing to standard output.",
+  cause: "The file is missing or empty, or the program printed nothing to stdout.",
   runbook: "empty",
-  fix: "Look at the program's exit code and at the path of the file.",
+  fix: "Check the program's exit code and the file's path.",
 });
 
 export const WRONG_SCENARIO = defineDetectedBug({
@@ -175,17 +175,16 @@ export const WRONG_SCENARIO = defineDetectedBug({
   title: "The dump of another scenario",
   description: "The submission is the expected dump of another scenario of this lab.",
   effect: "The dump is correct for a different scenario.",
-  cause:
-    "Files mixed up, a flag that the program ignores, or a default instead of the given value.",
+  cause: "Mixed-up files, an ignored flag, or a default that overrides a flag's value.",
   runbook: null,
-  fix: "Run the program with the flags of this scenario, and see that it reads every one of them.",
+  fix: "Run the program with this scenario's flags, and check that it reads all of them.",
 });
 
 export const WRONG_STEP = defineDetectedBug({
   id: "wrong-step",
   title: "The state after another step",
-  description: "The submission is the expected dump of this scenario after another step.",
-  effect: "The run is correct, and ends too early or too late.",
+  description: "The submission is this scenario's expected dump after a different step.",
+  effect: "The run is correct, but ends too early or too late.",
   cause: "An off-by-one in the loop, or a dump taken before the last step.",
   runbook: null,
   fix: "Steps count from 0; dump the state after the step has finished.",
@@ -196,7 +195,7 @@ export const WRONG_LAB = defineDetectedBug({
   title: "The dump of another lab",
   description: "The submission is the expected dump of another lab.",
   effect: "The magic differs.",
-  cause: "Files mixed up, or a wrong address.",
+  cause: "Mixed-up files, or the wrong URL.",
   runbook: "magic",
   fix: "Select the dump's lab with --lab or in the URL.",
 });
