@@ -38,7 +38,7 @@ export class UnreadableDumps extends Error {
   readonly parseErrors: readonly [string, string];
 
   constructor(lab: Lab, parseErrors: readonly [string, string]) {
-    super(`neither file is a valid dump of ${lab.id}`);
+    super(`neither file is a valid ${lab.id} dump`);
     this.name = "UnreadableDumps";
     this.parseErrors = parseErrors;
   }

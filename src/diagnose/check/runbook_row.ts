@@ -111,7 +111,7 @@ export function wrongLabRow({ id, name }: LabEntry): RunbookRow {
   return {
     id: "other-lab",
     where: "the magic",
-    culprit: `This is a dump of ${name}: check it as ${id}.`,
+    culprit: `This is a ${name} dump. Use the ${id} lab.`,
     source: "assay",
     matches: () => true,
   };

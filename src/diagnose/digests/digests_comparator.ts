@@ -220,7 +220,7 @@ export class DigestsComparator {
       throw new Problem("invalid-body", [
         {
           offset,
-          detail: `the body has more than ${lines} lines; expected a part of the digests, or every n-th line`,
+          detail: `the body has more than ${lines} lines; send fewer steps, or every n-th line`,
         },
       ]);
     }
@@ -253,10 +253,10 @@ export class DigestsComparator {
     const { from, stride } = this.part;
     if (step >= from && (step - from) % stride === 0) return;
     const { step_name } = this.scenario.lab;
-    const every = stride === 1 ? "or a later one" : `or one of every ${stride} after it`;
+    const every = stride === 1 ? "or later" : `plus a multiple of ${stride}`;
     throw this.submitted.malformed(
       `is for ${step_name} ${step}`,
-      `${step_name} ${from} ${every}, as the query asks`,
+      `${step_name} ${from} ${every}, to match the query`,
     );
   }
 

@@ -57,7 +57,7 @@ export async function changedScenarios(
       ...rest.map((otherChange) => applyChange(runs, scenario, otherChange)),
     ];
   }
-  const detail = `bug is ${JSON.stringify(name)}; expected a known bug of ${scenario.lab.id} or a mutation of its simulation`;
+  const detail = `unknown bug ${JSON.stringify(name)}; expected a known bug or mutation of ${scenario.lab.id}`;
   throw new Problem("invalid-parameters", [{ parameter: "bug", detail }]);
 }
 
@@ -114,13 +114,11 @@ function bugVariantsOf({ lab }: Scenario, name: string): VariantWithBug[] {
 function combineVariants(variants: readonly VariantWithBug[]): NamedChange[] {
   // Two encoding bugs can't be combined.
   if (variants.filter(({ of }) => of.kind !== "protocol").length > 1) return [];
-  const describe = (text: (bug: Bug) => string): string =>
-    variants.map((variant) => text(variant.of)).join(" And: ");
   return [
     {
       name: variants.map(({ bug, variant }) => `${bug}:${variant}`).join("+"),
-      title: describe(({ title }) => title),
-      explanation: describe(({ description }) => description),
+      title: variants.map(({ of }) => of.title).join(" + "),
+      explanation: variants.map(({ of }) => of.description).join(" Also: "),
       parts: variants.map(({ of, ...bugVariant }) => {
         return { of: of.kind === "protocol" ? "rules" : "encoding", bugVariant };
       }),
@@ -168,7 +166,7 @@ async function resolveOtherScenario(
   return {
     name,
     title: other.listed === null ? "Another scenario" : `Scenario ${other.listed.id}`,
-    explanation: `${other.command} is run instead of ${scenario.command}.`,
+    explanation: `Runs ${other.command} instead of ${scenario.command}.`,
     kind: "scenario",
     scenario: stopped,
     simulated: stopped,

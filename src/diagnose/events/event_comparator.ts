@@ -152,15 +152,14 @@ export class EventComparator {
   private async take(bytes: Uint8Array): Promise<void> {
     const { submitted } = this;
     if (submitted.count > this.maxLines) {
-      const expected = "a part of the run's events (from and until)";
       throw new Problem("invalid-body", [
         {
           offset: submitted.offset,
-          detail: `the body has more than ${this.maxLines} lines; expected ${expected}`,
+          detail: `the body has more than ${this.maxLines} lines; use from and until to send fewer steps`,
         },
       ]);
     }
-    if (!isAscii(bytes)) throw submitted.malformed("has a byte that is not ASCII");
+    if (!isAscii(bytes)) throw submitted.malformed("has a non-ASCII byte");
     const text = ascii(bytes);
     if (this.rest === null) await this.compare(text);
     else {

@@ -82,7 +82,7 @@ function tooMany(max: number, step: number): Problem {
   return new Problem("work-limit-exceeded", [
     {
       parameter: "until",
-      detail: `the range has more than ${max} events (the limit was reached at step ${step}); expected until at most ${step}; ask for the rest separately`,
+      detail: `the range exceeds ${max} events at step ${step}; set until to at most ${step} and request the rest separately`,
     },
   ]);
 }

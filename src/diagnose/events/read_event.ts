@@ -61,7 +61,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
     const form = messages.find(({ name }) => name === value["type"]);
     if (form === undefined) {
       const known = messages.map(({ name }) => name).join(", ");
-      throw new LineParseError(`has the type ${quoteValue(value["type"])}`, `one of ${known}`);
+      throw new LineParseError(`has type ${quoteValue(value["type"])}`, `one of ${known}`);
     }
     const { name, contents } = form;
     return { ...base, seq: "id", from: "id", to: "id", type: [name], contents };
@@ -74,7 +74,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
     const shared = messages.length > 0 ? MESSAGE_EVENT_KINDS : [];
     const timer = timers.length > 0 ? ["timer"] : [];
     const known = [...shared, ...timer, ...events.map((eventKind) => eventKind.kind)].join(", ");
-    throw new LineParseError(`is of the kind ${quoteValue(kind)}`, `one of ${known}`);
+    throw new LineParseError(`has kind ${quoteValue(kind)}`, `one of ${known}`);
   }
   return { ...base, node: "id", ...Object.fromEntries(labEvent.members.map(formOfMember)) };
 }
@@ -93,7 +93,7 @@ function readMembers(members: EventFields, value: EventRecord, path: string): Ev
   for (const name of Object.keys(value)) {
     if (!Object.hasOwn(members, name)) {
       const known = Object.keys(members).join(", ");
-      throw new LineParseError(`has a member ${quote(path + name)}`, `${known} and no other`);
+      throw new LineParseError(`has an unknown field ${quote(path + name)}`, `only ${known}`);
     }
   }
   return read;
@@ -128,17 +128,17 @@ function describeForm(form: EventFields[string]): string {
   if (Array.isArray(form)) return form.map((choice) => JSON.stringify(choice)).join(" or ");
   switch (form) {
     case "id":
-      return `an integer 0 .. ${ID_LIMIT}`;
+      return `an integer from 0 to ${ID_LIMIT}`;
     case "integer":
       return "an integer";
     case "flag":
       return "true or false";
     case "text":
-      return "a text";
+      return "a string";
     case "text or null":
-      return form;
+      return "a string or null";
     default:
-      return `an object of ${Object.keys(form).join(", ")}`;
+      return `an object with ${Object.keys(form).join(", ")}`;
   }
 }
 

@@ -159,7 +159,7 @@ export class RunOutputChecker {
   }
 }
 
-const LIMIT_REMEDY = { expected: "fewer observations of scenarios that aren't in a suite" };
+const LIMIT_REMEDY = { expected: "fewer observations of scenarios outside the suites" };
 
 export function evidenceOf(lab: Lab, observed: readonly CheckedRunOutput[]): Evidence {
   return { lab, cases: observed.map(({ caseEvidence }) => caseEvidence).filter(hasAnyHash) };

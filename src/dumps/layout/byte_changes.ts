@@ -88,7 +88,7 @@ class ByteChanges extends LayoutMutations {
       this.at(kind, type, sentence, castInteger(field, type));
     }
     if (sizeOfNumber(field.type) > 1) {
-      const sentence = `${kind} is written with its highest byte first.`;
+      const sentence = `${kind} is written big-endian.`;
       this.at(kind, "big-endian", sentence, ...bigEndian(field));
     }
     if (field.names !== undefined) this.addEnumChanges(field, field.names, kind);
@@ -208,7 +208,7 @@ class ByteChanges extends LayoutMutations {
   private addGlobalChanges(): void {
     const everywhere = (what: string, sentence: string, change: FieldRewrite) =>
       this.add(`all:${what}`, "", sentence, editLayout(this.layout, change));
-    everywhere("big-endian", "Every integer is written with its highest byte first.", bigEndian);
+    everywhere("big-endian", "Every integer is written big-endian.", bigEndian);
     for (const bits of BITS) {
       everywhere(`${bits}-bits`, `Every integer is written in ${bits} bits.`, (field) => [
         field.kind === "integer" ? castInteger(field, withBits(field.type, bits)) : field,
@@ -226,7 +226,7 @@ class ByteChanges extends LayoutMutations {
       const sentence = `Every count and length is written in ${bits} bits.`;
       this.add(`counts:${bits}-bits`, "", sentence, written);
     }
-    everywhere("text-nul", "Every text is followed by a NUL.", (field) => [
+    everywhere("text-nul", "Every string is followed by a NUL.", (field) => [
       field.kind === "text" ? withTrailingNul(field) : field,
     ]);
     for (const withTail of [false, true]) {

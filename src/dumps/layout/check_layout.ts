@@ -39,7 +39,7 @@ function checkFields(
   earlier: EarlierFields,
 ): number {
   const { owner } = context;
-  if (fields.length === 0) refuse(owner, "it has no fields; expected at least one");
+  if (fields.length === 0) refuse(owner, "it needs at least one field");
   const names = new Set<string>();
   let min = 0;
   for (const [i, field] of fields.entries()) {
@@ -47,9 +47,9 @@ function checkFields(
     if (name === "") refuse(owner, `field ${i}, counted from 0, has an empty name`);
     const path = owner === "" ? name : `${owner}.${name}`;
     if (/[.[\]\s]/.test(name)) {
-      refuse(path, `its name is "${name}"; expected one without dots, brackets and spaces`);
+      refuse(path, `its name is "${name}"; names can't contain dots, brackets or spaces`);
     }
-    if (names.has(name)) refuse(path, "a field before it has the same name");
+    if (names.has(name)) refuse(path, "an earlier field has the same name");
     names.add(name);
     min += checkField(field, path, context, earlier);
   }
@@ -96,7 +96,7 @@ function checkInteger({ type, names, none }: IntegerField<unknown>, path: string
   const { bytes, isSigned } = INTEGERS[type];
   const largest = 2 ** (8 * bytes - (isSigned ? 1 : 0));
   if (names !== undefined && (names.length === 0 || names.length > largest)) {
-    refuse(path, `it has ${names.length} names; expected 1 .. ${largest}, as ${type} has values`);
+    refuse(path, `it has ${names.length} names; ${type} allows 1 to ${largest}`);
   }
   if (none === undefined) return;
   const digits = integerText(type, none);
@@ -111,14 +111,14 @@ function checkInteger({ type, names, none }: IntegerField<unknown>, path: string
 function checkNumber(what: string, count: Count, path: string, earlier: EarlierFields): void {
   if (typeof count === "string") checkReference(what, count, path, earlier);
   else if (!Number.isSafeInteger(count) || count < 1) {
-    refuse(path, `its ${what} is ${count}; expected a whole number from 1, or the name of a field`);
+    refuse(path, `its ${what} is ${count}; expected a positive integer or a field name`);
   }
 }
 
 function checkReference(what: string, name: string, path: string, earlier: EarlierFields): void {
   const integer = earlier.find(name);
   if (integer === null) {
-    refuse(path, `its ${what} is "${name}"; expected the name of an integer before it`);
+    refuse(path, `its ${what} is "${name}"; expected the name of an earlier integer`);
   }
   if (integer.none !== undefined) {
     refuse(
@@ -136,10 +136,10 @@ function checkRepeat(
   earlier: EarlierFields,
 ): number {
   if (keyed !== null) {
-    refuse(path, `it is inside ${keyed}, whose elements have a key; expected no repeat there`);
+    refuse(path, `a repeat can't be inside ${keyed}, whose elements have a key`);
   }
   if (isNode && inRepeat) {
-    refuse(path, "it holds the cluster's nodes but is inside another repeat; expected it outside");
+    refuse(path, "the cluster's nodes can't be inside another repeat");
   }
   checkNumber("count", count, path, earlier);
   const inside = { owner: `${path}[]`, inRepeat: true, keyed: key === null ? null : path };

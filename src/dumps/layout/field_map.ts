@@ -76,14 +76,17 @@ export class FieldCursor extends FieldIterator {
       }
       if (step.op === "begin") {
         const count = step.count ?? (this.registers[step.register] as number);
-        if (count < 0) throw new LayoutMismatch(`${step.kind} at ${start} has ${count} elements`);
+        if (count < 0)
+          throw new LayoutMismatch(`${step.kind} at byte ${start} has ${count} elements`);
         this.count[step.depth] = count;
         this.index[step.depth] = 0;
         this.instruction = count === 0 ? step.end : this.instruction + 1;
       } else if (step.op === "optional") {
         const flag = this.registers[step.register];
         if (flag !== 0 && flag !== 1) {
-          throw new LayoutMismatch(`the flag of ${step.kind} at ${start} is ${flag}, not 0 or 1`);
+          throw new LayoutMismatch(
+            `the flag for ${step.kind} at byte ${start} is ${flag}, not 0 or 1`,
+          );
         }
         this.instruction = flag === 0 ? step.end : this.instruction + 1;
       } else {
@@ -111,9 +114,9 @@ export class FieldCursor extends FieldIterator {
 
   private enter(step: Extract<Instruction, { op: "leaf" }>, start: number): void {
     const size = step.leaf.size ?? (this.registers[step.length] as number);
-    if (size < 0) throw new LayoutMismatch(`${step.leaf.kind} at ${start} has ${size} bytes`);
+    if (size < 0) throw new LayoutMismatch(`${step.leaf.kind} at byte ${start} has ${size} bytes`);
     if (start + size > this.dump.length) {
-      throw new TruncatedDump(`${step.leaf.kind} at ${start} reaches beyond the dump`);
+      throw new TruncatedDump(`${step.leaf.kind} at byte ${start} overruns the dump`);
     }
     this.offset = start;
     this.size = size;
@@ -125,7 +128,9 @@ export class FieldCursor extends FieldIterator {
 
   private finish(end: number): false {
     if (end !== this.dump.length) {
-      throw new LayoutMismatch(`the layout ends at ${end}, the dump at ${this.dump.length}`);
+      throw new LayoutMismatch(
+        `the dump has ${this.dump.length} bytes, but its fields end at ${end}`,
+      );
     }
     return false;
   }

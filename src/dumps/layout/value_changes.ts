@@ -135,7 +135,7 @@ const REWRITES: readonly (readonly [what: string, how: string, rewrite: Rewrite]
   ]),
   [
     "number-alone",
-    "lacks the text before its number",
+    "is missing the prefix before its number",
     (text) => renumbered(text, (_, digits) => digits),
   ],
   ["upper-case", "is written in upper case", (text) => text.toUpperCase()],
