@@ -6,7 +6,10 @@ import { decodeValue, type FieldValue } from "../layout/value.ts";
 import type { Leaf } from "../layout/walk.ts";
 import type { Alignment, NoAlignment } from "./align.ts";
 
-/** Two dumps of a lab. `actual` is null if it wasn't buffered; `alignment` is null if no alignment was attempted. */
+/**
+ * Two dumps of a lab. `actual` is null if it wasn't buffered; `alignment` is null if no alignment
+ * was attempted.
+ */
 interface Dumps {
   readonly map: FieldMap;
   readonly expected: Uint8Array;
@@ -15,8 +18,8 @@ interface Dumps {
 }
 
 /**
- * Sets each listed field to the submission's value, or to null if that is unknown. The comparator reads fields at the expected
- * offsets, which are wrong after inserted or lost bytes.
+ * Sets each listed field to the submission's value, or to null if that is unknown. The comparator
+ * reads fields at the expected offsets, which are wrong after inserted or lost bytes.
  */
 export function withActualValues(comparison: Comparison, dumps: Dumps): Comparison {
   const listed = comparison.groups.flatMap(({ fields }) => fields);
@@ -48,7 +51,7 @@ function readActualValues(listed: readonly FieldDifference[], dumps: Dumps): Val
     return new Map(isInPlace ? listed.map(({ path, actual_value }) => [path, actual_value]) : []);
   }
   if (alignment.changes !== null) return valuesByChanges(listed, dumps, actual, alignment.changes);
-  // Something is in another order. The dump may be readable without the bytes after its end.
+  // Fields were reordered. If the only change in size is appended bytes, try parsing without them.
   const isAppended = alignment.edits.every(
     ({ root }) =>
       root.expected_size === root.actual_size || root.expected_offset === expected.length,
@@ -68,7 +71,7 @@ function valuesByPath(
   const cursor = map.cursor(actual);
   while (values.size < wanted.size && cursor.next()) {
     const { leaf, offset, size } = cursor;
-    // The dumps are equal before the first wrong field.
+    // Skip building paths before the first wrong field, where the dumps are equal.
     const path = offset < (listed[0] as FieldDifference).offset ? "" : cursor.path();
     if (!wanted.has(path)) continue;
     values.set(path, decodeValue(leaf as Leaf, actual.subarray(offset, offset + size), size));
@@ -76,7 +79,10 @@ function valuesByPath(
   return values;
 }
 
-/** Reads each field at the offset to which the changes moved it. A field that lost or gained bytes gets no value. */
+/**
+ * Reads each field at the offset to which the changes moved it. A field that lost or gained bytes
+ * gets no value.
+ */
 function valuesByChanges(
   listed: readonly FieldDifference[],
   { map, expected }: Dumps,

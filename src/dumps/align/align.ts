@@ -1,3 +1,15 @@
+/**
+ * The aligner: explains a wrong dump as a few edits, so that one inserted byte isn't reported as
+ * hundreds of wrong fields.
+ *
+ * 1. Find the changed byte ranges (interpretation.ts). If the submission parses but its fields have
+ *    moved, pair them by name (field_partners.ts). Otherwise search for a cheap edit script.
+ * 2. Slide each gap (inserted or removed bytes) to its most plausible offset (slide.ts).
+ * 3. Map the byte changes to fields (field_changes.ts), and describe them as edits (edits.ts).
+ * 4. Undo any reordered elements and swapped fields (order.ts), repeat the steps above, and keep
+ *    the shorter explanation.
+ */
+
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { AlignmentLimits, Change } from "../../trees/edit_script.ts";
@@ -46,7 +58,6 @@ export interface Alignment {
   readonly knock_on_fields: number;
 }
 
-/** The reason why alignment was skipped. */
 export interface NoAlignment {
   readonly skipped: UnalignedReason;
 }
@@ -59,15 +70,19 @@ const DEFAULT_LIMITS: AlignmentLimits = {
   steps: LIMITS.align_steps,
 };
 
-/** The alignment limits for a diagnosis. The step limit shrinks in proportion to a reduced `work` budget. */
+/**
+ * The alignment limits for a diagnosis. The step limit shrinks in proportion to a reduced `work`
+ * budget.
+ */
 export function alignmentLimits(work: number = LIMITS.diagnosis_work): AlignmentLimits {
   const share = Math.min(1, work / LIMITS.diagnosis_work);
   return { ...DEFAULT_LIMITS, steps: Math.floor(LIMITS.align_steps * share) };
 }
 
 /**
- * Aligns a submission with the fields of the expected dump. The submission is treated as plain bytes unless `fitsLayout` accepts it.
- * Takes linear time, plus a search between the common prefix and suffix, which `limits` bounds.
+ * Aligns a submission with the fields of the expected dump. The submission is treated as plain
+ * bytes unless `fitsLayout` accepts it. Takes linear time, plus a search between the common prefix
+ * and suffix, which `limits` bounds.
  */
 export function* alignFields(
   map: FieldSource,
@@ -143,7 +158,7 @@ export function alignDumps(
   return alignFields(map, expected, actual, limits, undefined, fitsLayout);
 }
 
-/** An inclusive range of field indexes within a dump. */
+/** An inclusive range of field indexes. */
 interface FieldRange {
   readonly first: number;
   readonly last: number;

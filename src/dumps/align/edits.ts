@@ -7,10 +7,13 @@ import { type Element, elementPath } from "./element_table.ts";
 import type { FieldChange } from "./field_changes.ts";
 import type { FieldTable } from "./field_table.ts";
 
-/** The field or element of the expected dump that an edit is attributed to. If there are several, the first. */
+/**
+ * The field or element of the expected dump that an edit is attributed to. If there are several,
+ * the first.
+ */
 export interface EditSite {
   readonly path: string;
-  /** The path without indexes, `nodes[].role`, and how many such fields or elements the dump has. */
+  /** The path without indexes (`nodes[].role`), and its number of occurrences in the dump. */
   readonly kind: string;
   readonly total: number;
   /** The path of the field, or of the element's first field. */
@@ -21,7 +24,10 @@ export interface EditSite {
 /** What an edit does. Paths are those of the expected dump, sizes are in bytes. */
 export type EditDetail =
   | {
-      /** Between two fields. If the inserted bytes are a copy of one neighbouring element, `copied` is its path. */
+      /**
+       * Between two fields. If the inserted bytes are a copy of one neighbouring element, `copied`
+       * is its path.
+       */
       readonly what: "inserted-beside";
       readonly relation: "before" | "after";
       readonly isAtEnd: boolean;
@@ -36,19 +42,21 @@ export type EditDetail =
   | { readonly what: "part-missing"; readonly part: "start" | "end" | "inside" }
   /** The rest of the dump is missing, after the first `remaining` bytes of the field. */
   | { readonly what: "rest-missing"; readonly remaining: number }
-  /** The fields up to and including `last` are missing. The first and the last may be missing only in part. */
+  /**
+   * The fields up to and including `last` are missing. The first and the last may be missing only
+   * in part.
+   */
   | { readonly what: "fields-missing"; readonly last: string; readonly isWhole: boolean }
   | { readonly what: "value-replaced"; readonly leaf: Leaf }
   | { readonly what: "fields-replaced"; readonly last: string }
-  /** Bytes without a name are missing or replaced, up to and including `last`. */
+  /** Unnamed bytes are missing or replaced, up to and including `last`. */
   | { readonly what: "bytes"; readonly last: string }
-  /** An integer has another width. */
   | { readonly what: "width-changed"; readonly isSameValue: boolean };
 
 /** A {@link FieldChange} with the details that a report needs to describe it. */
 export interface Edit {
   readonly root: FieldChange;
-  /** The bytes that it affects: views into the dumps, not copies. */
+  /** The affected bytes, as views into the dumps. */
   readonly expected: Uint8Array;
   readonly actual: Uint8Array;
   readonly site: EditSite;
@@ -62,7 +70,6 @@ export interface EditPattern {
   readonly count: number;
 }
 
-/** Turns each field change into an edit, in order. */
 export function editsOf(
   table: FieldTable,
   actual: Uint8Array,
@@ -85,7 +92,7 @@ export function editsOf(
   });
 }
 
-/** Groups similar edits, in the order of their first occurrences. Most groups have a single edit. */
+/** Groups similar edits, in order of first occurrence. Most groups have a single edit. */
 export function patternsOf(edits: readonly Edit[]): EditPattern[] {
   const alike = Map.groupBy(edits, (edit) => similarityKey(edit) ?? edit);
   return [...alike.values()].map((all) => ({ edit: all[0] as Edit, count: all.length }));
@@ -96,7 +103,7 @@ export function recurringPatterns(patterns: readonly EditPattern[]): EditPattern
   return patterns.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
 }
 
-/** Insertions and removals of the same size are similar if their first bytes are equal, up to this many. */
+/** Insertions or removals of equal size are similar if this many leading bytes match. */
 const COMPARED_BYTES = 8;
 
 /** A key that similar edits share; null if the edit is never similar to others. */
@@ -189,10 +196,10 @@ function describeInsertion(
 }
 
 /**
- * Whether bytes inserted between two fields are described as "after" the first field rather than "before" the second. That
- * is so if more insertions of the script follow the first kind of field than precede the second kind, for example a NUL
- * after each payload. It is also so for zeros after an integer, which more likely belong to it than to the next field, for
- * example if lengths are written as u64.
+ * Decides whether bytes inserted between two fields are described as "after" the first or "before"
+ * the second. Prefers the kind of field that has more insertions beside it, as with a NUL after
+ * each payload. In a tie, zeros after a number belong to that number, as with lengths written as
+ * u64.
  */
 function belongsToFieldBefore(
   table: FieldTable,
@@ -249,7 +256,10 @@ function describeRemoval(
   };
 }
 
-/** The path of the field that holds a byte. An unnamed byte is named by its own offset, since the start of its row would mislead. */
+/**
+ * The path of the field that holds a byte. An unnamed byte is identified by its exact offset, not
+ * that of its hex row.
+ */
 function pathOfByte(table: FieldTable, field: number, offset: number): string {
   const { kind, place } = table.leaf(field);
   return isUnnamed(kind) && place !== undefined ? place(offset) : table.path(field);
@@ -261,7 +271,6 @@ function siteOfField(table: FieldTable, field: number): EditSite {
   return { path, kind, total: table.total(kind), field: path, node: table.node(field) };
 }
 
-/** The site of an element whose first field is `field`. */
 function siteOfElement(table: FieldTable, element: Element, field: number): EditSite {
   const kind = `${element.repeat.kind}[]`;
   const path = elementPath(element);

@@ -4,16 +4,19 @@ import type { FieldIterator } from "../layout/field_source.ts";
 
 /** A list (repeated field) of a dump, with the elements that the table stores. */
 export interface Repeat {
-  /** The path without indexes, `nodes[].history`, and with those of the surrounding elements, `nodes[2].history`. */
+  /**
+   * The path without indexes, `nodes[].history`, and with those of the surrounding elements,
+   * `nodes[2].history`.
+   */
   readonly kind: string;
   readonly path: string;
-  /** How many repeats surround it. */
+  /** The number of enclosing repeats. */
   readonly depth: number;
-  /** The rows of its elements, in order. */
+  /** The table rows of its elements, in order. */
   readonly rows: number[];
 }
 
-/** An element of a repeat, and its bytes and fields in the table. The ends are exclusive. */
+/** A list element, with its byte range and its range in the field table. The ends are exclusive. */
 export interface Element {
   readonly repeat: Repeat;
   readonly index: number;
@@ -23,12 +26,12 @@ export interface Element {
   readonly end_field: number;
 }
 
-/** `nodes[2]` */
+/** Formats a path such as `nodes[2]`. */
 export function elementPath({ repeat, index }: Element): string {
   return `${repeat.path}[${index}]`;
 }
 
-/** The columns of an element. */
+/** The column indexes in an element's row. */
 const REPEAT = 0;
 const INDEX = 1;
 const START = 2;
@@ -37,20 +40,20 @@ const FIRST_FIELD = 4;
 const END_FIELD = 5;
 
 /**
- * Records list elements during a walk over the fields. It counts all, but stores only those for which `keep` is called. Rows are
- * sorted by offset, outer elements first.
+ * Records list elements during a walk over the fields. It counts all, but stores only those for
+ * which `keep` is called. Rows are sorted by offset, outer elements first.
  */
 export class ElementTable {
-  /** The repeats in the same order, without empty ones. */
+  /** The non-empty repeats, in the same order as the rows. */
   readonly repeats: Repeat[] = [];
-  /** How many elements there are, by the kind of their repeat. */
+  /** The number of elements in each kind of repeat. */
   readonly totals = new Map<string, number>();
   private readonly rows = new IntegerRows(END_FIELD + 1);
   /** By depth: the kind of the current repeat, and the current element's index and first byte. */
   private readonly kinds: string[] = [];
   private readonly indexes: Int32Array;
   private readonly starts: Int32Array;
-  /** By depth: the number of the current repeat and the row of the current element, if they are stored. */
+  /** By depth: the current index in `repeats` and the current element's row, if they are stored. */
   private readonly openRepeats: (number | undefined)[] = [];
   private readonly openElements: (number | undefined)[] = [];
 
@@ -79,7 +82,6 @@ export class ElementTable {
     };
   }
 
-  /** The elements of a repeat. */
   of({ rows }: Repeat): Element[] {
     return rows.map((row) => this.element(row));
   }
@@ -96,7 +98,10 @@ export class ElementTable {
     for (; row < rows.size && rows.get(row, START) === offset; row++) yield this.element(row);
   }
 
-  /** The elements of one repeat that cover exactly the bytes `from` .. `until` - 1. The outermost repeat wins. */
+  /**
+   * Finds consecutive elements that cover exactly the bytes [from, until). Prefers the outermost
+   * repeat.
+   */
   between(from: number, until: number): Element[] | null {
     for (const { repeat, index } of this.at(from)) {
       const { rows } = repeat;
@@ -109,7 +114,10 @@ export class ElementTable {
     return null;
   }
 
-  /** Moves on to a field inside repeats of these kinds. */
+  /**
+   * Advances to the cursor's field, and counts the elements that start there. `kinds` are its
+   * enclosing repeats.
+   */
   enter(kinds: readonly string[], cursor: FieldIterator): void {
     for (let depth = 0; depth < kinds.length; depth++) {
       const kind = kinds[depth] as string;
@@ -126,7 +134,7 @@ export class ElementTable {
     this.close(kinds.length);
   }
 
-  /** Stores the elements that enclose the current field. `field` is its index in the field table. */
+  /** Stores the elements that enclose the current field, whose table index is `field`. */
   keep(kinds: readonly string[], field: number): void {
     for (const [depth, kind] of kinds.entries()) {
       const row = this.openElements[depth] ?? this.beginElement(kind, depth, field);
@@ -134,13 +142,13 @@ export class ElementTable {
     }
   }
 
-  /** Ends the current field. */
+  /** Extends the open elements to `end`, the end of the current field. */
   leave(end: number): void {
     for (const row of this.openElements) if (row !== undefined) this.rows.set(row, END, end);
   }
 
   private close(depth: number): void {
-    // Setting a length is slow, and most fields are in the same elements as the field before.
+    // Truncate only if needed: setting an array's length is slow, and most fields close no element.
     if (this.kinds.length > depth) this.kinds.length = depth;
     if (this.openElements.length > depth) this.openElements.length = depth;
     if (this.openRepeats.length > depth + 1) this.openRepeats.length = depth + 1;

@@ -1,6 +1,6 @@
 import type { EntryList, ListEntry } from "../layout/entry_lists.ts";
 
-/** The report's schema describes the members. */
+/** The fields are documented in the report's schema. */
 export interface EntryChange {
   readonly kind: "missing" | "extra" | "repeated" | "moved" | "replaced" | "changed";
   readonly id: string;
@@ -11,7 +11,10 @@ export interface EntryChange {
 
 type Entries = readonly ListEntry[];
 
-/** The entry that explains why two lists have different lengths, or else the first that differs; null if they are equal. */
+/**
+ * Finds the entry that explains why two lists have different lengths, or else the first that
+ * differs. Returns null if they are equal.
+ */
 export function compareEntries(
   type: EntryList["type"],
   expected: Entries,
@@ -41,7 +44,7 @@ export function compareEntries(
   if (right.identity === wrong.identity || (isByIndex && (isLost || isAdded))) {
     return { kind: "changed", id: right.id, ...changedField(type, expected, actual, index) };
   }
-  // A wrong key may equal a later one, and is then not the copy that is left over.
+  // Compare by identity: if a wrong key equals a later one, `added` holds that later entry instead.
   if (isLost && added[0]?.identity === wrong.identity) {
     return { kind: "replaced", id: wrong.id, other_id: right.id };
   }
@@ -61,7 +64,7 @@ function firstOf(kind: "missing" | "extra", entries: Entries): EntryChange {
   return { kind, id: (entries[0] as ListEntry).id, count: entries.length };
 }
 
-/** The entries that are left when each of `others` has taken one with its identity. */
+/** The entries without a counterpart in `others`, matched one-to-one by identity. */
 function unmatched(entries: Entries, others: Entries): ListEntry[] {
   const partners = Map.groupBy(others, ({ identity }) => identity);
   return entries.filter(({ identity }) => partners.get(identity)?.pop() === undefined);
@@ -74,7 +77,7 @@ function changedField(
   index: number,
 ): Pick<EntryChange, "field" | "count"> {
   const names = leaves.map((leaf) => leaf.kind.slice(`${kind}[].`.length));
-  // A text says more than its length.
+  // Skip length fields: the string that they measure is more informative.
   const at = names.findIndex(
     (name, i) =>
       expected[index]?.fields[i] !== actual[index]?.fields[i] &&

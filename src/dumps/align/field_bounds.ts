@@ -23,7 +23,10 @@ export function haveSameFields(
   return true;
 }
 
-/** Whether every edit inserts, removes or replaces whole fields of the submission, which `actualCursor` iterates over. */
+/**
+ * Whether every edit inserts, removes or replaces whole fields of the submission, which
+ * `actualCursor` iterates over.
+ */
 export function editsCoverWholeFields(
   {
     table,
@@ -45,7 +48,7 @@ export function editsCoverWholeFields(
     if (fields === null) {
       const [start, end] = [actual_offset, actual_offset + actual_size];
       actualCursor.seek(start);
-      // A text may have grown at either end.
+      // Also accept bytes that extend a neighbouring string at either end.
       const sizeAt = (at: number) =>
         table.dump[at] === undefined ? 0 : table.bytes(table.fieldAt(at)).length;
       if (isField(start, end + sizeAt(offset)) || isField(start - sizeAt(offset - 1), end))

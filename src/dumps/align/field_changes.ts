@@ -5,8 +5,8 @@ import type { FieldTable } from "./field_table.ts";
 import { isNarrowing, isWidening } from "./widths.ts";
 
 /**
- * A change in terms of the dump's fields. For `inserted` and `removed`, offsets and sizes cover just those bytes; for the other
- * kinds, whole fields.
+ * A change in terms of the dump's fields. For `inserted` and `removed`, offsets and sizes cover
+ * just those bytes; for the other kinds, whole fields.
  */
 export interface FieldChange {
   readonly kind: "inserted" | "removed" | "replaced" | "widened" | "narrowed";
@@ -18,7 +18,10 @@ export interface FieldChange {
   readonly fields: { readonly first: number; readonly last: number } | null;
 }
 
-/** Groups the byte changes from {@link slideGaps} into field changes, in order. No two results share a field. */
+/**
+ * Groups the byte changes from {@link slideGaps} into field changes, in order. No two results share
+ * a field.
+ */
 export function toFieldChanges(
   table: FieldTable,
   actual: Uint8Array,
@@ -37,7 +40,10 @@ export function toFieldChanges(
   return clusters.map((cluster) => mergeCluster(table, actual, cluster));
 }
 
-/** The field changes of a file without a layout. Its fields are only rows of a hex dump, so they neither split nor join changes. */
+/**
+ * Converts byte changes one-to-one, for a file without a layout. Its "fields" are only hex rows, so
+ * they don't split or merge changes.
+ */
 export function toRawFieldChanges(
   table: FieldTable,
   actual: Uint8Array,
@@ -46,13 +52,16 @@ export function toRawFieldChanges(
   return changes.map((change) => ({ ...change, fields: fieldsOf(table, actual, change) }));
 }
 
-/** Changes in the same fields. */
+/** Changes that touch the same fields. */
 interface Cluster {
   readonly parts: Change[];
   readonly fields: { readonly first: number; last: number } | null;
 }
 
-/** The text whose end was replaced by a longer one, such as `cmd-0` by `cmd-25`; null for other changes. */
+/**
+ * Attributes an insertion to the preceding string if that string's end was just replaced, as in
+ * `cmd-0` becoming `cmd-25`. Otherwise returns null.
+ */
 function longerText(
   table: FieldTable,
   cluster: Cluster | undefined,
@@ -65,7 +74,7 @@ function longerText(
   return isTextType(table.leaf(field).type) ? { first: field, last: field } : null;
 }
 
-/** Splits a replacement at the ends of fields. Other changes stay whole. */
+/** Splits a replacement at field boundaries. Other changes stay whole. */
 function splitAtFields(table: FieldTable, change: Change): Change[] {
   if (change.kind !== "replaced") return [change];
   const parts: Change[] = [];
@@ -128,7 +137,7 @@ function isSameValue(
     .every((byte, i) => byte === actualBytes[i]);
 }
 
-/** The whole fields, and the bytes that the submission has in their place. */
+/** Widens a run of changes to cover whole fields, in both dumps. */
 function wholeFields(
   table: FieldTable,
   first: Change,

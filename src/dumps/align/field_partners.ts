@@ -15,17 +15,20 @@ export const [PAIRED, UNNAMED] = [-1, -2];
 
 export interface PairedFields {
   readonly changes: readonly Change[];
-  /** For each expected field, the number of the actual one; -1 if there is none, and for unnamed bytes. */
+  /** For each expected field, the index of the paired actual field; -1 if unpaired or unnamed. */
   readonly partners: Int32Array;
-  /** For each actual field without a partner, how many paired elements are around it; else PAIRED or UNNAMED. */
+  /**
+   * For each unpaired actual field, the number of paired elements that enclose it. Others are
+   * PAIRED or UNNAMED.
+   */
   readonly depths: Int32Array;
-  /** The expected fields whose partners have another size. */
+  /** The expected fields whose paired field has a different size. */
   readonly resized: ReadonlySet<number>;
 }
 
 /**
- * Pairs the fields of two dumps of one layout by name. `guide` says how list elements are paired: by the differ's search (null), by
- * "index", or in line with the given byte changes.
+ * Pairs the fields of two dumps of one layout by name. `guide` says how list elements are paired:
+ * by the differ's search (null), by "index", or in line with the given byte changes.
  */
 export function* pairFields(
   expected: DumpWithFields,
@@ -51,9 +54,12 @@ class FieldPartners {
   private readonly changes = new ChangeList(0, 0);
   private readonly expected: DumpTree;
   private readonly actual: DumpTree;
-  /** For each named field: PAIRED, or, if it is unmatched, the number of paired elements that enclose it. */
+  /**
+   * For each named field: PAIRED, or, if it is unmatched, the number of paired elements that
+   * enclose it.
+   */
   private readonly unmatchedDepths: readonly [expected: Int32Array, actual: Int32Array];
-  /** The fields after the last pair. */
+  /** In each dump, the index of the field after the last pair. */
   private next = { expected: 0, actual: 0 };
 
   constructor(expected: DumpTree, actual: DumpTree) {
@@ -108,7 +114,10 @@ class FieldPartners {
     return { changes: this.changes.list, partners, depths, resized };
   }
 
-  /** Adds the changes between the last pair and these fields: fields without a partner, and unnamed bytes around them. */
+  /**
+   * Adds the changes between the last pair and the fields `i` (expected) and `j` (actual): unpaired
+   * fields, and the unnamed bytes around them.
+   */
   private changeUpTo(i: number, j: number): void {
     const { expected, actual, next } = this;
     const [from, otherFrom] = [
@@ -117,7 +126,8 @@ class FieldPartners {
     ];
     const [until, otherUntil] = [expected.startOfField(i), actual.startOfField(j)];
     if (from === until && otherFrom === otherUntil) return;
-    // Unnamed bytes are compared if they follow the last pair in both dumps, or else precede the next one.
+    // Unnamed bytes are compared if they follow the last pair in both dumps, or else precede the
+    // next one.
     const isLeading =
       expected.startOfField(next.expected) > from && actual.startOfField(next.actual) > otherFrom;
     const start = isLeading ? expected.startOfField(next.expected) : from;
@@ -139,7 +149,7 @@ class FieldPartners {
   }
 }
 
-/** Finds each element's first byte that wasn't removed, and pairs the element with the one that has this byte in the other dump. */
+/** Pairs each expected element with the actual element that contains its first surviving byte. */
 function pairByChanges(
   changes: readonly Change[],
   [expected, actual]: readonly [DumpTree, DumpTree],
@@ -158,7 +168,7 @@ function pairByChanges(
   });
 }
 
-/** The actual offset of the first expected byte `from` .. `until` that wasn't removed; -1 if there is none. */
+/** The actual offset of the first expected byte in [from, until) that wasn't removed, or -1. */
 function actualOffsetOf(changes: readonly Change[], from: number, until: number): number {
   for (let at = from; at < until; ) {
     const after = binarySearch(changes.length, (i) => (changes[i] as Change).expected_offset > at);

@@ -11,7 +11,10 @@ export interface Extent {
   readonly until: number;
 }
 
-/** The columns of a field. Its indexes in the surrounding repeats come last, outermost first. */
+/**
+ * The column indexes in a field's row. Its indexes in the enclosing repeats come last, outermost
+ * first.
+ */
 const START = 0;
 const END = 1;
 const NUMBER = 2;
@@ -19,11 +22,12 @@ const LEAF = 3;
 const INDEXES = 4;
 
 /**
- * Looks up fields of the expected dump by offset. It stores only the fields that overlap or touch one of the `extents`, and their
- * enclosing elements. Other fields are only counted, so a change in a dump of many megabytes costs one walk and little memory.
+ * Looks up fields of the expected dump by offset. It stores only the fields that overlap or touch
+ * one of the `extents`, and their enclosing elements. Other fields are only counted, so a change in
+ * a dump of many megabytes costs one walk and little memory.
  *
- * A field is identified by its index in the table. No offset maps to an empty field. Offsets outside the extents give meaningless
- * results.
+ * A field is identified by its index in the table. No offset maps to an empty field. Offsets
+ * outside the extents give meaningless results.
  */
 export class FieldTable {
   readonly dump: Uint8Array;
@@ -83,18 +87,17 @@ export class FieldTable {
     }
   }
 
-  /** Frees its memory. Don't use the table afterwards. */
+  /** Frees the table's memory. Don't use the table afterwards. */
   release(): void {
     this.rows.release();
     this.elements.release();
   }
 
-  /** How many fields the table has. */
   get size(): number {
     return this.rows.size;
   }
 
-  /** The offset at which a field starts. The index after the last field gives the end of the dump. */
+  /** A field's offset. The index after the last field gives the end of the dump. */
   start(field: number): number {
     return field === this.size ? this.dump.length : this.rows.get(field, START);
   }
@@ -103,7 +106,7 @@ export class FieldTable {
     return this.rows.get(field, END);
   }
 
-  /** The field's number among all fields of the dump, from 0. */
+  /** The field's index among all fields of the dump, including those that aren't stored. */
   number(field: number): number {
     return this.rows.get(field, NUMBER);
   }
@@ -116,7 +119,7 @@ export class FieldTable {
     return this.leaves[this.rows.get(field, LEAF)] as Leaf;
   }
 
-  /** `nodes[2].history[4].zxid.counter` */
+  /** Formats a path such as `nodes[2].history[4].zxid.counter`. */
   path(field: number): string {
     const { kind, place } = this.leaf(field);
     if (place !== undefined) return place(this.start(field));
@@ -124,7 +127,7 @@ export class FieldTable {
     return kind.replaceAll("[]", () => `[${this.rows.get(field, column++)}]`);
   }
 
-  /** The number of the node that holds the field; null outside of nodes. */
+  /** The index of the cluster node that contains the field, if any. */
   node(field: number): number | null {
     return this.leaf(field).inNode ? this.rows.get(field, INDEXES) : null;
   }
@@ -144,7 +147,7 @@ export class FieldTable {
     return offset === this.dump.length || this.start(this.fieldAt(offset)) === offset;
   }
 
-  /** The offsets `from` .. `until`, both included, at which a field starts or the dump ends. */
+  /** The field boundaries from `from` to `until` inclusive, counting the end of the dump. */
   boundaries(from: number, until: number): number[] {
     const offsets: number[] = [];
     for (let field = this.firstFieldAfter(from - 1); field <= this.size; field++) {
@@ -155,7 +158,7 @@ export class FieldTable {
     return offsets;
   }
 
-  /** The elements directly before or after `offset` that `bytes` are a copy of; null if there are none. */
+  /** Finds the elements directly before or after `offset` that `bytes` duplicate, if any. */
   elementsCopied(offset: number, bytes: Uint8Array): Element[] | null {
     for (const start of [offset - bytes.length, offset]) {
       const end = start + bytes.length;
@@ -173,7 +176,7 @@ export class FieldTable {
   }
 }
 
-/** The extents in order, with overlapping ones merged. */
+/** Sorts the extents and merges overlapping ones. */
 function mergeExtents(extents: readonly Extent[]): Extent[] {
   const all: Extent[] = [];
   for (const extent of [...extents].sort((a, b) => a.from - b.from)) {

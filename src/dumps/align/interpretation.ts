@@ -24,35 +24,38 @@ import { findOrderChanges, type OrderChanges } from "./order.ts";
 import { extentsOf, slideGaps, slideGapsRight } from "./slide.ts";
 
 /**
- * Two sets of costs, because neither suits every kind of damage. FEW_GAPS finds a missing element as one gap, where cheap gaps
- * would match some of its bytes elsewhere. MANY_GAPS finds integers that are wider or narrower all over the dump, where
- * expensive gaps would give a few wrong values and one large gap.
+ * Two sets of costs, because neither suits every kind of damage. FEW_GAPS finds a missing element
+ * as one gap, where cheap gaps would match some of its bytes elsewhere. MANY_GAPS finds integers
+ * that are wider or narrower all over the dump, where expensive gaps would give a few wrong values
+ * and one large gap.
  */
 const FEW_GAPS: Costs = { substitution: 1, gap: 2 };
 const MANY_GAPS: Costs = { substitution: 3, gap: 1 };
 
-/** Dumps of equal size are only aligned if that halves the cost of comparing by offset, so a wrong digit isn't taken for a shift. */
+/**
+ * Dumps of equal size are only aligned if that halves the cost of comparing by offset, so that a
+ * wrong digit isn't mistaken for a shift.
+ */
 const MIN_SAVING_FACTOR = 2;
 /**
- * At most one byte in four of the shorter dump may need an edit. Otherwise the dumps have too little in common, for example
- * because one has decimal text or another run.
+ * At most one byte in four of the shorter dump may need an edit. Otherwise the dumps have too
+ * little in common, for example because they come from different runs.
  */
 const MIN_BYTES_PER_EDIT = 4;
 /**
- * At least this many non-zero bytes must agree, as many as a magic has. Zeros don't count, because any two dumps have some
- * in common.
+ * At least this many non-zero bytes (the size of a magic) must match. Zeros don't count, because
+ * any two dumps share some.
  */
 const MIN_COMMON_BYTES = 8;
 
 /** Why there is no alignment. */
 export type UnalignedReason =
-  /** The dumps are equal. */
   | "equal"
-  /** More than LIMITS.align_bytes remain between their equal ends. */
+  /** More than LIMITS.align_bytes lie between the common prefix and suffix. */
   | "too-large"
-  /** They have too little in common, or the search reached its limits. */
+  /** The dumps have too little in common, or the search reached its limits. */
   | "too-different"
-  /** Comparing them byte by byte at equal offsets explains as much. */
+  /** Comparing bytes at equal offsets explains the differences just as well. */
   | "by-offset-is-as-good";
 
 /** The dumps to align, and the limits. `meter` counts the work of all searches. */
@@ -62,11 +65,11 @@ export interface AlignmentInput {
   readonly actual: Uint8Array;
   readonly limits: AlignmentLimits;
   readonly meter: StepMeter;
-  /** Whether bytes are a dump of the layout, so that fields can be compared by name. */
+  /** Whether the bytes parse under the layout, so that fields can be compared by name. */
   readonly isReadable: (dump: Uint8Array) => boolean;
 }
 
-/** An explanation of the differences: the changes, moved to where they make most sense, and the edits of fields. */
+/** The byte changes, each moved to its most plausible offset, and the resulting field edits. */
 export interface ExplainedChanges {
   /** The fields around the changes. */
   readonly table: FieldTable;
@@ -75,16 +78,20 @@ export interface ExplainedChanges {
   readonly patterns: readonly EditPattern[];
 }
 
-/** An explanation that may include a reordering. If so, its changes apply to the submission with the expected order restored. */
+/**
+ * An explanation that may include a reordering. If so, its changes apply to the submission with the
+ * expected order restored.
+ */
 export interface Interpretation extends ExplainedChanges {
-  /** Includes the table of the whole dump. Null if nothing is in another order. */
+  /** What was reordered, if anything. `whole` is the field table of the entire dump. */
   readonly order: (OrderChanges & { readonly whole: FieldTable }) | null;
 }
 
 /**
- * The best explanation of a submission. Another order is part of it only if that makes the explanation shorter: among small
- * integers a shift may look like a swap. Elements in another order are reported even if the rest can only be compared by
- * offset. Orders are searched for in dumps of at most `limits.ordered_bytes`, because that takes a table of the whole dump.
+ * Chooses the best explanation of a submission. Includes a reordering only if that shortens the
+ * explanation, because among small integers a shift may look like a swap. Reordered elements are
+ * reported even if the rest can only be compared by offset. Searching for reorderings needs a table
+ * of the whole dump, so it is skipped above `limits.ordered_bytes`.
  */
 export function* interpret(input: AlignmentInput): Work<Interpretation | UnalignedReason> {
   const { map, expected, actual, limits } = input;
@@ -97,7 +104,7 @@ export function* interpret(input: AlignmentInput): Work<Interpretation | Unalign
     typeof withoutReordering === "string"
       ? withoutReordering
       : { ...withoutReordering, order: null };
-  // A single gap is a good explanation already, and in a large dump a second search would be expensive.
+  // Don't look for reorderings in a large dump (too expensive) or if one gap explains everything.
   if (larger > limits.ordered_bytes || (typeof plain !== "string" && isOneGap(plain))) return plain;
   const whole = yield* FieldTable.of(map, expected);
   yield;
@@ -118,7 +125,10 @@ export function* interpret(input: AlignmentInput): Work<Interpretation | Unalign
   return isShorter ? { ...rest, order } : plain;
 }
 
-/** Explains changes in terms of fields. If `isPlaced`, its gaps are already at the ends of fields. */
+/**
+ * Turns byte changes into field edits. `isPlaced` means that the gaps are already at field
+ * boundaries.
+ */
 export function* explainChanges(
   { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
   rawChanges: readonly Change[],
@@ -137,7 +147,10 @@ export function* explainChanges(
   return { table, changes, edits, patterns: patternsOf(edits) };
 }
 
-/** Compares by offset after the order of elements was restored; null if there is no such order or too much differs. */
+/**
+ * Compares by offset after restoring the order of elements. Returns null if no list was reordered
+ * or too much differs.
+ */
 function* explainByOffset(
   input: AlignmentInput,
   { repeats }: OrderChanges,
@@ -152,9 +165,9 @@ function isOneGap({ changes }: Pick<ExplainedChanges, "changes">): boolean {
 }
 
 /**
- * The length of an explanation; shorter ones are better. It is the number of different edits, since an edit that recurs in
- * each element is one mistake, plus penalties for what is unlikely. One is for each non-zero byte that an edit adds or
- * changes. The other is for each end of a removal inside a field, because programs rarely stop in the middle of one.
+ * Scores an explanation; lower is better. Counts the distinct edits, since an edit that recurs in
+ * every element is one mistake. Adds 1 for each non-zero byte that an edit adds or changes, and 1
+ * for each end of a removal that falls inside a field, because programs rarely stop mid-field.
  */
 function explanationLength({ table, patterns }: ExplainedChanges, actual: Uint8Array): number {
   let length = patterns.length;
@@ -191,10 +204,10 @@ function countUnalignedBytes({ changes }: ExplainedChanges): number {
 }
 
 /**
- * The best explanation. If the submission can be read, fields are compared by name. Otherwise it is the best among several
- * scripts, see {@link isBetter}. An explanation more than half as long as the expected
- * dump is rejected: it merely spells out the submission, for example the dump of another scenario. A single gap is always
- * accepted, whatever it contains, for example a banner before the dump.
+ * Pairs fields by name if the submission parses with different field offsets. Otherwise picks the
+ * best edit script (see {@link isBetter}). Rejects an explanation more than half as long as the
+ * expected dump, because it merely spells out the submission. Always accepts a single gap, such as
+ * a banner before the dump.
  */
 function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | UnalignedReason> {
   const { map, expected, actual, limits, isReadable } = input;
@@ -224,10 +237,10 @@ function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | Un
 }
 
 /**
- * A script that explains the submission better than comparing by offset does. For dumps of equal size it must halve the
- * cost. If the sizes differ, something was inserted or removed, and the question is whether the dumps are related: at most
- * one byte in four of the shorter one may need an edit, beyond the difference in size. A script is also rejected if the
- * expected dump with the other byte order comes closer: then the zeros move within each integer, and nothing is shifted.
+ * Finds an edit script that explains the submission better than comparing by offset does. For dumps
+ * of equal size, it must halve the cost. For others, it must stay within the size difference plus
+ * the allowance of MIN_BYTES_PER_EDIT. Rejects the script if the byte-swapped expected dump is a
+ * closer match: the zeros have then moved within each integer, and nothing is shifted.
  */
 function* findUsefulScript(input: AlignmentInput, costs: Costs): Work<Change[] | UnalignedReason> {
   const { expected, actual, limits, meter } = input;
@@ -244,7 +257,7 @@ function* findUsefulScript(input: AlignmentInput, costs: Costs): Work<Change[] |
     return sizeDifference === 0 && isSearched ? "by-offset-is-as-good" : "too-different";
   }
   const cost = costOf(script, costs);
-  // The search is skipped for a single gap, so its limit doesn't apply there.
+  // Check the cost again: for a single gap, the search is skipped and doesn't enforce `max`.
   if (cost > max || !hasEnoughInCommon(expected, script)) return "too-different";
   if (cost > sizeDifference + costs.gap && expected.length <= limits.ordered_bytes) {
     const otherOrder = yield* alignBytesInSlices(
@@ -259,7 +272,6 @@ function* findUsefulScript(input: AlignmentInput, costs: Costs): Work<Change[] |
   return script;
 }
 
-/** Whether enough non-zero bytes agree, see MIN_COMMON_BYTES. */
 function hasEnoughInCommon(expected: Uint8Array, script: readonly Change[]): boolean {
   let common = 0;
   for (const { kind, expected_offset, expected_size } of withEqualRanges(script, expected.length)) {

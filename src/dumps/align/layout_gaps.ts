@@ -6,12 +6,12 @@ import {
   type WalkProgram,
 } from "../layout/walk.ts";
 
-/** A way in which a program's layout may differ: it has a new field, or lacks some neighbouring ones. */
+/** A difference in a program's layout: one extra field, or a run of missing fields. */
 export interface LayoutGap {
   /** The index of the instruction that follows the new field, or of the first lost field. */
   readonly at: number;
   readonly size: number;
-  /** Empty for a new field. */
+  /** The missing fields; empty if the gap is an extra field. */
   readonly lost: readonly Leaf[];
   /** The innermost list around the gap; null outside of lists. */
   readonly list: string | null;
@@ -20,7 +20,10 @@ export interface LayoutGap {
 /** The `index` of the field that {@link withGap} puts where the gap is. */
 export const GAP_INDEX = -1;
 
-/** Every gap that a layout can have. `sizesIn` gives the sizes to try for a new field in the elements of a list. */
+/**
+ * Every gap that a layout can have. `sizesIn` gives the sizes to try for a new field in the
+ * elements of a list.
+ */
 export function* possibleGaps(
   { program }: WalkProgram,
   sizesIn: (list: string | null) => Iterable<number>,
@@ -43,7 +46,7 @@ export function* possibleGaps(
   }
 }
 
-/** The layout with the gap. Null if a length or a count is lost: such a dump can't be read. */
+/** Applies the gap to a layout. Returns null if that drops a length or count. */
 export function withGap(walk: WalkProgram, { at, size, lost }: LayoutGap): WalkProgram | null {
   const dropped = walk.program.slice(at, at + lost.length);
   if (dropped.some((step) => step.op === "leaf" && step.keep !== NO_REGISTER)) return null;
@@ -59,7 +62,10 @@ export function withGap(walk: WalkProgram, { at, size, lost }: LayoutGap): WalkP
   return { ...walk, program };
 }
 
-/** The path, without indexes, of the field, list or group after a gap. Null at the end of an element or of the dump. */
+/**
+ * The path, without indexes, of the field, list or group after a gap. Null at the end of an element
+ * or of the dump.
+ */
 export function kindAfter(
   { program, leaves }: WalkProgram,
   { at, lost }: LayoutGap,

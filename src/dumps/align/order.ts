@@ -3,7 +3,7 @@ import { binarySearch } from "../../base/search.ts";
 import type { Repeat } from "./element_table.ts";
 import type { FieldTable } from "./field_table.ts";
 
-/** A repeat whose elements are all in the submission, unchanged, but in another order. */
+/** A repeat whose elements are all in the submission, unchanged but reordered. */
 export interface ReorderedRepeat {
   readonly repeat: Repeat;
   /** The indexes of the expected elements, in the submission's order. */
@@ -16,7 +16,7 @@ export interface Siblings {
   readonly second: LeafRange;
 }
 
-/** A field or a group of fields, by its leaves. `to` is exclusive. */
+/** A field or group, as a range of leaf indexes. `to` is exclusive. */
 export interface LeafRange {
   /** The path without indexes. */
   readonly kind: string;
@@ -24,9 +24,9 @@ export interface LeafRange {
   readonly to: number;
 }
 
-/** Neighbours that are swapped in the whole dump. */
+/** Adjacent fields that are swapped throughout the dump. */
 export interface SwappedSiblings extends Siblings {
-  /** The first field of the first neighbour, for each place where the two hold different bytes. */
+  /** The first field of each occurrence in which the swap changes the bytes. */
   readonly visibleAt: readonly number[];
   /** How often this pair occurs in the dump. */
   readonly total: number;
@@ -40,13 +40,13 @@ export interface OrderChanges {
 }
 
 /**
- * Looks for elements and fields that are complete but in another order. `table` must have the whole dump. A repeat is
- * expected at its own offset, counted from the beginning or from the end of the dump, so bytes inserted or removed on the
- * other side don't matter. No element's encoding is a prefix of another's, because lengths come first, so each element is
- * found without backtracking.
+ * Finds reordered elements and swapped fields. `table` must cover the whole dump. Looks for each
+ * repeat at its expected offset from either end of the dump, which tolerates a size change on one
+ * side. Lengths precede their data, so no element is a prefix of another, and matching needs no
+ * backtracking.
  */
 export function findOrderChanges(table: FieldTable, actual: Uint8Array): OrderChanges {
-  // A copy: slice() of a Node Buffer would share the bytes.
+  // Copy with the constructor, because slice() on a Node Buffer shares the bytes.
   const undone = new Uint8Array(actual);
   const shifts = [...new Set([0, actual.length - table.dump.length])];
   const repeats: ReorderedRepeat[] = [];
@@ -74,14 +74,14 @@ export function findOrderChanges(table: FieldTable, actual: Uint8Array): OrderCh
   return { repeats, swaps, undone };
 }
 
-/** The fields of each leaf, by its index. */
+/** Groups the table's fields by leaf index. */
 function fieldsByLeaf(table: FieldTable): number[][] {
   const places: number[][] = table.leaves.map(() => []);
   for (let field = 0; field < table.size; field++) places[table.leaf(field).index]?.push(field);
   return places;
 }
 
-/** A quick test: bytes in another order have the same sum. */
+/** Sums bytes, as a cheap pre-check: reordering them doesn't change the sum. */
 function sumOf(bytes: Uint8Array): number {
   let sum = 0;
   for (let i = 0; i < bytes.length; i++) sum += bytes[i] as number;
@@ -100,7 +100,7 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
   const sorted = elements
     .map(({ index }) => index)
     .sort((a, b) => compareBytes(slice(a), slice(b)) || a - b);
-  /** How many of several equal elements have been found, by the place of the first in `sorted`. */
+  /** How many copies of each element were matched, by the first copy's index in `sorted`. */
   const matchCounts = new Map<number, number>();
   const order: number[] = [];
   for (let at = 0; at < region.length; ) {
@@ -124,8 +124,8 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
 }
 
 /**
- * All pairs of neighbours in a group that contain no repeat. Pairs with the fewest fields come first, so that the two
- * numbers of a zxid are found swapped rather than the zxid and its neighbour.
+ * Lists the pairs of adjacent siblings that contain no repeat. The smallest come first, so that a
+ * swap within a zxid is preferred to a swap of the zxid and its neighbour.
  */
 function siblingPairs(table: FieldTable): Siblings[] {
   const kinds = table.leaves.map(({ kind }) => kind);
@@ -159,7 +159,7 @@ function siblingPairs(table: FieldTable): Siblings[] {
   return pairs.sort((a, b) => leaves(a) - leaves(b));
 }
 
-/** Whether these leaves are in the same optional part, or in none, so that they always occur together. */
+/** Whether the leaves [from, to) are all in the same optional field, or in none. */
 function alwaysOccurTogether({ leaves }: FieldTable, from: number, to: number): boolean {
   return leaves.slice(from, to).every(({ optional }) => optional === leaves[from]?.optional);
 }
@@ -177,9 +177,9 @@ function matchesAtShift(
 }
 
 /**
- * Detects and undoes a swap of two siblings, if the submission has them swapped everywhere. `fields` has the first field of each
- * occurrence. The field before or after the pair must match: otherwise a few bytes inserted before two small numbers would look like
- * a swap.
+ * Detects and undoes a swap of two siblings, if the submission has them swapped everywhere.
+ * `fields` has the first field of each occurrence. The field before or after the pair must match:
+ * otherwise a few bytes inserted before two small numbers would look like a swap.
  */
 function findSwap(
   table: FieldTable,

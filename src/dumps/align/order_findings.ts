@@ -4,20 +4,20 @@ import type { Repeat } from "./element_table.ts";
 import type { FieldTable } from "./field_table.ts";
 import type { LeafRange, ReorderedRepeat, SwappedSiblings } from "./order.ts";
 
-/** Elements of a repeat that are all there, but in another order. */
+/** A list whose elements are all present, but reordered. */
 export interface Reordering {
-  /** The path of the repeat without indexes, `nodes[].history`, and with them, `nodes[0].history`. */
+  /** The list's path without indexes (`nodes[].history`) and with them (`nodes[0].history`). */
   readonly kind: string;
   readonly path: string;
   /** The indexes of the expected elements, in the submission's order. */
   readonly order: readonly number[] | Uint32Array;
-  /** The first field whose value is unique to each element, for naming them; null if there is none. */
+  /** The first field whose value is unique to each element, if any. It names the elements. */
   readonly names: ElementNames | null;
-  /** How many repeats of this kind are in another order. The others aren't listed. */
+  /** How many lists of this kind are reordered. Only the first is described. */
   readonly places: number;
 }
 
-/** The field that tells the elements of a repeat apart. */
+/** The field that distinguishes the elements of a repeat. */
 export interface ElementNames {
   readonly leaf: Leaf;
   /** Its path in the element: `zxid.counter`. */
@@ -28,20 +28,22 @@ export interface ElementNames {
 
 /** Two neighbouring fields or groups that are swapped everywhere. */
 export interface Swap {
-  /** Their kinds, and the kind of the group around them; empty at the top level. */
+  /** The paths, without indexes, of both siblings and of their group (empty at the top level). */
   readonly first: string;
   readonly second: string;
   readonly group: string;
-  /** In how many places the swap is visible, because the two hold different bytes, and how many places there are. */
+  /** The number of occurrences in which the swap changes the bytes, out of `total`. */
   readonly count: number;
   readonly total: number;
-  /** The first occurrence where the swap is visible: the path of its group, and the expected fields of both siblings. */
+  /**
+   * The first occurrence where the swap is visible: the path of its group, and the expected fields
+   * of both siblings.
+   */
   readonly owner: string;
   readonly first_values: readonly FieldSample[];
   readonly second_values: readonly FieldSample[];
 }
 
-/** A field of the expected dump with its bytes. */
 export interface FieldSample {
   readonly leaf: Leaf;
   readonly bytes: Uint8Array;
@@ -60,7 +62,7 @@ export function summarizeReorderings(
   });
 }
 
-/** Texts that differ only after this many bytes count as equal, because sentences show no more. */
+/** Names are compared by this many leading bytes, because reports show no more. */
 const NAME_BYTES = 40;
 
 /** The first field with a different value in each element. */
@@ -105,7 +107,6 @@ function sizeOf({ from, to }: LeafRange): number {
   return to - from;
 }
 
-/** The fields `from` .. `to` - 1. */
 function samples(table: FieldTable, from: number, to: number): FieldSample[] {
   return Array.from({ length: to - from }, (_, i) => ({
     leaf: table.leaf(from + i),

@@ -17,7 +17,10 @@ import {
 } from "./layout_gaps.ts";
 import { areZeros, isExtensible, WIDTHS } from "./widths.ts";
 
-/** Inserted or lost bytes that cause a dump's first difference. The report's schema describes the members. */
+/**
+ * Inserted or missing bytes that cause a dump's first difference. The fields are documented in the
+ * report's schema.
+ */
 export interface Shift {
   readonly kind: "inserted" | "removed";
   readonly size_bytes: number;
@@ -51,8 +54,9 @@ export function maxSearchedBytes(work: number = LIMITS.diagnosis_work): number {
 const SAMPLED_ELEMENTS = 32;
 
 /**
- * Finds a new or lost field by reading the dump with each layout that has one. An alignment of bytes can't do that: among zeros and small
- * numbers it puts the gap elsewhere in each node, and it fails if the values are wrong too.
+ * Finds an extra or missing field by parsing the dump with every layout that has such a gap. Byte
+ * alignment can't do this: among zeros and small numbers it places the gap differently in each
+ * node, and it fails if values are wrong too.
  */
 export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | null> {
   const { map, expected, actual, comparison } = dumps;
@@ -67,14 +71,14 @@ export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | nu
   const fits = all.filter(({ wrong }) => !mustBeExact || wrong.size === 0);
   const minWrong = Math.min(...fits.map(({ wrong }) => wrong.size));
   const closest = fits.filter(({ wrong }) => wrong.size === minWrong);
-  // A large gap may fit by swallowing whole elements.
+  // Prefer the smallest gap, because a large one may fit by swallowing whole elements.
   const smallest = Math.min(...closest.map(({ gap }) => gap.size));
   const best = closest.filter(({ gap }) => gap.size === smallest);
-  // The first difference may be a wrong value, with a gap further on.
+  // Give up if the gap comes after the first difference, which is then just a wrong value.
   if (best.some(({ offset }) => offset > first.offset)) return null;
-  // If the fields beside a gap are still wrong, its size only happens to equal the sum of several other mistakes.
+  // Drop a gap if the fields beside it are still wrong: its size then fits only by coincidence.
   const likely = best.filter(({ wrong, next }) => !wrong.has(first.path) && !wrong.has(next));
-  // The place nearest to the first difference comes first, but programs seldom split a group.
+  // Prefer gaps that don't split a group, and then the gap nearest to the first difference.
   const splitsGroup = ({ place }: GapFit) => Number(groupOf(place.field) !== null);
   const sorted = likely.toReversed().sort((a, b) => splitsGroup(a) - splitsGroup(b));
   const gap = sorted[0]?.gap;
@@ -89,7 +93,10 @@ export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | nu
   };
 }
 
-/** Reports the first edit as a shift. This covers what {@link findShift} can't: extra bytes in one node only, or several new fields. */
+/**
+ * Reports the first edit as a shift. This covers what {@link findShift} can't: extra bytes in only
+ * one node, or several extra fields.
+ */
 export function shiftOfAlignment(
   dumps: ComparedDumps,
   alignment: Alignment | NoAlignment,
@@ -99,9 +106,9 @@ export function shiftOfAlignment(
   if (first === undefined) return null;
   const { root, site, detail } = first;
   if (root.kind !== "inserted" && root.kind !== "removed") return null;
-  // The lengths and counts of a well-formed dump account for the bytes.
+  // A well-formed dump has no shift: its lengths and counts account for every byte.
   if (dumps.comparison.verdict !== "mismatch" || isWellFormed(dumps.map, dumps.actual)) return null;
-  // If most of the dump is missing, the few remaining bytes align somewhere by chance.
+  // Give up if most of the dump is missing, because the rest could align anywhere by chance.
   if (2 * dumps.actual.length < dumps.expected.length) return null;
   const growth = root.actual_size - root.expected_size;
   const alike = alignment.edits.filter(
@@ -119,7 +126,7 @@ export function shiftOfAlignment(
   };
 }
 
-/** A gap with which the actual dump can be read to its last byte. */
+/** A gap that makes the actual dump parse completely. */
 interface GapFit {
   readonly gap: LayoutGap;
   /** The offset of the gap's first occurrence. `next` is the path of the field after it. */
@@ -142,8 +149,9 @@ class GapSearch {
   }
 
   /**
-   * Finds the gaps with which the dump parses. The size difference gives the gap's size, unless list lengths differ too. For that
-   * case `mayGuess` also tries other sizes, at the cost of one walk each.
+   * Finds the gaps with which the dump parses. The size difference gives the gap's size, unless
+   * list lengths differ too. For that case `mayGuess` also tries other sizes, at the cost of one
+   * walk each.
    */
   *findFits(mayGuess: boolean): Work<GapFit[]> {
     const { map, expected, actual } = this.dumps;
@@ -193,7 +201,10 @@ class GapSearch {
     return start && { ...start, gap, next, wrong, widened: isZero ? start.widened : null };
   }
 
-  /** A dump that has lost a length only fits if all of its other bytes are right. */
+  /**
+   * Tests a gap that drops a length or count. The dump can't be parsed then, so all its other bytes
+   * must match.
+   */
   private *fitByBytes(gap: LayoutGap): Work<GapFit | null> {
     const { map, expected, actual } = this.dumps;
     let start = null as GapStart | null;
@@ -210,7 +221,7 @@ class GapSearch {
     return isEqual && start !== null ? { ...start, gap, next: "", wrong: new Set() } : null;
   }
 
-  /** Describes the gap at `cursor`, assuming that its bytes are zeros. */
+  /** Describes the gap at `cursor`. `widened` is only valid if the gap's bytes are zeros. */
   private startOf(gap: LayoutGap, cursor: FieldCursor): GapStart {
     const { walk } = this.dumps.map;
     const after = kindAfter(walk, gap);
@@ -237,7 +248,8 @@ class GapSearch {
   ): Work<boolean> {
     const cursor = new FieldCursor(walk, dump);
     try {
-      // Elements that have lost all fields take no bytes, so a wrong count of them would never reach the end.
+      // Bound the loop: elements with all fields dropped take no bytes, so a huge count would never
+      // exhaust the dump.
       for (let left = dump.length + walk.program.length; left > 0; left--) {
         if (!cursor.next()) return true;
         if (this.counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;

@@ -4,10 +4,10 @@ import type { Extent, FieldTable } from "./field_table.ts";
 import { areZeros, isExtensible, isWidening, WIDTHS } from "./widths.ts";
 
 /**
- * A gap next to equal bytes has no definite place: if `00` became `00 00`, the extra zero may be the first or the second.
- * Each gap is moved, as far as the bytes allow, to the place that explains most: whole elements or fields, an integer of
- * another width, the end of a field. Among equally good places, the one with most gaps of the same kind wins, so that a
- * mistake that recurs in each element is recognised; then the first.
+ * Moves each gap to its most plausible offset. A gap next to equal bytes is ambiguous: if `00`
+ * became `00 00`, either zero may be the extra one. Prefers whole elements, then whole fields or a
+ * wider integer, then partial fields. Ties go to the explanation that fits the most gaps, so that a
+ * mistake recurring in every element is recognised.
  */
 export function slideGaps(
   table: FieldTable,
@@ -29,7 +29,7 @@ export function slideGaps(
       if (!best || isBetter(placement, best, votes)) best = placement;
     if (best === undefined) slid.push(change);
     else {
-      // A single gap isn't split: nothing suggests that the program writes wider integers elsewhere.
+      // Don't split a lone gap: nothing else suggests that the program writes wider integers.
       const parts =
         changes.length > 1 ? splitIntoWidenings(table, actual, change, placements) : null;
       slid.push(...(parts ?? [move(change, best.offset)]));
@@ -38,15 +38,14 @@ export function slideGaps(
   return slid;
 }
 
-/** Moves a gap to another offset of the expected dump. */
 function move(change: Change, expected_offset: number): Change {
   const by = expected_offset - change.expected_offset;
   return { ...change, expected_offset, actual_offset: change.actual_offset + by };
 }
 
 /**
- * Splits inserted zeros among zeros into several insertions, if that gives every integer there the same greater width. The
- * search sees them as one gap. Returns null if they don't fit.
+ * Splits one run of inserted zeros into several insertions that widen adjacent integers to the same
+ * width. The search can't distinguish those from one gap. Returns null if no width fits.
  */
 function splitIntoWidenings(
   table: FieldTable,
@@ -76,7 +75,10 @@ function splitIntoWidenings(
   return null;
 }
 
-/** The bytes of the expected dump around each change, as far as the change may be moved. Its description depends on them. */
+/**
+ * Returns the range of the expected dump within which each change may slide. Describing the change
+ * needs the fields in that range.
+ */
 export function extentsOf(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -84,7 +86,7 @@ export function extentsOf(
 ): Extent[] {
   return changes.map((change, i) => {
     const { left, right } = slackOf(expected, actual, change, changes[i - 1], changes[i + 1]);
-    // Inserted bytes may be a copy of as many bytes before or after them.
+    // Widen the range, because inserted bytes may duplicate the bytes on either side.
     const copied = change.kind === "inserted" ? change.actual_size : 0;
     return {
       from: Math.max(0, change.expected_offset - left - copied),
@@ -94,8 +96,8 @@ export function extentsOf(
 }
 
 /**
- * A possible place for a gap. A lower rank explains more. Gaps with the same label have the same explanation; if two labels
- * are equally frequent, the lower preference wins.
+ * A candidate offset for a gap. A lower `rank` is more plausible. Placements with the same `label`
+ * have the same explanation; between equally frequent labels, the lower `preference` wins.
  */
 interface Placement {
   readonly offset: number;
@@ -138,7 +140,7 @@ function slackOf(
   return { left, right };
 }
 
-/** The places that a gap can take: the ends of fields and, for an insertion, the leftmost offset. */
+/** Lists a gap's possible offsets: field boundaries and, for an insertion, the leftmost one. */
 function placementsFor(
   table: FieldTable,
   actual: Uint8Array,
@@ -195,7 +197,10 @@ function rateRemoval(table: FieldTable, offset: number, size: number): Placement
   return { offset, rank, label: `part ${kind} ${size}`, preference: starts ? 1 : 2 };
 }
 
-/** Without names there are no ends of fields to move a gap to, so each goes to its first wrong byte. */
+/**
+ * Slides each gap right, to its first wrong byte. Used without a layout, where there are no field
+ * boundaries.
+ */
 export function slideGapsRight(
   { dump: expected }: FieldTable,
   actual: Uint8Array,
@@ -204,7 +209,7 @@ export function slideGapsRight(
   return changes.map((change, i) => {
     if (change.kind === "replaced") return change;
     const { expected_offset, actual_offset } = change;
-    // An equal byte stays between two changes.
+    // Keep one matching byte between this change and the next.
     const max = (changes[i + 1]?.expected_offset ?? expected.length) - alignedRangeEnd(change) - 1;
     let by = 0;
     while (by < max && expected[expected_offset + by] === actual[actual_offset + by]) by++;

@@ -8,14 +8,17 @@ export function areZeros(bytes: Uint8Array): boolean {
   return bytes.every((byte) => byte === 0);
 }
 
-/** Whether the integer `field` followed by `extra` is the same value in a wider integer: `extra` must be zeros. */
+/**
+ * Whether the integer `field` followed by `extra` is the same value in a wider integer: `extra`
+ * must be zeros.
+ */
 export function isWidening(table: FieldTable, field: number, extra: Uint8Array): boolean {
   const { type } = table.leaf(field);
   const size = table.end(field) - table.start(field);
   return isExtensible(type) && WIDTHS.includes(size + extra.length) && areZeros(extra);
 }
 
-/** Whether the integer `field` is the same value in a narrower integer without its last `size` bytes. */
+/** Whether dropping the last `size` bytes of `field` gives a narrower integer of equal value. */
 export function isNarrowing(table: FieldTable, field: number, size: number): boolean {
   const bytes = table.bytes(field);
   const left = bytes.length - size;
@@ -23,7 +26,7 @@ export function isNarrowing(table: FieldTable, field: number, size: number): boo
   return isExtensible(table.leaf(field).type) && isWidth && areZeros(bytes.subarray(left));
 }
 
-/** Whether an integer of this type gets wider if bytes are added after it: a big-endian one grows at its beginning. */
+/** Whether appending bytes widens an integer of this type, which requires little-endian order. */
 export function isExtensible(type: string): boolean {
   return isIntegerType(type) && INTEGERS[type].isLittleEndian;
 }

@@ -7,27 +7,36 @@ import { isReadable } from "../layout/fields.ts";
 import { compareEntries, type EntryChange, firstDifferentEntry } from "./entry_change.ts";
 import { type ComparedDumps, findShift, maxSearchedBytes, type Shift } from "./shift.ts";
 
-/** A wrong entry in the node of the first difference. The report's schema describes the members. */
+/**
+ * A wrong list entry in the node with the first difference. The fields are documented in the
+ * report's schema.
+ */
 export interface WrongEntry extends EntryChange {
   readonly list: string;
   readonly noun: string;
   readonly is_first: boolean;
 }
 
-/** Both are set if entries were lost or added, but their list's count stayed. */
+/** Both are set if entries were dropped or added without changing the list's count. */
 export interface EntryAndShift {
   readonly entry: WrongEntry | null;
   readonly shift: Shift | null;
 }
 
-/** Finds the entry, or the new or lost field, behind the first difference. It needs no alignment, so every report can have it. */
+/**
+ * Finds the wrong entry, or the extra or missing field, behind the first difference. Needs no
+ * alignment, so it is available to every report.
+ */
 export function* findEntryAndShift(dumps: ComparedDumps, work?: number): Work<EntryAndShift> {
   const match = yield* findEntry(dumps, work);
   const shift = match.shift === null ? yield* findShift(dumps, work) : null;
   return shift === null || hasOtherCount(dumps, match.entry) ? match : { entry: null, shift };
 }
 
-/** Whether a well-formed dump first differs by an extra or missing entry. That entry's bytes may also look like a shift. */
+/**
+ * Whether a well-formed dump first differs by an extra or missing entry, whose bytes could be
+ * mistaken for a shift.
+ */
 function hasOtherCount({ map, actual }: ComparedDumps, entry: WrongEntry | null): boolean {
   const isWhole = entry?.kind === "extra" || entry?.kind === "missing";
   return isWhole && entry.is_first && isReadable(map, actual);
@@ -46,7 +55,7 @@ export function* findEntry(dumps: ComparedDumps, work?: number): Work<EntryAndSh
 class EntrySearch {
   private readonly dumps: ComparedDumps;
   private readonly first: Divergence;
-  /** Entries take far more time and memory than their bytes, so longer lists aren't read. */
+  /** Longer lists are skipped, because decoded entries cost far more time and memory than bytes. */
   private readonly maxListBytes: number;
   private readonly counter = new YieldCounter();
 
@@ -61,7 +70,8 @@ class EntrySearch {
     const lists = (yield* readLists(dumps.map, dumps.expected, counter)) ?? [];
     const actualLists = yield* readLists(dumps.map, dumps.actual, counter);
     if (actualLists !== null) return yield* this.compareLists(lists, actualLists);
-    // An entry too many at the end of a list makes the next list's count the first wrong field.
+    // Check the previous list too: an extra entry at its end makes the next list's count the first
+    // wrong field.
     for (const list of lists.filter(({ countOffset }) => countOffset <= first.offset).slice(-2)) {
       const match = yield* this.compareUncounted(list, lists[lists.indexOf(list) + 1]);
       if (match !== null) return match;
@@ -87,12 +97,18 @@ class EntrySearch {
     return null;
   }
 
-  /** In a dump that can't be read by its counts, a list ends where the expected bytes after it follow. */
+  /**
+   * Compares a list without trusting its count. Finds its end by looking for the bytes that should
+   * follow it.
+   */
   private *compareUncounted(list: EntryList, next?: EntryList): Work<EntryAndShift | null> {
     const { dumps, first, counter } = this;
     const limit = list.start + this.maxListBytes;
     if (list.end > limit) return null;
-    /** Whether the expected bytes from the list's end to `until`, or to the dump's end, follow at `end`. */
+    /**
+     * Whether the actual bytes at `end` equal the expected bytes after the list, up to `until` if
+     * given.
+     */
     const isFollowed = (end: number, until?: number) =>
       areEqual(
         dumps.expected.subarray(list.end, until),
@@ -106,7 +122,7 @@ class EntrySearch {
     const expected = yield* readEntries(list, dumps.expected, counter);
     if (!differByWholeEntries(expected, actual)) return null;
     const entry = this.wrongEntry(list, expected, actual);
-    // A new field may read as an unknown entry by chance, but then the next list isn't intact.
+    // Require the next list to be intact, because an extra field may parse as an entry by chance.
     if (entry?.kind === "extra" && !isFollowed(end, next?.end)) return null;
     if (dumps.comparison.verdict !== "mismatch" || first.offset < list.start) {
       return { entry, shift: null };
@@ -141,10 +157,13 @@ class EntrySearch {
   }
 }
 
-/** A submitted key may be as long as the dump. */
+/** Longer ids are truncated, because a submitted key may be as long as the dump. */
 const MAX_ID_LENGTH = 40;
 
-/** Whether the longer list has every entry of the shorter one. Padding or a wrong length may read as entries too, but not as these. */
+/**
+ * Whether the longer list has every entry of the shorter one, and no all-zero entries were added.
+ * This rules out padding or a wrong length that happens to parse as entries.
+ */
 function differByWholeEntries(
   expected: readonly ListEntry[],
   actual: readonly ListEntry[],

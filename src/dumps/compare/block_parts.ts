@@ -6,13 +6,13 @@ import type { Leaf } from "../layout/walk.ts";
 /** Blocks of up to this many bytes, such as hashes and keys, are compared as one value. */
 export const MAX_UNDIVIDED_BYTES = 32;
 
-/** Bytes of a block that differ: `from` .. `until` - 1, counted in the block. */
+/** A range [from, until) of differing bytes, relative to the start of a block. */
 export interface DifferingRun {
   readonly from: number;
   readonly until: number;
 }
 
-/** Whether two values are blocks of bytes that are compared in parts. */
+/** Whether two values are equally long binary blocks, which are compared range by range. */
 export function areBlocks({ type, kind }: Leaf, expected: Uint8Array, actual: Uint8Array): boolean {
   if (type !== "hex" || expected.length !== actual.length) return false;
   return isUnnamed(kind) || expected.length > MAX_UNDIVIDED_BYTES;
@@ -30,12 +30,15 @@ export function* differingRuns(expected: Uint8Array, actual: Uint8Array): Genera
   }
 }
 
-/** `ram[0x300]`; `@0x300` without a name. `start` is where the block begins in its dump. */
+/**
+ * Formats a path such as `ram[0x300]`, or `@0x300` for unnamed bytes. `start` is the block's offset
+ * in the dump.
+ */
 export function pathOfRun(leaf: Leaf, path: string, start: number, { from }: DifferingRun): string {
   return isUnnamed(leaf.kind) ? unnamedPath(start + from) : `${path}[${hexOffset(from)}]`;
 }
 
-/** `0x00`, or several bytes as `00 01`. */
+/** Formats one byte as `0x00`, and several as `00 01`. */
 export function formatRun(leaf: Leaf, bytes: Uint8Array): string {
   if (isUnnamed(leaf.kind)) return hex(bytes);
   return (bytes.length === 1 ? "0x" : "") + (hex(bytes).match(/../g) ?? []).join(" ");
@@ -44,7 +47,10 @@ export function formatRun(leaf: Leaf, bytes: Uint8Array): string {
 /** How many characters of a long value are shown before its first difference. */
 const CONTEXT_CHARACTERS = 64;
 
-/** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
+/**
+ * Shortens two long values to excerpts that start just before their first difference, marking cuts
+ * with "...".
+ */
 export function excerptValues(
   expected: string | null,
   actual: string | null,

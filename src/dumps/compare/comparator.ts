@@ -15,7 +15,10 @@ const ROW_BYTES = 16;
 const CONTEXT_ROWS = 2;
 /** How many trailing bytes a report shows when the submission is too long. */
 const TRAILING_SHOWN = 16;
-/** Bytes buffered to recognise a submission that isn't a dump at all. Enough for a hex hash in UTF-16. */
+/**
+ * Bytes buffered to recognise a submission that isn't a dump at all. Enough for a hex hash in
+ * UTF-16.
+ */
 const HEAD_BYTES = 192;
 
 /** One hex view row from both dumps. A dump's last row may be short. */
@@ -212,7 +215,10 @@ export class Comparator {
     return until;
   }
 
-  /** Adds the current field to the report. `end` is short of the field's end if the submission is truncated. */
+  /**
+   * Adds the current field to the report. `end` is short of the field's end if the submission is
+   * truncated.
+   */
   private closeField({ entry }: OpenField, end: number): void {
     this.open = null;
     if (entry === null) return;

@@ -7,13 +7,16 @@ import { formatRun, MAX_UNDIVIDED_BYTES } from "./block_parts.ts";
 interface BlockDifferences {
   /** Whether the byte at an offset of the dump differs. */
   isWrong(offset: number): boolean;
-  /** Whether the block with this number stays whole, because the other dump has none of its size. */
+  /**
+   * Whether this field must stay undivided, because the other dump has no matching block of its
+   * size.
+   */
   isWhole(field: number): boolean;
 }
 
 /**
- * The fields of a dump, with each large block of bytes divided into the parts that differ and those that don't. A part is named
- * by its offset in the block: `ram[0x300]`.
+ * Wraps a field source, and divides each large binary field into ranges that differ and ranges that
+ * match. A range is named by its offset: `ram[0x300]`.
  */
 export class DividedBlocks implements FieldSource {
   readonly leaves: readonly Leaf[];
@@ -31,7 +34,10 @@ export class DividedBlocks implements FieldSource {
     return new DividedCursor(this.source.cursor(dump), this.leaves, this.known);
   }
 
-  /** Converts an array indexed by undivided field into one indexed by divided field. Parts of blocks get -1. */
+  /**
+   * Converts an array indexed by undivided field into one indexed by divided field. Parts of blocks
+   * get -1.
+   */
   spread(dump: Uint8Array, numbers: Int32Array): Int32Array {
     const [steps, all] = [this.cursor(dump), [] as number[]];
     while (steps.next()) all.push(steps.leaf?.whole ? -1 : (numbers[steps.field] as number));
@@ -56,7 +62,7 @@ class DividedCursor extends FieldIterator {
   private readonly inner: FieldIterator;
   private readonly leaves: readonly Leaf[];
   private readonly known: BlockDifferences;
-  /** The number of the undivided field. */
+  /** The index of the current field before division. */
   field = -1;
 
   constructor(inner: FieldIterator, leaves: readonly Leaf[], known: BlockDifferences) {
@@ -98,7 +104,7 @@ class DividedCursor extends FieldIterator {
     }
     this.leaf = this.leaves[this.leaves.length / 2 + leaf.index] as Leaf;
     const isWrong = this.known.isWrong(start);
-    // Wrong bytes are displayed, so a wrong part is limited to one row.
+    // Limit a differing range to one hex row, because its bytes are displayed.
     const limit = isWrong ? offset + rowEnd(start - offset, size) : offset + size;
     let end = start + 1;
     while (end < limit && this.known.isWrong(end) === isWrong) end++;

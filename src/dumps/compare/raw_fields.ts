@@ -4,7 +4,7 @@ import { rowEnd, unnamedLeaf } from "../layout/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../layout/walk.ts";
 
 const LINE_FEED = 0x0a;
-/** A longer line is compared in parts of this many bytes. */
+/** Longer lines are split into chunks of this many bytes. */
 const MAX_LINE_BYTES = 4096;
 
 /** The fields of two files without a layout: lines of text, or rows of bytes. */
@@ -14,13 +14,13 @@ export class RawFields implements FieldSource {
   private readonly isText: boolean;
 
   /**
-   * `expected` and `actual` are parts of files, both from byte `base` on. `linesBefore` is the number of lines before that
-   * byte; null if the files aren't text.
+   * `expected` and `actual` are file slices that start at byte `base`. `linesBefore` is the number
+   * of lines before that byte, or null for binary files.
    */
   constructor(expected: Uint8Array, actual: Uint8Array, base: number, linesBefore: number | null) {
     this.actual = actual;
     this.isText = linesBefore !== null;
-    // Counting goes on from the last offset: a report names many lines of a file that may be long.
+    // Count lines from the previous offset, because a report may look up many lines in a long file.
     let [counted, number] = [0, (linesBefore ?? 0) + 1];
     const numberAt = (offset: number) => {
       number += countLines(expected, counted, offset) - countLines(expected, offset, counted);
@@ -41,7 +41,7 @@ export class RawFields implements FieldSource {
   }
 }
 
-/** The line that begins at `start`, or its first part if it is long. */
+/** The line that begins at `start`, cut off at MAX_LINE_BYTES. */
 export function lineAt(bytes: Uint8Array, start: number): Uint8Array {
   return bytes.subarray(start, lineEnd(bytes, start));
 }

@@ -3,12 +3,11 @@ import { TextBuffer } from "../../base/text_buffer.ts";
 import type { FieldMap, Leaf } from "./field_map.ts";
 import { decodeValue, isTextType } from "./value.ts";
 
-/** Bytes per line of the hex dump. Longer fields continue on the next line. */
 const LINE_BYTES = 8;
 
 /**
- * Prints a valid dump as the runbook does: one line per field with its offset, bytes, path and value. Long fields continue on
- * further lines. Ends with a newline.
+ * Prints a valid dump as the runbook does: one line per field with its offset, bytes, path and
+ * value. Long fields continue on further lines. Ends with a newline.
  */
 export function annotate(map: FieldMap, dump: Uint8Array): string {
   const lines = new FieldLines(dump);
@@ -21,7 +20,6 @@ export function annotate(map: FieldMap, dump: Uint8Array): string {
   return lines.text.take();
 }
 
-/** Writes the lines of a dump's fields. */
 export class FieldLines {
   readonly text = new TextBuffer();
   private readonly dump: Uint8Array;
@@ -32,7 +30,7 @@ export class FieldLines {
     this.width = hexOffset(dump.length).length;
   }
 
-  /** Adds the lines of the field from `start` to `end`. `words` follow the bytes on the first line. */
+  /** Adds the lines for the bytes [start, end). `words` follow the bytes on the first line. */
   add(start: number, end: number, ...words: readonly string[]): void {
     const { text } = this;
     const column = text.length + this.width + 3 * LINE_BYTES + 3;

@@ -33,9 +33,9 @@ import { type IntegerType, sizeOfNumber } from "./numbers.ts";
 import { addValueChanges } from "./value_changes.ts";
 
 /**
- * Every single mistake that a program may make when it encodes the correct state: a wrong width, order, count and so on. They are
- * derived from the layout alone. Signedness isn't mutated: a signed integer of the same width has the same bytes, and a wider one
- * differs only from 2^31 on.
+ * Derives from the layout every single mistake in encoding a correct state: a wrong width, order,
+ * count and so on. Signedness isn't mutated: a signed integer of the same width has the same bytes,
+ * and a wider one differs only from 2^31 on.
  */
 export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
   const changes = new ByteChanges(layout);
@@ -46,13 +46,13 @@ export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
 
 const BITS = [8, 16, 32, 64] as const;
 
-/** The same type with another width: u64le with 16 bits is u16le. */
+/** Changes a type's width: u64le with 16 bits is u16le. */
 function withBits(type: IntegerType, bits: number): IntegerType {
   const order = /[lb]e$/.exec(type)?.[0] ?? "le";
   return `${type.slice(0, 1)}${bits}${bits === 8 ? "" : order}` as IntegerType;
 }
 
-/** Enumerations with up to this many names get every permutation; longer ones only swap two neighbours. */
+/** Enumerations up to this size get every permutation; longer ones only get adjacent swaps. */
 const MAX_PERMUTED = 4;
 
 class ByteChanges extends LayoutMutations {
@@ -177,7 +177,6 @@ class ByteChanges extends LayoutMutations {
     }
   }
 
-  /** Swaps two fields. */
   private addSwap(
     first: AnyField,
     second: AnyField,
@@ -221,7 +220,7 @@ class ByteChanges extends LayoutMutations {
         return [castInteger(field, withBits(field.type, bits))];
       };
       const written = editLayout(this.layout, change);
-      // JSON includes the types, but not the functions that read the values. Only types change here.
+      // Skip this if no type changed. Comparing JSON suffices: it omits only the getters.
       if (JSON.stringify(written) === JSON.stringify(this.layout)) continue;
       const sentence = `Every count and length is written in ${bits} bits.`;
       this.add(`counts:${bits}-bits`, "", sentence, written);
@@ -241,7 +240,7 @@ class ByteChanges extends LayoutMutations {
   }
 }
 
-/** The fields, with those under one prefix replaced. */
+/** Applies `replace` to the sibling fields whose paths start with `prefix`. */
 function replaceFieldsAt(
   fields: readonly AnyField[],
   prefix: string,
@@ -265,7 +264,7 @@ function countsOf(layout: readonly AnyField[]): Set<string> {
   return new Set(kinds);
 }
 
-/** The number as an integer of another type. A narrower type keeps the lower bits. */
+/** Changes a field's integer type. A narrower type keeps the low bits. */
 function castInteger(field: IntegerField<unknown>, type: IntegerType): AnyField {
   const bytes = sizeOfNumber(type);
   if (bytes >= sizeOfNumber(field.type)) return withType(field, type);
@@ -278,7 +277,6 @@ function castInteger(field: IntegerField<unknown>, type: IntegerType): AnyField 
   return { ...withType(field, type), value: low } as AnyField;
 }
 
-/** The text with a NUL after it. */
 function withTrailingNul(field: TextField<unknown>): AnyField {
   const { length, value } = field;
   const longer = typeof length === "number" ? length + 1 : length;
@@ -295,7 +293,7 @@ function permutations(items: readonly number[]): number[][] {
   );
 }
 
-/** The field that a buggy program may sort the elements by: their key, or else their first integer. */
+/** The field that a buggy program may sort elements by: their key, or else their first integer. */
 function keyOf(
   field: RepeatField<unknown>,
 ): { readonly name: string; text(element: unknown): string } | null {
@@ -311,7 +309,7 @@ function keyOf(
 
 type Leaf = IntegerField<unknown> | TextField<unknown>;
 
-/** The integers and texts that every element has exactly once. */
+/** The integer and string fields that occur exactly once per element. */
 function leavesOf(fields: readonly AnyField[], prefix = ""): { leaf: Leaf; path: string }[] {
   return fields.flatMap((field) => {
     if (field.kind === "group") return leavesOf(field.fields, `${prefix}${field.name}.`);
@@ -328,7 +326,7 @@ function byNumber(a: string, b: string): number {
 /** Adds zero bytes before each integer that isn't at a multiple of its size. */
 function aligned(fields: readonly AnyField[], withTail: boolean): readonly AnyField[] {
   const result: AnyField[] = [];
-  // Counted from the last aligned place: the record's beginning, or the end of a field without a fixed size.
+  // Counted from the start of the record, or from the end of the last variable-size field.
   let offset = 0;
   let widest = 1;
   const padTo = (width: number, name: string): void => {
@@ -357,7 +355,7 @@ function aligned(fields: readonly AnyField[], withTail: boolean): readonly AnyFi
   return result;
 }
 
-/** Bytes of a field; null if they vary, or if the field holds records of its own. */
+/** A field's size in bytes; null if it varies or the field is a repeat or optional. */
 function fixedSizeOf(field: AnyField): number | null {
   if (field.kind === "group") {
     const sizes = field.fields.map(fixedSizeOf);

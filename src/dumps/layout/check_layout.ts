@@ -10,14 +10,13 @@ import { FieldLookup } from "./lookup.ts";
 import { fitsInteger, INTEGERS, integerText, sizeOfNumber } from "./numbers.ts";
 
 /**
- * Rejects a layout that can't be walked or whose fields can't be told apart: throws an Error with the path of the first
- * such field.
+ * Throws an Error, with the path of the first invalid field, if the layout can't be parsed or its
+ * fields are ambiguous.
  */
 export function checkLayout(layout: Layout<never>): void {
   checkFields(layout, { owner: "", inRepeat: false, keyed: null }, new FieldLookup());
 }
 
-/** Where the fields are in the layout. */
 interface FieldContext {
   /** The path of the enclosing field; empty at the top level. */
   readonly owner: string;
@@ -32,7 +31,7 @@ function refuse(path: string, reason: string): never {
   throw new Error(`${path === "" ? "the layout" : path}: ${reason}`);
 }
 
-/** Checks fields and returns the fewest bytes that they can take together. */
+/** Checks fields and returns their minimum total size in bytes. */
 function checkFields(
   fields: readonly AnyField[],
   context: FieldContext,
@@ -56,7 +55,7 @@ function checkFields(
   return min;
 }
 
-/** Checks a field, makes it known to later ones, and returns the fewest bytes that it can take. */
+/** Checks a field, adds it to `earlier`, and returns its minimum size in bytes. */
 function checkField(
   field: AnyField,
   path: string,
@@ -107,7 +106,7 @@ function checkInteger({ type, names, none }: IntegerField<unknown>, path: string
   if (name !== undefined) refuse(path, `none is ${digits}, which is also the value of "${name}"`);
 }
 
-/** Checks a length or a count: it is a constant, or an earlier integer holds it. */
+/** Checks that a length or count is a positive constant or refers to an earlier integer. */
 function checkNumber(what: string, count: Count, path: string, earlier: EarlierFields): void {
   if (typeof count === "string") checkReference(what, count, path, earlier);
   else if (!Number.isSafeInteger(count) || count < 1) {
@@ -128,7 +127,7 @@ function checkReference(what: string, name: string, path: string, earlier: Earli
   }
 }
 
-/** Checks a repeat and returns the fewest bytes that its elements can take together. */
+/** Checks a repeat and returns its minimum size in bytes. */
 function checkRepeat(
   { count, fields, isNode, key }: RepeatField<unknown>,
   path: string,

@@ -6,14 +6,18 @@ import { isUnnamed } from "./unnamed_bytes.ts";
 import type { Leaf } from "./walk.ts";
 
 /**
- * A readable dump as a tree of lists, elements and fields. Unnamed bytes are gaps. A node is encoded as `firstField * levels +
- * level`. Level 0 is the dump, lists and elements alternate below it, and the highest level is a field.
+ * A readable dump as a tree of lists, elements and fields. Unnamed bytes are gaps. A node is
+ * encoded as `firstField * levels + level`. Level 0 is the dump, lists and elements alternate below
+ * it, and the highest level is a field.
  */
 export class DumpTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = 0;
   readonly parseError = null;
-  /** For each named field, its index among all fields, including unnamed ones. The last entry is the total count. */
+  /**
+   * For each named field, its index among all fields, including unnamed ones. The last entry is the
+   * total count.
+   */
   readonly numbers: number[] = [];
   private readonly leaves: Leaf[] = [];
   private readonly starts: number[] = [];
@@ -48,7 +52,7 @@ export class DumpTree implements Tree {
     return tree;
   }
 
-  /** How many named fields there are. */
+  /** The number of named fields. */
   get size(): number {
     return this.leaves.length;
   }
@@ -57,7 +61,7 @@ export class DumpTree implements Tree {
     return this.starts[field] as number;
   }
 
-  /** 0 before the first field. */
+  /** The offset after a field; 0 for index -1. */
   endOfField(field: number): number {
     return this.ends[field] ?? 0;
   }
@@ -66,7 +70,7 @@ export class DumpTree implements Tree {
     return Math.floor(node / this.levels);
   }
 
-  /** The field after the last one of a node. */
+  /** The index of the first field after the tree node. */
   fieldAfter(node: number): number {
     const [first, level] = [this.firstField(node), node % this.levels];
     if (level === 0) return this.size;
@@ -116,7 +120,7 @@ export class DumpTree implements Tree {
     return parts;
   }
 
-  /** The whole path without indexes. */
+  /** The node's full path, without indexes. */
   name(part: number): string {
     const { repeats, kind } = this.leaf(part);
     return repeats[this.elementsAround(part)] ?? kind;

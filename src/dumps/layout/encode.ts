@@ -11,11 +11,10 @@ import { Writer } from "./writer.ts";
 /** Writes part of a value at an offset and returns the offset after it. */
 type Encode<T> = (writer: Writer, offset: number, value: T) => number;
 
-/** A layout's encoder in parts, so that the work can pause: each sequence is a part of its own. */
+/** An encoder split so that encoding can pause: each sequence is a separate step. */
 type Parts<T> = readonly (Encode<T> | SequencePart<T>)[];
 
 interface SequencePart<T> {
-  /** The repeat in the layout. */
   readonly field: object;
   items(of: T): Sequence<unknown>;
   readonly encoder: ElementEncoder<unknown>;
@@ -23,7 +22,10 @@ interface SequencePart<T> {
   readonly parts: Parts<unknown> | null;
 }
 
-/** Encodes the elements of a sequence one by one, or many at once if they have ids and a simple form. */
+/**
+ * Encodes a sequence's elements one by one, or in batches if they have ids and
+ * {@link compileElements} supports their fields.
+ */
 interface ElementEncoder<T> {
   readonly single: Encode<T>;
   readonly many: EncodeElements<T> | null;
@@ -37,8 +39,8 @@ const partsCache = new WeakMap<Layout<never>, Parts<never>>();
 const ITEMS_PER_SLICE = 32_768;
 
 /**
- * The canonical dump of `value`. The value must fit the layout: nothing is checked here, and a number that is too large
- * loses its upper bits. Throws a {@link WorkLimitError} beyond LIMITS.dump_bytes.
+ * Encodes `value` as a dump. The value must fit the layout: nothing is checked, and an oversized
+ * number loses its upper bits. Throws a {@link WorkLimitError} beyond LIMITS.dump_bytes.
  */
 export function encode<T>(layout: Layout<T>, value: T, likelySize?: number): Uint8Array {
   const writer = new Writer(likelySize);
@@ -50,7 +52,7 @@ export function encode<T>(layout: Layout<T>, value: T, likelySize?: number): Uin
   }
 }
 
-/** Like {@link encode}, but pauses in between. */
+/** Like {@link encode}, but yields regularly. */
 export function* encodeInSlices<T>(layout: Layout<T>, value: T): Work<Uint8Array> {
   const writer = new Writer();
   let isWritten = false;
@@ -59,7 +61,7 @@ export function* encodeInSlices<T>(layout: Layout<T>, value: T): Work<Uint8Array
     isWritten = true;
     return writer.finish(end);
   } finally {
-    // The caller may also stop before the end.
+    // Free the buffer after an error, or if the caller abandons the generator.
     if (!isWritten) writer.release();
   }
 }
@@ -88,7 +90,7 @@ function* encodeSequence(
     }
     return offset;
   }
-  // Listing many items counts as work too.
+  // Pause first, because building a long list of items was already costly.
   if (length > ITEMS_PER_SLICE) yield;
   const cursor = ids === undefined ? cursorAt(start) : copySharedPrefix(writer, start, field, ids);
   while (cursor.next < length) {
@@ -123,7 +125,10 @@ function compileParts<T>(fields: readonly Field<T>[]): Parts<T> {
   });
 }
 
-/** Compiles fields to one function, so that millions of them are encoded without looking at the layout. */
+/**
+ * Compiles fields to one function, so that millions of them are encoded without looking at the
+ * layout.
+ */
 function compileFields<T>(fields: readonly Field<T>[]): Encode<T> {
   return chainEncoders(withoutGroups(fields).map(compileField));
 }
@@ -132,10 +137,12 @@ function compileElement<T>(fields: readonly Field<T>[]): ElementEncoder<T> {
   return { single: compileFields(fields), many: compileElements(withoutGroups(fields)) };
 }
 
-/** Up to this many steps run without a loop. */
 const MAX_UNROLLED_STEPS = 4;
 
-/** Combines steps into one function. It avoids the loop for few steps, which the elements of long sequences have. */
+/**
+ * Combines steps into one function. Unrolls short chains, which are typical of the elements of long
+ * sequences.
+ */
 function chainEncoders<T>(steps: readonly Encode<T>[]): Encode<T> {
   const [a, b, c, d] = steps;
   if (steps.length > MAX_UNROLLED_STEPS || a === undefined) {
@@ -194,12 +201,11 @@ function compileField<T>(field: Exclude<Field<T>, { kind: "group" }>): Encode<T>
 
 /** How much of a sequence has been written. */
 interface SequenceCursor {
-  /** Where the first element begins. */
   readonly start: number;
   next: number;
-  /** Where the next element begins. */
+  /** The offset of element number `next`. */
   offset: number;
-  /** Where each element with an id begins, and where the last one ends: bytes from `start`. */
+  /** Each element's start, then the last one's end, relative to `start`. Null if not tracked. */
   readonly offsets: Uint32Array | null;
 }
 
@@ -208,8 +214,8 @@ function cursorAt(start: number): SequenceCursor {
 }
 
 /**
- * Starts writing a sequence whose elements have ids. The prefix that it shares with the previous sequence is copied rather than
- * encoded: the nodes of a cluster mostly hold the same log.
+ * Starts writing a sequence whose elements have ids. The prefix that it shares with the previous
+ * sequence is copied rather than encoded: the nodes of a cluster mostly hold the same log.
  */
 function copySharedPrefix(
   writer: Writer,
@@ -267,9 +273,9 @@ function encodeUntil<T>(
 }
 
 /**
- * Reserves capacity for the rest of `count` elements, estimated from the `written` ones, which take `size` bytes. Elements are
- * mostly alike, for instance the nodes of a cluster. The estimate is renewed whenever `written` has doubled; `before` is its value
- * at the previous call.
+ * Reserves capacity for the rest of `count` elements, extrapolating from the `written` ones, which
+ * took `size` bytes. Re-estimates whenever `written` doubles; `before` is its value at the previous
+ * call.
  */
 function reserveFor(
   writer: Writer,
@@ -279,7 +285,7 @@ function reserveFor(
   written: number,
   count: number,
 ): void {
-  // The number hasn't passed a power of two since the last call.
+  // Return unless `written` has reached a new power of two.
   if (Math.clz32(before) === Math.clz32(written)) return;
   writer.reserve(offset, Math.ceil((size / written) * (count - written) * HEADROOM_FACTOR));
 }

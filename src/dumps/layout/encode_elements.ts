@@ -9,15 +9,16 @@ import type { Writer } from "./writer.ts";
 export interface Elements<T> {
   readonly items: Sequence<T>;
   readonly ids: Int32Array;
-  /** Where the first element begins. */
+  /** The offset of the first element. */
   readonly start: number;
-  /** Where each element begins, and where the last one ends: bytes from `start`. */
+  /** Each element's start, and then the last one's end, relative to `start`. */
   readonly offsets: Uint32Array;
 }
 
 /**
- * Writes the elements `from` .. `until` - 1, {@link MAX_BATCH_ELEMENTS} at most, and records where each ends. Returns false and
- * writes nothing if the numbers in their texts aren't in a column.
+ * Writes the elements [from, until), at most {@link MAX_BATCH_ELEMENTS}, and records where each
+ * ends. Returns false and writes nothing if their strings' numeric suffixes aren't stored in a
+ * column.
  */
 export type EncodeElements<T> = (
   writer: Writer,
@@ -29,18 +30,18 @@ export type EncodeElements<T> = (
 /** Few enough elements that their bytes stay in the L1 cache from one field to the next. */
 export const MAX_BATCH_ELEMENTS = 512;
 
-/** A number that each element has. */
+/** A numeric field of each element. */
 interface NumberPart<T> {
   readonly shape: NumberShape;
   readonly value: NumberField<T>["value"];
-  /** Bytes of the element before this number. */
+  /** The field's offset within the element. */
   readonly before: number;
   readonly column: Column<T> | null;
-  /** Whether it is the length of the text. */
+  /** Whether the field holds the length of the element's string. */
   readonly isLength: boolean;
 }
 
-/** The text at the end of each element. */
+/** The string at the end of each element. */
 interface TextPart<T> {
   readonly before: number;
   readonly column: Column<T>;
@@ -48,12 +49,13 @@ interface TextPart<T> {
   readonly value: (of: T) => string;
 }
 
-/** The current field's number for each element. One shared array is enough, because the work never pauses while using it. */
+/** Scratch space for one field's values in a batch. Safe to share, because batches never pause. */
 const numbers = new Int32Array(MAX_BATCH_ELEMENTS);
 
 /**
- * Compiles a function that writes elements field by field, in short loops over columns. That avoids several function calls
- * per element. Returns null unless the elements are numbers followed by one text whose number may be in a column.
+ * Compiles a function that writes a batch of elements one field at a time, in tight loops over
+ * columns. That avoids several function calls per element. Returns null unless each element is some
+ * numbers followed by a numbered string (numbered_text.ts).
  */
 export function compileElements<T>(
   fields: readonly Exclude<Field<T>, { kind: "group" }>[],
@@ -92,7 +94,7 @@ function isNumber<T>(field: Field<T>): field is NumberField<T> {
   return field.kind === "integer" || field.kind === "float";
 }
 
-/** Fills {@link numbers} from a column. Returns false if there is none. */
+/** Fills {@link numbers} from a column. Returns false if this sequence has no such column. */
 function readColumn<T>(
   { values, rows }: Column<T>,
   { items, ids }: Elements<T>,
@@ -110,7 +112,10 @@ function readColumn<T>(
   return true;
 }
 
-/** Records where each element ends, and grows the buffer to fit. {@link numbers} must hold the texts' numeric suffixes. */
+/**
+ * Records where each element ends, and grows the buffer to fit. {@link numbers} must hold the
+ * strings' numeric suffixes.
+ */
 function placeElements<T>(
   writer: Writer,
   { before, prefix, value }: TextPart<T>,
@@ -129,7 +134,7 @@ function placeElements<T>(
   writer.ensureCapacity(start + first, offset - first);
 }
 
-/** Bytes that the view writes at once. */
+/** The number of bytes written at once. */
 const WORD = 4;
 /** Maps 0 to 9999 to four ASCII digits, the first digit in the lowest byte. */
 const DIGITS = new Uint32Array(10_000);
@@ -146,7 +151,7 @@ function wordOf(text: string): number {
   return [3, 2, 1, 0].reduce((word, i) => 256 * word + text.charCodeAt(i), 0);
 }
 
-/** Writes the texts. {@link numbers} must hold their numeric suffixes. */
+/** Writes each element's string. {@link numbers} must hold their numeric suffixes. */
 function writeTexts<T>(
   { bytes, view }: Writer,
   { before, prefix, value }: TextPart<T>,
@@ -155,7 +160,7 @@ function writeTexts<T>(
   until: number,
 ): void {
   const { length } = DIGITS;
-  // Consecutive numbers mostly differ only in their last four digits; `upper` is the number without those.
+  // Cache `upper`, the number without its last four digits, which rarely changes between elements.
   let [upper, round, word] = [0, 0, 0];
   for (let i = from; i < until; i++) {
     const number = numbers[i - from] as number;
@@ -171,7 +176,7 @@ function writeTexts<T>(
       round = upper * length;
       rest = number - round;
     }
-    // Leading zeros land where the prefix is written afterwards.
+    // Leading zeros spill into the prefix, which overwrites them below.
     view.setUint32(end - WORD, DIGITS[rest] as number, true);
     if (upper > 0) view.setUint32(end - 2 * WORD, word, true);
     if (upper >= length) {
@@ -179,7 +184,7 @@ function writeTexts<T>(
     }
   }
   for (let at = 0; at < prefix.length; at += WORD) {
-    // The last word ends with the prefix, so it may overlap the one before.
+    // Align the last word with the prefix's end, even if it overlaps the previous word.
     const place = Math.min(at, prefix.length - WORD);
     const word = wordOf(prefix.slice(place));
     for (let i = from; i < until; i++) {
@@ -193,7 +198,7 @@ function writeTexts<T>(
 function writeNumbers<T>(
   view: DataView,
   { shape, value, before, column, isLength }: NumberPart<T>,
-  /** Bytes of an element before its text. */
+  /** The string's offset within an element. */
   beforeText: number,
   elements: Elements<T>,
   from: number,
@@ -210,7 +215,7 @@ function writeNumbers<T>(
     }
     return;
   }
-  // Most 64-bit numbers fit into the lower word; the upper one is still zero, because nobody has written to it.
+  // Write only the low word of a non-negative 64-bit number. The high word is already zero.
   const isWord = shape.bytes >= 4 && shape.isLittleEndian && !shape.isFloat;
   for (let i = from; i < until; i++) {
     const offset = start + (offsets[i] as number) + before;

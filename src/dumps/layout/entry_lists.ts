@@ -6,14 +6,14 @@ import type { EntryNaming } from "./layout.ts";
 import { decodeValue, isTextType } from "./value.ts";
 import type { WalkProgram } from "./walk.ts";
 
-/** Reads the lists of a dump whose entries the layout names. */
+/** Reads the entries of a dump's named lists (see `named` in layout.ts). */
 
 interface ListType extends EntryNaming {
   /** The list's path without indexes. */
   readonly kind: string;
-  /** Reads entries without end. Its leaves are those of one entry. */
+  /** Parses an unlimited number of entries. Its leaves are the fields of one entry. */
   readonly walk: WalkProgram;
-  /** The fields that identify an entry; none if its index does. */
+  /** The fields that identify an entry; empty if entries are identified by index. */
   readonly idLeaves: readonly Leaf[];
 }
 
@@ -21,7 +21,7 @@ export interface EntryList {
   readonly type: ListType;
   readonly path: string;
   readonly node: number | null;
-  /** The offsets of the list's count, of its first entry, and after its last entry. */
+  /** The offsets of the list's count, of its first entry, and of its end. */
   readonly countOffset: number;
   readonly start: number;
   end: number;
@@ -33,7 +33,10 @@ export interface ListEntry {
   readonly fields: readonly string[];
   /** As reports show it: `"k1"`, `1.3`, or the index from 1. */
   readonly id: string;
-  /** Finds the entry in another dump. A lost entry changes all later indexes, so the content stands in for an index. */
+  /**
+   * The key for finding the entry in another dump: its id fields, or else its content. An index
+   * won't do, because a missing entry shifts all later ones.
+   */
   readonly identity: string;
 }
 
@@ -72,7 +75,7 @@ export function* readLists(
   }
 }
 
-/** As many whole entries as the list's bytes hold, whatever its count says. */
+/** Reads as many whole entries as the list's bytes hold, ignoring its count. */
 export function* readEntries(
   { type: { walk, idLeaves }, start, end }: EntryList,
   dump: Uint8Array,

@@ -8,10 +8,10 @@ export type { Leaf } from "./walk.ts";
 /** Thrown when bytes can't be read as a dump of the layout. */
 export class LayoutMismatch extends Error {}
 
-/** A field reaches beyond the dump: it was cut off, or a length in it is wrong. */
+/** A field overruns the dump, because the dump was truncated or has a wrong length field. */
 export class TruncatedDump extends LayoutMismatch {}
 
-/** A layout prepared for walking its dumps, with a cursor for each. */
+/** A compiled layout, which creates cursors over its dumps. */
 export class FieldMap implements FieldSource {
   readonly leaves: readonly Leaf[];
   readonly walk: WalkProgram;
@@ -21,7 +21,7 @@ export class FieldMap implements FieldSource {
     this.leaves = this.walk.leaves;
   }
 
-  /** Whether the dump itself holds every length and count. Otherwise dumps can't be read. */
+  /** Whether dumps contain every length and count needed to parse them. */
   get isReadable(): boolean {
     return this.walk.isReadable;
   }
@@ -34,7 +34,7 @@ export class FieldMap implements FieldSource {
 
 const maps = new WeakMap<Layout<never>, FieldMap>();
 
-/** The field map of a constant layout, made once. */
+/** Returns the layout's field map, cached per layout. */
 export function fieldMapOf(layout: Layout<never>): FieldMap {
   const known = maps.get(layout);
   if (known !== undefined) return known;
@@ -43,7 +43,7 @@ export function fieldMapOf(layout: Layout<never>): FieldMap {
   return map;
 }
 
-/** Walks the fields of a valid dump in order. The fields cover the whole dump without gaps or overlaps. */
+/** Iterates over a dump's fields by interpreting a compiled layout. */
 export class FieldCursor extends FieldIterator {
   private instruction = 0;
   private readonly program: readonly Instruction[];
@@ -63,7 +63,7 @@ export class FieldCursor extends FieldIterator {
     this.count = new Float64Array(depth);
   }
 
-  /** Moves to the next field; false after the last one. Throws if the dump is not of this layout. */
+  /** Moves to the next field; false after the last one. Throws a LayoutMismatch if invalid. */
   next(): boolean {
     const start = this.offset + this.size;
     for (;;) {

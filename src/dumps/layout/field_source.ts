@@ -3,17 +3,20 @@ import type { Leaf } from "./walk.ts";
 /** The cost of one field in units of work; a simulated message costs 1. */
 export const UNITS_PER_FIELD = 4;
 
-/** Maps the bytes of dumps to fields. Comparing, aligning and reporting use a layout only through this interface. */
+/**
+ * Maps the bytes of dumps to fields. Comparing, aligning and reporting use a layout only through
+ * this interface.
+ */
 export interface FieldSource {
-  /** All kinds of fields that its dumps have. */
+  /** Every kind of field in the layout. */
   readonly leaves: readonly Leaf[];
   /** A cursor before the first field of `dump`, which must be readable. */
   cursor(dump: Uint8Array): FieldIterator;
 }
 
-/** Goes through the fields of a dump in order. They leave no gap and don't overlap. */
+/** Iterates over a dump's fields in order. The fields have no gaps or overlaps. */
 export abstract class FieldIterator {
-  /** The current field: its first byte, its size in bytes, and what it is. */
+  /** The current field's offset, size in bytes, and definition. */
   offset = 0;
   size = 0;
   leaf: Leaf | null = null;
@@ -27,14 +30,14 @@ export abstract class FieldIterator {
   /** The current element's index in the repeat at `depth`; the outermost repeat has depth 0. */
   abstract indexAt(depth: number): number;
 
-  /** Moves forward to the field that holds byte `offset`. It must not be before the current field. */
+  /** Advances to the field that contains byte `offset`. Can't move backwards. */
   seek(offset: number): void {
     while (this.leaf === null || offset >= this.offset + this.size) {
       if (!this.next()) throw new Error(`offset ${offset} lies beyond the dump`);
     }
   }
 
-  /** The number of the node that holds the current field; null outside of nodes. */
+  /** The index of the cluster node that contains the current field, if any. */
   node(): number | null {
     return this.leaf?.inNode ? this.indexAt(0) : null;
   }

@@ -1,7 +1,6 @@
 import { type FieldMap, LayoutMismatch, type Leaf, TruncatedDump } from "./field_map.ts";
 import { findWrongLengthField } from "./wrong_length.ts";
 
-/** A field with its bytes. */
 export interface FieldBytes {
   readonly path: string;
   readonly leaf: Leaf;
@@ -10,8 +9,8 @@ export interface FieldBytes {
 }
 
 /**
- * The fields of `dump` in order, or null if it doesn't fit the layout. The dump may be untrusted: its own counts decide how much is
- * read, but each counted element takes bytes, so its size bounds the work.
+ * Lists the fields of `dump`, or returns null if it doesn't fit the layout. Safe for untrusted
+ * dumps: every counted element takes bytes, so the dump's size bounds the work.
  */
 export function fieldsOf(map: FieldMap, dump: Uint8Array): FieldBytes[] | null {
   if (!map.isReadable) return null;
@@ -36,7 +35,10 @@ export function isReadable(map: FieldMap, dump: Uint8Array): boolean {
   return map.isReadable && mismatchIn(map, dump) === null;
 }
 
-/** Whether the counts and lengths in `dump` account for its bytes. Unlike in a readable dump, a number may have a wrong length. */
+/**
+ * Like {@link isReadable}, but also accepts a number written with the wrong size if its `_len`
+ * field gives that size.
+ */
 export function isWellFormed(map: FieldMap, dump: Uint8Array): boolean {
   return isReadable(map, dump) || findWrongLengthField(map, dump) !== null;
 }
@@ -49,7 +51,7 @@ export function dumpParseError(map: FieldMap, dump: Uint8Array): string | null {
   return mismatch?.message ?? null;
 }
 
-/** Whether a field reaches beyond the dump. */
+/** Whether the dump ends in the middle of its fields, and no wrong `_len` field explains that. */
 export function endsEarly(map: FieldMap, dump: Uint8Array): boolean {
   return mismatchIn(map, dump) instanceof TruncatedDump && findWrongLengthField(map, dump) === null;
 }

@@ -7,7 +7,7 @@ type Mapping = Record<string, unknown>;
 /** The hint for each kind of field, such as `nodes[].role`. */
 type Hints = ReadonlyMap<string, string>;
 
-/** A lab's layout in the language of Kaitai Struct, with the same path for every field. */
+/** Translates a lab's layout to Kaitai Struct YAML, preserving every field's path. */
 export function kaitaiText(id: string, layout: Layout<never>, hints: Hints = new Map()): string {
   const writer = new KaitaiWriter(hints);
   const seq = writer.sequence([layout as readonly AnyField[]], "");
@@ -20,7 +20,7 @@ export function kaitaiText(id: string, layout: Layout<never>, hints: Hints = new
   return dump({ meta, seq, ...Object.fromEntries(sections) }, { lineWidth: -1 });
 }
 
-/** The fields of a structure, then those of each structure around it. */
+/** The fields of a structure and of each enclosing structure, innermost first. */
 type Scopes = readonly [readonly AnyField[], ...(readonly AnyField[])[]];
 
 /** Translates fields, and collects the types and enumerations that they need. */
@@ -79,13 +79,16 @@ class KaitaiWriter {
     const { bytes, isSigned, isLittleEndian } = INTEGERS[type];
     const plain = { type: `${isSigned ? "s" : "u"}${bytes}${isLittleEndian ? "" : "be"}` };
     if (names === undefined) return plain;
-    // Kaitai Struct only takes identifiers in lower case.
+    // Kaitai Struct requires lower-case identifiers.
     this.enums[enumName] = { ...names.map((name) => name.toLowerCase()) };
     return { ...plain, enum: enumName };
   }
 }
 
-/** A constant, or the path from the innermost structure to the nearest field of that name. */
+/**
+ * Translates a length, count or flag: a constant, or a path such as `_parent.count` to the nearest
+ * field with that name.
+ */
 function expression(source: number | string, scopes: Scopes): number | string {
   if (typeof source === "number") return source;
   const [head] = source.split(".");

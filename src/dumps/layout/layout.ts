@@ -2,15 +2,12 @@ import type { U64 } from "../../base/u64.ts";
 import { type FloatType, type IntegerType, integerText } from "./numbers.ts";
 
 /**
- * A dump layout as data. The encoder (encode.ts), the field map of a dump (field_map.ts), the documented table and the
- * decoder of single fields (value.ts) all use the same declaration. Nothing is padded. Our labs are little-endian; a
- * layout may mix both byte orders.
+ * Declares dump layouts as data. One declaration drives the encoder (encode.ts), the parser
+ * (field_map.ts), the field decoder (value.ts) and the documented table. Nothing is padded. The
+ * built-in labs are little-endian, but a layout may mix byte orders.
  */
 
-/**
- * An integer field. A number must be whole, within 2^53 of 0, and fit the type. Larger integers are given as the two
- * halves of their 64 bits.
- */
+/** An integer field. Values must fit the type; those beyond ±2^53 are given as 32-bit halves. */
 export interface IntegerField<T> {
   readonly kind: "integer";
   readonly name: string;
@@ -24,8 +21,8 @@ export interface IntegerField<T> {
 }
 
 /**
- * A binary64 number. Every NaN is written as the same quiet NaN; a lab that tells NaNs apart gives the two halves of the 64
- * bits instead of a number.
+ * A binary64 field. Every NaN is written as the same quiet NaN; to write specific bits, return two
+ * 32-bit halves.
  */
 export interface FloatField<T> {
   readonly kind: "float";
@@ -36,14 +33,14 @@ export interface FloatField<T> {
 }
 
 /**
- * The size of a field in bytes, or of a repeat in elements: a constant, or the name of the earlier integer that holds it.
- * The name may be that of a neighbour, `payload_len`, or lead into an earlier group, `header.count`. The nearest
- * surrounding element or group with that name wins.
+ * A field's size in bytes, or a repeat's in elements: a constant, or the name of an earlier integer
+ * field, such as `payload_len` or `header.count`. Names resolve from the innermost element or group
+ * outwards.
  */
 export type Length = number | string;
 export type Count = number | string;
 
-/** Text whose length is given in bytes. */
+/** A string whose length is given in bytes. */
 export interface TextField<T> {
   readonly kind: "text";
   readonly name: string;
@@ -65,14 +62,13 @@ export interface BytesField<T> {
 
 export type NumberField<T> = IntegerField<T> | FloatField<T>;
 
-/** Fields under a common name. */
 export interface GroupField<T> {
   readonly kind: "group";
   readonly name: string;
   readonly fields: readonly Field<T>[];
 }
 
-/** Fields that exist only if an earlier integer, the flag, is 1. Otherwise the flag is 0. */
+/** Fields that are present if an earlier integer, the flag, is 1, and absent if it is 0. */
 export interface OptionalField<T> {
   readonly kind: "optional";
   readonly name: string;
@@ -85,11 +81,10 @@ export interface OptionalField<T> {
 /** How reports name an element: `transaction 1.3`. */
 export interface EntryNaming {
   readonly noun: string;
-  /** The field or group that identifies it; null for its index, counted from 1. */
+  /** The field or group that identifies an element; null to use its index, counted from 1. */
   readonly by: string | null;
 }
 
-/** A sequence of elements. */
 export interface RepeatField<T> {
   readonly kind: "repeat";
   readonly name: string;
@@ -97,8 +92,8 @@ export interface RepeatField<T> {
   /** Whether each element is a node of the cluster. */
   readonly isNode: boolean;
   /**
-   * The field that the elements are sorted by, ascending: texts and bytes byte by byte, integers by value. Null if the
-   * elements are told apart by their index.
+   * The field by which elements are sorted in ascending order: strings and bytes bytewise, integers
+   * by value. Null if elements are identified by index.
    */
   readonly key: string | null;
   readonly naming?: EntryNaming;
@@ -119,8 +114,8 @@ export type Field<T> =
 export interface Sequence<T> {
   readonly length: number;
   /**
-   * The elements' ids, by index. In one dump, elements of a repeat with the same id must have the same bytes: the beginning
-   * that two sequences share is then encoded once.
+   * Each element's id. Within one dump, a repeat's elements with equal ids must have equal bytes,
+   * so that a prefix shared by two sequences is encoded only once.
    */
   readonly ids?: Int32Array;
   at(index: number): T | undefined;
@@ -186,7 +181,7 @@ export function integerOrNone<T>(
   };
 }
 
-/** The integer that says whether an {@link optional} part exists. */
+/** Declares the flag that says whether an {@link optional} field is present. */
 export function flag<T>(name: string, isPresent: (of: T) => boolean): IntegerField<T> {
   return enum8(name, ["absent", "present"], (of) => (isPresent(of) ? 1 : 0));
 }
@@ -271,7 +266,10 @@ export function repeat<T, U>(
   };
 }
 
-/** A {@link repeat} whose elements are in ascending order of a field. `items` must sort them; elements can't hold repeats. */
+/**
+ * A {@link repeat} sorted by the field `key`. `items` must return the elements in order, and they
+ * can't contain repeats.
+ */
 export function repeatKeyed<T, U>(
   name: string,
   count: Count,
@@ -292,14 +290,20 @@ export function repeatNodes<T, U>(
   return { ...repeat(name, count, items, ...fields), isNode: true };
 }
 
-/** Lets reports name the elements of a repeat. It must follow its count, and hold no repeat or optional part. */
+/**
+ * Lets reports name a repeat's elements. The repeat must directly follow its count, and contain no
+ * repeats or optional fields.
+ */
 export function named<T>(noun: string, list: RepeatField<T>, by = list.key): RepeatField<T> {
   return { ...list, naming: { noun, by } };
 }
 
 type KeyField = IntegerField<unknown> | TextField<unknown> | BytesField<unknown>;
 
-/** The key field of elements with these fields; null if there is no such field or it can't be compared. */
+/**
+ * Resolves the path `key` among an element's fields. Returns null unless it is an integer, string
+ * or bytes field.
+ */
 export function keyField(fields: readonly AnyField[], key: string): KeyField | null {
   let members = fields;
   let field: AnyField | undefined;
@@ -318,9 +322,9 @@ export function keyField(fields: readonly AnyField[], key: string): KeyField | n
 }
 
 /**
- * Replaces fields of a layout; known bugs of encoding are declared this way. `change` gets every field with its kind (the
- * path without indexes, as in {@link FieldMap}), inner fields first, and returns what takes its place: one field, several
- * or none.
+ * Rewrites a layout, for example to declare an encoding bug. Calls `change` on every field, inner
+ * fields first, with its kind (its path without indexes). `change` returns any number of
+ * replacement fields.
  */
 export function editLayout<T>(layout: Layout<T>, change: FieldRewrite, prefix = ""): Layout<T> {
   return layout.flatMap((field: AnyField) => {
@@ -333,7 +337,6 @@ export function editLayout<T>(layout: Layout<T>, change: FieldRewrite, prefix = 
   });
 }
 
-/** A field of any type of value. */
 // biome-ignore lint/suspicious/noExplicitAny: a change must be able to read what the field it replaces read
 export type AnyField = Field<any>;
 export type FieldRewrite = (field: AnyField, kind: string) => readonly AnyField[];
@@ -360,5 +363,5 @@ export interface ByteChange {
   readonly layout: Layout<never>;
 }
 
-/** Names the place of a {@link ByteChange} without a `kind`. */
+/** The label that reports show for a {@link ByteChange} with an empty `kind`. */
 export const ALL_FIELDS = "all fields";

@@ -32,24 +32,22 @@ export function constantText(name: string, constant: string): AnyField {
   return text(name, constant.length, () => constant);
 }
 
-/** The same number, written as another integer type. */
 export function withType(field: IntegerField<unknown>, type: IntegerType): AnyField {
   return { ...field, type };
 }
 
-/** Maps every number of a field to another. */
+/** Applies `of` to an integer field's value before it is written. */
 export function mapFieldValue(field: AnyField, of: (value: number) => number): AnyField {
   const { value, ...rest } = field as IntegerField<unknown>;
   return { ...rest, value: (from: unknown) => of(value(from) as number) };
 }
 
-/** Writes numbers with the highest byte first. */
+/** Makes a numeric field big-endian. Other fields are unchanged. */
 export function bigEndian(field: AnyField): readonly AnyField[] {
   if (field.kind !== "integer" && field.kind !== "float") return [field];
   return [{ ...field, type: field.type.replace(/le$/, "be") } as AnyField];
 }
 
-/** Swaps two named fields. */
 export function swapFields(fields: readonly AnyField[], a: string, b: string): readonly AnyField[] {
   const named = (name: string): AnyField => fields.find((field) => field.name === name) as AnyField;
   return fields.map((field) => {
@@ -58,7 +56,10 @@ export function swapFields(fields: readonly AnyField[], a: string, b: string): r
   });
 }
 
-/** The repeat with its elements in another order. `order` returns their indexes. Elements can be read only one at a time. */
+/**
+ * Reorders a repeat's elements. `order` returns their indexes, because a sequence may reuse one
+ * object for all elements.
+ */
 export function reorderElements(
   field: RepeatField<unknown>,
   order: (items: Sequence<unknown>) => readonly number[],
@@ -78,7 +79,7 @@ export function indexesOf({ length }: Sequence<unknown>): number[] {
   return Array.from({ length }, (_, i) => i);
 }
 
-/** The indexes of the elements, sorted by a text of each. Equal ones keep their order. */
+/** Returns the elements' indexes, stably sorted by `textOf`. */
 export function sortedIndexes(
   items: Sequence<unknown>,
   textOf: (element: unknown) => string,
@@ -99,7 +100,7 @@ export interface SiblingFields {
   readonly fields: readonly AnyField[];
 }
 
-/** All siblings of a layout, outer ones first. */
+/** Lists every set of sibling fields in a layout, outer ones first. */
 export function siblingsOf(fields: readonly AnyField[], prefix = ""): SiblingFields[] {
   const inside = fields.flatMap((field) => {
     const inner = subfieldsOf(field);
@@ -108,7 +109,7 @@ export function siblingsOf(fields: readonly AnyField[], prefix = ""): SiblingFie
   return [{ prefix, fields }, ...inside];
 }
 
-/** The name of the neighbour that holds the field's length or count, if there is one. */
+/** The name of the field that holds this field's length or count, if any. */
 export function countFieldOf(field: AnyField): string | null {
   const count = field.kind === "repeat" ? field.count : "length" in field ? field.length : null;
   return typeof count === "string" ? count : null;
@@ -120,7 +121,6 @@ export function roundedInteger({ value }: IntegerField<unknown>, from: unknown):
   return typeof whole === "number" ? whole : whole.hi * 0x1_0000_0000 + whole.lo;
 }
 
-/** Collects the mutations of a layout. */
 export class LayoutMutations {
   readonly mutations: ByteChange[] = [];
   readonly layout: readonly AnyField[];
@@ -133,12 +133,12 @@ export class LayoutMutations {
     this.mutations.push({ id, kind, sentence, layout });
   }
 
-  /** Adds a change of one kind of field that may affect others too. */
+  /** Adds a mutation that is attributed to the field `kind`, but may rewrite other fields too. */
   edit(kind: string, what: string, sentence: string, change: FieldRewrite): void {
     this.add(`${kind}:${what}`, kind, sentence, editLayout(this.layout, change));
   }
 
-  /** Adds a change that replaces the fields of one kind. */
+  /** Adds a mutation that replaces the field `kind` with `fields`. */
   at(kind: string, what: string, sentence: string, ...fields: readonly AnyField[]): void {
     this.edit(kind, what, sentence, (field, here) => (here === kind ? fields : [field]));
   }

@@ -1,7 +1,7 @@
 /**
- * The fields before a certain place in a layout, by name: used to find a count, a length or a flag. The search begins in
- * the group or element that uses the name and goes outwards; `header.count` is the field `count` of the nearest `header`.
- * It doesn't enter repeats and optional parts, where a name may stand for several fields or none.
+ * Resolves the name of a count, length or flag among the fields declared so far. Searches from the
+ * current group or element outwards; `header.count` is the `count` field of the nearest `header`.
+ * Doesn't look inside repeats or optional fields, where a name may match several fields or none.
  */
 export class FieldLookup<Integer> {
   private readonly outer: FieldLookup<Integer> | null;
@@ -12,7 +12,10 @@ export class FieldLookup<Integer> {
     this.outer = outer;
   }
 
-  /** Adds a field. `integer` is what {@link find} will return for it; null if the field isn't an integer. */
+  /**
+   * Adds a field. `integer` is what {@link find} will return for it; null if the field isn't an
+   * integer.
+   */
   add(name: string, integer: Integer | null): void {
     this.members.set(name, integer);
   }
@@ -24,7 +27,7 @@ export class FieldLookup<Integer> {
     return group;
   }
 
-  /** The integer with that path; null if there is none before this place. */
+  /** Finds the earlier integer field with this path, or returns null. */
   find(path: string): Integer | null {
     const names = path.split(".");
     if (!this.members.has(names[0] as string)) return this.outer?.find(path) ?? null;

@@ -1,11 +1,11 @@
 import type { Sequence } from "./layout.ts";
 
 /**
- * Numbers kept in columns, as in the tables of a simulation with millions of entries. The encoder reads them there instead
- * of calling a function for each element.
+ * Lets the encoder read numbers directly from a simulation's column arrays, instead of calling a
+ * getter for each of millions of elements.
  */
 
-/** A number that each element of a sequence has. The elements have ids ({@link Sequence.ids}). */
+/** A numeric field stored in an array, and looked up by element id ({@link Sequence.ids}). */
 export interface Column<T> {
   /** The column; null if this sequence has none. */
   readonly values: (of: T) => Int32Array | null;
@@ -17,7 +17,10 @@ interface WithId {
   readonly id: number;
 }
 
-/** The elements with these ids. They share one view, since a dump may have millions. */
+/**
+ * Creates a sequence that reuses one `view` object for every id, since a dump may have millions of
+ * elements.
+ */
 export function sharedViewSequence<T extends { id: number }>(
   ids: Int32Array,
   view: T,
@@ -32,7 +35,10 @@ export function sharedViewSequence<T extends { id: number }>(
 /** Maps each getter made by {@link columnGetter} to its column. */
 const columnsByGetter = new WeakMap<object, Column<never>>();
 
-/** Makes the function that returns an element's number from a {@link Column}: -1 if there is none. */
+/**
+ * Creates a getter that reads an element's number from a {@link Column}, or returns -1 if it is
+ * absent.
+ */
 export function columnGetter<T extends WithId>(
   values: Column<T>["values"],
   rows: Column<T>["rows"] = () => null,

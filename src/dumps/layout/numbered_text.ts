@@ -1,17 +1,23 @@
 /**
- * ASCII text that ends in a decimal number, for example zab-7. If the numbers are in a column, the encoder writes long
- * sequences of them without making a string for each (encode_elements.ts).
+ * ASCII text that ends in a decimal number, for example zab-7. If the numbers are in a column, the
+ * encoder writes long sequences of them without making a string for each (encode_elements.ts).
  */
 export interface NumberedText<T> {
   readonly prefix: string;
-  /** From 0 to 2^31 - 1. Negative if the text has another form; `value` then returns it. */
+  /**
+   * The numeric suffix, from 0 to 2^31 - 1. Negative if the string has another form, so that the
+   * field's getter must be called.
+   */
   readonly number: (of: T) => number;
 }
 
 /** Maps a text field's getter to its prefix and number. */
 const numberedByGetter = new WeakMap<object, NumberedText<never>>();
 
-/** Registers that the getter `value` returns `prefix` followed by `number`, whenever `number` isn't negative. */
+/**
+ * Registers that the getter `value` returns `prefix` followed by `number`, whenever `number` isn't
+ * negative.
+ */
 export function numberedText<T>(
   prefix: string,
   number: (of: T) => number,
@@ -25,17 +31,17 @@ export function numberedTextOf<T>(value: (of: T) => string): NumberedText<T> | n
   return (numberedByGetter.get(value) as NumberedText<T> | undefined) ?? null;
 }
 
-/** Maps a length field's getter to the getter of its text. */
+/** Maps a length field's getter to the getter of its string. */
 const texts = new WeakMap<object, object>();
 
-/** Creates the getter for the length field of a numbered text. */
+/** Creates the getter for the length field of a numbered string. */
 export function lengthOfNumbered<T>(value: (of: T) => string): (of: T) => number {
   const length = (of: T): number => value(of).length;
   texts.set(length, value);
   return length;
 }
 
-/** Whether `length` was made by {@link lengthOfNumbered} for the text `value`. */
+/** Whether `length` was made by {@link lengthOfNumbered} from `value`. */
 export function isLengthOf(length: object, value: object): boolean {
   return texts.get(length) === value;
 }

@@ -23,7 +23,6 @@ export type FloatType = "f64le" | "f64be";
 
 export interface IntegerShape {
   readonly bytes: 1 | 2 | 4 | 8;
-  /** Whether it is two's complement. */
   readonly isSigned: boolean;
   /** A single byte counts as little-endian. */
   readonly isLittleEndian: boolean;
@@ -60,7 +59,6 @@ export function isFloatType(type: string): type is FloatType {
   return type === "f64le" || type === "f64be";
 }
 
-/** How a number is written. */
 export interface NumberShape extends Pick<IntegerShape, "bytes" | "isLittleEndian"> {
   readonly isFloat: boolean;
 }
@@ -71,7 +69,6 @@ export function shapeOfNumber(type: IntegerType | FloatType): NumberShape {
     : { ...INTEGERS[type], isFloat: false };
 }
 
-/** Bytes of a number of this type. */
 export function sizeOfNumber(type: IntegerType | FloatType): number {
   return isFloatType(type) ? FLOAT_BYTES : INTEGERS[type].bytes;
 }
@@ -100,7 +97,7 @@ export function readInteger(type: IntegerType, view: DataView, offset: number): 
   }
 }
 
-/** The two halves of a number's 64 bits in two's complement. */
+/** Splits a 64-bit two's complement number into 32-bit halves. */
 export function halvesOf(value: number | U64): U64 {
   if (typeof value !== "number") return value;
   const lo = value >>> 0;
@@ -108,7 +105,8 @@ export function halvesOf(value: number | U64): U64 {
 }
 
 /**
- * Whether the type can hold the integer. A number must be whole and within 2^53 of 0; halves must each be a u32.
+ * Whether the type can hold the integer. A number must be whole and within 2^53 of 0; halves must
+ * each be a u32.
  */
 export function fitsInteger(type: IntegerType, value: number | U64): boolean {
   const { bytes, isSigned } = INTEGERS[type];
@@ -122,7 +120,7 @@ function isU32(value: number): boolean {
   return value === value >>> 0;
 }
 
-/** The integer in decimal digits. The type decides whether halves are signed. */
+/** Formats an integer in decimal. The type decides whether a value given as halves is signed. */
 export function integerText(type: IntegerType, value: number | U64): string {
   if (typeof value === "number") return String(value);
   const bits = (BigInt(value.hi >>> 0) << 32n) | BigInt(value.lo >>> 0);

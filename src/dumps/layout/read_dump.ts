@@ -6,8 +6,8 @@ import { type FloatType, INTEGERS, isIntegerType, readInteger } from "./numbers.
 import { utf8Text } from "./value.ts";
 
 /**
- * A value in a dump: a number (64 bits: a bigint), text, bytes as hex digits, a group's fields by name, or a repeat's
- * elements. An absent optional part is null.
+ * A decoded value: a number (a bigint for 64-bit integers), a string, bytes in hex, a group's
+ * fields by name, or a repeat's elements. An absent optional field is null.
  */
 export type DumpValue = number | bigint | string | null | DumpObject | readonly DumpValue[];
 
@@ -16,9 +16,9 @@ export interface DumpObject {
 }
 
 /**
- * The contents of `dump` by the layout's names, as in `nodes[0].last_zxid.epoch`; null if it can't be read. `dump` may hold
- * any bytes: its size bounds the work, see {@link fieldsOf}. An enumeration is returned as its number. ASCII text has one
- * character per byte, whatever the byte, so that texts sort like their bytes; UTF-8 is written by {@link utf8Text}.
+ * Parses a dump into nested objects, as in `nodes[0].last_zxid.epoch`, or returns null. Safe for
+ * untrusted bytes (see {@link fieldsOf}). Enumerations become numbers. ASCII fields get one
+ * character per byte, so that they sort like their bytes; UTF-8 fields go through {@link utf8Text}.
  */
 export function readDumpObject(layout: Layout<never>, dump: Uint8Array): DumpObject | null {
   const fields = fieldsOf(fieldMapOf(layout), dump);
@@ -62,7 +62,6 @@ class Reader {
     }
   }
 
-  /** Whether the next field's path begins with `prefix`. */
   private isWithin(prefix: string): boolean {
     return this.fields[this.at]?.path.startsWith(prefix) === true;
   }

@@ -1,7 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
 import { type Leaf, plainLeaf } from "./walk.ts";
 
-/** The kind of bytes that belong to no field. */
+/** The `kind` given to bytes that belong to no field. */
 const UNNAMED = "unnamed bytes";
 
 export function isUnnamed(kind: string): boolean {
@@ -13,7 +13,10 @@ export function unnamedPath(offset: number): string {
   return `@${hexOffset(offset)}`;
 }
 
-/** Unnamed bytes in a part that begins at byte `base` of the dump. */
+/**
+ * Creates the leaf for unnamed bytes. `base` is added to the offsets in its paths, for a slice of a
+ * dump.
+ */
 export function unnamedLeaf(index: number, base = 0): Leaf {
   return { ...plainLeaf(index, UNNAMED, "hex"), place: (offset) => unnamedPath(base + offset) };
 }

@@ -13,7 +13,7 @@ import {
   readInteger,
 } from "./numbers.ts";
 
-/** A decoded field: a number or text. 64-bit numbers, enumerations, characters and bytes are text. */
+/** A decoded field. 64-bit integers, floats, enumerations and bytes become strings. */
 export type FieldValue = number | string;
 
 /** Decodes `bytes` as a field of `size` bytes; null if there are fewer. */
@@ -29,12 +29,14 @@ export function decodeValue(leaf: Leaf, bytes: Uint8Array, size: number): FieldV
     : floatText(leaf.type as FloatType, view);
 }
 
-/** Whether reports quote a field of this type as text: ASCII (`bytes`), UTF-8, or a text type of a user's layout. */
+/**
+ * Whether reports quote a field of this type as text: ASCII (`bytes`), UTF-8, or a text type of a
+ * user's layout.
+ */
 export function isTextType(type: string): boolean {
   return ["bytes", "utf8", "str", "strz"].includes(type);
 }
 
-/** Whether a field of this type is an integer or a binary64 number. */
 export function isNumberType(type: string): boolean {
   return isIntegerType(type) || isFloatType(type);
 }
@@ -47,7 +49,7 @@ function integerValue(type: IntegerType, { names, none }: Leaf, view: DataView):
   return names === null ? value : `${names[number] ?? "unknown"} (${value})`;
 }
 
-/** The shortest digits that read back as the same bits. NaNs show their bits, and -0 its sign. */
+/** Formats a float with the fewest digits that round-trip. Shows NaN bits and the sign of -0. */
 function floatText(type: FloatType, view: DataView): string {
   const isLittleEndian = type === "f64le";
   const number = view.getFloat64(0, isLittleEndian);
@@ -64,8 +66,8 @@ function readHalves(view: DataView, isLittleEndian: boolean): U64 {
 }
 
 /**
- * Compares the keys of two elements, fields of this type: negative if `a` comes first. Numbers are compared by value, texts
- * and bytes byte by byte; a prefix comes before the longer key.
+ * Compares two key fields of this type; negative if `a` comes first. Integers compare by value, and
+ * everything else bytewise.
  */
 export function compareKeys(type: string, a: Uint8Array, b: Uint8Array): number {
   if (!isIntegerType(type)) return compareBytes(a, b);
@@ -94,12 +96,15 @@ function isPlain(byte: number): boolean {
 
 const DECODER = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Characters that are invisible or look like a space, and U+FFFD, which readers would take for broken bytes. */
+/**
+ * Matches characters that are invisible or look like a space, and U+FFFD, which would be mistaken
+ * for invalid bytes.
+ */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
 
 /**
- * Bytes as UTF-8 text. Invalid bytes, the backslash and invisible characters become `\xNN`, so that two texts are equal
- * only if their bytes are.
+ * Decodes UTF-8. Invalid bytes, the backslash and invisible characters become `\xNN`, so that
+ * different bytes never look equal.
  */
 export function utf8Text(bytes: Uint8Array): string {
   const chunks: string[] = [];

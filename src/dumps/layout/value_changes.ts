@@ -18,8 +18,8 @@ import {
 import { sizeOfNumber } from "./numbers.ts";
 
 /**
- * Adds mistakes in the values that a program writes, rather than in their layout: a neighbour's value, a number as a digit or a
- * float, a wrong count, a text composed differently.
+ * Adds mutations of the written values rather than their layout: a sibling's value, a number as a
+ * digit or float, a wrong count, a misformatted string.
  */
 export function addValueChanges(changes: LayoutMutations): void {
   for (const siblings of siblingsOf(changes.layout)) {
@@ -31,7 +31,7 @@ export function addValueChanges(changes: LayoutMutations): void {
   }
 }
 
-/** Adds a change for each neighbour of the same shape: its value is written in the field's place. */
+/** Adds mutations that write the value of a same-shaped sibling instead of the field's own. */
 function addNeighbourChanges(
   field: AnyField,
   { prefix, fields }: SiblingFields,
@@ -47,7 +47,10 @@ function addNeighbourChanges(
   }
 }
 
-/** Two fields of equal shape can take each other's value. Null if the field isn't a number or a group. */
+/**
+ * Describes a field's type, so that fields with equal shapes can exchange values. Null unless it is
+ * a plain integer or a group.
+ */
 function shapeOf(field: AnyField): string | null {
   if (field.kind === "integer") return field.names === undefined ? field.type : null;
   if (field.kind !== "group") return null;
@@ -86,7 +89,7 @@ function addIntegerChanges(
 
 type Rewrite = (text: string) => string;
 
-/** Splits a text into the number at its end and the part before. */
+/** Splits a string into its prefix and its trailing number. */
 const NUMBERED = /^(.*?)([0-9]+)$/s;
 
 function renumbered(text: string, change: (before: string, digits: string) => string): string {
@@ -98,7 +101,7 @@ const padded = (width: number): Rewrite => {
   return (text) => renumbered(text, (before, digits) => before + digits.padStart(width, "0"));
 };
 
-/** Separates thousands, as a program may do that follows the machine's locale: 1,234. */
+/** Adds thousands separators, as locale-aware formatting does: 1,234. */
 const grouped = (separator: string): Rewrite => {
   return (text) =>
     renumbered(text, (before, digits) => {
@@ -106,7 +109,7 @@ const grouped = (separator: string): Rewrite => {
     });
 };
 
-/** Separators of thousands by name. Those beyond ASCII are given as their UTF-8 bytes. */
+/** Non-ASCII separators are given as their UTF-8 bytes. */
 const SEPARATORS: readonly (readonly [name: string, separator: string, example: string])[] = [
   ["comma", ",", "1,234"],
   ["point", ".", "1.234"],
@@ -143,7 +146,10 @@ const REWRITES: readonly (readonly [what: string, how: string, rewrite: Rewrite]
   ["separator-underscore", "has _ instead of a hyphen", (text) => text.replaceAll("-", "_")],
 ];
 
-/** Rewrites a text that has a length field. The length changes with it, and so does the order if the text is the key. */
+/**
+ * Adds mutations of a length-prefixed string. A rewrite updates the length, and re-sorts the list
+ * if the string is its key.
+ */
 function addTextChanges(
   field: TextField<unknown>,
   { prefix, fields }: SiblingFields,

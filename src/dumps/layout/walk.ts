@@ -4,11 +4,11 @@ import { integerText, sizeOfNumber } from "./numbers.ts";
 
 /** A field without subfields. One leaf describes that field in every element of a repeat. */
 export interface Leaf {
-  /** Its number in the layout, from 0. */
+  /** The position among the layout's leaves. */
   readonly index: number;
   /** The path without indexes: `nodes[].history[].zxid.counter`. */
   readonly kind: string;
-  /** A number's type (numbers.ts), `bytes` for ASCII text, `utf8` for other text, `hex` for bytes that aren't text. */
+  /** A number type (numbers.ts), `bytes` for ASCII, `utf8`, or `hex` for binary data. */
   readonly type: string;
   /** In bytes; null if an earlier field holds the length. */
   readonly size: number | null;
@@ -18,25 +18,31 @@ export interface Leaf {
   /** The integer that means "none", in decimal digits; null if there is no such sentinel. */
   readonly none: string | null;
   readonly note: string;
-  /** Whether it is part of a node of the cluster. */
+  /** Whether the field belongs to a cluster node. */
   readonly inNode: boolean;
-  /** The path, without indexes, of the enclosing element's key field; null if elements are identified by index. */
+  /**
+   * The path, without indexes, of the enclosing element's key field; null if elements are
+   * identified by index.
+   */
   readonly keyKind: string | null;
   /** The surrounding repeats by path, outermost first: `nodes`, `nodes[].history`. */
   readonly repeats: readonly string[];
-  /** The type's name in the user's layout, if that has names of its own. */
+  /** The type's name as written in the user's layout, if any. */
   readonly label?: string;
-  /** Returns the path of a field from its offset, for layouts that need it: a text line is named by its number. */
+  /** Builds the path from the field's offset, for fields without a name, such as `line 7`. */
   readonly place?: (offset: number) => string;
   /** Formats the value, if the type alone doesn't say how. */
   readonly shown?: (bytes: Uint8Array) => string;
-  /** Set if this leaf is a slice of a large byte field: that field. The last index of the path is then an offset into it. */
+  /**
+   * If this leaf is a slice of a large byte field, that field. The path's last index is then an
+   * offset into it.
+   */
   readonly whole?: Leaf;
-  /** The path of the innermost optional part around it; null if every element has the field. */
+  /** The path of the innermost enclosing optional field, if any. */
   readonly optional: string | null;
 }
 
-/** A field outside of all repeats, with nothing but a type. */
+/** Creates a top-level leaf with default properties. */
 export function plainLeaf(index: number, kind: string, type: string): Leaf {
   return {
     index,
@@ -54,7 +60,10 @@ export function plainLeaf(index: number, kind: string, type: string): Leaf {
   };
 }
 
-/** One step of walking a dump. `register` is a slot that keeps an integer for later steps. */
+/**
+ * One step in parsing a dump. A register stores a length, count or flag for later steps; `keep` is
+ * the register that a leaf's value is stored in.
+ */
 export type Instruction =
   | { readonly op: "leaf"; readonly leaf: Leaf; keep: number; readonly length: number }
   | {
@@ -75,7 +84,7 @@ type LeafInstruction = Extract<Instruction, { op: "leaf" }>;
 /** Used when an integer isn't needed later, or when a step reads no register. */
 export const NO_REGISTER = -1;
 
-/** A layout prepared for walking its dumps: its leaves, and a flat list of instructions. */
+/** A layout compiled for parsing: its leaves, and a flat list of instructions. */
 export interface WalkProgram {
   readonly leaves: readonly Leaf[];
   readonly program: readonly Instruction[];
@@ -209,7 +218,7 @@ class Compiler implements WalkProgram {
     return instruction;
   }
 
-  /** The register of an earlier integer, allocated on first use so that the walk stores its value. */
+  /** Returns the register that will hold an earlier integer, allocating it on first use. */
   private register(name: Exclude<Count, number>, earlier: FieldLookup<LeafInstruction>): number {
     const integer = earlier.find(name);
     if (integer === null) {

@@ -8,7 +8,7 @@ export function writeNumber(
   { bytes, isLittleEndian, isFloat }: NumberShape,
   value: number | U64,
 ): number {
-  // The layout's types only allow halves for 64-bit fields.
+  // The cast is safe below 8 bytes, because only 64-bit fields accept halves.
   const number = value as number;
   switch (bytes) {
     case 1:
@@ -35,7 +35,7 @@ function setHalves(view: DataView, offset: number, { hi, lo }: U64, isLittleEndi
   view.setUint32(isLittleEndian ? offset : offset + 4, lo, isLittleEndian);
 }
 
-/** Every NaN given as a number is written with these bits, because engines don't preserve a NaN's own. */
+/** Every NaN is written with these bits, because JavaScript engines don't preserve NaN payloads. */
 const QUIET_NAN: U64 = { hi: 0x7ff8_0000, lo: 0 };
 
 function setFloat(

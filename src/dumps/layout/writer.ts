@@ -5,20 +5,23 @@ import { release, releaseLarge } from "../../base/memory.ts";
 /** Where in the dump a sequence was written. */
 export interface WrittenSequence {
   readonly ids: Int32Array;
-  /** Where the first element begins. */
+  /** The offset of the first element. */
   readonly start: number;
-  /** Where each element begins, and where the last one ends: bytes from `start`. */
+  /** Each element's start, and then the last one's end, relative to `start`. */
   readonly offsets: Uint32Array;
 }
 
-/** A speculative reservation is limited to GUESSED_BYTES, or to GUESSED_TIMES the written size if that is more. */
+/**
+ * A speculative reservation is limited to GUESSED_BYTES, or to GUESSED_TIMES the written size if
+ * that is more.
+ */
 const GUESSED_BYTES = 64 * 1024;
 const GUESSED_TIMES = 8;
-/** A minimum growth, so that several guesses that are slightly too low don't copy all bytes each time. */
+/** The minimum growth factor, so that repeated slight underestimates don't each copy the buffer. */
 const MIN_GROWTH = 5 / 4;
 const MIN_CAPACITY = 1024;
 
-/** A buffer that grows as it is written. The caller keeps the offset; all bytes after it are zero. */
+/** A growable buffer. The caller tracks the write offset; all bytes after it are zero. */
 export class Writer {
   bytes: Uint8Array<ArrayBuffer>;
   view: DataView<ArrayBuffer>;
@@ -50,8 +53,8 @@ export class Writer {
   }
 
   /**
-   * Reserves capacity for `size` bytes that will probably follow, which saves copying the buffer as it grows. The limits keep a
-   * wrong guess cheap.
+   * Reserves capacity for `size` bytes that will probably follow, which saves copying the buffer as
+   * it grows. The limits keep a wrong guess cheap.
    */
   reserve(offset: number, size: number): void {
     const guess = Math.min(size, Math.max(GUESSED_BYTES, GUESSED_TIMES * offset));
@@ -61,7 +64,7 @@ export class Writer {
     if (offset + guess > capacity && bounded > capacity) this.resize(offset, bounded);
   }
 
-  /** The bytes before `offset`. Nothing can be written afterwards. */
+  /** Returns the bytes before `offset`. Don't write afterwards. */
   finish(offset: number): Uint8Array {
     this.releaseOffsets();
     return this.bytes.subarray(0, offset);

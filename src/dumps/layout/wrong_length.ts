@@ -1,9 +1,11 @@
 import { FieldCursor, type FieldMap, LayoutMismatch, type Leaf } from "./field_map.ts";
 import { type Instruction, NO_REGISTER, type WalkProgram } from "./walk.ts";
 
-/** A layout may give a field of a fixed size a length too, as `value_len` before a u64 `value`. A program can disagree about both. */
+/**
+ * Some layouts put a length before a fixed-size field, such as `value_len` before a u64 `value`.
+ * This detects a program that writes such a field with a different size and a matching length.
+ */
 
-/** A length field, and the size of the field after it. */
 export interface WrongLengthField {
   readonly field: string;
   readonly expected: number;
@@ -12,7 +14,10 @@ export interface WrongLengthField {
 
 const LENGTH_SUFFIX = "_len";
 
-/** The first such length that is wrong, if reading by these lengths accounts for the whole dump. Otherwise null. */
+/**
+ * Finds the first fixed-size field whose `_len` is wrong. Returns null unless trusting those
+ * lengths parses the whole dump.
+ */
 export function findWrongLengthField(map: FieldMap, dump: Uint8Array): WrongLengthField | null {
   const walk = walkByLengths(map.walk);
   if (walk === null) return null;
@@ -31,7 +36,10 @@ export function findWrongLengthField(map: FieldMap, dump: Uint8Array): WrongLeng
   }
 }
 
-/** The layout in which those fields take their size from their length. Null if it has none. */
+/**
+ * Rewrites the layout so that fixed-size fields take their size from their `_len` field. Returns
+ * null if it has no such fields.
+ */
 function walkByLengths(walk: WalkProgram): WalkProgram | null {
   const program: Instruction[] = [...walk.program];
   let { registers } = walk;
