@@ -10,11 +10,11 @@ import type { BugDivergence } from "./events/run_divergence.ts";
 import type { MutationDescription } from "./hypotheses/hypotheses.ts";
 import type { EvidenceExtent } from "./program/evidence.ts";
 
-/** The findings of a diagnosis. The sentences are written in report/diagnosis/. */
+/** The results of a diagnosis, as data. report/diagnosis/ turns them into sentences. */
 
 /** The evidence for a finding. Sizes are in bytes, and steps count from 0. */
 export type FindingEvidence =
-  /** The bug gives exactly the submitted bytes or hash. */
+  /** The bug reproduces the submitted bytes exactly. */
   | {
       readonly kind: "same-bytes";
       readonly size_bytes: number;
@@ -28,12 +28,12 @@ export type FindingEvidence =
   | { readonly kind: "prefix"; readonly size_bytes: number; readonly of_bytes: number }
   /** The submitted hash is the expected hash of another scenario. */
   | { readonly kind: "listed-hash"; readonly lab: Lab; readonly scenario: SuiteScenario }
-  /** The submission begins like the dumps of another lab. `scenario` is the most similar one; null if none was compared. */
+  /** The submission has another lab's magic. `scenario` is that lab's closest, if any. */
   | { readonly kind: "other-magic"; readonly lab: Lab; readonly scenario: SuiteScenario | null }
   | { readonly kind: "other-scenarios"; readonly matches: readonly Omit<RelatedDump, "bytes">[] }
   /**
-   * The submission is the state after each of these steps, and not after `asked`. -1 means before the first step, and `total` after one
-   * step too many.
+   * The submission is the state after each step in `matches`, instead of after `asked`. -1 is the
+   * initial state, and `total` is one step too many.
    */
   | {
       readonly kind: "other-steps";
@@ -41,25 +41,31 @@ export type FindingEvidence =
       readonly asked: number;
       readonly total: number;
     }
-  /** The bug explains all evidence in `extent`. That may be less than all `observedCount` scenarios if the budget ran out. */
+  /**
+   * The bug explains all evidence in `extent`. That may be less than all `observedCount` scenarios
+   * if the budget ran out.
+   */
   | {
       readonly kind: "evidence";
       readonly extent: EvidenceExtent;
       readonly observedCount: number;
       readonly hasShorterRuns: boolean;
     }
-  /** The bug gives the final dumps of all scenarios. Its digests weren't compared. */
+  /** The bug reproduces the final dumps of all scenarios. Its digests weren't compared. */
   | { readonly kind: "final-dumps"; readonly scenarios: number }
-  /** The bug reproduces the digests or event log before step `until`; null means every line. `isCutShort`: the rest wasn't compared. */
+  /**
+   * The bug reproduces the digests or event log before step `until`, or entirely if that is null.
+   * `isCutShort` means that the rest wasn't compared.
+   */
   | { readonly kind: "listing"; readonly until: number | null; readonly isCutShort?: true }
-  /** The bug gives all `runs` of up to `steps` steps, but not a longer one. */
+  /** The bug reproduces all `runs` of up to `steps` steps, but not all longer ones. */
   | {
       readonly kind: "short-runs";
       readonly steps: number;
       readonly runs: number;
       readonly wrong_runs: number;
     }
-  /** The bug gives the hashes of the published `scenarios`, except those in `missed`. */
+  /** The bug reproduces the hashes of the published `scenarios`, except those in `missed`. */
   | {
       readonly kind: "published";
       readonly scenarios: number;
@@ -76,7 +82,8 @@ export type FindingEvidence =
 
 /**
  * How certain a finding is (docs/diagnosis.md, "Confidence levels").
- * - `proven`: all states in all suites are known, nothing else explains them, and the finding predicted fresh scenarios correctly.
+ * - `proven`: all states in all suites are known, nothing else explains them, and the finding
+ *   predicted fresh scenarios correctly.
  * - `reproduces`: it explains all evidence.
  * - `consistent`: it explains a part.
  * - `likely`: the runbook or a pattern suggests it.
@@ -91,24 +98,27 @@ export function isReproducing({ certainty }: { readonly certainty: Certainty }):
 export interface Finding {
   readonly certainty: Certainty;
   /**
-   * The known bug, or several that explain the evidence together. Empty if a change is unnamed, and
-   * for a runbook row.
+   * The known bug, or several that explain the evidence together. Empty for any other cause, such
+   * as a mutation or a runbook row.
    */
   readonly bugs: readonly Bug[];
   /**
-   * Mutations that are equivalent to the finding in all suites, the likeliest first. Lists up to LIMITS.listed_members of
-   * `changes_total`.
+   * Mutations that are equivalent to the finding in all suites, the likeliest first. Lists up to
+   * LIMITS.listed_members of `changes_total`.
    */
   readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
   /** The bugs and mutations of a combination, which explain the evidence only together. */
   readonly members?: readonly CauseDescription[];
   readonly support: FindingEvidence;
-  /** Whether it rests on too little for a short report. */
+  /** Set if the evidence is too weak to show the finding in a short report. */
   readonly isWeak?: true;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];
-  /** How the bug affects a scenario's run. `scenario` is null outside the suites. Only set on the first finding. */
+  /**
+   * How the bug affects a scenario's run. `scenario` is null outside the suites. Only set on the
+   * first finding.
+   */
   readonly effects?: {
     readonly scenario: string | null;
     readonly departure: BugDivergence;
@@ -123,32 +133,35 @@ export interface CauseCounts {
   /** Known bugs; several variants count once. */
   readonly bugs: number;
   readonly changes: number;
-  /** Bugs and changes together; equivalent ones count once. */
+  /** The number of distinct causes, counting equivalent bugs and mutations once. */
   readonly classes: number;
 }
 
 /** The most useful thing to run next. */
 export type NextRun =
-  /** All states of this scenario. */
+  /** The digests of the failing scenario. */
   | { readonly kind: "listing" }
-  /** A scenario of the suites in which the remaining candidates give different dumps. */
+  /** A suite scenario in which the remaining candidates produce different dumps. */
   | { readonly kind: "scenario"; readonly id: string }
   /** All scenarios of a suite with their digests. */
   | { readonly kind: "suite"; readonly id: string }
-  /** The events of all scenarios: the program prints none, and other bugs may give the same states with other messages. */
+  /**
+   * The event logs of all scenarios, because other bugs may produce the same states with different
+   * messages.
+   */
   | { readonly kind: "events" }
-  /** Counts the new random scenarios that tested predictions, and those of them in which the program is wrong. */
+  /** More fresh scenarios, to test predictions. The counts are of those already run. */
   | ({ readonly kind: "fresh" } & Predictions);
 
 export interface Diagnosis {
-  /** The most certain findings first. Contains all single bugs that give the same bytes. */
+  /** The most certain first. Includes every single bug that produces the same bytes. */
   readonly findings: readonly Finding[];
   readonly shared: CauseCounts;
-  /** The ids of scenarios in which all bugs that reproduce the submission give different bytes. */
+  /** The ids of scenarios that distinguish all bugs that reproduce the submission. */
   readonly told_apart_by: readonly string[];
-  /** The scenario that tells most causes apart; absent if none does. */
+  /** The scenario that distinguishes the most causes, if any does. */
   readonly decided_by?: string | undefined;
-  /** The same among the published scenarios, which any port can run. */
+  /** Like `decided_by`, but among the published scenarios, which any port can run. */
   readonly decided_by_published?: string | undefined;
   /** The tested predictions of the first finding; null if there are none. */
   readonly foretold: Predictions | null;
@@ -168,17 +181,23 @@ export interface Diagnosis {
   readonly unreadable?: string;
 }
 
-/** A proof needs correct predictions in `runs` fresh scenarios, and the program must fail `wrong` of them. */
+/**
+ * A proof needs correct predictions in `runs` fresh scenarios, and the program must fail `wrong` of
+ * them.
+ */
 export const REQUIRED_PREDICTIONS = { runs: 200, wrong: 100 } as const;
 
 /** The correct predictions of a candidate so far. A wrong prediction would have ruled it out. */
 export interface Predictions {
   readonly runs: number;
-  /** Predicted runs in which the program is wrong. */
+  /** How many of those runs the program failed. */
   readonly wrong: number;
 }
 
-/** Whether a known bug is the only explanation of all failures. Its fix is then more useful than the first divergence. */
+/**
+ * Whether a known bug is the only explanation of all failures. Its fix is then more useful than the
+ * first divergence.
+ */
 export function isKnownBug(diagnosis: Diagnosis | null): boolean {
   const [first] = diagnosis?.findings ?? [];
   const isGiven = first !== undefined && isReproducing(first);

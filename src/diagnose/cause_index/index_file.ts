@@ -1,25 +1,27 @@
 import type { SkippedSearch } from "../dump/budget.ts";
 
 /**
- * The files of the cause index. A listed scenario has one: a header in JSON, then a line for each wrong dump that a known bug or a
- * mutation gives. A lookup parses only its own line.
+ * The cause index file format. Each suite scenario has one file: a JSON header, then a line for
+ * each wrong dump that a known bug or mutation produces. A lookup parses only the header and the
+ * matching line.
  *
  *     0123456789ab 17,40-42;1;;839-999
  *
- * A line has the start of the dump's SHA-256, then the lists of an {@link IndexEntry}. Empty lists at the end are left out.
+ * A line has a prefix of the dump's SHA-256, then the lists of an {@link IndexEntry}. Trailing
+ * empty lists are omitted.
  */
 
 export type IndexEntry = readonly [
-  /** Positions in `Numbering.hypotheses`. */
+  /** Indexes into `IndexNumbering.hypotheses`. */
   hypotheses: readonly number[],
-  /** Positions in the scenario's relatives. */
+  /** Indexes into `scenario.relatives()`. */
   scenarios: readonly number[],
-  /** States of the correct run, each as the number of steps before it. */
+  /** The states of the correct run that equal the dump, each as its number of completed steps. */
   nearSteps: readonly number[],
   allSteps: readonly number[],
 ];
 
-/** How far the search for one kind of cause went. */
+/** How many causes of one kind the search tried, and what it skipped. */
 export type SearchExtent = readonly [
   tried: number,
   leftOut: readonly (readonly [SkippedSearch["what"], SkippedSearch["why"]])[],
@@ -36,7 +38,10 @@ export type IndexHeader = readonly [
 
 /** 48 bits: with a thousand lines, fewer than one in 10^11 other dumps matches by chance. */
 const KEY_DIGITS = 12;
-/** A match by chance in the directory only costs reading one more file. */
+/**
+ * The hash prefix length in the directory. It can be short, because a false match only costs
+ * reading one more file.
+ */
 const DIRECTORY_DIGITS = 4;
 
 /** The path of a scenario's file, in data/ and among the static assets. */
@@ -44,7 +49,7 @@ export function indexPath(lab: string, scenario: string): string {
   return `/causes/${lab}/${scenario}.txt`;
 }
 
-/** The path of a lab's directory, which says in which scenarios to look for a hash. The build derives it. */
+/** The path of a lab's directory, a file derived by the build that maps hashes to scenarios. */
 export function directoryPath(lab: string): string {
   return `/causes/${lab}.txt`;
 }
@@ -57,7 +62,7 @@ export function formatIndex(header: IndexHeader, entries: ReadonlyMap<string, In
   return `${[JSON.stringify(header), ...lines.sort()].join("\n")}\n`;
 }
 
-/** Null if the file has another fingerprint, or isn't an index. */
+/** Parses an index file's header. Returns null if the file is stale or isn't an index. */
 export function readIndexHeader(file: string, fingerprint: string): IndexHeader | null {
   if (!file.startsWith(`["${fingerprint}"`)) return null;
   return JSON.parse(file.slice(0, file.indexOf("\n")));
@@ -73,7 +78,7 @@ export function readEntry(file: string, sha256: string): IndexEntry | null {
   return [hypotheses, scenarios, nearSteps, allSteps];
 }
 
-/** The start of each cause's hash in a scenario's file, by the number of the hypothesis. */
+/** Maps each hypothesis number in a scenario's file to its dump's hash prefix. */
 export function readHashes(file: string): Map<number, string> {
   const lines = [...file.matchAll(/^(\w+) ([\d,-]*)/gm)];
   return new Map(
@@ -83,13 +88,13 @@ export function readHashes(file: string): Map<number, string> {
   );
 }
 
-/** A scenario's line in the directory: its id, and the start of each hash in its file. */
+/** Formats a scenario's line in the directory: its id, and a prefix of each hash in its file. */
 export function directoryLine(scenario: string, file: string): string {
   const lines = file.trimEnd().split("\n").slice(1);
   return `${scenario} ${lines.map((line) => line.slice(0, DIRECTORY_DIGITS)).join(" ")}\n`;
 }
 
-/** The ids of the scenarios whose files may have a hash. */
+/** Lists the ids of the scenarios whose files may contain this hash. */
 export function readDirectory(directory: string, sha256: string): string[] {
   return directory
     .split("\n")

@@ -1,3 +1,13 @@
+/**
+ * The cause index stores the results of the cause search for every suite scenario, keyed by the
+ * wrong dump's hash, so that the Worker can diagnose a dump without hundreds of simulations.
+ *
+ * make_index.ts generates it, index_file.ts defines its format, and suite_table.ts tabulates it for
+ * whole suites. Two checks detect a stale index: a fingerprint of the hypotheses and the
+ * simulation's code (numbering.ts), and rerunning the matched causes that the fingerprint doesn't
+ * cover.
+ */
+
 import { LIMITS } from "../../base/limits.ts";
 import { LruCache } from "../../base/lru_cache.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
@@ -23,12 +33,15 @@ import {
 import { computeIndexFingerprint, numberingOf } from "./numbering.ts";
 
 export interface IndexedCauses extends SingleCauses {
-  /** The variants of known bugs that give the dump, then the mutations. */
+  /** The known bugs' variants that produce the dump, then the mutations. */
   readonly hypotheses: readonly Hypothesis[];
   readonly hasKnownBug: boolean;
 }
 
-/** Looks up the causes of a wrong dump by its hash. Null if the index is missing, is stale or has no entry; the caller must then search. */
+/**
+ * Looks up the causes of a wrong dump by its hash. Null if the index is missing, is stale or has no
+ * entry; the caller must then search.
+ */
 export async function lookUpCauses(
   scenario: Scenario,
   sha256: string,
@@ -40,7 +53,10 @@ export async function lookUpCauses(
     : causes;
 }
 
-/** The kind of cause that the index has for a hash; null if it has no entry, or both kinds. This runs nothing, so a diagnosis must confirm it. */
+/**
+ * Looks up whether a hash comes from a wrong state or a wrong encoding. Returns null if there is no
+ * entry or both fit. Simulates nothing, so a diagnosis must confirm the result.
+ */
 export async function lookUpKind(
   scenario: Scenario,
   sha256: string,
@@ -57,7 +73,10 @@ function changesEncoding({ part }: Hypothesis): boolean {
   return part.of === "encoding" || part.of === "layout";
 }
 
-/** Finds the candidates whose index has this hash, split by whether a known bug or only a mutation gives it. */
+/**
+ * Finds the candidates whose index has this hash, split by whether a known bug or only a mutation
+ * produces it.
+ */
 export async function lookUpScenarios(
   lab: Lab,
   candidates: readonly SuiteScenario[],
@@ -129,8 +148,9 @@ async function correctRunOf(scenario: Scenario, runContext: RunContext | undefin
 }
 
 /**
- * Whether a cause no longer gives the dump. The fingerprint covers the code of the simulation's mutations, but other causes keep their
- * ids when somebody edits them. So these are run again, the likeliest first, as far as the budget allows.
+ * Reruns the indexed causes, as far as the budget allows, and returns true if one no longer
+ * produces the dump. Skips mutations of the simulation: the fingerprint covers their code, whereas
+ * other causes keep their ids when edited.
  */
 async function isRefuted(
   hypotheses: readonly Hypothesis[],

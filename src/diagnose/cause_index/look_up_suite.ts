@@ -5,8 +5,9 @@ import { numberingOf } from "./numbering.ts";
 import { digestsTablePath, dumpTablePath, type TableQuery, tableMatcher } from "./suite_table.ts";
 
 /**
- * The hypotheses that give all final dumps of a suite, in search order. Known bugs must give the digests too. Null if the index is
- * missing or stale, or doesn't cover the evidence.
+ * Looks up the hypotheses that reproduce all final dumps of a suite, in search order. Known bugs
+ * must reproduce the digests too. Returns null if the index is missing, stale or doesn't cover the
+ * evidence.
  */
 export async function lookUpSuite(
   { lab, cases }: Evidence,

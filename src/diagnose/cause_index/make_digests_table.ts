@@ -8,10 +8,10 @@ import { workOfCorrectRun } from "../program/reproduction.ts";
 import { numberingOf } from "./numbering.ts";
 import { formatTable } from "./suite_table.ts";
 
-/** The cell of a run that doesn't end. No hash begins like it. */
+/** The table cell for an aborted run. It matches no hash. */
 const ABORTED = "-";
 
-/** The table of the digests that each known bug gives in each scenario. */
+/** Builds the table of each known bug's digests hash in each scenario. */
 export async function makeDigestsTable(lab: Lab): Promise<string> {
   const { hypotheses, sha256: fingerprint } = await numberingOf(lab);
   const columns = new Map<string, Map<number, string>>();
@@ -27,7 +27,7 @@ export async function makeDigestsTable(lab: Lab): Promise<string> {
   return `${formatTable(columns)}${fingerprint}\n`;
 }
 
-/** Null if the bug has no effect in the scenario. */
+/** Hashes a buggy run's digests. Returns null if the bug has no effect in the scenario. */
 async function digestsSha256(bug: Hypothesis, scenario: Scenario): Promise<string | null> {
   const run = bug.start(
     scenario,

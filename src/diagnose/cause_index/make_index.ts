@@ -8,7 +8,7 @@ import { hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { formatIndex, type IndexEntry, type IndexHeader, type SearchExtent } from "./index_file.ts";
 import { computeIndexFingerprint, numberingOf } from "./numbering.ts";
 
-/** The index file of a listed scenario: every dump that the search would compare with a submission, by its hash. */
+/** Builds a suite scenario's index file by running the cause search and hashing each dump. */
 export async function makeIndex(scenario: Scenario): Promise<string> {
   const correct = runScenarioSync(scenario);
   const suspects = new Suspects(await toExpected(scenario, correct.dump()));
@@ -57,7 +57,7 @@ function extent(tried: number, leftOut: readonly SkippedSearch[]): SearchExtent 
   return [tried, leftOut.map(({ what, why }) => [what, why])];
 }
 
-/** Returns a function that gives the numbers of the dumps with a hash. */
+/** Returns a lookup from a hash to `numberOf` each dump with that hash. */
 async function byHash<T extends { readonly bytes: Uint8Array }>(
   dumps: readonly T[],
   numberOf: (dump: T) => number,

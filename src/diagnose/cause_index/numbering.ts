@@ -21,8 +21,8 @@ export async function numberingOf(lab: Lab): Promise<IndexNumbering> {
   const ofKind = (kind: string) => bugs.filter(({ part }) => part.of === kind);
   const searched = [...ofKind("encoding"), ...ofKind("rules"), ...changes];
   const hypotheses = searched.toSorted((a, b) => (a.id < b.id ? -1 : 1));
-  // A mutation's id has a hash of its code, without comments and with published names. So an edit of the simulation changes these ids, and
-  // a rename doesn't.
+  // Mutation ids contain a hash of the mutated code, ignoring comments and renames. Including them
+  // makes an edit to the simulation invalidate the index.
   const mutations = await mutationsOf(lab);
   const code = Array.from({ length: mutations?.count ?? 0 }, (_, i) =>
     mutations?.idOf(i + 1),
@@ -33,7 +33,7 @@ export async function numberingOf(lab: Lab): Promise<IndexNumbering> {
   return numbering;
 }
 
-/** Identifies what a listed scenario's index was made from. An index with another fingerprint is stale. */
+/** Hashes the inputs of a scenario's index. An index with a different fingerprint is stale. */
 export async function computeIndexFingerprint(scenario: Scenario): Promise<string> {
   const { sha256 } = await numberingOf(scenario.lab);
   const relatives = scenario.relatives().map((other) => other.scenario.query);

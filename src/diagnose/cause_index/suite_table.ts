@@ -1,25 +1,29 @@
 /**
- * A table of what each cause gives in all scenarios of a lab, so that a whole suite needs one file. The first line has the scenarios'
- * ids. Line N + 2 is for the hypothesis with the number N, and has the start of each hash; a cell is empty if the cause has no effect.
+ * A table of each cause's hash in every scenario of a lab, so that a whole suite can be looked up
+ * in one file. The first line has the scenario ids. Line N + 2 has hypothesis N's hash prefixes; a
+ * cell is empty if the cause has no effect.
  *
  *     A,B,C
  *     0123ab,,4567cd
  */
 
-/** A cause must fit every scenario, so few digits are enough. */
+/** A short hash prefix is enough, because a cause must match in every scenario. */
 const CELL_DIGITS = 6;
 
-/** The hashes of final dumps. The build derives this file from the scenarios' files. */
+/** The path of the table of final dumps. The build derives it from the scenarios' index files. */
 export function dumpTablePath(lab: string): string {
   return `/causes/${lab}.dumps.txt`;
 }
 
-/** The hashes of --digests, only for known bugs. A line with the fingerprint of the numbering comes last. */
+/**
+ * The path of the table of --digests hashes, which covers only known bugs. Its last line is the
+ * numbering's fingerprint.
+ */
 export function digestsTablePath(lab: string): string {
   return `/causes/${lab}.digests.txt`;
 }
 
-/** `columns` has the hashes by scenario, and then by the number of the hypothesis. */
+/** Formats a table. `columns` maps a scenario id and a hypothesis number to a hash. */
 export function formatTable(columns: ReadonlyMap<string, ReadonlyMap<number, string>>): string {
   const all = [...columns.values()];
   const length = Math.max(...all.map((column) => Math.max(-1, ...column.keys()))) + 1;
@@ -39,7 +43,10 @@ export interface TableQuery {
   readonly agrees: boolean | null;
 }
 
-/** Returns a test of whether the hypothesis with a number gives all these hashes; null if the table lacks a scenario. */
+/**
+ * Returns a predicate for whether a hypothesis, by number, produces all queried hashes. Returns
+ * null if the table lacks a scenario.
+ */
 export function tableMatcher(
   file: string,
   queries: readonly TableQuery[],

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 
-/** A part of a diagnosis that was left out or not completed. */
+/** A part of the search that was skipped or cut short. */
 export type SearchPart =
   | "every-bug"
   | "pairs"
@@ -21,7 +21,7 @@ export type SearchPart =
   | "more-sets"
   | "more-lines"
   | "effects"
-  /** The ids of a bug or a pair of bugs. `reading` is the variant, from 0; null if the bug has only one. */
+  /** A bug or pair of bugs, by id. `reading` is the variant's index, if there are several. */
   | { readonly bugs: readonly string[]; readonly reading: number | null }
   /** A related scenario, as the lab describes it. */
   | { readonly scenario: string };
@@ -42,13 +42,15 @@ export type SkipReason =
   /** The user ended the search. */
   | "ended";
 
-/** Something that a diagnosis didn't try, and the reason. */
 export interface SkippedSearch {
   readonly what: SearchPart;
   readonly why: SkipReason;
 }
 
-/** The causes of one kind that reproduce a submission, the likeliest first, with what the search tried and skipped. */
+/**
+ * The causes of one kind that reproduce a submission, the likeliest first, with what the search
+ * tried and skipped.
+ */
 export interface Matches<T> {
   readonly matching: readonly T[];
   readonly tried: number;
@@ -56,8 +58,8 @@ export interface Matches<T> {
 }
 
 /**
- * The budget of a diagnosis. It counts simulated messages and steps, and bytes that are written, compared or hashed. It doesn't count
- * time, so that a submission always gets the same answer.
+ * A diagnosis's budget: simulated messages and steps, and bytes encoded, compared or hashed. It
+ * doesn't count time, so that a submission always gets the same result.
  */
 export class Budget {
   work: number;
@@ -78,7 +80,7 @@ export class Budget {
     this.work -= amount;
   }
 
-  /** Returns false if the bytes are used up, and records once that `what` was left out. */
+  /** Charges `amount` bytes. If over budget, records `what` as skipped and returns false. */
   spendBytes(amount: number, what: SearchPart): boolean {
     this.bytes -= amount;
     if (this.bytes >= 0) return true;

@@ -10,15 +10,17 @@ import { MIN_RUNS } from "../hypotheses/mutation_runs.ts";
 import type { Matches, SkippedSearch } from "./budget.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
-/** The dump that a change gives, and the work that it took. */
 interface MutationResult {
-  /** Null if the mutation gives no dump, or the expected dump. */
+  /** The hash of the mutation's dump; null if it produces none, or the expected one. */
   readonly sha256: string | null;
   readonly work: number;
   readonly bytes: number;
 }
 
-/** The average memory of a result. Most of it is the hash, which V8 stores as a chain of concatenated parts. */
+/**
+ * The average memory of a result. Most of it is the hash, which V8 stores as a chain of
+ * concatenated parts.
+ */
 const RESULT_BYTES = 400;
 
 /** Finds mutations that reproduce a wrong dump. Results are kept for later submissions. */
@@ -34,7 +36,10 @@ export class ChangedDumps {
     return this.results.size * RESULT_BYTES;
   }
 
-  /** `correctRun` must be finished. It is null if the run is too large to repeat for each mutation. */
+  /**
+   * Finds the mutations whose dump has this hash. `correctRun` must be finished, or null if it was
+   * too large to run.
+   */
   async findMatches(
     sha256: string,
     correctRun: Run | null,
@@ -45,7 +50,7 @@ export class ChangedDumps {
     const stopEarly = (what: "every-change" | "more-changes", why: SkippedSearch["why"]) => {
       return { matching, tried, leftOut: [{ what, why }] };
     };
-    // This takes some hundred runs, so it needs the full budget.
+    // Skip the search on a reduced budget, because it takes hundreds of runs.
     if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
     const budgetFactor = runContext?.budgetFactor ?? 1;
     let work = budgetFactor * LIMITS.changed_work;
@@ -58,7 +63,7 @@ export class ChangedDumps {
       if (this.mayGive(change, sha256)) {
         if (work < workOf(correctRun)) return stopEarly("more-changes", "work-spent");
         if (bytes < 0) return stopEarly("more-changes", "bytes-spent");
-        // Count the work of earlier results too, so that a submission always gets the same answer.
+        // Charge cached results too, so that a submission always gets the same diagnosis.
         const result =
           this.results.get(change) ?? (await this.runMutation(change, correctRun, runContext));
         this.results.set(change, result);
@@ -71,7 +76,7 @@ export class ChangedDumps {
     return { matching, tried, leftOut: [] };
   }
 
-  /** The hash of the wrong dump that a change gives; null if it gives none. */
+  /** The hash of the wrong dump that a mutation produces, or null. */
   async hashOf(change: Hypothesis, correctRun: Run): Promise<string | null> {
     const outcome = this.tableId === null ? null : change.precomputedOutcome(this.tableId);
     if (outcome !== null && outcome !== "d") return null;
@@ -93,8 +98,8 @@ export class ChangedDumps {
     correctRun: Run,
     runContext: RunContext | undefined,
   ): Promise<MutationResult> {
-    // Many mutations keep a cluster from settling, so it sends dozens of times as many messages. Only the few that are known to end
-    // in a wrong dump get a higher limit.
+    // Raise the message limit only for mutations known to finish with a wrong dump. Many others
+    // keep the cluster from settling, and send dozens of times as many messages.
     const isKnown = this.tableId !== null && change.precomputedOutcome(this.tableId) === "d";
     const limits = isKnown ? { message_limit: LIMITS.changed_work } : undefined;
     const { dump, work } = await dumpOfHypothesis(

@@ -13,7 +13,7 @@ export interface DecidingScenarios {
 }
 
 interface Options {
-  /** The scenarios in which all known bugs among the causes differ, by the suites' tables. */
+  /** The scenarios that distinguish all known bugs among the causes. */
   readonly toldApart: readonly string[];
   readonly hasTriedMutations: boolean;
   readonly runContext: RunContext | undefined;

@@ -1,3 +1,16 @@
+/**
+ * The search for the cause of one wrong dump or hash. It generates the dump that each possible
+ * cause would produce, and compares it with the submission. In order, it tries:
+ *
+ * 1. Another lab's dump, and transport bugs.
+ * 2. Known bugs, related scenarios and adjacent steps; all other steps if nothing matched so far.
+ * 3. Mutations.
+ * 4. If nothing matches exactly: pairs of bugs, partial matches, and finally the pattern of the
+ *    differences and the runbook.
+ *
+ * For a suite scenario, the cause index may already have the results of 2 and 3.
+ */
+
 import { firstDifference } from "../../base/bytes.ts";
 import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
@@ -56,11 +69,8 @@ export interface Mismatch {
   /** The submission; null if only a hash was submitted or the dump was too large to buffer. */
   readonly bytes: Uint8Array | null;
   readonly isHash: boolean;
-  /** The runbook row of the first divergence, if there is one. */
   readonly row: RunbookRow | null;
-  /** A pattern in the differences, if there is one. */
   readonly shape: DifferenceShape | null;
-  /** Where the dump differs, if it was compared. */
   readonly comparison?: Comparison | null;
 }
 
@@ -68,15 +78,11 @@ export interface DiagnosisOptions {
   readonly runContext?: RunContext | undefined;
   /** Whether to try mutations too, which takes the most work. */
   readonly changes?: boolean;
-  /** Whether to simulate what the first cause does to the run. */
+  /** Whether to simulate how the first cause affects the run. */
   readonly effects?: boolean;
 }
 
-/**
- * Finds known bugs and mutations that give exactly the submission, within the budget of limits.ts. Known bugs of all kinds come
- * first, including related scenarios and neighbouring steps, then mutations. If nothing fits, all other steps and pairs of bugs are
- * tried too. A hit in the cause index replaces the simulations.
- */
+/** Finds the causes of a wrong submission, within the budget in limits.ts. */
 export async function diagnose(
   expected: Expected,
   mismatch: Mismatch,
@@ -105,7 +111,8 @@ export async function diagnose(
   }
   const indexed = await lookUpCauses(scenario, sha256, runContext);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
-    // The index replaces the search. Simulating a known bug then needs little memory; a mutation may need a lot.
+    // On an index hit, skip the queue. A known bug needs little memory to simulate, but a mutation
+    // may need a lot.
     const unused = new Suspects(expected, runContext?.diagnosis_work);
     return run(unused, indexed, indexed.hasKnownBug ? lightRunContext(runContext) : runContext);
   }
@@ -117,18 +124,18 @@ export async function diagnose(
   return diagnosis;
 }
 
-/** Comparing a dump field by field takes as long as writing and hashing it this many times. */
+/** Comparing a dump field by field costs this many times as much as encoding and hashing it. */
 const SCORING_COST_FACTOR = 20;
 
 class DumpDiagnoser {
   private readonly expected: Expected;
   private readonly mismatch: Mismatch;
-  /** The submitted bytes, of any size. A large submission is only checked for transport corruption. */
+  /** The submitted bytes. A large submission is only checked for transport corruption. */
   private readonly received: Uint8Array | null;
   private readonly registry: Registry;
   private readonly runContext: RunContext | undefined;
   private readonly triesChanges: boolean;
-  /** The budget for hashing and comparing. The suspects have their own. */
+  /** The budget for hashing and comparing. `suspects` has a separate one. */
   private readonly budget: Budget;
   private readonly leftOut = new Set<SkippedSearch>();
   private readonly suspects: Suspects;
@@ -226,7 +233,8 @@ class DumpDiagnoser {
   private async detectOtherLab(isIndexed: boolean): Promise<Finding | null> {
     if (this.received === null) return null;
     const magicLab = findLabByMagic(this.registry, this.received);
-    // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
+    // Bytes without a magic may still be another lab's dump, encoded or compressed, unless the
+    // cause index already explains them.
     if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
     const recognition = await recogniseDump(this.received, this.registry, this.runContext);
     if (recognition === null || !recognition.is_certain || recognition.lab.id === this.lab.id)
@@ -241,7 +249,7 @@ class DumpDiagnoser {
     return { certainty: "likely", ...other, support: { kind: "other-magic", lab, scenario } };
   }
 
-  /** Whether the dump was damaged in transport. Then the program isn't the cause. */
+  /** Whether the dump was damaged in transit, so that the program's logic isn't the cause. */
   private get isTransportCorruption(): boolean {
     const elsewhere = [WRONG_SCENARIO, WRONG_LAB, WRONG_STEP];
     return this.bugMatches.some(
@@ -249,7 +257,10 @@ class DumpDiagnoser {
     );
   }
 
-  /** Whether another order or one impossible number explains every difference. Then a bug that explains only a part would mislead. */
+  /**
+   * Whether a reordering or one impossible number explains every difference. Reporting a partly
+   * matching bug would then mislead.
+   */
   private get isExplainedByShape(): boolean {
     const { shape } = this.mismatch;
     return shape?.kind === "impossible" || (shape?.kind === "other-order" && shape.isAll);
@@ -259,7 +270,7 @@ class DumpDiagnoser {
     return this.bugMatches.length === 0 && this.changes.length === 0;
   }
 
-  /** Findings for the bugs that give the submission, and then for unnamed changes, the likeliest first. */
+  /** Builds findings for the matching known bugs, and then for other mutations. */
   private async exactFindings(
     classes: readonly EquivalenceClass[],
     matcher: SubmissionMatcher | null,
@@ -285,7 +296,8 @@ class DumpDiagnoser {
         confirm: [],
       });
     }
-    // The state of a distant step may match by chance, so it ranks last. The initial and final states are exempt.
+    // The state of a distant step may match by chance, so it ranks last. The initial and final
+    // states are exempt.
     const isChance = ({ support }: Finding) =>
       this.hasTriedAllSteps &&
       support.kind === "other-steps" &&
@@ -293,7 +305,10 @@ class DumpDiagnoser {
     return [...findings.filter((finding) => !isChance(finding)), ...findings.filter(isChance)];
   }
 
-  /** Prepares the comparison with suspects. Returns null if the submission is too large, and records that. */
+  /**
+   * Creates the matcher for the submission. If either dump is too large, records the skipped search
+   * and returns null.
+   */
   private createMatcher(): SubmissionMatcher | null {
     const { bytes, isHash, sha256 } = this.mismatch;
     if (this.expected.dump.length > LIMITS.diagnosed_dump_bytes) {
@@ -333,7 +348,7 @@ class DumpDiagnoser {
     this.changes.push(...this.recordSearch("changes", await causes.mutations()));
   }
 
-  /** Records what was tried and what was left out. */
+  /** Records what a search tried and skipped, and returns its matches. */
   private recordSearch<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
     this.tried[kind] += matches.tried;
     for (const skipped of matches.leftOut) this.leftOut.add(skipped);
@@ -360,14 +375,13 @@ class DumpDiagnoser {
     return this.loadSuspects(this.suspects.protocols());
   }
 
-  /** Gets suspects, and records which ones are left out. */
+  /** Generates a group of suspects, and records what was skipped. */
   private async loadSuspects<T>(work: Work<SuspectGroup<T>>): Promise<readonly T[]> {
     const { suspects, leftOut } = await runInSlices(work, this.runContext);
     for (const skipped of leftOut) this.leftOut.add(skipped);
     return suspects;
   }
 
-  /** Recognises bugs by the submission alone. */
   private detectEmptyOrTruncated(): void {
     const { bytes, sha256 } = this.mismatch;
     const { dump } = this.expected;
@@ -389,7 +403,7 @@ class DumpDiagnoser {
     this.tried.bugs += this.corruptions.length;
   }
 
-  /** Detects a dump that is both wrong and corrupted in transport: with the corruption undone, it begins with the magic. */
+  /** Detects a wrong dump that was also corrupted in transit: undoing that reveals the magic. */
   private corruptionFindings(): Finding[] {
     const { dump } = this.expected;
     const [magic] = this.lab.field_map.leaves;
@@ -406,15 +420,15 @@ class DumpDiagnoser {
   }
 
   /**
-   * Looks for a published scenario with the submitted hash. This ranks below the program's own bugs, because many scenarios have the
-   * same dump while nothing has happened yet.
+   * Looks for a published scenario with the submitted hash. This ranks below the program's own
+   * bugs, because many scenarios have the same dump while nothing has happened yet.
    */
   private async recogniseByHash(): Promise<void> {
     const { sha256 } = this.mismatch;
     const { scenario } = this.expected;
     for (const lab of await loadLabs(this.registry)) {
       for (const other of lab.scenarios) {
-        // The final dump of this scenario counts as another step, not as another scenario.
+        // Skip the requested scenario: its final dump is reported as a wrong step instead.
         if (other === scenario.listed) continue;
         this.tried.scenarios++;
         if (other.sha256 !== sha256) continue;
@@ -426,7 +440,7 @@ class DumpDiagnoser {
 
   private addStepMatches(matches: Matches<number>): void {
     const matchingSteps = this.recordSearch("steps", matches);
-    // A follower that hasn't caught up has the state of an earlier step too.
+    // Don't blame the step for a healed follower, which has an earlier state if it lags.
     if (matchingSteps.length === 0 || isHealedFollower(this.expected.scenario)) return;
     const { steps: total, after } = this.expected.scenario;
     this.addMatch([WRONG_STEP], {
@@ -444,7 +458,7 @@ class DumpDiagnoser {
         this.addMatch([...bugs, transportBug], matcher.support);
       }
     }
-    // A correct dump may be corrupted twice in transport.
+    // Also try two transport bugs on a correct dump.
     for (const { bug, bytes } of applyTransportBugs(this.expected.dump)) {
       this.tried.pairs++;
       for (const second of await this.transportBugs(matcher, bytes.slice())) {
@@ -495,7 +509,8 @@ class DumpDiagnoser {
     } as const;
     return [
       ...(shape === null ? [] : [{ ...likely, support: { kind: "shape", shape } as const }]),
-      // If a byte is damaged or an element is moved, the first wrong field means nothing.
+      // Omit the runbook row if a byte is damaged or the pattern explains everything. The first
+      // wrong field is then incidental.
       ...(row === null || shape?.kind === "damaged-byte" || this.isExplainedByShape
         ? []
         : [{ ...likely, support: { kind: "runbook", row } as const }]),
@@ -506,7 +521,7 @@ class DumpDiagnoser {
     return this.expected.scenario.lab;
   }
 
-  /** The scenarios that tell apart the bugs that give the submission. */
+  /** The scenarios that distinguish the matching bugs. */
   private distinguishingScenarios(): string[] {
     const bugs = this.bugMatches.map(({ bugs: [first] }) => (first as Bug).id);
     if (bugs.length < 2) return [];
@@ -531,14 +546,14 @@ class DumpDiagnoser {
     const isKnown = this.bugMatches.some(
       (known) => known.bugs[0] === bugs[0] && known.bugs[1] === bugs[1],
     );
-    // Two variants of a bug may give the same bytes.
+    // Skip duplicates: two variants of a bug may produce the same bytes.
     if (!isKnown) this.bugMatches.push({ bugs, support });
   }
 
-  /** The next step: usually the digests, which cover every state and not only the last. */
+  /** Chooses what to run next: usually the digests, which cover every state. */
   private next(best: string | null): NextRun | null {
     if (this.isUnexplained || this.isTransportCorruption) return null;
-    // If the program belongs to another lab, more states don't help.
+    // Digests don't help if the dump belongs to another lab.
     if (this.bugMatches.some(({ bugs: [bug] }) => bug === WRONG_LAB)) return null;
     const { steps, after } = this.expected.scenario;
     if (steps > 0 && after === null) return { kind: "listing" };
@@ -546,7 +561,7 @@ class DumpDiagnoser {
   }
 }
 
-/** A bug or a pair that gives the submission. */
+/** A bug, or a pair of bugs, that reproduces the submission. */
 interface BugMatch {
   readonly bugs: readonly Bug[];
   readonly support: FindingEvidence;

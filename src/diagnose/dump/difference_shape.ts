@@ -7,46 +7,50 @@ import { type IntegerType, isIntegerType, readInteger } from "../../dumps/layout
 import { isTextType } from "../../dumps/layout/value.ts";
 import type { KindDifferences, RunbookRow, Scenario } from "../../labs/lab.ts";
 
-/** A pattern in the differences. */
 export type DifferenceShape =
-  /** A field that only repeats a parameter has another value, so the dump is of another scenario. */
+  /** A field that echoes a parameter is wrong, so the dump comes from another scenario. */
   | {
       readonly kind: "other-parameter";
-      /** The id of that scenario; null if no suite has it. */
+      /** The id of the expected scenario; null if it isn't in a suite. */
       readonly scenario: string | null;
       readonly parameter: string;
       readonly flag: string;
       readonly expected: number;
       readonly actual: number;
     }
-  /** The first wrong number, such as a count, makes the dump unparsable. With the expected number, it parses. */
+  /**
+   * The first wrong number, such as a count, makes the dump unparsable. With the expected number,
+   * it parses.
+   */
   | {
       readonly kind: "impossible";
       readonly field: string;
       readonly expected: string;
       readonly actual: string;
     }
-  /** Only one byte differs, and the value is unlikely to come from a wrong rule. `bits` are the differing bits. */
+  /**
+   * Only one byte differs, and the value is unlikely to come from a wrong rule. `bits` are the
+   * differing bits.
+   */
   | { readonly kind: "damaged-byte"; readonly offset: number; readonly bits: number }
-  /** The elements of a list are in another order. */
   | {
       readonly kind: "other-order";
       /** The list's path: `nodes[0].learned`. */
       readonly list: string;
-      /** How many elements both dumps have. */
+      /** The number of elements that both dumps share. */
       readonly count: number;
-      /** The field that the list is sorted by; null if its order is history, as in a log. */
+      /** The field that the list is sorted by; null if it isn't sorted, as in a log. */
       readonly key: { readonly name: string; readonly isText: boolean } | null;
-      /** Whether nothing but the order of lists of this kind differs. */
+      /** Whether lists of this kind are the only difference. */
       readonly isAll: boolean;
     }
   /** All fields of one kind differ, and nothing else. */
   | { readonly kind: "whole-kind"; readonly field_kind: string; readonly fields: number };
 
-/** A wrong rule seldom changes a count, an index or an id by this much. */
+/** A logic bug seldom changes a count, index or id by this much. */
 const MIN_IMPLAUSIBLE_DELTA = 256;
 
-/** Returns null unless the first wrong field repeats a parameter and has a valid value. */
+/** Detects a first wrong field that echoes a parameter and holds another valid value for it. */
 export function detectWrongParameter(
   { lab, listed }: Pick<Scenario, "lab" | "listed">,
   { first }: Comparison,
@@ -66,7 +70,7 @@ export function detectWrongParameter(
   return { kind: "other-parameter", scenario, parameter: name, flag, expected, actual };
 }
 
-/** Returns null unless the first wrong number alone makes the dump unreadable. */
+/** Detects an unparsable dump that parses once its first wrong number is corrected. */
 export function detectImpossibleNumber(
   map: FieldMap,
   { first }: Comparison,
@@ -83,7 +87,6 @@ export function detectImpossibleNumber(
   return { kind: "impossible", field: first.path, expected, actual };
 }
 
-/** Returns null unless a list is in another order. */
 export function detectReordering({ reordered, swapped, edits }: Alignment): DifferenceShape | null {
   const [first] = reordered;
   if (first === undefined) return null;
@@ -93,14 +96,14 @@ export function detectReordering({ reordered, swapped, edits }: Alignment): Diff
   return { kind: "other-order", list: path, count: order.length, key, isAll };
 }
 
-/** Describes a field that is the sort key of its list; null for other fields. Nodes are sorted by their id. */
+/** Describes a field if it is its list's sort key. Nodes are sorted by id. */
 function sortKeyOf({ kind, keyKind, inNode, repeats, type }: Leaf) {
   const name = kind.slice(`${repeats.at(-1)}[].`.length);
   const isKey = kind === keyKind || (inNode && repeats.length === 1 && name === "id");
   return isKey ? { name, isText: isTextType(type) } : null;
 }
 
-/** Finds a list whose keys are in another order, whatever else differs. Both dumps must be readable. */
+/** Finds a list whose keys are out of order, whatever else differs. Both dumps must parse. */
 export function detectKeyReordering(
   map: FieldMap,
   expected: Uint8Array,
@@ -149,7 +152,10 @@ export function detectDifferenceShape(
   return { kind: "whole-kind", field_kind: kind, fields: total };
 }
 
-/** `fieldCount` is the number of fields of the same kind in the dump. */
+/**
+ * Detects a single wrong byte that looks like corruption. `fieldCount` is the number of fields of
+ * its kind in the dump.
+ */
 function damagedByte({ first }: Comparison, fieldCount: number): DifferenceShape | null {
   if (first === null || first.leaf === null || !isFarOff(first.leaf, first, fieldCount))
     return null;
@@ -163,8 +169,8 @@ function damagedByte({ first }: Comparison, fieldCount: number): DifferenceShape
 type FirstDifference = NonNullable<Comparison["first"]>;
 
 /**
- * Whether a wrong rule is unlikely to give a value: it is far off, isn't a member of the enumeration, isn't text, or is the only one of
- * several texts with a wrong letter. A wrong digit may come from another number.
+ * Whether a value is implausible as a logic bug: a far-off number, an unknown enumeration value, an
+ * unprintable string, or a wrong letter in just one of several strings. A wrong digit is plausible.
  */
 function isFarOff(
   leaf: NonNullable<FirstDifference["leaf"]>,
@@ -187,7 +193,7 @@ function isPrintable(bytes: Uint8Array): boolean {
   return bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
 }
 
-/** Whether two texts only differ in digits. */
+/** Whether two strings differ only in digits. */
 function isOtherNumber(expected: Uint8Array, actual: Uint8Array): boolean {
   return expected.every((byte, i) => byte === actual[i] || (isDigit(byte) && isDigit(actual[i])));
 }

@@ -5,12 +5,15 @@ import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 import type { ObservedStep } from "../events/observed_step.ts";
 import { dumpsInOtherOrders } from "./key_orders.ts";
 
-/** Finds the dump behind a hash that turned wrong in one step, among dumps close to the correct one. Only an equal hash counts. */
+/**
+ * Recovers a dump from its hash by brute force, given that the run went wrong in one known step.
+ * Tries small edits of the correct dump until one has that hash.
+ */
 
-/** Hashing a short dump takes as long as this many more bytes would. */
+/** The fixed cost of one hash, in bytes. */
 const BYTES_PER_CALL = 2_000;
 
-/** null if no dump that was tried has the hash. */
+/** Finds the dump with this hash among {@link nearbyDumps}, or returns null. */
 export function findDumpOfHash(
   map: FieldMap,
   step: ObservedStep,
@@ -19,7 +22,7 @@ export function findDumpOfHash(
   return firstWithHash(nearbyDumps(map, step), sha256);
 }
 
-/** The correct dump with the keys of a map in another order; null if no order that was tried has the hash. */
+/** Finds the dump with this hash by permuting a map's keys in the correct dump. */
 export function findOrderOfHash(
   map: FieldMap,
   { after }: ObservedStep,
@@ -42,8 +45,9 @@ async function firstWithHash(
 }
 
 /**
- * The state before; then one change to a node, or the same change to all nodes that follow one rule in this step. The node or one of
- * its members may be as it is earlier or later, which is an event's effect lost or too early. Or a number may have another value.
+ * Yields the dump before the step, and then edits of the correct dump. An edit affects one node, or
+ * all nodes that ran the same rule. It either copies a field or the whole node from an earlier or
+ * later step (a lost or premature effect), or changes one number.
  */
 function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> {
   const { before, after, later } = step;
@@ -82,7 +86,10 @@ function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> 
   }
 }
 
-/** The nodes that share a rule, then each acting node, then each other. Fields outside the nodes count as node -1. */
+/**
+ * Lists the groups of nodes to edit: those that ran the same rule, then single nodes, active ones
+ * first. Top-level fields count as node -1.
+ */
 function nodeGroups({ actions }: ObservedStep, { members }: Parts): number[][] {
   const byRule = [...Map.groupBy(actions, ({ section }) => section).values()].map((some) =>
     [...new Set(some.map(({ node }) => node))].sort((a, b) => a - b),
@@ -111,7 +118,10 @@ function nearValues({ value }: NumberField): number[] {
   return [value + 1, value - 1];
 }
 
-/** Includes the node's other numbers, and this one in other nodes. */
+/**
+ * Lists less likely values for a number, including the node's other numbers and the same field in
+ * other nodes.
+ */
 function farValues({ value, node, leaf }: NumberField, { numbers }: Parts): Set<number> {
   const related = numbers.filter((field) => field.node === node || field.leaf === leaf);
   return new Set([0, value + 2, value - 2, -1, ...related.map((field) => field.value)]);
@@ -122,9 +132,9 @@ interface Edit extends Span {
 }
 
 interface Parts {
-  /** By node and name. The empty name stands for the whole node. */
+  /** The byte range of each field, by node and name. The empty name stands for the whole node. */
   readonly members: ReadonlyMap<number, ReadonlyMap<string, Span>>;
-  /** The numbers to vary. A list gives only those of its last element, because a step mostly appends. */
+  /** The numbers to vary. In a list, only the last element's, because steps usually append. */
   readonly numbers: readonly NumberField[];
 }
 
@@ -182,7 +192,10 @@ function isCount({ leaves }: FieldMap, { index, repeats }: Leaf): boolean {
   return next !== undefined && (next.repeats.length > repeats.length || next.sizeFrom !== null);
 }
 
-/** `history` for `nodes[].history[].zxid.epoch`, and for the count before that list. */
+/**
+ * Names the node's field that contains a leaf: `history` for `nodes[].history[].zxid.epoch`, and
+ * also for that list's count.
+ */
 function memberOf(map: FieldMap, leaf: Leaf): string {
   const { kind, inNode } = isCount(map, leaf) ? (map.leaves[leaf.index + 1] as Leaf) : leaf;
   return kind.split(".")[inNode && leaf.inNode ? 1 : 0] as string;

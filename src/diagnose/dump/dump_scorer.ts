@@ -4,7 +4,10 @@ import { type FieldBytes, fieldsOf } from "../../dumps/layout/fields.ts";
 
 /** How well a suspected dump explains a submission that differs from it. */
 export interface PartialMatch {
-  /** Fields that agree and that differ. If the submission is a beginning of the dump, `agreeing` counts bytes. */
+  /**
+   * The numbers of matching and differing fields. If the submission is a prefix of the dump,
+   * `agreeing` counts bytes.
+   */
   readonly agreeing: number;
   readonly differing: number;
   /** The path of the first field that differs; null if the submission only ends early. */
@@ -35,13 +38,17 @@ function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): PartialMatc
 }
 
 /**
- * Finds suspected dumps that explain a part of a submission. Such a dump agrees with the submission beyond its first difference from
- * the expected dump. Also, either the submission only ends early, or at most half as many fields differ as from the expected dump.
+ * Scores suspected dumps that partly explain a submission. Such a dump must match a longer prefix
+ * of the submission than the expected dump does. Unless the submission is merely truncated, it must
+ * also halve the number of differing fields.
  */
 export class DumpScorer {
   private readonly submission: Uint8Array;
   private readonly divergence: number;
-  /** The number of fields that differ from the expected dump; null if the correct layout can't read the submission. */
+  /**
+   * The number of fields that differ from the expected dump; null if the correct layout can't read
+   * the submission.
+   */
   private readonly unexplained: number | null;
 
   constructor(map: FieldMap, expected: Uint8Array, submission: Uint8Array) {
@@ -50,7 +57,10 @@ export class DumpScorer {
     this.unexplained = compareFields(map, expected, submission)?.differing ?? null;
   }
 
-  /** `map` is the field map of the suspected dump's encoding. Returns null if the dump explains too little. */
+  /**
+   * Scores a dump, or returns null if it explains too little. `map` is the field map for its
+   * encoding.
+   */
   score(map: FieldMap, suspected: Uint8Array): PartialMatch | null {
     const agreeing = firstDifference(suspected, this.submission);
     if (agreeing <= this.divergence) return null;

@@ -14,8 +14,9 @@ interface HypothesisDump {
 }
 
 /**
- * The dump that a hypothesis gives in a scenario, and the work of its run. The dump is null if the hypothesis has no effect, or the
- * run doesn't finish. `correctRun` must be finished; encoding changes reuse it instead of simulating.
+ * Simulates the dump that a hypothesis produces. The dump is null if the hypothesis has no effect
+ * or the run doesn't finish. `correctRun` must be finished; encoding changes reuse it instead of
+ * simulating.
  */
 export async function dumpOfHypothesis(
   hypothesis: Hypothesis,
@@ -58,7 +59,7 @@ export async function runHypothesis(
     return { dump: run.dump(), work };
   } catch (error) {
     if (!isRunAborted(error)) throw error;
-    // Several failing runs may follow each other.
+    // Offer to pause here too, because many runs in a row may abort.
     if (shouldYield(UNITS_PER_FAILURE)) await runContext?.pause();
     return { dump: null, work };
   } finally {

@@ -2,14 +2,17 @@ import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 
-/** The dumps that a program writes if it doesn't sort a map. Only short lists are tried, which the first wrong step usually has. */
+/**
+ * Generates the dumps of a program that doesn't sort a map. Only short lists are permuted, but
+ * lists are usually still short in the first wrong step.
+ */
 
 interface Element {
   readonly start: number;
   end: number;
 }
 
-/** The dump with the elements of one sorted list in every other order. */
+/** Yields the dump with each sorted list permuted in turn, in every other order. */
 export function* dumpsInOtherOrders(map: FieldMap, dump: Uint8Array): Generator<Uint8Array> {
   for (const list of sortedListsIn(map, dump)) {
     if (list.length > LIMITS.permuted_keys) continue;
@@ -43,7 +46,7 @@ function sortedListsIn(map: FieldMap, dump: Uint8Array): Element[][] {
   return lists;
 }
 
-/** The given order comes first. */
+/** Lists all permutations, starting with the given order. */
 function permutationsOf<T>(items: readonly T[]): T[][] {
   if (items.length < 2) return [[...items]];
   return items.flatMap((item, i) =>

@@ -12,8 +12,9 @@ interface Place {
 }
 
 /**
- * A follower that hasn't caught up has an earlier state of the correct run, or an empty one. Many mutations give such a state by chance.
- * If the follower has committed too little, any known bug that commits less fits too. Then only the bugs of the catch-up keep their weight.
+ * Demotes findings that may match a lagging follower by chance. Such a follower has an earlier or
+ * empty state, which many mutations produce. If it has committed too little, any known bug that
+ * commits less matches too, so of the protocol bugs only the catch-up bugs keep their rank.
  */
 export function weighForLaggingFollower(
   findings: readonly Finding[],
@@ -35,7 +36,10 @@ export function weighForLaggingFollower(
   return [...strong, ...weak.map((finding): Finding => ({ ...finding, isWeak: true }))];
 }
 
-/** Whether a follower has committed past the heal, and the known bugs that reproduce its dump all lie outside the catch-up. */
+/**
+ * Whether the follower has committed entries after the heal, and only known bugs unrelated to
+ * catch-up reproduce its dump.
+ */
 export function isExplainedOutsideCatchUp(
   findings: readonly Finding[],
   expected: Expected,
@@ -49,11 +53,14 @@ export function isExplainedOutsideCatchUp(
     .flatMap((finding) => finding.bugs)
     .filter(({ kind }) => kind !== "transport");
   if (bugs.length === 0 || bugs.some(({ id }) => catchUp.bugs.includes(id))) return false;
-  // Each step before the heal adds one entry, so a replay alone can't commit more.
+  // Each step before the heal adds one entry, so any higher progress was made after it.
   return readProgress(catchUp, expected, comparison) > heal.step;
 }
 
-/** The follower's progress. That field precedes the state, so it is either the first wrong one, or as expected. */
+/**
+ * Reads the follower's progress. That field precedes the state, so it is either the first wrong
+ * field or correct.
+ */
 function readProgress(
   { progress }: CatchUp,
   { scenario, dump }: Expected,

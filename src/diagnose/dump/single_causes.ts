@@ -6,7 +6,7 @@ import type { Hypothesis } from "../hypotheses/hypotheses.ts";
 import type { Matches } from "./budget.ts";
 import type { RelatedDump, StepDump, SuspectGroup, Suspects } from "./suspects.ts";
 
-/** Single causes that reproduce a submission. They come from simulations or from the cause index. */
+/** Single causes that reproduce a submission, found by simulation or in the cause index. */
 export interface SingleCauses {
   bugs(): Promise<Matches<Bug>>;
   /** Related scenarios whose expected dump equals the submission. */
@@ -17,7 +17,10 @@ export interface SingleCauses {
   mutations(): Promise<Matches<Hypothesis>>;
 }
 
-/** Finds single causes by simulation. `isSubmitted` compares a dump with the submission, whose hash is `sha256`. */
+/**
+ * Finds single causes by simulation. `isSubmitted` compares a dump with the submission, whose hash
+ * is `sha256`.
+ */
 export function searchCauses(
   suspects: Suspects,
   sha256: string,
@@ -32,7 +35,7 @@ export function searchCauses(
     let previous: Uint8Array | null = null;
     let isFound = false;
     for (const suspect of all) {
-      // Most steps change nothing.
+      // Reuse the last result if the dump is unchanged, as it is after most steps.
       if (!previous || !areEqual(previous, suspect.bytes))
         isFound = await isSubmitted(suspect.bytes);
       if (isFound) matching.push(suspect);

@@ -42,7 +42,7 @@ export class DumpMatcher implements SubmissionMatcher {
     const matchingBugs = this.corruptions
       .filter((corruption) => corruption.matches(dump))
       .map(({ bug }) => bug);
-    // The bugs below never make a dump shorter.
+    // The remaining transport bugs never shrink a dump, so skip them for a shorter submission.
     if (
       this.submitted.length < dump.length ||
       !this.budget.spendBytes(4 * dump.length, "more-carriers")

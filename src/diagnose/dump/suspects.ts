@@ -39,26 +39,29 @@ export interface StepDump {
   readonly bytes: Uint8Array;
 }
 
-/** All suspects of one kind, without the expected dump, and what was left out for lack of budget. */
+/** All suspects of one kind, excluding the expected dump, and what was skipped. */
 export interface SuspectGroup<T> {
   readonly suspects: readonly T[];
   readonly leftOut: readonly SkippedSearch[];
 }
 
 interface BuggyRun extends SuspectDump {
-  /** Null for large runs and dumps, because retaining every run would exhaust the memory, and once the pairs are made. */
+  /** The finished run, kept until `pairs()` re-encodes it. Null if it is too large to keep. */
   run: Run | null;
 }
 
 /** The memory of a suspect's own objects, without its dump. */
 const SUSPECT_BYTES = 80;
 
-/** The wrong dumps that somebody might submit for an expected one. Each kind is made on first use. */
+/**
+ * The wrong dumps that a user might submit instead of an expected dump. Each group is generated on
+ * first use.
+ */
 export class Suspects {
   private readonly expected: Expected;
   private readonly budget: Budget;
   private readonly groups = new Map<string, SuspectGroup<unknown>>();
-  /** The dumps that the lab's mutations give. */
+  /** The hashes of the dumps that the lab's mutations produce. */
   readonly changed: ChangedDumps;
   /** The known bugs of which at least one variant was tried. */
   readonly triedBugs = new Set<Bug>();
@@ -75,7 +78,7 @@ export class Suspects {
     this.budget = new Budget(work);
   }
 
-  /** The memory of everything that was made so far. */
+  /** The estimated memory of all suspects generated so far. */
   get estimatedBytes(): number {
     return this.retainedBytes + this.changed.estimatedBytes;
   }
@@ -215,13 +218,13 @@ export class Suspects {
     return buggyRuns;
   }
 
-  /** The suites' tables say which bugs don't change a scenario's dump. Those aren't run. */
+  /** Whether a bug is known not to change this dump, so that it needn't be run. */
   private isKnownToPass(variant: BugVariant): boolean {
     const { lab, listed, after } = this.expected.scenario;
     return listed !== null && after === null && isKnownToPass(lab.suites, listed.id, variant);
   }
 
-  /** Reserves capacity to retain a run. If there is none, returns false and records the skipped pairs. */
+  /** Reserves capacity to retain a run, or records the skipped pairs and returns false. */
   private tryRetain(work: number): boolean {
     if (this.retainedWork + work <= LIMITS.kept_work) {
       this.retainedWork += work;
@@ -269,7 +272,10 @@ export class Suspects {
     return this.correctRun;
   }
 
-  /** A finished run; null, and noted as left out, if the budget doesn't allow it. */
+  /**
+   * Runs a scenario to its end. If the budget doesn't allow that, records `what` as skipped and
+   * returns null.
+   */
   private *run(what: SearchPart, scenario: Scenario, options: RunOptions): Work<Run | null> {
     if (!this.hasWorkFor(what)) return null;
     const message_limit = Math.min(this.budget.work, LIMITS.messages);
@@ -295,7 +301,7 @@ export class Suspects {
     return false;
   }
 
-  /** The result of some work; null, and noted as left out, if it exceeds a limit. */
+  /** Calls `work`. If it exceeds a limit, records `what` as skipped and returns null. */
   private attempt<T>(what: SearchPart, work: () => T): T | null {
     try {
       return work();
@@ -321,7 +327,7 @@ export class Suspects {
     const group = { suspects, leftOut: this.budget.leftOut.slice(before) };
     this.groups.set(name, group);
     this.retainedBytes += suspects.length * SUSPECT_BYTES;
-    // Steps that change nothing share one dump.
+    // Count each buffer once: steps that change nothing share a dump.
     for (const dump of new Set(suspects.map(({ bytes }) => bytes)))
       this.retainedBytes += estimateBufferBytes(dump);
     return group;

@@ -8,15 +8,15 @@ import { Suspects } from "./suspects.ts";
 const CACHE_BYTES = 8 * 1024 * 1024;
 
 interface Entry {
-  /** Only these suspects count against the budget. */
+  /** The suspects that are held strongly, and count against the budget. */
   readonly kept: Suspects;
-  /** All suspects. If they exceed the budget, they last only until the garbage collector needs their memory. */
+  /** All suspects. Held weakly, so any that exceed the budget can be garbage-collected. */
   readonly complete: WeakRef<Suspects>;
 }
 
 /**
- * Keeps the suspects of recently diagnosed scenarios for the next wrong submission. They can be thousands of times as large as the
- * expected dump, so they have their own memory budget.
+ * Keeps the suspects of recently diagnosed scenarios for the next wrong submission. They can be
+ * thousands of times as large as the expected dump, so they have their own memory budget.
  */
 export class SuspectsCache {
   private readonly maxBytes: number;
@@ -28,8 +28,8 @@ export class SuspectsCache {
   }
 
   /**
-   * Removes an expected dump's suspects from the cache, or creates them. A concurrent diagnosis gets its own instance, because this
-   * one may be incomplete.
+   * Removes an expected dump's suspects from the cache and returns them, or creates new ones.
+   * Removing them keeps a concurrent diagnosis from using a half-built instance.
    */
   take(expected: Expected, work?: number): Suspects {
     const cached = this.entries.peek(expected);
@@ -37,9 +37,12 @@ export class SuspectsCache {
     return cached?.complete.deref() ?? cached?.kept ?? new Suspects(expected, work);
   }
 
-  /** If the suspects exceed the whole budget, holds on to only the mutations' hashes, which are small and take longest to compute. */
+  /**
+   * Caches suspects. If they exceed the whole budget, keeps only the mutations' hashes, which are
+   * small and take longest to compute.
+   */
   store(expected: Expected, suspects: Suspects, work?: number): void {
-    // Such a dump has no suspects, and as a key it would only displace others.
+    // A dump this large has no suspects, so caching it would only evict others.
     if (expected.dump.length > LIMITS.diagnosed_dump_bytes) return;
     const keyBytes = estimateExpectedBytes(expected);
     const fits = keyBytes + suspects.estimatedBytes <= this.maxBytes;

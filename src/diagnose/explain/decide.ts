@@ -6,7 +6,7 @@ import type { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
 import { type Candidate, hashRun } from "../program/outcome.ts";
 
-/** A scenario that tells candidates apart. */
+/** A scenario that distinguishes candidates. */
 export interface DecidingScenario {
   readonly scenario: Scenario;
   /** How many different outcomes the candidates have. */
@@ -14,7 +14,7 @@ export interface DecidingScenario {
 }
 
 export interface DecidingOptions {
-  /** The flags of scenarios that were already run. */
+  /** The flags of scenarios to skip, because they were already run. */
   readonly observedIds: ReadonlySet<string>;
   /** Whether the program reveals every state, or only the final dump. */
   readonly of: "states" | "end";
@@ -27,7 +27,10 @@ const MAX_CANDIDATES = 4;
 const MAX_SCENARIOS = 40;
 const DEFAULT_WORK = 30_000;
 
-/** Looks for a random scenario in which the candidates differ, preferably all of them. Returns null if there is none. */
+/**
+ * Looks for a random scenario in which the candidates differ, preferably all of them. Returns null
+ * if there is none.
+ */
 export async function findDecidingScenario(
   runs: MutationRuns,
   candidates: readonly Candidate[],
@@ -58,15 +61,17 @@ export async function findDecidingScenario(
   return best;
 }
 
-/** The maximum number of equivalent changes to compare with the cause. */
 const MAX_EQUIVALENTS = 2;
-/** The limit on messages and steps for distinguishing equivalent mutations. It is low, because that runs before each proof. */
+/**
+ * The message and step limit for distinguishing equivalent mutations. It is low because that search
+ * precedes every proof.
+ */
 const EQUIVALENTS_WORK = 4000;
 
 /**
- * Some changes give the same dumps in all scenarios of the suites and therefore count as one. If only one cause is left, this looks
- * for a random scenario in which it differs from its equivalents, so that the correct one is reported. Returns null if there is
- * none.
+ * If only one cause is left, looks for a random scenario that distinguishes it from the mutations
+ * that are equivalent to it in all suites, so that the right one is reported. Returns null if it
+ * finds none.
  */
 export async function distinguishEquivalents(
   runs: MutationRuns,
@@ -94,7 +99,6 @@ export async function distinguishEquivalents(
       );
 }
 
-/** Whether the hypothesis is the mutation with this id. */
 function hasMutationId({ id, part }: Hypothesis, change: string): boolean {
   return id === change || id === `${part.of}:${change}`;
 }

@@ -23,17 +23,17 @@ import { type RunOutput, RunOutputChecker, UNLIMITED } from "./run_outputs.ts";
 
 /** A program that can be run again. */
 export interface RunnableProgram {
-  /** Runs scenarios. The result lacks those in which the program failed. */
+  /** Runs the program on scenarios. Omits those in which it gave no result. */
   observe(scenarios: readonly Scenario[]): Promise<readonly RunOutput[]>;
   /** Returns true when no more scenarios should be run. */
   isOver(): boolean;
 }
 
-/** Is told the cause while a proof is attempted, which takes much longer than finding it. */
+/** Receives the provisional cause, because proving it takes much longer than finding it. */
 export interface ProofListener {
   /** Called with the first diagnosis, before the program is run again. */
   onCause(diagnosis: EvidenceDiagnosis): void;
-  /** Called if no cause is left after those runs. */
+  /** Called if the new runs rule out every cause. */
   onWithdrawn(): void;
 }
 
@@ -42,13 +42,14 @@ export interface ConfirmationOptions extends ReproductionOptions {
   readonly fresh_work?: number;
 }
 
-/** The maximum number of scenarios to rerun for their events. It doesn't apply if a proof is possible. */
+/** The most scenarios to rerun for their events, unless a proof is possible. */
 const MAX_RERUNS = 40;
 
 /**
- * Diagnoses a program and tests the diagnosis: it must give the program's events, and predict the program in new scenarios. A wrong
- * prediction is new evidence for the next diagnosis. Ends when something is proven, nothing is left, or the time is over. If the
- * program wasn't run in all scenarios of the suites, no new ones are run. Returns null if nothing is wrong.
+ * Diagnoses a program, then tests whether the cause reproduces its events and predicts its output
+ * in fresh scenarios. Each round's outputs feed the next diagnosis, until a cause is proven, none
+ * is left, or time runs out. Runs fresh scenarios only if the evidence covers all suites. Returns
+ * null if nothing is wrong.
  */
 export async function diagnoseAndConfirm(
   evidence: Evidence,
@@ -80,7 +81,7 @@ class Confirmation {
     try {
       return await this.confirm(listener);
     } catch (error) {
-      // The cause that was known by then still holds for the runs that it covers.
+      // If interrupted, return the latest diagnosis, which still holds for the runs that it covers.
       if (this.latest !== null && error instanceof InterruptedError) return this.latest;
       throw error;
     }
@@ -99,7 +100,10 @@ class Confirmation {
     const runs = await MutationRuns.of(evidence.lab);
     const { runContext, fresh_work: work } = this.options;
     const asked = new Set<string>();
-    /** Causes that no scenario told from their equivalents. The search has a fixed seed, so it would fail again. */
+    /**
+     * Causes that no scenario distinguished from their equivalents. The search has a fixed seed, so
+     * a retry would fail too.
+     */
     const inseparable = new Set<string>();
     while (diagnosis !== null && diagnosis.candidates.length > 0 && !program.isOver()) {
       const { candidates } = diagnosis;
@@ -133,7 +137,10 @@ class Confirmation {
     return this.latest;
   }
 
-  /** Runs scenarios. Returns false if the program gave no answer in any. */
+  /**
+   * Runs the program on scenarios and adds the results to the evidence. Returns false if there were
+   * none.
+   */
   private async observe(scenarios: readonly Scenario[]): Promise<boolean> {
     const runOutputs = await this.program.observe(scenarios);
     for (const runOutput of runOutputs) {
@@ -148,8 +155,8 @@ class Confirmation {
   }
 
   /**
-   * Reruns the scenarios with incomplete evidence: an exam collects no events, and states only for the first few wrong runs. The
-   * first rerun shows whether the program prints more at all.
+   * Reruns the scenarios with incomplete evidence, since an exam collects no events and only a few
+   * runs' states. Returns false if a first rerun shows that the program prints nothing more.
    */
   private async completeEvidence(isAll: boolean): Promise<boolean> {
     const rank = (caseEvidence: CaseEvidence): number =>

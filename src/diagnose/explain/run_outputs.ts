@@ -15,19 +15,22 @@ export interface RunOutput {
   readonly digests_sha256: string | null;
   /** The digest of each step; null if unknown. */
   readonly digests: readonly string[] | null;
-  /** The SHA-256 of the whole output of --events, in the contract's form; null or absent if unknown. */
+  /** The SHA-256 of the normalised --events output; null or absent if unknown. */
   readonly events_sha256?: string | null;
 }
 
 /** A run output compared with the correct run. */
 export interface CheckedRunOutput {
   readonly runOutput: RunOutput;
-  /** The run output as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
+  /**
+   * The run output as evidence for a diagnosis: with each digest if they are known, or else with
+   * their combined hash.
+   */
   readonly caseEvidence: CaseEvidence;
   readonly isWrong: boolean;
   /** The first step with a wrong digest; null if the digests are correct or unknown. */
   readonly first_wrong_step: number | null;
-  /** Messages and steps of the correct run. 0 if it wasn't simulated, because nothing is wrong. */
+  /** The correct run's messages and steps; 0 if the precomputed hashes sufficed. */
   readonly work: number;
 }
 
@@ -52,7 +55,7 @@ interface ExpectedHashes {
   readonly work: number;
 }
 
-/** Compares run outputs with the expected hashes: from the suite if possible, or else from a simulation. */
+/** Compares run outputs with the expected hashes, precomputed or simulated. */
 export class RunOutputChecker {
   private readonly runContext: RunContext | undefined;
   private work: number;
@@ -68,7 +71,7 @@ export class RunOutputChecker {
     this.bytes = limits.bytes;
   }
 
-  /** Throws a WorkLimitError if a limit is exceeded. */
+  /** Checks one run output. Throws a WorkLimitError if a limit is exceeded. */
   async of(runOutput: RunOutput): Promise<CheckedRunOutput> {
     const { scenario, sha256, digests, digests_sha256, events_sha256: events = null } = runOutput;
     const expected = await this.expectedHashes(runOutput);
@@ -116,11 +119,12 @@ export class RunOutputChecker {
     }
     if (digests !== null) return this.simulate(scenario, true);
     const end = await this.simulate(scenario, false);
-    // Hashing every state takes several times as long as the run, and adds nothing if the final dump is wrong.
+    // Hash every state only if the final dump isn't already wrong. That takes several times as long
+    // as the run.
     const isOpen =
       digests_sha256 !== null && !end.digests_sha256 && (sha256 ?? end.sha256) === end.sha256;
     if (!isOpen) return end;
-    // The limit counts each scenario's messages once.
+    // Refund the first run, so that the scenario's messages count only once.
     this.work += end.work - steps;
     return this.simulate(scenario, true);
   }

@@ -9,18 +9,22 @@ import { letterOf } from "../../labs/parts/mutation_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
-/** The variants of one candidate cause. Empty for a cause outside the program, which doesn't affect other scenarios. */
+/**
+ * The variants of one candidate cause. Empty for a cause outside the program, which doesn't affect
+ * other scenarios.
+ */
 export type CauseVariants = readonly Hypothesis[];
 
 /** The share of the diagnosis budget for simulating dumps that the precomputed tables lack. */
 const BUDGET_SHARE = 1 / 100;
 
-/** Parsing the flags of all scenarios takes longer than ranking them. */
+/** Cached, because parsing every scenario's flags takes longer than ranking the scenarios. */
 const parsedScenarios = new WeakMap<SuiteScenario, Scenario>();
 
 /**
- * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
- * the likeliest cause first, and `observedIds` has the scenarios to skip, such as those that were already run.
+ * Finds the suite scenario whose dump distinguishes the most causes, and returns its id or null.
+ * Known bugs have priority. `all` has the likeliest cause first, and `observedIds` are the
+ * scenarios to skip.
  */
 export async function bestDistinguishingScenario(
   lab: Lab,
@@ -82,8 +86,8 @@ function lettersOf(
 }
 
 /**
- * Scores the pairs of causes that can't give the same dump. The first `known` causes are known bugs, and one pair with a known bug
- * outweighs all other pairs.
+ * Scores the pairs of causes that can't produce the same dump. A letter is a short hash of a dump.
+ * The first `known` causes are known bugs, and one pair with a known bug outweighs all other pairs.
  */
 function scoreDistinctPairs(letters: readonly (readonly string[])[], known: number): number {
   let pairs = 0;
@@ -95,11 +99,15 @@ function scoreDistinctPairs(letters: readonly (readonly string[])[], known: numb
       if (!isAlike) pairs += i < known ? letters.length ** 2 : 1;
     }
   }
-  // On a tie, prefer a scenario that the likeliest cause fails: a wrong dump says more than a correct one.
+  // On a tie, prefer a scenario that the likeliest cause fails: a wrong dump says more than a
+  // correct one.
   return pairs > 0 && !letters[0]?.includes(SURVIVES) ? 2 * pairs + 1 : 2 * pairs;
 }
 
-/** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
+/**
+ * Looks up the one-letter hash of the hypothesis's dump (mutation_table.ts). Returns null if it
+ * isn't precomputed.
+ */
 function precomputedLetter(
   { suites }: Lab,
   hypothesis: Hypothesis,
@@ -122,7 +130,7 @@ async function letterOfRun(
   return sha256 === listed.sha256 ? SURVIVES : letterOf(sha256);
 }
 
-/** Returns null if the run doesn't end or exceeds a limit. */
+/** Simulates a scenario's dump. Returns null if the run crashes or exceeds a limit. */
 function finalDump(scenario: Scenario): Uint8Array | null {
   try {
     return simulate(scenario);

@@ -5,15 +5,19 @@ import { failingScenariosOf, idsPreferringSmallSuites } from "../../labs/parts/s
 import type { CauseCounts, Certainty, Finding, FindingEvidence } from "../findings.ts";
 import type { Hypothesis, MutationDescription } from "./hypotheses.ts";
 
-/** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
+/**
+ * Causes that no suite scenario distinguishes: known bugs with their equivalent mutations, or
+ * mutations alone.
+ */
 export interface EquivalenceClass {
   readonly bugs: readonly Bug[];
   readonly hypotheses: readonly Hypothesis[];
 }
 
 /**
- * Groups hypotheses that all explain the same evidence into classes: first those of known bugs, in order, then unnamed changes. Two bugs
- * share a class if a change is equivalent to both. If a change's bug isn't in `bugs`, the change is treated as unnamed.
+ * Groups causes of the same evidence into classes: first those with known bugs, in order, then the
+ * other mutations. Two bugs share a class if a mutation is equivalent to both. Equivalence to a bug
+ * outside `bugs` is ignored.
  */
 export function groupIntoClasses(
   bugs: readonly Bug[],
@@ -60,7 +64,10 @@ export function countCauses(classes: readonly EquivalenceClass[]): CauseCounts {
   };
 }
 
-/** A finding for each known bug, and for the first classes that have no known bug. `confirm` omits the scenarios in `observedIds`. */
+/**
+ * Builds a finding for each known bug, and for the first few classes without one. `confirm` omits
+ * the scenarios in `observedIds`.
+ */
 export async function findingsOfClasses(
   lab: Lab,
   classes: readonly EquivalenceClass[],

@@ -11,26 +11,31 @@ import type { BrokenRule } from "../../labs/parts/places.ts";
 import { PROGRAM_TRANSPORT_BUGS } from "../transport/transports.ts";
 import { type InjectedChange, type MutationRunOptions, MutationRuns } from "./mutation_runs.ts";
 
-/** Describes a mutation of a correct program. */
 export interface MutationDescription {
   /** A stable id, made of the location and the kind of change. */
   readonly id: string;
-  /** What is changed: the simulation, the dump's layout, the parameters, or a rule that the lab declares easy to misread. */
+  /**
+   * What is changed: the simulation, the dump's layout, the parameters, or a rule that the lab
+   * declares easy to misread.
+   */
   readonly of: "simulation" | "layout" | "parameters" | "misreading";
-  /** One sentence that says exactly what is different. */
+  /** One sentence that describes the change. */
   readonly sentence: string;
   /** The name of the function, kind of field or parameter. */
   readonly where: string;
-  /** The section of the specification with the rule, and what to look for there; null if there is none. */
+  /** The specification section with the rule (null if none), and the word to look for in it. */
   readonly section: string | null;
   readonly word: string;
   /** The rule that a change of the simulation breaks; null for other changes. */
   readonly rule: BrokenRule | null;
-  /** The line of our source, `src/FILE:LINE`; null if there is none. */
+  /** The mutated line in Assay's source, as `src/FILE:LINE`, if any. */
   readonly source: string | null;
 }
 
-/** A way in which a program may deviate from the specification. It is tested by a run. */
+/**
+ * A way in which a program may deviate from the specification: a known bug's variant, or a
+ * mutation. It is tested by simulation.
+ */
 export interface Hypothesis {
   /** A stable id: `bug:ID/VARIANT`, or the mutation's id. */
   readonly id: string;
@@ -40,19 +45,31 @@ export interface Hypothesis {
   readonly changes: number;
   readonly part: InjectedChange;
   /**
-   * The precomputed outcome in a listed scenario: `d` wrong dump, `l` only wrong digests, `e` never ends, `c` crashes, `.` no
-   * difference; null if unknown. Only used to skip runs.
+   * The precomputed outcome in a suite scenario: `d` wrong dump, `l` only wrong digests, `e` never
+   * ends, `c` crashes, `.` no difference; null if unknown. Only used to skip runs.
    */
   precomputedOutcome(scenario: string): string | null;
-  /** The precomputed letter for the final dump in a listed scenario: `.` for the expected dump; null if unknown. */
+  /**
+   * The precomputed one-letter hash of the final dump in a suite scenario: `.` for the expected
+   * dump; null if unknown.
+   */
   dumpLetterIn?(scenario: string): string | null;
-  /** Whether the precomputed outcome in a listed scenario is compatible with this hash. Absent if nothing is precomputed. */
+  /**
+   * Whether the precomputed outcome in a suite scenario is compatible with this hash. Absent if
+   * nothing is precomputed.
+   */
   mayGive?(scenario: string, sha256: string): boolean;
-  /** Prepares a run in time slices. Otherwise `start` prepares it without pausing. */
+  /** Does the setup for `start` in time slices. Otherwise `start` does it without pausing. */
   prepare?(scenario: Scenario, runContext: RunContext | undefined): Promise<void>;
-  /** Starts a run with only this change; null if it has no effect here. The run throws a MutantAborted if it can't continue. */
+  /**
+   * Starts a run with only this change; null if it has no effect here. The run throws a
+   * MutantAborted if it can't continue.
+   */
   start(scenario: Scenario, options?: MutationRunOptions): Run | null;
-  /** Whether the mutation only affects the memory management of Assay's simulation. Other programs can't have such a bug. */
+  /**
+   * Whether the mutation only affects the memory management of Assay's simulation. Other programs
+   * can't have such a bug.
+   */
   readonly isMemoryOnly?: boolean;
   /** Describes the mutations that this hypothesis represents. */
   describe(): Promise<readonly MutationDescription[]>;
@@ -60,7 +77,7 @@ export interface Hypothesis {
   readonly members?: ClassMembers;
 }
 
-/** Mutations that are equivalent in all suites. In other scenarios they run separately. */
+/** Mutations that are equivalent in all suites, but must be run separately in other scenarios. */
 export interface ClassMembers {
   readonly each: readonly Hypothesis[];
   /** Narrows the class to a non-empty subset. Its first mutation runs on behalf of the rest. */
@@ -84,8 +101,8 @@ export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
 }
 
 /**
- * The hypotheses to combine when no single one explains a program. Includes transport bugs that may occur inside a program, before
- * it hashes. Omits mutations that duplicate a known bug.
+ * The hypotheses to combine when no single one explains a program. Includes transport bugs that may
+ * occur inside a program, before it hashes. Omits mutations that duplicate a known bug.
  */
 export async function combinableHypotheses(
   lab: Lab,
@@ -107,7 +124,7 @@ export async function combinableHypotheses(
   return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...transportBugs, ...unnamed];
 }
 
-/** Hypotheses for timer constants that an event log suggests, given by the ids of their misreadings. */
+/** Builds hypotheses for the timer constants fitted to an event log, by misreading id. */
 export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise<Hypothesis[]> {
   const runs = await MutationRuns.of(lab);
   return [...new Set(ids)]
@@ -118,7 +135,8 @@ export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise
 function buildHypotheses(runs: MutationRuns, classes: readonly MutationClass[]): Hypotheses {
   const { lab, mutations } = runs;
   const simulation = classes
-    // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
+    // Skip mutations of the code that splits 64-bit numbers into halves, which other programs don't
+    // have. The misreadings cover their arithmetic mistakes.
     .filter(({ number }) => !mutations?.isImplementationDetail(number, "halves"))
     .map((mutationClass) => new SimulationChange(runs, mutations as Mutations, mutationClass))
     .toSorted((a, b) => a.rank - b.rank);
@@ -133,7 +151,6 @@ function buildHypotheses(runs: MutationRuns, classes: readonly MutationClass[]):
   };
 }
 
-/** A known bug, or one mutation. */
 function createHypothesis(
   runs: MutationRuns,
   id: string,
@@ -188,7 +205,8 @@ function layoutHypothesis(runs: MutationRuns, change: ByteChange): Hypothesis {
         sentence,
         where: kind || ALL_FIELDS,
         section: runs.lab.layout_section ?? null,
-        // The dump's table has a row for `history_len`, not for `nodes[].history_len`.
+        // Use the last path segment: the specification's table lists `history_len`, not
+        // `nodes[].history_len`.
         word: kind.split(".").at(-1) as string,
         source: null,
         rule: null,
@@ -285,7 +303,7 @@ class SimulationChange implements Hypothesis {
     return letter === null || letter === letterOf(sha256);
   }
 
-  /** A recorded wrong dump means that the run ends. */
+  /** Whether the run is known to finish, because it has a precomputed wrong dump. */
   private isKnownToEnd({ listed, after }: Scenario): boolean {
     return listed !== null && after === null && this.precomputedOutcome(listed.id) === "d";
   }

@@ -23,7 +23,10 @@ import type { Observer, SendObserver } from "../../labs/parts/events.ts";
 import type { ParameterChange } from "../../labs/parts/parameter_changes.ts";
 import type { TransportBug } from "../transport/transports.ts";
 
-/** A change that makes a program wrong. One run can have several. */
+/**
+ * A change injected into a run. `rules` and `encoding` are known bugs, and `carrying` is a
+ * transport bug.
+ */
 export type InjectedChange =
   | { readonly of: "rules"; readonly bugVariant: BugVariant }
   | { readonly of: "simulation"; readonly number: number }
@@ -34,8 +37,8 @@ export type InjectedChange =
   | { readonly of: "carrying"; readonly transportBug: TransportBug };
 
 /**
- * Limits on the messages and loop iterations (fuel) of a changed run: `factor` times the correct run's count, plus `extra` for small
- * runs. The option `budgetFactor` multiplies them.
+ * Limits on the messages and loop iterations (fuel) of a changed run: `factor` times the correct
+ * run's count, plus `extra` for small runs. The option `budgetFactor` multiplies them.
  */
 const MESSAGE_LIMIT = { factor: 4, extra: 2_000 };
 const FUEL_LIMIT = { factor: 8, extra: 20_000 };
@@ -46,7 +49,10 @@ export const HIGH_BUDGET_FACTOR = 10;
 export const MIN_RUNS = 20;
 
 export interface MutationRunOptions extends RunOptions {
-  /** Multiplies the fuel limit; {@link HIGH_BUDGET_FACTOR} by default. If it is infinite, only the usual limits of a run apply. */
+  /**
+   * Multiplies the fuel limit; {@link HIGH_BUDGET_FACTOR} by default. If it is infinite, only the
+   * usual limits of a run apply.
+   */
   readonly budgetFactor?: number;
   /** Overrides the limit on loop iterations. */
   readonly fuel?: number;
@@ -61,8 +67,8 @@ export function scaledLimits(work: number, budgetFactor: number): MutationRunOpt
 }
 
 /**
- * Options with which a mutation starts without measuring the correct run, which takes several times as long as the run itself. They
- * give the lowest fuel that any measurement could give.
+ * Limits that let a mutation start without measuring the correct run, which takes several times as
+ * long as the run itself. The fuel is the minimum that any measurement could give.
  */
 export function unmeasuredLimits(work: number): MutationRunOptions {
   const fuel = HIGH_BUDGET_FACTOR * FUEL_LIMIT.extra;
@@ -70,17 +76,23 @@ export function unmeasuredLimits(work: number): MutationRunOptions {
 }
 
 const layoutBugsByLab = new WeakMap<Lab, LayoutBugs>();
-/** The mutation sites that each scenario's correct run executes, and its fuel; null if the run is too large. */
+/**
+ * The mutation sites that each scenario's correct run executes, and its fuel; null if the run is
+ * too large.
+ */
 const reaches = new WeakMap<Scenario, MutationCoverage | null>();
 
 /**
- * Simulates a lab with known bugs or mutations applied. An instance keeps every layout that it has combined, which can take
- * megabytes, so each search creates its own.
+ * Simulates a lab with known bugs or mutations applied. An instance keeps every layout that it has
+ * combined, which can take megabytes, so each search creates its own.
  */
 export class MutationRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
-  /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
+  /**
+   * The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when
+   * encodings are first combined.
+   */
   private changesByBug: ReadonlyMap<string, ByteChange> | null = null;
   private readonly layouts = new Map<string, WrongEncoding | null>();
   private readonly changesByLayout = new Map<Layout<never>, readonly ByteChange[]>();
@@ -94,7 +106,7 @@ export class MutationRuns {
     return new MutationRuns(lab, await mutationsOf(lab));
   }
 
-  /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
+  /** Whether the changes alter different things and have compatible layouts. */
   canCombine(parts: readonly InjectedChange[]): boolean {
     const numbers = mutationNumbers(parts);
     if (numbers.length > 1 && this.mutations?.areCompatible(numbers) === false) return false;
@@ -103,7 +115,7 @@ export class MutationRuns {
     return !parts.some(isEncodingChange) || this.encodingOf(parts) !== null;
   }
 
-  /** Starts a run with all the changes applied. The run throws a MutantAborted if it can't continue. */
+  /** Starts a run with all the changes. The run throws a MutantAborted if it can't continue. */
   start(
     parts: readonly InjectedChange[],
     scenario: Scenario,
@@ -134,15 +146,18 @@ export class MutationRuns {
     return part.of !== "simulation" || this.reachOf(scenario)?.mutations.has(part.number) !== false;
   }
 
-  /** Caches which mutation sites a scenario executes. Works in time slices, so that the first mutated run doesn't block. */
+  /**
+   * Caches which mutation sites a scenario executes. Works in time slices, so that the first
+   * mutated run doesn't block.
+   */
   async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
     if (this.mutations === null || reaches.has(scenario)) return;
     reaches.set(scenario, await runInSlices(this.mutations.reachInSlices(scenario), runContext));
   }
 
   /**
-   * The mutations whose code a run with these changes executes before step `until`. No other mutation can have an effect by then.
-   * Null if the lab has no mutations.
+   * The mutations whose code a run with these changes executes before step `until`. No other
+   * mutation can have an effect by then. Null if the lab has no mutations.
    */
   reachedMutations(
     parts: readonly InjectedChange[],
@@ -189,7 +204,10 @@ export class MutationRuns {
     }
   }
 
-  /** The known encoding bug that is equivalent to a layout mutation, or null. If the build stored no table, the first call simulates. */
+  /**
+   * The known encoding bug that is equivalent to a layout mutation, or null. If the build stored no
+   * table, the first call simulates.
+   */
   bugOf(change: ByteChange): Bug | null {
     const { lab, mutations } = this;
     const layoutBugs = layoutBugsByLab.get(lab) ?? mutations?.layoutBugs ?? findLayoutBugs(lab);
@@ -197,7 +215,7 @@ export class MutationRuns {
     return lab.bugs.find((bug) => bug.id === layoutBugs[change.id]) ?? null;
   }
 
-  /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
+  /** Combines the encoding changes in `parts`. Returns null if there are none or they conflict. */
   encodingOf(parts: readonly InjectedChange[]): WrongEncoding | null {
     const encodingChanges = parts.filter(isEncodingChange);
     const [only, second] = encodingChanges;
@@ -214,7 +232,7 @@ export class MutationRuns {
   private makeEncoding(parts: readonly InjectedChange[]): WrongEncoding | null {
     this.changesByBug ??= this.mapBugsToChanges();
     const { changesByBug, lab } = this;
-    // A part with its own layout comes first. The mutations are then applied to it.
+    // Start with a change that supplies a whole layout, and apply the layout mutations on top.
     const rankOf = (part: InjectedChange): number => {
       if (part.of === "encoding") return changesByBug.has(part.bugVariant.bug) ? 1 : 0;
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
@@ -277,7 +295,7 @@ function ownEncoding(part: InjectedChange): WrongEncoding | null {
   return part.of === "encoding" ? part.bugVariant : null;
 }
 
-/** Names what a part changes. Parts with a name in common can't be combined. */
+/** Lists what a change alters. Changes that share a key can't be combined. */
 function conflictKeys(part: InjectedChange): string[] {
   switch (part.of) {
     case "rules":
@@ -368,7 +386,7 @@ class ReencodedRun implements Run {
   }
 }
 
-/** A run whose final dump or whose every state is changed before it is hashed. */
+/** A run with a transport bug, which corrupts the final dump and perhaps every digest's input. */
 class CorruptedRun extends ReencodedRun {
   private readonly transportBug: TransportBug;
   private readonly corrupted = new WeakMap<Uint8Array, Uint8Array>();
@@ -387,7 +405,7 @@ class CorruptedRun extends ReencodedRun {
     return this.transportBug.affectsDigests ? this.corrupt(state) : state;
   }
 
-  /** Returns the same array for the same input, so that it is hashed only once. */
+  /** Corrupts bytes. Returns the same array for the same input, so that it is hashed only once. */
   private corrupt(bytes: Uint8Array): Uint8Array {
     const made = this.corrupted.get(bytes) ?? this.transportBug.corrupt(bytes);
     this.corrupted.set(bytes, made);

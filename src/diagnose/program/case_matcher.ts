@@ -16,12 +16,15 @@ import {
 } from "../hypotheses/mutation_runs.ts";
 import { type CaseEvidence, hasWrongHash } from "./evidence.ts";
 
-/** The hash of a state that the program printed in a scenario. */
+/** A state hash that the program printed. */
 interface Checkpoint {
   readonly step: number;
   readonly of: StateKind;
   readonly sha256: string;
-  /** Whether this is the program's final state. A changed run may end after a different number of steps. */
+  /**
+   * Whether this is the program's final state. If so, it is compared with the end of the simulated
+   * run, however long that is.
+   */
   readonly isEnd?: boolean;
 }
 
@@ -31,17 +34,20 @@ export interface Agreement {
   readonly agreeing: number;
   /** The number of observed states. The hash of all digests counts as one more. */
   readonly total: number;
-  /** The step of the first state that doesn't agree; null if all do. */
+  /** The step of the first mismatch; null if all states match. */
   readonly step: number | null;
 }
 
-/** An agreement with fingerprints of the run's states, so that another run can be abandoned as soon as it differs. */
+/**
+ * An agreement plus fingerprints of the run's states, which let later runs be compared with it
+ * without SHA-256.
+ */
 export interface AgreementProfile extends Agreement {
   /** The {@link fingerprint} of the run's state at each checkpoint. */
   readonly fingerprints: readonly number[];
 }
 
-/** The remaining work, in messages and steps. Written and hashed bytes are converted to that unit. */
+/** The remaining work, in messages and steps. Encoded and hashed bytes are converted to those. */
 export class WorkBudget {
   left: number;
   constructor(left: number) {
@@ -49,12 +55,15 @@ export class WorkBudget {
   }
 }
 
-/** Only a tenth of each state's cost is charged: most states repeat an earlier run's, and aren't written or hashed again. */
+/**
+ * Only a tenth of each state's cost is charged: most states repeat an earlier run's, and aren't
+ * written or hashed again.
+ */
 const STATE_COST_DIVISOR = 10;
 /** The fixed cost of starting a run. */
 const UNITS_PER_RUN = 50;
 
-/** Compares changed runs with the observations of a program in one scenario. */
+/** Tests sets of changes against the program's hashes in one scenario. */
 export class CaseMatcher {
   readonly scenario: Scenario;
   readonly isWrong: boolean;
@@ -89,12 +98,15 @@ export class CaseMatcher {
     this.runContext = context.runContext;
   }
 
-  /** Whether states before the last were seen, so that the first difference can be located. */
+  /** Whether more than one state was observed, so that the first difference can be located. */
   get hasIntermediateStates(): boolean {
     return this.checkpoints.length > 1;
   }
 
-  /** Uses high limits, because a wrong program may send many more messages. Runs that differ are abandoned long before the limit. */
+  /**
+   * Starts a run with high limits, because a wrong program may send many more messages. Runs that
+   * differ are abandoned long before the limit.
+   */
   private start(parts: readonly InjectedChange[]): Run {
     return this.runs.start(parts, this.scenario, scaledLimits(this.work, HIGH_BUDGET_FACTOR));
   }
@@ -106,7 +118,10 @@ export class CaseMatcher {
     return { agreeing, total, step, fingerprints };
   }
 
-  /** Like `profile`, but returns null unless the run matches more states than `base`. Stops at the first mismatch. */
+  /**
+   * Like `profile`, but returns null unless the run matches more states than `base`. Stops at the
+   * first mismatch.
+   */
   improvementOver(
     parts: readonly InjectedChange[],
     base: AgreementProfile,
@@ -122,8 +137,9 @@ export class CaseMatcher {
   }
 
   /**
-   * Returns the `encodings` that, together with `parts`, reproduce the first state that `base` gets wrong. Returns none if `parts`
-   * leave that state as in `base`, because they then contribute nothing.
+   * Returns the `encodings` that, together with `parts`, reproduce the first state that `base` gets
+   * wrong. Returns none if `parts` alone give the same state as `base`, because they then
+   * contribute nothing.
    */
   async matchingEncodings(
     parts: readonly InjectedChange[],
@@ -211,7 +227,10 @@ export class CaseMatcher {
     }
   }
 
-  /** Releases a run and counts its work. `units` is the work of writing and hashing its states. */
+  /**
+   * Releases a run and charges the budget for it. `units` is the cost of encoding and hashing its
+   * states.
+   */
   private async end(run: Run | null, units: number): Promise<void> {
     const work = run === null ? 0 : workOf(run);
     const spent = work + Math.ceil(units / STATE_COST_DIVISOR);
@@ -221,7 +240,7 @@ export class CaseMatcher {
       await this.runContext.pause();
   }
 
-  /** The work of writing and hashing a state. */
+  /** Returns the cost of encoding and hashing a state, and pauses if a pause is due. */
   private async stateCost(state: Uint8Array): Promise<number> {
     const units = unitsOfDump(state.length);
     if (this.runContext?.counter.shouldYieldAfter(Math.ceil(units / STATE_COST_DIVISOR)))
@@ -229,7 +248,7 @@ export class CaseMatcher {
     return units;
   }
 
-  /** Runs up to a checkpoint. Returns false if the run ends before it: changes can make a run shorter. */
+  /** Runs up to a checkpoint. Returns false if the changes make the run end before it. */
   private async advanceTo(run: Run, { step, isEnd }: Checkpoint): Promise<boolean> {
     if (!isEnd && step >= run.steps) return false;
     const until = isEnd ? run.steps : step + 1;

@@ -8,13 +8,16 @@ import { type Predictions, REQUIRED_PREDICTIONS } from "../findings.ts";
 import type { CaseEvidence } from "./evidence.ts";
 import { type Evidence, isDecisive } from "./evidence.ts";
 
-/** Whether a cause that reproduces every state also reproduces the program's events. `unseen` means that they weren't compared. */
+/**
+ * Whether a cause that reproduces every state also reproduces the program's events. `unseen` means
+ * that they weren't compared.
+ */
 export type EventsMatch = "same" | "other" | "unseen";
 
 /** Starts a run with the cause applied; null if the cause has no effect in the scenario. */
 type RunStarter = (scenario: Scenario) => Run | null;
 
-/** Whether a run with the cause gives the events of a case. True if none are known. */
+/** Whether a run with the cause applied reproduces the case's event log, if it has one. */
 export async function reproducesEvents(
   start: RunStarter,
   { scenario, events = null }: CaseEvidence,
@@ -44,7 +47,7 @@ export interface CertaintyInput {
   readonly foretold: Predictions | null;
 }
 
-/** Decides how certain a cause is. Exams and explanations share this function, so they agree. */
+/** Decides how certain a cause is. `exam` and `explain` both use this, so they agree. */
 export function certaintyOf({
   evidence,
   messages,

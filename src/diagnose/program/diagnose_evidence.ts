@@ -25,16 +25,20 @@ import { countPredictions } from "./fresh_scenarios.ts";
 import type { Candidate } from "./outcome.ts";
 import { type Reproduction, type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
 
-/** A diagnosis with the remaining candidates, one for each class. Their predictions are tested in fresh scenarios. */
+/**
+ * A diagnosis plus one candidate per equivalence class, whose predictions can be tested in fresh
+ * scenarios.
+ */
 export interface EvidenceDiagnosis extends Diagnosis {
   readonly candidates: readonly Candidate[];
-  /** Whether the findings also give the program's events. */
+  /** Whether the findings also reproduce the program's events. */
   readonly messages: EventsMatch;
 }
 
 /**
- * Finds known bugs and mutations that explain all evidence about a program. At least one observation must be wrong. A hypothesis
- * that only explains a part isn't a finding, unless the budget ran out before the rest was tested.
+ * Finds known bugs and mutations that explain all evidence about a program. At least one
+ * observation must be wrong. A partial match is only reported if the budget ran out before the rest
+ * was tested.
  */
 export async function diagnoseEvidence(
   all: Evidence,
@@ -89,7 +93,10 @@ export async function diagnoseEvidence(
   };
 }
 
-/** The diagnosis when causes reproduce every state of the program, but not its messages. Only known bugs are reported then. */
+/**
+ * Builds the diagnosis for causes that reproduce every state but not the events. Reports only known
+ * bugs.
+ */
 async function stateOnlyDiagnosis(
   evidence: Evidence,
   classes: readonly EquivalenceClass[],
@@ -144,7 +151,10 @@ function distinguishedBy(evidence: Evidence, classes: readonly EquivalenceClass[
     .filter((id) => !observedIds.has(id));
 }
 
-/** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
+/**
+ * Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios,
+ * events or the whole suite.
+ */
 function chooseNextRun(
   evidence: Evidence,
   classes: readonly EquivalenceClass[],

@@ -5,16 +5,22 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type CourseMarks, courseMarksOfProgram, isBeyondCourse } from "../../labs/parts/course.ts";
 
 /**
- * All observations of one program. A hypothesis must explain all of them: the wrong states, the correct states before them, and the
- * scenarios that the program passes.
+ * All observations of one program. A hypothesis must explain all of them: the wrong states, the
+ * correct states before them, and the scenarios that the program passes.
  */
 export interface Evidence {
   readonly lab: Lab;
   /** One case for each scenario, passed or failed. */
   readonly cases: readonly CaseEvidence[];
-  /** Other runs of the same exam. A cause must give them too, but the cause index lacks them, and they count toward no proof. */
+  /**
+   * Extra runs that a cause must also reproduce. They aren't looked up in the cause index, and
+   * don't count towards a proof.
+   */
   readonly further?: readonly CaseEvidence[] | undefined;
-  /** Timer constants fitted to the program's event logs, as ids of misreadings. Hashes can confirm such values, but not reveal them. */
+  /**
+   * The ids of misreadings with timer constants fitted to the program's event logs. Hashes can
+   * confirm such constants, but not reveal them.
+   */
   readonly timer_fits?: readonly string[] | undefined;
 }
 
@@ -25,11 +31,11 @@ export interface CaseEvidence {
   readonly final: ObservedHash | null;
   /** The hash of the whole output of --digests; null if unknown, or if `states` has its lines. */
   readonly digestsHash: ObservedDigests | null;
-  /** Single states, sorted by step. */
+  /** The hashes of individual states, sorted by step. */
   readonly states: readonly ObservedState[];
-  /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
+  /** The SHA-256 of the normalised --events output, correct or not, if known. */
   readonly events?: string | null;
-  /** Whether Assay made this run to find a wrong step, so that it is no case of the exam. */
+  /** Set if this isn't an exam case, but a shortened run made to find the first wrong step. */
   readonly isShorterRun?: true;
 }
 
@@ -41,7 +47,7 @@ export interface ObservedHash {
 
 export interface ObservedDigests {
   readonly sha256: string;
-  /** Null if they weren't compared with the correct run, because the final dump already shows that the case is wrong. */
+  /** Null if the comparison was skipped, because the final dump is already wrong. */
   readonly agrees: boolean | null;
 }
 
@@ -50,7 +56,7 @@ export interface ObservedState extends ObservedHash {
   readonly of: StateKind;
 }
 
-/** How a program's final dumps stand to the course. */
+/** Marks a program whose wrong final dumps could all be due to the course's rules. */
 export function courseMarksOf({ lab, cases }: Evidence): CourseMarks {
   if (cases.some(endsWrongAfterHeal)) return {};
   const results = cases.flatMap(({ scenario, final }) =>
@@ -65,13 +71,13 @@ export function courseMarksOf({ lab, cases }: Evidence): CourseMarks {
   return courseMarksOfProgram(lab, results);
 }
 
-/** The course fixes the final states of all replicas in a run that heals. */
+/** Whether the last state after a heal is wrong. The course specifies it for every replica. */
 function endsWrongAfterHeal({ scenario, states }: CaseEvidence): boolean {
   const last = states.at(-1);
   return last?.step === scenario.steps - 1 && !last.agrees && healBefore(scenario) !== null;
 }
 
-/** A case of which only hashes are known: that of the final dump, and perhaps that of the digests. */
+/** Builds a case from the final dump's hash and, optionally, the hash of all digests. */
 export function caseEvidence(
   scenario: Scenario,
   sha256: string,
@@ -81,27 +87,25 @@ export function caseEvidence(
   return { scenario, final: { sha256, agrees }, digestsHash, states: [] };
 }
 
-/** Whether any hash of the case is wrong. */
 export function hasWrongHash({ final, digestsHash, states }: CaseEvidence): boolean {
   return (
     final?.agrees === false || digestsHash?.agrees === false || states.some(({ agrees }) => !agrees)
   );
 }
 
-/** Whether the state after every step is known. */
+/** Whether the evidence covers the state after every step. */
 export function hasAllStates({ scenario, digestsHash, states }: CaseEvidence): boolean {
   if (digestsHash !== null) return true;
   const steps = new Set(states.flatMap(({ step, of }) => (of === "digest" ? [step] : [])));
   return scenario.steps > 0 && steps.size === scenario.steps;
 }
 
-/** The amount of evidence, in numbers. */
 export interface EvidenceExtent {
   readonly scenarios: number;
   readonly wrong_scenarios: number;
-  /** Scenarios with all states known. */
+  /** The number of scenarios in which every state is known. */
   readonly whole: number;
-  /** The number of single states. */
+  /** The number of individually hashed states. */
   readonly states: number;
   readonly wrong_states: number;
 }
@@ -141,9 +145,10 @@ export function isFullyObserved(testCase: CaseEvidence): boolean {
 }
 
 /**
- * Whether the evidence is complete enough to prove a bug: all scenarios of the lab's suites were run, and all states and events of
- * all runs are known. Final dumps alone prove nothing, because runs recover, and many bugs end in the same bytes. States alone prove
- * nothing either, because two bugs may give the same states and other messages.
+ * Whether the evidence is complete enough to prove a bug: every scenario in the lab's suites was
+ * run, and all states and events are known. Final dumps aren't enough, because runs recover and
+ * many bugs end in the same bytes. Nor are states, because two bugs may differ only in their
+ * messages.
  */
 export function isDecisive(evidence: Evidence): boolean {
   return coversAllSuites(evidence) && evidence.cases.every(isFullyObserved);

@@ -8,14 +8,20 @@ import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
 
-/** A program with several mistakes often shows only the first of them in its shortest failing runs. */
+/**
+ * Finds the first of several bugs in a program. It is often the only one that affects the shortest
+ * failing runs.
+ */
 
-/** A short run has few possible outcomes, so many bugs fit one by chance. */
+/**
+ * A bug must explain failures with this many seeds, because many bugs match a single short run by
+ * chance.
+ */
 const MIN_FAILING_SEEDS = 3;
 
 /**
- * Finds the known bugs that give the most runs, from the shortest on, and adds them to a diagnosis without findings. Longer runs
- * differ from theirs, so they are at most a part of the cause.
+ * For a diagnosis without findings, adds the known bugs that reproduce the most runs, counting from
+ * the shortest. They don't reproduce the longer runs, so they are at most part of the cause.
  */
 export async function withFirstBug<D extends Diagnosis>(
   diagnosis: D,
@@ -56,7 +62,7 @@ export async function withFirstBug<D extends Diagnosis>(
 }
 
 class PrefixSearch {
-  /** The shortest first. Among equals, failing runs come first, because they refute most bugs. */
+  /** All runs, shortest first. In a tie, failing runs come first, because they refute most bugs. */
   private readonly all: readonly CaseEvidence[];
   private readonly matchers = new Map<CaseEvidence, CaseMatcher>();
   private readonly budget = new WorkBudget(LIMITS.changed_work);
@@ -76,7 +82,10 @@ class PrefixSearch {
     return this.budget.left <= 0;
   }
 
-  /** All runs that are shorter than the shortest that the hypothesis doesn't give; none if they don't include a failing one. */
+  /**
+   * Returns the runs that are shorter than the first one that the hypothesis doesn't reproduce, or
+   * none if they include no failure.
+   */
   async runsGivenBy(hypothesis: Hypothesis): Promise<readonly CaseEvidence[]> {
     const first = this.all.find(hasWrongHash);
     if (first === undefined || !(await this.gives(hypothesis, first))) return [];
@@ -85,7 +94,8 @@ class PrefixSearch {
       const shorter = this.all.filter(({ scenario }) => scenario.steps < run.scenario.steps);
       return shorter.includes(first) ? shorter : [];
     }
-    // It gives every run, so the diagnosis has refuted it by other evidence, such as events.
+    // The hypothesis reproduces every run, so the diagnosis rejected it on other evidence, such as
+    // events.
     return [];
   }
 

@@ -12,24 +12,34 @@ import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 
 /** The maximum number of scenarios to draw for a candidate. */
 const MAX_DRAWS = 12_000;
-/** How many random scenarios are simulated for ranking. The maximum applies if the candidate fails too few. */
+/**
+ * How many random scenarios are simulated for ranking. The maximum applies if the candidate fails
+ * too few.
+ */
 const MIN_SCORED = 250;
 const MAX_SCORED = 1_000;
-/** Drawing this many scenarios takes up to 20 ms, because some labs run a cluster to find its leader. */
+/**
+ * Drawing this many scenarios takes up to 20 ms, because some labs run a cluster to find its
+ * leader.
+ */
 const DRAWS_PER_SLICE = 25;
-/** The scenarios should distinguish the candidate from up to this many similar mutations. */
+/** Scenarios should distinguish the candidate from this many similar mutations (its rivals). */
 const MAX_RIVALS = 3;
-/** How many rivals may be equivalent to the candidate in all suites. */
+/** At most this many rivals are taken from the candidate's own equivalence class. */
 const MAX_EQUIVALENT_RIVALS = 2;
-/** Runs are compared by a sample of their states. Their size is limited, because a chosen scenario's states are hashed several times. */
+/**
+ * Runs are compared by every 32nd state. Runs with large states are skipped, because a chosen
+ * scenario's states are hashed several times.
+ */
 const STATE_SAMPLING = { every: 32, max_bytes: LIMITS.fresh_bytes };
-/** The maximum number of steps and messages of a chosen scenario. A fast program needs some milliseconds for it. */
+/** The step and message limits for a chosen scenario. A fast program runs that in milliseconds. */
 const MAX_STEPS = 4_000;
 const MAX_MESSAGES = 30_000;
 
 /**
- * Draws scenarios for a candidate. They only depend on the candidate, so nobody can choose them, and they needn't be stored. Half of them
- * are failed scenarios with another seed and perhaps other sizes or faults; the others are random. Yields null when it is time to pause.
+ * Draws test scenarios, seeded by the candidate so that they can't be cherry-picked and needn't be
+ * stored. Three in four vary a failed scenario; the rest are random. Yields null when it is time to
+ * pause.
  */
 function* drawScenarios(
   { lab, cases }: Evidence,
@@ -55,7 +65,7 @@ function* drawScenarios(
   }
 }
 
-/** Varies a scenario: another seed, and usually another change. */
+/** Varies a scenario: always its seed, and half the time other parameters too. */
 function varyScenario(
   lab: Lab,
   { query }: Scenario,
@@ -80,7 +90,7 @@ function isNumber({ type }: Parameter<unknown>): boolean {
   return type.minimum !== undefined;
 }
 
-/** A similar number: one more or less, or a difference of up to one half. */
+/** Draws a number that differs by 1, or by up to 50%. */
 function drawNearbyNumber(text: string, draws: Draws): string {
   const value = Number(text);
   const half = Math.floor(value / 2);
@@ -95,7 +105,10 @@ function hashOf(text: string): number {
   return hash;
 }
 
-/** Counts the observations that a candidate has predicted. */
+/**
+ * Counts the runs in the evidence whose scenarios were drawn to test this candidate, and how many
+ * of those failed.
+ */
 export async function countPredictions(
   evidence: Evidence,
   candidate: Candidate,
@@ -125,13 +138,14 @@ export interface FreshOptions {
   readonly runContext?: RunContext | undefined;
   /** The maximum number of steps to simulate when choosing scenarios. */
   readonly work?: number | undefined;
-  /** The flags of scenarios that were already run without a result. */
+  /** The flags of scenarios to skip, because they were already requested. */
   readonly asked?: ReadonlySet<string>;
 }
 
 /**
- * Chooses scenarios that test the first candidate's predictions. In half of them it predicts a wrong run. Prefers scenarios in which
- * similar mutations behave differently, because they would reveal that the program has such a mutation instead.
+ * Chooses scenarios that test the first candidate's predictions, aiming for half in which it
+ * predicts a failure. Prefers scenarios in which similar mutations behave differently, which would
+ * reveal that the program has one of those instead.
  */
 export async function freshScenarios(
   evidence: Evidence,
@@ -141,7 +155,7 @@ export async function freshScenarios(
 ): Promise<readonly Scenario[]> {
   const [first, ...others] = candidates;
   if (first === undefined) return [];
-  // If the bug only shows in long runs, these short scenarios wouldn't show it.
+  // Give up if the bug only shows in runs longer than any fresh scenario.
   const failing = evidence.cases.filter(hasWrongHash);
   if (failing.every(({ scenario }) => scenario.steps > MAX_STEPS)) return [];
   const predicted = await countPredictions(evidence, first, runContext);
@@ -195,11 +209,11 @@ interface DrawnScenario {
   readonly scenario: Scenario;
   /** Whether the candidate predicts a wrong run. */
   readonly isWrong: boolean;
-  /** A bit for each rival that behaves differently. The most similar one has the highest bit. */
+  /** A bit for each rival that behaves differently. The most similar rival has the highest bit. */
   readonly apart: number;
 }
 
-/** The changes that are equivalent or similar to a candidate in the suites, the most similar first. */
+/** Lists the mutations that behave most like a candidate in the suites, closest first. */
 async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
   const [hypothesis, second] = candidate;
   if (hypothesis === undefined || second !== undefined) return [];

@@ -5,10 +5,13 @@ import type { Run } from "../../labs/lab.ts";
 import { INSTRUMENTED_SLOWDOWN, MutantAborted } from "../../labs/mutations/run.ts";
 import type { Hypothesis } from "../hypotheses/hypotheses.ts";
 
-/** The changes that a program may have: one, or several that only together explain the observations. Empty for the correct program. */
+/**
+ * The changes that a program is suspected to have: one, or several that only work together. Empty
+ * for a correct program.
+ */
 export type Candidate = readonly Hypothesis[];
 
-/** Names a candidate, whatever the order of its changes. */
+/** Builds a key for a candidate that is independent of the order of its changes. */
 export function candidateKey(candidate: Candidate): string {
   return candidate
     .map(({ id }) => id)
@@ -19,12 +22,13 @@ export function candidateKey(candidate: Candidate): string {
 interface StateSampling {
   /** The number of steps between hashed states. */
   readonly every: number;
-  /** Limit for the bytes of all states together, estimated from the hashed ones. */
+  /** The limit on the total size of all states, as extrapolated from the sampled ones. */
   readonly max_bytes?: number;
 }
 
 /**
- * A hash of a run's states. Different hashes mean different runs. Null if the run exceeds a limit or never ends.
+ * Hashes a sample of a run's states and its final dump. Returns -1 if the run crashes, and null if
+ * it exceeds a limit or never ends.
  */
 export function* hashRun(
   start: () => Run,

@@ -10,16 +10,17 @@ import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evi
 import { workOfCorrectRun } from "./reproduction.ts";
 
 /**
- * A program from the course shares only the published hashes with Assay. In any other run its own rules may refute the true cause, so
- * here only those hashes decide.
+ * Diagnoses a program by its published hashes alone. A program based on the course needn't match
+ * Assay in other scenarios, so those could rule out the true cause.
  */
 
-/** Fewer wrong hashes fit some bug by chance, if others needn't fit. */
+/** A partial match must reproduce this many wrong hashes. Fewer could match by chance. */
 const MIN_HASHES_IN_PART = 3;
 
 /**
- * Weighs the diagnosis of all runs against the published hashes. A cause of all runs stays. Otherwise the cause of the published
- * hashes takes its place, and then a known bug that gives most of them. `exam` has only the exam's own cases.
+ * Keeps a diagnosis that explains all runs. Otherwise falls back to a cause of the published
+ * hashes, or else to a known bug that reproduces most of them. `exam` has only the exam's own
+ * cases.
  */
 export async function weighPublishedHashes(
   diagnosis: Diagnosis,
@@ -31,7 +32,8 @@ export async function weighPublishedHashes(
   const wrong = cases.filter(hasWrongHash);
   if (wrong.length === 0) return diagnosis;
   const isWholeExam = cases.length === all.length;
-  // One final state has few possible values. For example, any mutation that elects another leader may give it.
+  // Distrust a mutation if only one hash is wrong. For example, any mutation that elects another
+  // leader may reproduce that hash.
   const isByChance = (finding: Finding) => wrong.length === 1 && isMutationOfProtocol(finding);
   const weighed = (unweighed: Diagnosis): Diagnosis => ({
     ...unweighed,
@@ -57,7 +59,8 @@ export async function weighPublishedHashes(
   }
   const partial = await findBugsInPart(published, runContext);
   if (partial.length > 0) return { ...diagnosis, findings: partial };
-  // The details name a mutation that only other runs have refuted, so "not found" would be false.
+  // Keep a weak match of the published hashes. The detailed report shows it, so "not found" would
+  // be false.
   return isWholeExam && publishedDiagnosis && diagnosis.findings.length === 0
     ? weighed(publishedDiagnosis)
     : ofAllRuns;
@@ -67,7 +70,7 @@ function isMutationOfProtocol({ bugs, changes }: Finding): boolean {
   return bugs.length === 0 && changes[0]?.of !== "layout";
 }
 
-/** A finding that gives the published hashes of `cases`, except those of `missed`. */
+/** Marks a finding as reproducing the published hashes in `cases`, except for `missed`. */
 function asPartial(
   finding: Omit<Finding, "certainty" | "support">,
   cases: readonly CaseEvidence[],
@@ -82,7 +85,10 @@ function asPartial(
   return { ...finding, certainty: "consistent", support };
 }
 
-/** The known bugs that give every correct hash and the most wrong ones, if that is more than half of them. */
+/**
+ * Finds the known bugs that reproduce every correct hash and the most wrong ones, which must be
+ * more than half.
+ */
 async function findBugsInPart(
   { lab, cases }: Evidence,
   runContext: RunContext | undefined,

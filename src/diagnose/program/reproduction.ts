@@ -1,3 +1,14 @@
+/**
+ * The search for a single cause: finds the hypotheses (known bugs and mutations) that reproduce all
+ * of a program's hashes.
+ *
+ * Each hypothesis is first checked against the cause index and its precomputed outcomes, which need
+ * no run. Survivors are simulated case by case until the first mismatch, starting with a cheap
+ * failing case, which rules out most of them. Hypotheses that match every state are then filtered
+ * by the event logs and by any extra runs. If the budget runs out, the result says what was
+ * skipped.
+ */
+
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { StateKind } from "../../labs/digests/search.ts";
@@ -27,21 +38,23 @@ export interface Reproduction {
   /** The numbers of known bugs and mutations that were tried. */
   readonly tried: { readonly bugs: number; readonly changes: number };
   readonly left_out: readonly SkippedSearch[];
-  /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `reproducing`. */
+  /**
+   * `other` if the hypotheses reproduce every state but not the events. They then stay in
+   * `reproducing`.
+   */
   readonly messages: EventsMatch;
-  /** Whether mutations were only compared by their final dumps, although the evidence has digests. */
+  /** Whether mutations were only compared by final dumps, although digests are known. */
   readonly hasUncheckedDigests?: boolean;
 }
 
 /** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
 const workByScenario = new WeakMap<Scenario, number>();
 
-/** Caches the work of a correct run that the caller has finished, so that it needn't be simulated again. */
+/** Caches the work of a correct run that the caller has finished, to avoid a rerun. */
 export function cacheWorkOfCorrectRun(scenario: Scenario, work: number): void {
   if (scenario.after === null) workByScenario.set(scenario, work);
 }
 
-/** The work of the correct run of a scenario. */
 export async function workOfCorrectRun(
   scenario: Scenario,
   runContext: RunContext | undefined,
@@ -56,43 +69,51 @@ export async function workOfCorrectRun(
   return work;
 }
 
-/** The cost multiplier for a run that must hash every state, because only the hash of all digests is known to be wrong. */
+/**
+ * The cost multiplier for a run that must hash every state, because only the hash of all digests is
+ * known to be wrong.
+ */
 const HASHING_COST_FACTOR = 8;
 
 /** The cost multiplier for a run whose events are formatted and hashed. */
 const EVENTS_COST_FACTOR = 4;
 
-/** In this many fresh scenarios, an alias is compared in every state and event. Those that tell causes apart are run first. */
+/**
+ * An alias (a mutation equivalent to a confirmed bug) is compared in full in only this many fresh
+ * scenarios. The most discriminating ones are run first.
+ */
 const FULL_ALIAS_CHECKS = 20;
 
-/** The fixed cost of a run: it has to be prepared, and may fail late in a step that isn't counted. */
+/** The fixed cost of a run: its setup, and a final step that may abort without being counted. */
 export const UNITS_PER_RUN = 500;
 
 export interface ReproductionOptions {
   readonly runContext?: RunContext | undefined;
   /** Messages and steps that may be simulated; LIMITS.changed_work by default. */
   readonly work?: number;
-  /** Bytes that may be written and hashed; LIMITS.changed_bytes by default. */
   readonly bytes?: number;
   /** The results of earlier calls. Evidence only grows, so most cases needn't run again. */
   readonly memory?: ReproductionCache | undefined;
-  /** The hypotheses that the cause index leaves: see `lookUpSuite`. No other is run. */
+  /** The hypotheses that the cause index hasn't ruled out (see `lookUpSuite`). */
   readonly indexed?: readonly Hypothesis[] | null;
 }
 
 /** Caches whether a hypothesis reproduces a case, by case and hypothesis. */
 export type ReproductionCache = WeakMap<CaseEvidence, Map<string, CachedMatch>>;
 
-/** The result of a comparison, and what it has cost. */
+/** The result and cost of a comparison. */
 interface CachedMatch {
   readonly matches: boolean;
   readonly work: number;
   readonly bytes: number;
-  /** False for an inherited result, which is charged once like a new run. So the cache never changes how far a budget reaches. */
+  /**
+   * False for a result copied by {@link inheritMatches}. It is charged once, like a new run, so
+   * that inheriting it doesn't stretch the budget.
+   */
   readonly isCharged: boolean;
 }
 
-/** Keeps the results for a case that was run again, if that run has only added its events. */
+/** Copies the cached results to a rerun of the same case, if the rerun only added events. */
 export function inheritMatches(
   memory: ReproductionCache | undefined,
   earlier: CaseEvidence,
@@ -111,7 +132,6 @@ export function inheritMatches(
   );
 }
 
-/** A case of the evidence, and the work of its correct run. */
 interface CostedCase {
   readonly caseEvidence: CaseEvidence;
   readonly work: number;
@@ -128,7 +148,10 @@ export async function reproduceEvidence(
   return new Reproducer(evidence, options).narrowByFurtherRuns(reproduction);
 }
 
-/** The answer of the cause index alone; null if runs can improve it. The index lacks the digests of mutations. */
+/**
+ * Answers from the cause index alone. Returns null if simulating could improve the result, for
+ * example because the index has no digests for mutations.
+ */
 async function reproduceByIndex(
   evidence: Evidence,
   { indexed, runContext }: ReproductionOptions,
@@ -159,7 +182,8 @@ async function reproduceByIndex(
   } as const;
   if (certain.length === fitting.length && !evidence.timer_fits?.length) return answer;
   if (runContext?.diagnosis_work === undefined) return null;
-  // Without a wrong final dump, only a mutation's recorded outcomes speak for it. That makes it a rival, but no cause by itself.
+  // If no final dump is wrong, only precomputed outcomes support a mutation. Keep it as a rival to
+  // a known bug, but not as a cause by itself.
   const hasWrongDump = cases.some(({ final }) => final?.agrees === false);
   const isRival = (hypothesis: Hypothesis) =>
     known.size > 0 && (certain.includes(hypothesis) || hypothesis.part.of === "simulation");
@@ -171,7 +195,7 @@ async function reproduceByIndex(
   };
 }
 
-/** With a small budget nothing is tried, because it takes hundreds of runs. */
+/** The result on a reduced budget, which can't afford the hundreds of runs that a search takes. */
 const NOT_TRIED: Omit<Reproduction, "on"> = {
   reproducing: [],
   tried: { bugs: 0, changes: 0 },
@@ -179,7 +203,7 @@ const NOT_TRIED: Omit<Reproduction, "on"> = {
   left_out: [{ what: "every-hypothesis", why: "small-budget" }],
 };
 
-/** A hypothesis and the number of cases that it reproduced before the work was spent. */
+/** A hypothesis, and how many cases it reproduced before the budget ran out. */
 interface HypothesisMatch {
   readonly hypothesis: Hypothesis;
   readonly cases: number;
@@ -192,9 +216,12 @@ class Reproducer {
   private bytes: number;
   private readonly leftOut: SkippedSearch[] = [];
   private readonly memory: ReproductionCache;
-  /** The known bugs that reproduce all states and events. A mutation that does the same in all suites is an alias, not a rival. */
+  /**
+   * The known bugs that reproduce all states and events. A mutation that is equivalent to one of
+   * them in all suites is its alias.
+   */
   private readonly confirmedBugs = new Set<Bug>();
-  /** The cases in which an alias only has to give the final dump. */
+  /** The cases in which an alias is only compared by its final dump. */
   private readonly skimmed: ReadonlySet<CaseEvidence>;
 
   constructor(evidence: Evidence, { runContext, work, bytes, memory }: ReproductionOptions) {
@@ -222,7 +249,7 @@ class Reproducer {
     );
     let on = this.evidence;
     const suites = cases.filter(({ caseEvidence }) => caseEvidence.scenario.listed !== null).length;
-    // Most hypotheses are run only on the first case, the cheapest wrong one.
+    // Estimate the cost from the first case, because most hypotheses run on no other.
     const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
     for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
@@ -238,7 +265,8 @@ class Reproducer {
       const isSpent = matching !== null && matching.cases < cases.length;
       if (isSpent) {
         this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });
-        // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
+        // The budget is spent. If nothing else was found, report a hypothesis that reproduced at
+        // least half of the suites' cases.
         const matchesFailedCase = cases
           .slice(0, matching.cases)
           .some(({ caseEvidence }) => hasWrongHash(caseEvidence));
@@ -257,7 +285,8 @@ class Reproducer {
       if (matching !== null) await this.confirmKnownBug(hypothesis, cases);
     }
     const byEvents = await this.filterByEvents(reproducing, cases);
-    // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
+    // Drop the fitted timer constants if another hypothesis also matches all suites, because they
+    // are then the same cause.
     const listed = byEvents.reproducing.filter((hypothesis) => !timers.includes(hypothesis));
     return {
       ...byEvents,
@@ -268,7 +297,10 @@ class Reproducer {
     };
   }
 
-  /** Drops the hypotheses that a further run refutes. If the budget doesn't suffice, the result doesn't claim those runs. */
+  /**
+   * Drops the hypotheses that `evidence.further` refutes. If the budget can't cover those runs,
+   * removes them from the result's evidence instead.
+   */
   async narrowByFurtherRuns(reproduction: Reproduction): Promise<Reproduction> {
     const { further = [] } = this.evidence;
     if (further.length === 0 || reproduction.reproducing.length === 0) return reproduction;
@@ -280,7 +312,8 @@ class Reproducer {
     let isSpent = false;
     for (const hypothesis of reproduction.reproducing) {
       const { changes, bugs } = hypothesis;
-      // A mutation that equals a known bug in all suites is only listed beside that bug.
+      // Keep a confirmed bug's equivalent mutations without running them. They are only listed
+      // beside that bug.
       if (changes > 0 && bugs.some((bug) => confirmed.has(bug))) {
         reproducing.push(hypothesis);
         continue;
@@ -294,7 +327,7 @@ class Reproducer {
     return { ...reproduction, reproducing, ...(isSpent && { on }) };
   }
 
-  /** Records a known bug that reproduces all states, if it gives the events too. */
+  /** Adds a known bug that matched all states to `confirmedBugs`, if it matches the events too. */
   private async confirmKnownBug(
     hypothesis: Hypothesis,
     cases: readonly CostedCase[],
@@ -310,8 +343,8 @@ class Reproducer {
   }
 
   /**
-   * Keeps the hypotheses that also reproduce the program's events, or all of them if none does. If the budget runs out, unchecked
-   * hypotheses stay, and `messages` is "unseen".
+   * Keeps the hypotheses that also reproduce the program's events, or all of them if none does. If
+   * the budget runs out, unchecked hypotheses stay, and `messages` is "unseen".
    */
   private async filterByEvents(
     reproducing: readonly Hypothesis[],
@@ -325,7 +358,8 @@ class Reproducer {
     for (const hypothesis of reproducing) {
       const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
       const remaining: Hypothesis[] = [];
-      // One member must give the events of all runs. To save time, the others are only compared in the wrong runs.
+      // One mutation in the class must reproduce the events of all runs. To save time, compare the
+      // others only in failing runs.
       for (const member of each) {
         const hasSameEvents = await this.matchesEvents(
           member,
@@ -342,7 +376,7 @@ class Reproducer {
     return { reproducing: matching, messages: isSpent ? "unseen" : "same" };
   }
 
-  /** Null if the budget is spent before all cases have been compared. */
+  /** Whether a hypothesis reproduces the events of all `cases`; null if the budget runs out. */
   private async matchesEvents(
     hypothesis: Hypothesis,
     cases: readonly CostedCase[],
@@ -386,8 +420,9 @@ class Reproducer {
   }
 
   /**
-   * Sorts the cases. Listed scenarios come first, because there one run covers a whole class of mutations. Failed cases precede
-   * passed ones, and cheap cases precede expensive ones, because the first case rules out most hypotheses.
+   * Sorts the cases for testing. Suite scenarios come first, because there one run covers a whole
+   * class of mutations. Then failed cases precede passed ones, and cheap cases precede expensive
+   * ones, because the first case rules out most hypotheses.
    */
   private async sortCases(all: readonly CaseEvidence[]): Promise<CostedCase[]> {
     const cases: CostedCase[] = [];
@@ -411,7 +446,10 @@ class Reproducer {
     return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
   }
 
-  /** Narrows a hypothesis to the mutations that reproduce every case that the budget allows; null if none does. */
+  /**
+   * Narrows a hypothesis to the mutations that reproduce every case that the budget allows; null if
+   * none does.
+   */
   private async matchAllCases(
     hypothesis: Hypothesis,
     cases: readonly CostedCase[],
@@ -420,7 +458,8 @@ class Reproducer {
     if (cases.some(({ caseEvidence }) => isContradicted(hypothesis, caseEvidence))) return null;
     let remaining = hypothesis;
     for (const [index, costedCase] of cases.entries()) {
-      // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
+      // Run a class's mutations separately unless precomputed outcomes show that they're
+      // equivalent.
       const { listed } = costedCase.caseEvidence.scenario;
       const isPrecomputed = listed !== null && remaining.precomputedOutcome(listed.id) !== null;
       const members = isPrecomputed ? undefined : remaining.members;
@@ -449,13 +488,14 @@ class Reproducer {
     return { hypothesis: remaining, cases: cases.length };
   }
 
-  /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
+  /** Compares the first wrong state, and only if that matches, reruns to compare everything. */
   private async matchesCase(
     hypothesis: Hypothesis,
     { caseEvidence, work }: CostedCase,
     budgetFactor: number,
   ): Promise<boolean> {
-    // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
+    // Skip the quick check outside the suites: those cases come late, when hypotheses nearly always
+    // match.
     const isLikely = budgetFactor === HIGH_BUDGET_FACTOR && caseEvidence.scenario.listed === null;
     if (isLikely) {
       const matches = (options: MutationRunOptions) =>
@@ -471,8 +511,9 @@ class Reproducer {
   }
 
   /**
-   * Makes a comparison that will probably succeed, with a larger budget. A mutation that gives a wrong run was reached and had enough
-   * fuel, so it first runs without a measurement. If that fails, only the second run counts and is charged.
+   * Runs a comparison that will probably succeed. For a mutation in a failing case outside the
+   * suites, first skips measuring the correct run, since a match proves that the mutated code ran
+   * and had enough fuel. If that attempt fails, refunds it and retries with measured limits.
    */
   private async matchesLikely(
     hypothesis: Hypothesis,
@@ -561,7 +602,7 @@ function isContradicted(hypothesis: Hypothesis, caseEvidence: CaseEvidence): boo
   if (digestsHash?.agrees === true) return true;
   if (final === null || after !== null) return false;
   if (final.agrees || known !== "d") return final.agrees === (known === "d");
-  // The recorded hashes are of runs that write only the final dump.
+  // Only use the precomputed hash if the case, like the recorded run, has just a final dump.
   const isAlone = states.length === 0 && digestsHash === null;
   return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
 }
@@ -574,7 +615,10 @@ function onlyFinal(caseEvidence: CaseEvidence): CaseEvidence {
   return { ...caseEvidence, digestsHash: null, states: [] };
 }
 
-/** The first wrong state of a case and the correct one before it; null if no state is wrong. */
+/**
+ * Reduces a case to its first wrong state and the state before, or to its wrong final dump. Returns
+ * null if it has neither.
+ */
 function firstWrong(caseEvidence: CaseEvidence): CaseEvidence | null {
   const { states, final } = caseEvidence;
   const at = states.findIndex(({ agrees }) => !agrees);

@@ -1,3 +1,16 @@
+/**
+ * The search for several causes: a best-first search for up to three changes that together
+ * reproduce a program's hashes.
+ *
+ * It starts from the empty set. To expand a set, it adds each hypothesis in turn, and keeps the new
+ * sets that match more states before their first mismatch. Sets are scored on a small sample of
+ * failing cases, and the best is expanded next. A set that reproduces the sample is checked against
+ * all cases. Only minimal sets are reported.
+ *
+ * It misses two changes that only help together, unless one is an encoding change; three changes
+ * that all affect the first state; and two mutations of the same code.
+ */
+
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -16,12 +29,12 @@ import { countPredictions } from "./fresh_scenarios.ts";
 import { type Candidate, candidateKey } from "./outcome.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
 
-/** Changes that together reproduce every state that was seen. Each of them is needed. */
+/** A minimal set of changes that together reproduce every observed state. */
 export interface FoundSet {
-  /** `consistent` if they give other events than the program. */
+  /** `consistent` if the set doesn't reproduce the program's events. */
   readonly certainty: Certainty;
   readonly foretold: Predictions;
-  /** One hypothesis for each change. It may stand for several changes that no suite tells apart. */
+  /** One hypothesis per change. Each may represent several equivalent mutations. */
   readonly members: Candidate;
 }
 
@@ -44,9 +57,9 @@ export interface SetSearchResult {
   /** Null if a set was found, or if the best one reproduces no failing scenario. */
   readonly closest: ClosestSet | null;
   readonly tried: {
-    /** The number of sets that were run, including sets of one. */
+    /** The number of sets that were run, including single changes. */
     readonly sets: number;
-    /** The number of sets that matched more states than without their last change. */
+    /** The number of sets that matched more states than the set that they extend. */
     readonly accepted: number;
   };
   readonly left_out: readonly SkippedSearch[];
@@ -58,31 +71,25 @@ export interface SetSearchOptions {
   readonly work?: number | undefined;
   /** Polled during the search. If it returns true, the search stops with its results so far. */
   readonly isOver?: (() => boolean) | undefined;
-  /** Mutations that weren't tried alone. One of them might explain everything. */
+  /**
+   * What the search for a single cause skipped. It rules out a proof, because one skipped mutation
+   * might explain everything.
+   */
   readonly untried?: readonly SkippedSearch[];
 }
 
-/** The maximum number of changes in a set. */
 const MAX_SET_SIZE = 3;
 /** The number of failing scenarios in which every set is run and scored. */
 const SAMPLE_SIZE = 5;
 /** The number of sampled scenarios in which a set is extended by every mutation. */
 const CASES_PER_EXPANSION = 2;
-/** Shorter runs rank last, because a wrong set can match them by chance. */
+/** Scenarios with fewer steps rank last, because a wrong set can match them by chance. */
 const MIN_INFORMATIVE_STEPS = 8;
 
-/** Whether a scenario is long enough to tell sets apart. */
 export function isInformative({ steps }: Scenario): boolean {
   return steps >= MIN_INFORMATIVE_STEPS;
 }
 
-/**
- * Searches for changes that together reproduce all observations of a wrong program. It starts with no change, adds every mutation in
- * turn, and accepts the sets with which more states agree. The sets that agree longest are extended first.
- *
- * It misses two changes that only help together, unless one of them is in the encoding; three changes that all show in the first
- * state; and two changes of the same place in the source.
- */
 export async function searchChangeSets(
   evidence: Evidence,
   options: SetSearchOptions = {},
@@ -92,7 +99,6 @@ export async function searchChangeSets(
   return new SetSearch(evidence, singles, runs, options).run();
 }
 
-/** A set of changes and how far it agrees with the observations. */
 interface SearchNode {
   readonly members: Candidate;
   readonly parts: readonly InjectedChange[];
@@ -202,7 +208,7 @@ class SetSearch {
     for (const caseEvidence of allRunsOf(this.evidence)) {
       const work = await this.workOf(caseEvidence);
       const matcher = new CaseMatcher(caseEvidence, work, { runs, budget, runContext });
-      // Further runs have only a final hash, so they check a set but don't guide the search.
+      // Rank passed cases and extra runs last: they can check a set, but don't guide the search.
       if (!matcher.isWrong || !this.evidence.cases.includes(caseEvidence)) {
         made.push({ matcher, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
@@ -215,8 +221,8 @@ class SetSearch {
   }
 
   /**
-   * Extends the sample with the cheapest failing cases that the set doesn't reproduce. This is needed when the sample shows only one
-   * of the bugs, such as a wrongly encoded field.
+   * Extends the sample with the cheapest failing cases that the set doesn't reproduce. This is
+   * needed when the sample shows only one of the bugs, such as a wrongly encoded field.
    */
   private async extendSample(node: SearchNode): Promise<void> {
     const unexplained: { matcher: CaseMatcher; cost: number }[] = [];
@@ -235,7 +241,10 @@ class SetSearch {
     return work;
   }
 
-  /** Takes the set that agrees longest out of the queue. Sets as large as one that was found are ignored. */
+  /**
+   * Removes the best-scoring set from the queue. Skips sets that are already as large as a known
+   * solution.
+   */
   private next(): SearchNode | null {
     let best: SearchNode | null = null;
     for (const node of this.queue) {
@@ -257,7 +266,7 @@ class SetSearch {
     return true;
   }
 
-  /** Adds every mutation to a set in turn, and accepts the new sets that agree longer. */
+  /** Adds each hypothesis to a set in turn, and accepts the new sets that match more states. */
   private async expand(node: SearchNode): Promise<void> {
     this.expanded.add(candidateKey(node.members));
     const accepted = new Set<Hypothesis>();
@@ -279,8 +288,8 @@ class SetSearch {
   }
 
   /**
-   * If no mutation improves a set, adds every change together with every change of the encoding. A wrong encoding shows
-   * from the first state on, and so hides other changes.
+   * Adds two changes at once, one of them an encoding change. Used when no single change helps,
+   * because a wrong encoding affects every state and so masks other changes.
    */
   private async expandByTwo(node: SearchNode): Promise<void> {
     const [matcher] = await this.unexplainedCases(node);
@@ -343,7 +352,10 @@ class SetSearch {
       : [node.unexplainedCase];
   }
 
-  /** Cached without the fingerprints to save memory, because many sets are accepted. */
+  /**
+   * Measures how far a set matches in a case. Caches the result without its fingerprints, to save
+   * memory.
+   */
   private async agreementOf(node: SearchNode, matcher: CaseMatcher): Promise<Agreement> {
     const cached = node.agreements.get(matcher);
     if (cached !== undefined) return cached;
@@ -353,7 +365,7 @@ class SetSearch {
     return made;
   }
 
-  /** Scores a new set, and either queues it or notes that it reproduces everything. */
+  /** Scores a new set, and either queues it or records it as a solution. */
   private async accept(members: Candidate): Promise<void> {
     const key = candidateKey(members);
     if (this.seen.has(key)) return;
@@ -376,7 +388,7 @@ class SetSearch {
     if (!this.reproducingSets.has(name)) this.reproducingSets.set(name, node);
   }
 
-  /** Scores a set by the sample. Returns whether it reproduces all of it. */
+  /** Scores a set on the sample. Returns whether it reproduces the whole sample. */
   private async rate(node: SearchNode): Promise<boolean> {
     let isReproduced = true;
     node.score = 0;
@@ -388,7 +400,6 @@ class SetSearch {
     return isReproduced;
   }
 
-  /** The first case that a set doesn't reproduce; null if there is none. */
   private async firstUnexplainedCase(
     parts: readonly InjectedChange[],
   ): Promise<CaseMatcher | null> {
@@ -396,7 +407,7 @@ class SetSearch {
     return null;
   }
 
-  /** Forgets the sets that are too large or have a change that isn't needed, and returns the others. */
+  /** Drops the solutions that are too large or not minimal, and returns the rest. */
   private async keepMinimalSets(): Promise<readonly SearchNode[]> {
     for (const [name, node] of this.reproducingSets) {
       if (node.members.length > this.size) this.reproducingSets.delete(name);
@@ -414,7 +425,7 @@ class SetSearch {
     return true;
   }
 
-  /** Replaces each change of a set by every other, if the search hasn't done so. This finds other sets that explain everything. */
+  /** Looks for other solutions by replacing each change in a set with every other hypothesis. */
   private async findAlternatives({ members }: SearchNode): Promise<void> {
     for (const member of members) {
       const rest = members.filter((otherMember) => otherMember !== member);
@@ -438,7 +449,7 @@ class SetSearch {
     if (scenario === undefined) return null;
     const { agreeing = 0, total = 0, step = null } = unexplained?.agreement ?? {};
     const reproducedCount = compared.filter(({ agreement }) => agreement.step === null).length;
-    // Without a whole scenario, a longer agreement may be chance.
+    // Require one fully reproduced scenario, because a partial match may be chance.
     if (reproducedCount === 0) return null;
     return {
       members: best.members,
@@ -450,7 +461,7 @@ class SetSearch {
   }
 }
 
-/** The cost of adding a change to a set in a case: the run up to where the set differs. */
+/** Estimates the cost of testing a change in a case: the work up to the set's first mismatch. */
 function costOf(matcher: CaseMatcher, { step }: Agreement): number {
   const { work, scenario, hasIntermediateStates } = matcher;
   const until = Math.ceil((work * ((step ?? 0) + 1)) / Math.max(1, scenario.steps));
@@ -465,7 +476,7 @@ function isSameBug(a: Hypothesis, b: Hypothesis): boolean {
   return a === b || a.bugs.some((bug) => b.bugs.includes(bug));
 }
 
-/** Variants of one bug share a name, because the fix is the same. */
+/** Builds a set's key. Variants of one bug count as equal, because their fix is the same. */
 function nameOfSet(members: Candidate): string {
   return members
     .map(({ id, bugs: [bug] }) => bug?.id ?? id)
