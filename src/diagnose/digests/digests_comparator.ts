@@ -11,19 +11,22 @@ import type { Run, Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
 
 /**
- * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet rows are accepted too. The lines
- * may begin at any step and cover only every n-th step; the first two lines determine the start and stride.
+ * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet
+ * rows are accepted too. The lines may begin at any step and cover only every n-th step; the first
+ * two lines determine the start and stride.
  */
 
 /**
- * How digests compare with the expected ones. Only `mismatch` means that a line is wrong. `truncated` digests end too early, and
- * `partial` ones lack lines at the beginning or in between. Missing lines prove nothing.
+ * How digests compare with the expected ones. Only `mismatch` means that a line is wrong.
+ * `truncated` digests end too early, and `partial` ones lack lines at the beginning or in between.
+ * Missing lines prove nothing.
  */
 export type DigestsVerdict = "match" | "mismatch" | "truncated" | "partial" | "trailing-lines";
 
 /**
- * Why each line matches the step before its own: the program counts from 1, or its run is one step late. This can only be decided if
- * the digests include step 0 or have exactly the steps 1 .. N.
+ * Why each line has the previous step's digest: the program numbers from 1, or its run lags by a
+ * step. The two can only be distinguished if the digests include step 0 or are exactly steps 1 to
+ * N.
  */
 export type ShiftCause = "numbering" | "run" | "undecided";
 
@@ -34,15 +37,15 @@ export interface DigestsDivergence {
   readonly line: number;
   readonly expected_sha256: string;
   readonly actual_sha256: string;
-  /** The step of the line before; null if this is the first line. */
+  /** The previous line's step; null for the first line. */
   readonly last_agreeing_step: number | null;
   /** How many lines are wrong, including this one, and the first step that is correct again. */
   readonly differing_lines: number;
   readonly agrees_again: number | null;
   readonly last_differing_step: number;
   /**
-   * Set if all lines from this one on match the step before (-1) or after (1) their own: how many lines there are, and the
-   * cause.
+   * Set if every line from this one on has the digest of the previous (-1) or next (1) step.
+   * `lines` is their number.
    */
   readonly shift: {
     readonly steps: -1 | 1;
@@ -53,7 +56,7 @@ export interface DigestsDivergence {
 
 export interface DigestsComparison {
   readonly verdict: DigestsVerdict;
-  /** How many lines are for steps of the run, the first and last of those steps, and the distance between them. */
+  /** The number of lines within the run, their first and last steps, and their stride. */
   readonly lines: number;
   readonly first_step: number | null;
   readonly last_step: number | null;
@@ -83,7 +86,7 @@ export interface DigestsLimits {
 
 const REQUEST_LIMITS: DigestsLimits = {
   lines: LIMITS.digest_lines,
-  // Each line is also compared with the step before it.
+  // Doubled, because each line is also compared with the previous step.
   hashed_bytes: 2 * LIMITS.digest_bytes,
 };
 
@@ -93,15 +96,14 @@ const DECODER = new TextDecoder();
 /** A line is compared with the steps before and after it as well as its own. */
 const WINDOW_SIZE = 3;
 
-/** All steps of a run. */
 export function wholeRun({ steps }: Scenario): StepRange {
   return { from: 0, until: steps, stride: 1 };
 }
 
 /**
- * Compares submitted digests with the correct run. They may be pushed in chunks of any size; the simulation advances only as far as
- * the lines do, and memory is bounded. Throws a Problem that names the first invalid line, or the line that exceeds a limit. The
- * caller must always call {@link end}.
+ * Compares streamed digests with the correct run. Chunks can have any size, and memory is bounded.
+ * Throws a Problem for the first line that is invalid or exceeds a limit. The caller must always
+ * call {@link end}.
  */
 export class DigestsComparator {
   private readonly scenario: Scenario;
@@ -129,12 +131,12 @@ export class DigestsComparator {
   private isNumberedFromOne: boolean;
   /** Whether every line so far matches the step before its own. */
   private isAllEarlier = true;
-  /** All lines so far for steps of the run, and whether each is correct; null beyond LIMITS.kept_lines. */
+  /** The checked lines that are within the run; null beyond LIMITS.kept_lines. */
   checked: CheckedLine[] | null = [];
   /** A line that is yet to be compared with the step after it. */
   private pending: Line | null = null;
 
-  /** `part` has exactly the steps that the digests must contain. */
+  /** `part` is the range of steps that the digests must cover. */
   constructor(
     scenario: Scenario,
     part: StepRange,
@@ -154,12 +156,12 @@ export class DigestsComparator {
     this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, runContext);
   }
 
-  /** Takes the next bytes. The caller may reuse the chunk afterwards. */
+  /** Compares the next chunk. The caller may reuse its buffer afterwards. */
   push(chunk: Uint8Array): Promise<void> {
     return this.submitted.push(chunk);
   }
 
-  /** The result, after all bytes have been pushed. */
+  /** Returns the result. Call this after pushing the last chunk. */
   async finish(): Promise<DigestsComparison> {
     await this.submitted.finish();
     await this.comparePending();
@@ -198,7 +200,10 @@ export class DigestsComparator {
     return missingLines > 0 ? "partial" : "match";
   }
 
-  /** Needs at least two wrong lines: a single one may match a neighbour by chance, since many steps change nothing. */
+  /**
+   * Detects digests that are shifted by one step. A shifted run needs two wrong lines, because many
+   * steps change nothing, so one line may match a neighbour by chance.
+   */
   private shift(): DigestsDivergence["shift"] {
     const lines = this.lines - (this.divergence as { line: number }).line + 1;
     if (this.isNumberedFromOne && this.last === this.scenario.steps) {
@@ -248,7 +253,7 @@ export class DigestsComparator {
     throw submitted.malformed(`is for ${step_name} ${line.step}`, wanted);
   }
 
-  /** Rejects a line outside of the requested part. */
+  /** Rejects a line whose step is before the requested range or off its stride. */
   private requirePart(step: number): void {
     const { from, stride } = this.part;
     if (step >= from && (step - from) % stride === 0) return;
@@ -260,7 +265,10 @@ export class DigestsComparator {
     );
   }
 
-  /** The step that the next line must have. The second line may have a later one. Null for the first line. */
+  /**
+   * The step that the next line must have, or null for the first line. The second line may be
+   * later, which sets the stride.
+   */
   private expectedStep(): number | null {
     return this.last === null ? null : this.last + this.stride;
   }
@@ -273,7 +281,7 @@ export class DigestsComparator {
     if (line.step >= this.part.until) {
       this.extra++;
       this.last = line.step;
-      // If this is line N of 1 .. N, it must match the run's last step, which the window still holds.
+      // With numbering from 1, this line must match the run's last step, which is still buffered.
       this.isNumberedFromOne &&= line.sha256 === (await this.digests.of(line.step - 1));
       return;
     }
@@ -308,7 +316,10 @@ export class DigestsComparator {
     this.isLater = true;
   }
 
-  /** Compares the previous line with the step after its own. The run's last step has none, so its line decides nothing. */
+  /**
+   * Compares the pending line with the next step's digest. Skips the run's last step, which has no
+   * successor.
+   */
   private async comparePending(): Promise<void> {
     const { pending } = this;
     this.pending = null;
@@ -333,7 +344,7 @@ class DigestWindow {
     });
   }
 
-  /** The digest after `step`; -1 is the initial state. Steps must ascend, except for the last few. */
+  /** The digest after `step` (-1 is the initial state). Only the last few can be revisited. */
   async of(step: number): Promise<string> {
     const known = this.buffered.get(step);
     if (known !== undefined) return known;

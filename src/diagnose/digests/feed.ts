@@ -1,14 +1,14 @@
 /** Streams a submission to `push`, in chunks of any size. */
 export type Feed = (push: (chunk: Uint8Array) => Promise<void>) => Promise<void>;
 
-/** Compares submitted digests or an event log with the correct run, which it holds until {@link end}. */
+/** Compares digests or an event log with the correct run, which it holds until {@link end}. */
 interface Comparator<T> {
   push(chunk: Uint8Array): Promise<void>;
   finish(): Promise<T>;
   end(): void;
 }
 
-/** The result of comparing everything that `feed` passes on. Always ends the comparator. */
+/** Feeds a comparator and returns its result. Always calls `end`. */
 export async function runComparator<T>(comparator: Comparator<T>, feed: Feed): Promise<T> {
   try {
     await feed((chunk) => comparator.push(chunk));

@@ -10,16 +10,17 @@ import { changedScenarios } from "../effects/changed_scenario.ts";
 import type { Diagnosis, Finding } from "../findings.ts";
 import type { ObservedState } from "../program/evidence.ts";
 
-/** A run reproduces the states before step `until`, which is infinite if it reproduces all of them. */
+/** A run reproduces the states before step `until`, which is infinite if all states match. */
 interface MatchedPrefix {
   readonly until: number;
-  /** Whether the budget ended the comparison, and no difference was seen. */
+  /** Whether the budget ran out before any difference was found. */
   readonly isCutShort: boolean;
 }
 
 /**
- * For a diagnosis without findings, adds the known bug that reproduces the most digests, including the first wrong one. A program
- * with several bugs behaves like its first bug until the next takes effect.
+ * For a diagnosis without findings, adds the known bug that reproduces the most digests, including
+ * the first wrong one. A program with several bugs behaves like its first bug until the next takes
+ * effect.
  */
 export async function withPartialCause(
   diagnosis: Diagnosis,
@@ -35,7 +36,7 @@ export async function withPartialCause(
   for (const bug of scenario.lab.bugs) {
     if (bug.kind === "transport") continue;
     for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
-      // One state is much quicker to compare than all.
+      // Check the first wrong state alone first, which is much faster.
       const first = await matchPrefix(changed, [wrong], budget, runContext);
       if (!first.isCutShort) tried.add(bug);
       if (first.until <= wrong.step) continue;

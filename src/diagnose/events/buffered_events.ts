@@ -6,14 +6,17 @@ import { JsonLineWriter } from "./json_line_writer.ts";
 
 const ENCODER = new TextEncoder();
 
-/** Buffers an event log for a diagnosis. It stores bytes, because they can be freed immediately and strings can't. */
+/**
+ * Buffers an event log for a diagnosis. It stores bytes, because they can be freed immediately and
+ * strings can't.
+ */
 export class BufferedEvents {
   private bytes = new Uint8Array(1024);
   private size = 0;
-  /** By event: where its line ends in `bytes`, and its step. */
+  /** For each event: where its line ends in `bytes`, and its step. */
   private readonly ends = new IntList();
   private readonly steps: number[] = [];
-  /** By timer and node: the steps in which it expires. */
+  /** The steps in which each timer expires, keyed by timer and node. */
   private readonly timers = new Map<string, number[]>();
   private readonly compared = new JsonLineWriter();
 
@@ -21,10 +24,10 @@ export class BufferedEvents {
     return this.steps.length;
   }
 
-  /** Keeps an event, unless that would exceed a limit. */
+  /** Stores an event, or drops it if a limit would be exceeded. */
   add(event: EventRecord): void {
     if (this.count === LIMITS.verified_events) return;
-    // An event log is ASCII, so its lines have a byte for each character.
+    // Event logs are ASCII, so a line's length is also its size in bytes.
     const line = JSON.stringify(event);
     const end = this.size + line.length;
     if (end > LIMITS.kept_event_bytes) return;
@@ -42,12 +45,11 @@ export class BufferedEvents {
     this.timers.set(key, steps);
   }
 
-  /** The steps in which a node's timer expires. */
   expiries(timer: string, node: number): readonly number[] {
     return this.timers.get(`${timer} ${node}`) ?? [];
   }
 
-  /** Whether the event at `index` is this one. */
+  /** Whether the stored event at `index` equals `event`. */
   isAt(index: number, event: EventRecord): boolean {
     const start = index === 0 ? 0 : this.ends.at(index - 1);
     const length = this.ends.at(index) - start;

@@ -16,8 +16,9 @@ import { findDivergentStep, type ObservedEvents, tryMutationRun } from "./first_
 import type { FittedTimers } from "./fit_timers.ts";
 
 /**
- * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line, finds those that match longest,
- * including the first wrong step. The fitted `timers` are already simulated, and are ranked with the other causes.
+ * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line,
+ * returns those that match the furthest beyond the first wrong step. The fitted `timers` are
+ * already simulated, and are ranked with the other causes.
  */
 export async function diagnoseEvents(
   scenario: Scenario,
@@ -29,8 +30,8 @@ export async function diagnoseEvents(
   const { bugs, changes } = await hypothesesOf(scenario.lab);
   const correctWork = await workOfCorrectRun(scenario, runContext);
   const lowLimits = scaledLimits(correctWork, 1);
-  // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
-  // whole log.
+  // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step
+  // gets a limit that covers the whole log.
   const highLimits = scaledLimits(correctWork + observedEvents.events.count, HIGH_BUDGET_FACTOR);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
@@ -52,7 +53,7 @@ export async function diagnoseEvents(
   function* findDivergentSteps(hypotheses: readonly Hypothesis[]): Work<number[]> {
     const divergentSteps: number[] = [];
     for (const hypothesis of hypotheses) {
-      // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
+      // Check the wrong step alone first: nearly all runs fail there, and observing is slow.
       const isBeyond =
         (yield* compareFrom(hypothesis, observedEvents.wrong)) > observedEvents.wrong;
       divergentSteps.push(
@@ -67,7 +68,7 @@ export async function diagnoseEvents(
   for (const hypothesis of [...bugs, ...changes]) {
     if (work < 0) break;
     if (isEncodingChange(hypothesis.part) || hypothesis.isMemoryOnly) continue;
-    // Changes with the same states in all suites may still send other messages.
+    // Run a class's mutations separately: their states match, but their messages may differ.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
     for (const member of each) await member.prepare?.(scenario, runContext);
     const divergentSteps = await runInSlices(findDivergentSteps(each), runContext);

@@ -1,11 +1,11 @@
 import type { Lab } from "../../labs/lab.ts";
 import type { EventRecord } from "./event_lines.ts";
 
-/** The rule of the specification that made an event happen. */
+/** The specification rule that caused an event. */
 export interface EventCause {
   /**
-   * The trigger: the node handles a `message`, `timer` or `command`, or does the periodic work of its `tick`. `arrival` means that
-   * the network delivers or loses a message.
+   * The trigger: the node handles a `message`, `timer` or `command`, or does the periodic work of
+   * its `tick`. `arrival` means that the network delivers or loses a message.
    */
   readonly by: "message" | "timer" | "command" | "tick" | "arrival";
   /** The section with the rule: `zab.md, "Commit{e, z}"`. */
@@ -14,30 +14,32 @@ export interface EventCause {
   readonly event: EventRecord | null;
 }
 
-/** Names a section of a lab's specification: `zab.md, "Commit{e, z}"`. */
+/** Formats a reference to a specification section: `zab.md, "Commit{e, z}"`. */
 export function sectionReference(lab: Lab, section: string): string {
   return `${lab.id}.md, "${section}"`;
 }
 
-/** Whether the event is a message that arrives or gets lost on arrival. */
+/** Whether the event is a message being delivered or lost. */
 export function isArrival({ kind }: EventRecord): boolean {
   return kind === "delivered" || kind === "lost";
 }
 
-/** Follows the events of an event log and finds the cause of each: an event of the same node shortly before it. */
+/**
+ * Follows an event log, and attributes each event to its trigger: the message, timer or command
+ * that its node is handling.
+ */
 export class CauseTracker {
   private readonly lab: Lab;
   /** The event that made the current node act, and that node. */
   private trigger: EventRecord | null = null;
   private node: unknown = null;
-  /** Whether the node acts in its tick without a timer. */
+  /** Whether the node is doing its periodic work, rather than handling a trigger. */
   private isTick = false;
 
   constructor(lab: Lab) {
     this.lab = lab;
   }
 
-  /** Takes the next event. */
   follow(event: EventRecord): void {
     const { kind } = event;
     if (kind === "sent") {
@@ -47,12 +49,12 @@ export class CauseTracker {
     else if (kind === "timer" || this.isCommand(kind)) this.begin(event, event["node"], false);
   }
 
-  /** Whether a node begins to act with this event. */
+  /** Whether the event is a trigger: a delivered message, a timer or a command. */
   isAction({ kind }: EventRecord): boolean {
     return kind === "delivered" || kind === "timer" || this.isCommand(kind);
   }
 
-  /** The cause of `event`, which must be the next one. */
+  /** Finds the cause of `event`, which must be the next event in the log. */
   causeOf(event: EventRecord): EventCause {
     const { lab, trigger } = this;
     const { kind } = event;
@@ -78,16 +80,22 @@ export class CauseTracker {
     return { by: "command", section: this.sectionOfKind(trigger["kind"]), event: trigger };
   }
 
-  /** The rule in effect at the event last passed to `follow`: the rule that the event triggers, or else the rule that caused it. */
+  /**
+   * The rule in effect at the event last passed to `follow`: the rule that the event triggers, or
+   * else the rule that caused it.
+   */
   ruleAt(event: EventRecord): EventCause {
     if (!this.isAction(event)) return this.causeOf(event);
     return this.causeOf({ kind: "sent", tick: event["tick"], from: this.node });
   }
 
-  /** The cause of an event with wrong members. The first of them may have a rule of its own. */
+  /**
+   * Like {@link causeOf}, for an event with wrong fields. Cites the first wrong field's own rule,
+   * if it has one.
+   */
   causeOfMembers(event: EventRecord, [member, ...others]: readonly string[]): EventCause {
     const cause = this.causeOf(event);
-    // The correct message arrives in the correct tick, but only one side loses it.
+    // Only `kind` differs, so the message was delivered in one run and lost in the other.
     if (isArrival(event) && member === "kind" && others.length === 0) {
       return { ...cause, section: this.lab.event_rules.loss ?? cause.section };
     }

@@ -1,3 +1,13 @@
+/**
+ * The event comparator: finds the first wrong event in a log, and classifies it.
+ *
+ * It compares line by line while simulating the correct run, and tracks which rule is running
+ * (event_cause.ts). After the first difference, it compares the rest step by step, in any order
+ * within a step (remaining_events.ts). If the two differing events are in the same step, each is
+ * looked up later in the other side's step. That distinguishes a missing, extra or reordered event
+ * from one with wrong values.
+ */
+
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
@@ -18,21 +28,20 @@ export type EventsVerdict = "match" | "mismatch" | "truncated" | "trailing-lines
 
 /** The first wrong event. */
 export interface EventDifference {
-  /** Whether an expected event is missing, an extra event appears, an event has wrong values, or two events are swapped. */
   readonly kind: "missing" | "additional" | "different" | "reordered";
   /** The line where the expected event should be, from 1; null if the event log has ended. */
   readonly line: number | null;
   readonly tick: number;
-  /** The event at this position in the correct run and in the event log; null for a side that has ended. */
+  /** The event at this position on each side; null if that side has ended. */
   readonly expected: EventRecord | null;
   readonly actual: EventRecord | null;
-  /** If one event replaces the other: the first members that differ. */
+  /** For a `different` event: its first few wrong fields. */
   readonly members: readonly DifferingMember[];
   /** The rule that causes the expected event, or the additional event if there is one. */
   readonly cause: EventCause;
   /** The last matching events before the difference, in order. */
   readonly agreeing: readonly EventRecord[];
-  /** For a missing timer event: the later tick in which the event log has it; otherwise null. */
+  /** For a missing timer event: the later tick in which it appears, if any. */
   readonly late_timer: number | null;
 }
 
@@ -49,7 +58,7 @@ export interface ComparatorOptions {
   /** The maximum number of events that one step of the correct run may have. */
   readonly maxInStep?: number;
   readonly runContext?: RunContext | undefined;
-  /** Whether the event log comes directly from the program. Then it must follow the contract exactly. */
+  /** Whether the log comes directly from the program, and so must follow the contract exactly. */
   readonly isExact?: boolean;
   /** Called with every submitted event. */
   readonly onEvent?: (event: EventRecord) => void;
@@ -62,7 +71,7 @@ interface Divergence {
   readonly members: readonly DifferingMember[];
   readonly causes: { readonly expected: EventCause | null; readonly actual: EventCause | null };
   readonly agreeing: readonly EventRecord[];
-  /** Whether the submitted event comes later in the same step of the correct run, and the other way round. */
+  /** Whether each side's event occurs later in the same step on the other side. */
   readonly isActualLater: boolean;
   isExpectedLater: boolean;
   late_timer: number | null;
@@ -73,9 +82,9 @@ const UNITS_PER_LINE = 20;
 const LAST_ASCII = 127;
 
 /**
- * Compares a submitted event log with the correct run. The event log may be pushed in chunks of any size; the simulation advances
- * only as far as the lines do, and memory is bounded by the events of one step. Throws a Problem that names the first invalid line,
- * or the line that exceeds a limit. The caller must always call {@link end}.
+ * Compares a streamed event log with the correct run. Chunks can have any size, and memory is
+ * bounded by one step's events. Throws a Problem for the first line that is invalid or exceeds a
+ * limit. The caller must always call {@link end}.
  */
 export class EventComparator {
   private readonly lab: Lab;
@@ -119,12 +128,12 @@ export class EventComparator {
     this.causes = new CauseTracker(scenario.lab);
   }
 
-  /** Takes the next bytes. The caller may reuse the chunk afterwards. */
+  /** Compares the next chunk. The caller may reuse its buffer afterwards. */
   push(chunk: Uint8Array): Promise<void> {
     return this.submitted.push(chunk);
   }
 
-  /** The result, after all bytes have been pushed. */
+  /** Returns the result. Call this after pushing the last chunk. */
   async finish(): Promise<EventComparison> {
     await this.submitted.finish();
     if (this.divergence === null) {
@@ -187,7 +196,7 @@ export class EventComparator {
     await this.rest?.take(this.submitted.number, () => actual, JSON.stringify(actual));
   }
 
-  /** Records a timer event that was expected earlier and comes only now. */
+  /** If the missing event is a timer, records the tick in which it expires late. */
   private lookForTimer(text: string): void {
     const { divergence } = this;
     const timer = divergence?.expected;
@@ -242,7 +251,7 @@ export class EventComparator {
     this.divergence = divergence;
     if (actual !== null) this.lookForTimer(JSON.stringify(actual));
     const wanted = isSameStep ? keyWithoutSeq(record) : null;
-    // A message may be sent twice: an expected event that comes later doesn't count as the missing one.
+    // Ignore lines that are expected later anyway: a repeat of a message isn't the missing copy.
     const others = new Set(later.map(({ line }) => line));
     this.rest = new RemainingEvents(this.expectedEvents, this.at, (line, event) => {
       if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;
@@ -293,7 +302,10 @@ function toEventDifference(divergence: Divergence): EventDifference {
   };
 }
 
-/** Whether the submitted event is to blame: it was added, or a node acts before a message has arrived. */
+/**
+ * Whether to blame the submitted event rather than the expected one: it is extra, or a node acted
+ * before a message arrived.
+ */
 function blamesActual({ expected, actual }: Divergence, kind: EventDifference["kind"]): boolean {
   if (expected === null || kind === "additional") return true;
   return kind === "reordered" && isArrival(expected) && !isArrival(actual as EventRecord);
@@ -307,12 +319,12 @@ function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
   if (apart !== 0) return apart > 0 ? "missing" : "additional";
   if (keyWithoutSeq(expected) === keyWithoutSeq(actual)) return "different";
   if (isActualLater) return isExpectedLater ? "reordered" : "missing";
-  // If type, sender and receiver match, and the message isn't expected later in this step, it has a wrong value.
+  // A message with the same type, sender and receiver is the same message with a wrong value.
   if (hasSameEnvelope(expected, actual)) return "different";
   if (isExpectedLater || isArrival(expected) === isArrival(actual)) {
     return isExpectedLater ? "additional" : "different";
   }
-  // An arrival and a node's action are never the same event with other values.
+  // One event is an arrival and the other isn't, so they can't be one event with wrong values.
   const isOfTick = divergence.causes.actual?.by === "tick";
   return isArrival(expected) && isOfTick ? "missing" : "additional";
 }

@@ -8,20 +8,19 @@ import {
 } from "../../labs/parts/events.ts";
 
 /**
- * An event log is what a program prints with --events (conformance/README.md): one JSON object per line for each event of a run,
- * including the messages it sends.
+ * An event log is what a program prints with --events (conformance/README.md): one JSON object per
+ * line for each event of a run, including the messages it sends.
  */
 
-/** An event as it is logged. An arriving message doesn't say when it was sent. */
+/** An event as it is logged. Sending and receiving a message are separate events. */
 export type LoggedEvent = RunEvent | MessageSending;
 
-/** An event's members, in the order in which they are printed. */
+/** An event's JSON fields, in printing order. */
 export type EventRecord = Readonly<Record<string, unknown>>;
 
-/** The kinds of events for messages. */
 export const MESSAGE_EVENT_KINDS: readonly unknown[] = ["sent", "delivered", "lost"];
 
-/** Puts an event's members in the order in which they are printed. */
+/** Converts an event to a record with its fields in printing order. */
 export function eventRecord({ events }: Pick<Lab, "events">, event: LoggedEvent): EventRecord {
   const { kind, tick } = event;
   if (isSending(event) || isMessage(event)) {
@@ -44,7 +43,7 @@ export function isSending(event: LoggedEvent): event is MessageSending {
   return event.kind === "sent";
 }
 
-/** A member that differs between two events, by its path: `contents.zxid.epoch`. A missing value is null. */
+/** A differing event field, by its path: `contents.zxid.epoch`. A missing value is null. */
 export interface DifferingMember {
   readonly member: string;
   readonly expected: unknown;
@@ -52,8 +51,8 @@ export interface DifferingMember {
 }
 
 /**
- * The members that differ between two events, in order. Empty if the events have different members. A message of another type is
- * another message, so only its type is named.
+ * Lists the fields whose values differ, in order. Returns none if the events have different sets of
+ * fields, and only `type` for messages of different types.
  */
 export function differingMembers(expected: EventRecord, actual: EventRecord): DifferingMember[] {
   if (Object.keys(expected).join() !== Object.keys(actual).join()) return [];
@@ -84,7 +83,7 @@ function leaves(record: EventRecord): Map<string, unknown> {
   return valuesByPath;
 }
 
-/** An event as text without its message number, since one missing message changes the numbers of all later ones. */
+/** Serialises an event without its `seq`, because one missing message renumbers all later ones. */
 export function keyWithoutSeq(record: EventRecord): string {
   const { seq: _, ...rest } = record;
   return JSON.stringify(rest);

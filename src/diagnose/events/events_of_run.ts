@@ -26,8 +26,8 @@ interface EventOptions {
 export const UNITS_PER_EVENT = 4;
 
 /**
- * Lists a run's events in the steps of `range`, in chunks of whole lines. An empty chunk is a chance to pause. Throws a Problem
- * in the step that exceeds `max` events or a limit of the simulation. The run is always released, even if the caller stops
+ * Yields a run's event log for `range`, in chunks of whole lines. An empty chunk is a chance to
+ * pause. Throws a Problem if a limit is exceeded. Always releases the run, even if the caller stops
  * early.
  */
 export function* streamEventLog(
@@ -67,13 +67,12 @@ export function* streamEventLog(
   }
 }
 
-/** Reports the events and sent messages of all following steps, in order. */
+/** Subscribes `observer` to the run's events, including sent messages. */
 export function observeAll(run: Run, observer: (event: LoggedEvent) => void): void {
   run.observe(observer);
   run.observeSends?.(observer);
 }
 
-/** The error for a step with too many events. */
 export function tooManyInStep(max: number, step: number): Problem {
   return new WorkLimitError("events in one step", max, `step ${step}`);
 }
@@ -87,7 +86,7 @@ function tooMany(max: number, step: number): Problem {
   ]);
 }
 
-/** The SHA-256 of everything that a new run prints with --events; null if that is more than LIMITS.verified_events lines. */
+/** Hashes a fresh run's event log. Returns null beyond LIMITS.verified_events lines. */
 export async function eventsSha256(
   lab: Lab,
   run: Run,

@@ -40,7 +40,10 @@ export class ExpectedEvents {
     this.step = range.from - 1;
   }
 
-  /** Moves on to the next step with events, or sets `isEnded`. Throws a WorkLimitError if the run exceeds a limit. */
+  /**
+   * Moves on to the next step with events, or sets `isEnded`. Throws a WorkLimitError if the run
+   * exceeds a limit.
+   */
   async next(): Promise<void> {
     this.events = [];
     await runInSlices(this.advanceToEvents(), this.runContext);
@@ -70,7 +73,6 @@ export class ExpectedEvents {
     this.events.push({ record, line: JSON.stringify(record) });
   }
 
-  /** Releases the run. */
   end(): void {
     this.run.release?.();
   }

@@ -14,7 +14,7 @@ export interface ObservedEvents {
   readonly wrong: number;
 }
 
-/** Does some work on a changed run; returns null if the run fails or never ends. */
+/** Calls `work`, and returns null if the mutated run crashes or exceeds a limit. */
 export function tryMutationRun<T>(work: () => T): T | null {
   try {
     return work();
@@ -24,7 +24,10 @@ export function tryMutationRun<T>(work: () => T): T | null {
   }
 }
 
-/** The first step, starting at `from`, in which a run differs from the event log; infinite if it reproduces every line. */
+/**
+ * The first step, starting at `from`, in which a run differs from the event log; infinite if it
+ * reproduces every line.
+ */
 export function* findDivergentStep(
   { lab }: Scenario,
   run: Run,

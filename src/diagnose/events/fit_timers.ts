@@ -5,7 +5,10 @@ import type { RunOptions, Scenario } from "../../labs/lab.ts";
 import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
 import { findDivergentStep, type ObservedEvents } from "./first_divergent_step.ts";
 
-/** The wrong timer constants that give most of an event log, its first wrong step included. */
+/**
+ * The wrong timer constants that reproduce the longest prefix of an event log, including its first
+ * wrong step.
+ */
 export interface FittedTimers {
   /** One or more fits that match the log equally well. */
   readonly fits: readonly TimerFit[];
@@ -14,8 +17,9 @@ export interface FittedTimers {
 }
 
 /**
- * Derives a program's timer constants from its event log, and simulates with them; null if none fit. A log shows when a timer expires,
- * but not when it was set. A first run finds that out: its timers expire whenever the log says so.
+ * Infers a program's timer constants from its event log, and tests them by simulation. Returns null
+ * if none fit. The log shows when a timer expires but not when it was set, so a first run replays
+ * the logged expiries to measure each timer's duration.
  */
 export function* fitTimers(
   scenario: Scenario,
@@ -49,13 +53,16 @@ export function* fitTimers(
   return fits.length === 0 ? null : { fits, reach: best };
 }
 
-/** Lets each timer expire at its next event in the log, and adds to `samples` how long it ran. */
+/** Makes each timer expire when the log says that it does, and adds its duration to `samples`. */
 function loggedDeadlines(
   { lab, values }: Scenario,
   { events, from }: ObservedEvents,
   samples: TimerSample[],
 ): DeadlineRule {
-  /** By timer and node: its expiries, the index of the next, and the last tick in which the node looked at it. */
+  /**
+   * By timer and node: its logged expiries, the index of the next, and the last tick in which the
+   * node checked it.
+   */
   const cursors: Record<string, { ticks: readonly number[]; next: number; looked: number }[]> = {};
   return (timer, node, start, now) => {
     // Before the log begins, the program is assumed to be correct.
@@ -65,7 +72,7 @@ function loggedDeadlines(
     const cursor = cursors[timer][node];
     while ((cursor.ticks[cursor.next] ?? Infinity) <= start) cursor.next++;
     const deadline = form?.due?.(values, node, start) ?? cursor.ticks[cursor.next] ?? NEVER;
-    // If the node didn't look at the timer in the tick before, it may be long overdue.
+    // Only sample a timer that was also checked one tick earlier; others may be long overdue.
     if (now === deadline && cursor.looked === now - 1) {
       samples.push({ timer, node, start, ticks: now - start });
     }

@@ -15,12 +15,12 @@ const WORD = 4;
 /** The digits of the largest 32-bit integer. */
 const MAX_DIGITS = 10;
 
-/** The text `,"name":` in little-endian words, which are written faster than characters. */
+/** A field's prefix `,"name":` as little-endian words, which are faster to write than bytes. */
 interface Label {
   readonly name: string;
   readonly words: readonly number[];
   readonly size: number;
-  /** The label that followed this one the last time. Most lines have the members of an earlier one, so this saves a look-up. */
+  /** The label that last followed this one. Most lines are alike, so this saves a map lookup. */
   next: Label | null;
 }
 
@@ -32,7 +32,10 @@ function labelOf(name: string): Label {
   return { name, words, size: bytes.length, next: null };
 }
 
-/** Writes plain data as `JSON.stringify` does, a line for each value, directly in UTF-8. A proof hashes millions of events. */
+/**
+ * Writes JSON lines directly as UTF-8, with the same output as `JSON.stringify`. Built for speed,
+ * because a proof hashes millions of events.
+ */
 export class JsonLineWriter {
   lines = 0;
   private buffer = new Uint8Array(32 * 1024);
@@ -75,7 +78,7 @@ export class JsonLineWriter {
       this.label(name);
       this.value(value);
     }
-    // The brace replaces the comma of the first label.
+    // Overwrite the first label's comma with `{`. An empty object needs a placeholder comma.
     if (this.end === start) this.byte(COMMA);
     this.buffer[start] = OPEN;
     this.byte(CLOSE);

@@ -6,10 +6,10 @@ import { CauseTracker, type EventCause } from "./event_cause.ts";
 import { type EventRecord, eventRecord } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
 
-/** A value of a node, in the steps up to and including `step`. */
+/** A node's value to track, up to and including `step`. */
 export interface WatchedValue {
   readonly node: number;
-  /** A column of the lab's scope, hidden or not. If there is no such column, the whole state is watched. */
+  /** The name of a traced column, hidden or not. Any other name watches all visible columns. */
   readonly column: string;
   readonly step: number;
 }
@@ -24,12 +24,13 @@ export interface Action {
 
 /** Reading a node's hidden state takes as long as handling this many messages. */
 const UNITS_PER_NODE = 40;
-/** Older actions are dropped: no timer that they set is still running. */
+/** Beyond this many actions, the older half is dropped. Their timers have long expired. */
 const MAX_ACTIONS = 20_000;
 
 /**
- * A node's actions from step `from` on; empty if the run is too large. The first entry is a placeholder with the initial value.
- * `onSent` gets each message that the node sends, and the actions so far.
+ * Collects a node's actions from step `from` on, or none if the run is too large. The first entry
+ * is a placeholder with the initial value. `onSent` receives each message that the node sends, and
+ * the actions so far.
  */
 export function* collectActions(
   scenario: Scenario,
@@ -120,7 +121,7 @@ export function isChanging({ value }: Action): boolean {
   return value !== null;
 }
 
-/** The last action that changes a value and all after it; all of them if none does. */
+/** Drops the actions before the last one that changes the watched value. */
 export function sinceLastChange(actions: readonly Action[]): readonly Action[] {
   return actions.slice(Math.max(0, actions.findLastIndex(isChanging)));
 }

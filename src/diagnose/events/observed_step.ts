@@ -6,7 +6,7 @@ import { CauseTracker } from "./event_cause.ts";
 import { type EventRecord, eventRecord } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
 
-/** Something that a node acts on or does unprompted, and the section of the specification for it. */
+/** An event that a node handles or initiates, and its specification section. */
 export interface StepAction {
   readonly event: EventRecord;
   readonly section: string;
@@ -24,10 +24,13 @@ export interface ObservedStep {
   readonly later: readonly Uint8Array[];
 }
 
-/** A reply arrives within this many steps. */
+/** How many later dumps to record. Any reply arrives within this many steps. */
 const LATER_STEPS = 3;
 
-/** The last step of a run that is `length` steps long, taken from `scenario`, which may go on. With 0, all dumps are the initial one. */
+/**
+ * Observes step `length - 1` of a scenario's correct run. If `length` is 0, both dumps are the
+ * initial one.
+ */
 export function* observeStep(scenario: Scenario, length: number): Work<ObservedStep> {
   const { lab } = scenario;
   const run = scenario.start();
@@ -52,7 +55,7 @@ export function* observeStep(scenario: Scenario, length: number): Work<ObservedS
     isObserved = false;
     const after = run.dump().slice();
     const later: Uint8Array[] = [];
-    // A run allows one step after its end.
+    // `<=`, because a run allows one step past its end.
     while (length > 0 && later.length < LATER_STEPS && run.step_index <= run.steps) {
       run.step();
       later.push(run.dump().slice());

@@ -4,8 +4,8 @@ import type { EventRecord } from "./event_lines.ts";
 import { type EventFields, eventForms, readEvent } from "./read_event.ts";
 
 /**
- * Rewrites a program's event log in the contract's format. Returns `log` itself if it conforms, and null if it has too many lines.
- * Throws a LineParseError if a line isn't an event.
+ * Rewrites a program's event log in the contract's format. Returns `log` itself if it conforms, and
+ * null if it has too many lines. Throws a LineParseError if a line isn't an event.
  */
 export function normaliseEvents(lab: Lab, log: string): string | null {
   const conforming = conformingLine(lab);
@@ -28,7 +28,7 @@ export function normaliseEvents(lab: Lab, log: string): string | null {
   return rewritten + log.slice(copied);
 }
 
-/** Like {@link readEvent}, and faster for a line in the contract's format. */
+/** Like {@link readEvent}, with a fast path for lines in the contract's format. */
 export function readPrintedEvent(lab: Lab, line: string): EventRecord {
   const conforming = conformingLine(lab);
   conforming.lastIndex = 0;
@@ -37,7 +37,10 @@ export function readPrintedEvent(lab: Lab, line: string): EventRecord {
 
 const patternByLab = new WeakMap<Lab, RegExp>();
 
-/** Matches lines that are valid and in the contract's format. It leaves out rare ones, with very large numbers or escapes. */
+/**
+ * Builds a regex for valid lines in the contract's format. It doesn't match rare ones with very
+ * large numbers or escapes.
+ */
 function conformingLine(lab: Lab): RegExp {
   const pattern =
     patternByLab.get(lab) ??
@@ -68,8 +71,8 @@ function memberPatterns(members: EventFields): string[] {
 }
 
 /**
- * Matches any of these lists of members, and the closing brace. Lists that begin alike share that part, or else a message's first five
- * members would be read again for each type.
+ * Builds a pattern for any of these field lists, plus the closing brace. Factors out common
+ * prefixes, so that a message's first five fields aren't rescanned for each type.
  */
 function anyOf(lists: readonly (readonly string[])[], separator = ""): string {
   const branches = [...Map.groupBy(lists, ([first]) => first)].map(([first, group]) => {

@@ -5,13 +5,16 @@ import { CauseTracker, type EventCause } from "./event_cause.ts";
 import { eventRecord, isSending, type LoggedEvent } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
 
-/** In a larger cluster, reading all nodes before each message takes too long. */
+/** Larger clusters' states aren't recorded, because reading them per message is too slow. */
 export const MAX_WATCHED_NODES = 16;
 
 /** A node's handling of one message, timer or command, or the periodic work of its tick. */
 export interface Reaction {
   readonly step: number;
-  /** Null for the start of a step, before any node acts. In a lab without messages, that is the whole step. */
+  /**
+   * Null for the start of a step, before any node acts. In a lab without messages, that is the
+   * whole step.
+   */
   readonly node: number | null;
   /** Null for the periodic work of a tick. */
   readonly trigger: RunEvent | null;
@@ -22,7 +25,7 @@ export interface Reaction {
   readonly after: readonly NodeValues[];
 }
 
-/** A value of a node that is different at two moments, or in two runs. */
+/** A node's value that differs between two moments or two runs. */
 export interface DifferingValue {
   readonly node: number;
   readonly name: string;
@@ -42,7 +45,7 @@ export function readNodeValues(run: Run, { scope }: Lab, withHidden = true): Nod
   });
 }
 
-/** Compares the values that both sides have. */
+/** Lists the values that differ, ignoring those that only one side has. */
 export function differingValues(
   leftNodes: readonly NodeValues[],
   rightNodes: readonly NodeValues[],
@@ -64,7 +67,7 @@ interface ReactionOptions {
   readonly onEnd?: (reaction: Reaction, index: number) => void;
 }
 
-/** Makes a step, and divides it into reactions. */
+/** Runs one step, and splits it into reactions. */
 export function reactionsOfStep(
   run: Run,
   lab: Lab,

@@ -4,7 +4,7 @@ import type { EventMember } from "../../labs/parts/events.ts";
 import type { ValueForm } from "../../labs/parts/message_shapes.ts";
 import { type EventRecord, MESSAGE_EVENT_KINDS } from "./event_lines.ts";
 
-/** An invalid line in an event log. The message completes a sentence that begins with the line's number. */
+/** An invalid line in an event log. The caller prefixes the message with the line's number. */
 export class LineParseError extends Error {
   readonly problem: string;
   readonly expected: string;
@@ -27,8 +27,8 @@ const MAX_MAGNITUDE = 2 ** 64;
 const MAX_QUOTED_LENGTH = 80;
 
 /**
- * Reads an event of a lab from a line, with its members in order. Throws a LineParseError if the line isn't a JSON object, has an
- * unknown kind or type, lacks a member, has an additional one, or has a value of the wrong type.
+ * Parses a line as an event, with its fields in printing order. Throws a LineParseError for
+ * anything but a JSON object of a known kind and type with exactly the right fields.
  */
 export function readEvent(lab: Lab, line: string): EventRecord {
   let value: unknown;
@@ -43,7 +43,7 @@ export function readEvent(lab: Lab, line: string): EventRecord {
   return readMembers(members, value, "");
 }
 
-/** The members of each kind of event that a lab has, and of each type of message. */
+/** Lists the fields of each of a lab's event kinds and message types. */
 export function eventForms(lab: Lab): EventFields[] {
   const { messages = [], timers = [], events } = lab;
   return [
@@ -53,7 +53,7 @@ export function eventForms(lab: Lab): EventFields[] {
   ].map((event) => membersOf(lab, event));
 }
 
-/** The members that an event must have, by its kind and, for a message, its type. */
+/** The fields that an event must have, given its kind and message type. */
 function membersOf({ messages = [], timers = [], events }: Lab, value: EventRecord): EventFields {
   const kind = value["kind"];
   const base = { kind: [kind as string], tick: "id" } as const;
@@ -113,7 +113,7 @@ function matchesForm(form: string, value: unknown): boolean {
     case "id":
       return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= ID_LIMIT;
     case "integer":
-      // A program that reads a value from the wrong place may print any 64 bits. They are wrong, not malformed.
+      // Accept any 64-bit value: a buggy program's garbage is a mismatch, not a syntax error.
       return Number.isInteger(value) && (value as number) ** 2 <= MAX_MAGNITUDE ** 2;
     case "flag":
       return typeof value === "boolean";

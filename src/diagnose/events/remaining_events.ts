@@ -3,21 +3,21 @@ import type { ExpectedEvents } from "./expected_events.ts";
 
 /** How the event log continues after the first wrong event. */
 export interface RemainderComparison {
-  /** Lines without an equal event in the same step of the correct run, and expected events without a line. */
+  /** The number of lines with no equal event in the same expected step, and the reverse. */
   readonly differing_lines: number;
   readonly missing_events: number;
-  /** The first line after which everything is correct; null if there is none. */
+  /** The first line from which the rest of the log is correct, if any. */
   readonly agrees_again: { readonly line: number; readonly tick: number } | null;
 }
 
 /**
- * Compares the rest of an event log after the first wrong event, step by step. Within a step, lines may be in any order; this also
- * finds the line after which even the order is correct.
+ * Compares the rest of an event log after the first wrong event, step by step. Its counts ignore
+ * the order within a step, but `agrees_again` requires the exact order.
  */
 export class RemainingEvents {
   private readonly expected: ExpectedEvents;
   private readonly onLine: (line: number, event: EventRecord) => void;
-  /** The index of the next expected event in the current step, while its lines are in the correct order. */
+  /** The index of the step's next expected event, as long as its lines are in order. */
   private at: number;
   /** Once a line is out of order: the step's remaining events, and how often each occurs. */
   private unmatched: Map<string, number> | null = null;
@@ -26,7 +26,7 @@ export class RemainingEvents {
   private missing = 0;
   private again: RemainderComparison["agrees_again"] = null;
 
-  /** `onLine` is called for each line. `at` is the index of the event that the first line should be. */
+  /** `at` is the index of the next expected event. `onLine` receives each parsed line. */
   constructor(
     expected: ExpectedEvents,
     at: number,
@@ -37,7 +37,7 @@ export class RemainingEvents {
     this.onLine = onLine;
   }
 
-  /** Takes a line. `read` parses it, and is only called if the line isn't the expected one. */
+  /** Compares one line. `read` parses it, and is only called if the text is unexpected. */
   async take(line: number, read: () => EventRecord, text: string): Promise<void> {
     const { expected } = this;
     while (this.unmatched === null && this.at === expected.events.length && !expected.isEnded) {
@@ -61,7 +61,7 @@ export class RemainingEvents {
     else this.takeInAnyOrder(canonical);
   }
 
-  /** The result, after all lines have been taken. */
+  /** Returns the result. Call this after the last line. */
   async finish(): Promise<RemainderComparison> {
     while (!this.expected.isEnded) await this.close();
     const { differing, missing, again } = this;
@@ -97,7 +97,7 @@ export class RemainingEvents {
     return unmatched;
   }
 
-  /** Ends the current step. */
+  /** Counts the current step's missing events, and advances to the next step. */
   private async close(): Promise<void> {
     const missing =
       this.unmatched === null ? this.expected.events.length - this.at : this.unmatchedCount;

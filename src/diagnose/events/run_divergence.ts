@@ -7,23 +7,29 @@ import { observeAll, UNITS_PER_EVENT } from "./events_of_run.ts";
 import { differenceInStep, type StepDifference } from "./step_difference.ts";
 
 /**
- * Where a changed run diverges from the correct run. A bug may have only a temporary effect, or corrupt a hidden value that shows
- * later. So `step` may be after or before `first`.
+ * Where a changed run diverges from the correct run. `step` may be after `first`, if an earlier
+ * effect was only temporary, or before it, if a hidden value went wrong first.
  */
 export interface BugDivergence extends StepDifference {
   /** The first step whose events or dump differ. */
   readonly first: number;
-  /** Whether the runs differ from `step` to their end. If they agree again or are too large to follow, `step` is `first`. */
+  /**
+   * Whether the runs differ from `step` to their end. If they agree again or are too large to
+   * follow, `step` is `first`.
+   */
   readonly is_lasting: boolean;
 }
 
-/** Every message arrives within this many steps. After that many equal steps, no differing message is still under way. */
+/** After this many equal steps, no differing message can still be in transit. */
 const QUIET_STEPS = 4;
 
 /** Reading a node's hidden state takes as long as handling this many messages. */
 const UNITS_PER_NODE = 10;
 
-/** Null if events and dumps are equal until either run ends, or until `max` units of work are spent. */
+/**
+ * Finds where two runs diverge. Returns null if their events and dumps match until either ends, or
+ * until `max` units of work are spent.
+ */
 export function* findRunDivergence(
   correct: Scenario,
   changed: Scenario,
@@ -43,7 +49,10 @@ export function* findRunDivergence(
   return { ...difference, first, is_lasting: lasting !== null };
 }
 
-/** Finds the first step with a visible difference, and the step from which the runs stay different, hidden state included. */
+/**
+ * Finds the first step with a visible difference, and the step from which the runs stay different,
+ * hidden state included.
+ */
 function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) {
   const [correctRun, changedRun] = [new ComparedRun(correct), new ComparedRun(changed)];
   try {
@@ -57,7 +66,7 @@ function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) 
       if (work < 0 || (bytes < 0 && first !== null)) return { first, lasting: null };
       let isVisible = correctRun.step() !== changedRun.step();
       let units = 2 * (1 + correctRun.events * UNITS_PER_EVENT);
-      // Once the states add up to the limit, only events and the scope are compared.
+      // Once the byte budget is spent, compare only the events and traced columns.
       if (!isVisible && bytes >= 0) {
         const state = correctRun.run.digestInput();
         isVisible = !areEqual(state, changedRun.run.digestInput());
@@ -85,7 +94,7 @@ class ComparedRun {
   readonly run: Run;
   /** The number of events in the last step. */
   events = 0;
-  /** The number of messages so far. It decides the `seq` of the next one. */
+  /** The number of messages sent so far, which determines the next `seq`. */
   private sent = 0;
   private text = "";
 
@@ -98,7 +107,7 @@ class ComparedRun {
     });
   }
 
-  /** Makes a step and returns its events and the state's scope as text. */
+  /** Runs one step, and serialises its events and the traced columns. */
   step(): string {
     this.events = 0;
     this.text = "";

@@ -7,7 +7,7 @@ import { collectActions, isChanging, type WatchedValue } from "./node_actions.ts
 export interface StateCause {
   readonly cause: EventCause;
   readonly isChanging: boolean;
-  /** Whether its rule changes anything in the node's dump. */
+  /** Whether the action's rule changes any of the node's visible state in this step. */
   readonly isActive: boolean;
 }
 
@@ -20,7 +20,7 @@ export interface StateChange {
 /** The actions that could have changed a node's value in a step, in order. */
 export function* stateCauses(scenario: Scenario, watched: WatchedValue): Work<StateChange> {
   const [start, ...actions] = yield* collectActions(scenario, watched, watched.step);
-  // In a lab without messages a step is one operation, which is reported after it is done.
+  // In a lab without messages, a step is one operation, and its event is logged after it has run.
   const isSingleOperation = scenario.lab.scope.message_types.length === 0;
   const all =
     actions.some(isChanging) || actions.length < 2

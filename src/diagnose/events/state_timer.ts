@@ -14,13 +14,14 @@ export interface StateTimer {
 interface WrongState {
   readonly step: number;
   readonly node: number;
-  /** Whether the program's value is the one before the step. */
+  /** Whether the program's value is still what it was before the step. */
   readonly isUnchanged: boolean;
 }
 
 /**
- * Infers from a wrong state that a timer expired in the wrong tick. Either a timer changes the state in the correct run but not in
- * the program, or the program changes an idle node in a tick that an earlier event explains as a deadline.
+ * Infers from a wrong state that a timer expired in the wrong tick. Either the correct run's timer
+ * changed the state and the program's didn't, or the program changed an idle node exactly when a
+ * missing or extra timer reset would predict.
  */
 export function* inferWrongTimer(
   scenario: Scenario,

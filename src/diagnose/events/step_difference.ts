@@ -17,7 +17,7 @@ import {
 
 /** A value that is different in a changed run. */
 export interface DifferingField {
-  /** The node and a column of its scope, hidden or not; or null and the path of a field of the dump. */
+  /** Either a node and one of its traced columns, or null and a dump field's path. */
   readonly node: number | null;
   readonly name: string;
   /** Null if that run lacks the field. */
@@ -30,7 +30,7 @@ export interface StepDifference {
   readonly step: number;
   /** The rule that is running. It has an event only if both runs handle that event. */
   readonly cause: EventCause;
-  /** The first event that differs; null for a run that has none in its place. */
+  /** The first differing event in each run; null if that run has no event there. */
   readonly right: EventRecord | null;
   readonly wrong: EventRecord | null;
   /** The first values that differ after the reaction, but were equal before the step. */
@@ -39,7 +39,10 @@ export interface StepDifference {
   readonly reactions: { readonly right: number; readonly wrong: number };
 }
 
-/** Compares a step of two runs, reaction by reaction. Null if the step adds no difference in events or state. */
+/**
+ * Compares a step of two runs, reaction by reaction. Null if the step adds no difference in events
+ * or state.
+ */
 export function* differenceInStep(
   correct: Scenario,
   changed: Scenario,
@@ -47,13 +50,13 @@ export function* differenceInStep(
 ): Work<StepDifference | null> {
   const { lab } = correct;
   const [correctStep, changedStep] = [yield* runStep(correct, step), yield* runStep(changed, step)];
-  // One missing message changes the numbers of all later ones, so numbers only count if nothing else differs.
+  // Ignore `seq` unless nothing else differs, because one missing message renumbers all later ones.
   const difference =
     differingReaction(lab, correctStep.reactions, changedStep.reactions, keyWithoutSeq) ??
     differingReaction(lab, correctStep.reactions, changedStep.reactions, JSON.stringify);
   if (difference !== null) return difference;
   const [start] = correctStep.reactions;
-  // Whatever differs from the beginning counts as new in the first step.
+  // Report differing dumps only if they matched before this step, or if it is the first step.
   const isNew =
     step === 0 ||
     correctStep.before.every(({ dump }, i) => areEqual(dump, changedStep.before[i]?.dump ?? dump));
@@ -124,7 +127,8 @@ function differingReaction(
       };
       return { step: expectedReaction.step, cause, right, wrong, fields, reactions };
     }
-    // If a run's reaction appears later in the other run, the other has an extra reaction here. Report only the extra one.
+    // If a run's reaction appears later in the other run, the other has an extra reaction here.
+    // Report only the extra one.
     const isLater = (reaction: Reaction | undefined, all: readonly Reaction[]) =>
       reaction === undefined || all.slice(at).some((later) => startOf(later) === startOf(reaction));
     const [isExpectedLater, isActualLater] = [
@@ -153,7 +157,7 @@ function fieldsOf(values: readonly DifferingValue[]): DifferingField[] {
     .map(({ node, name, first: expected, second: actual }) => ({ node, name, expected, actual }));
 }
 
-/** Finds differences that no column shows, such as the contents of a log. */
+/** Finds differences that no traced column shows, such as the contents of a log. */
 function fieldsOfDumps(
   { field_map }: Lab,
   expected: readonly DigestPart[],

@@ -7,11 +7,12 @@ import type { EventRecord } from "./event_lines.ts";
 import type { FittedTimers } from "./fit_timers.ts";
 import { type Action, collectActions, isChanging, sinceLastChange } from "./node_actions.ts";
 
-/** Why a timer expires in another tick than in the correct run. */
+/** Why a timer expires in a different tick than in the correct run. */
 export interface TimerCause {
   /**
-   * `kept`: the program doesn't set the timer when the correct run does. `set`: it sets the timer when the correct run doesn't.
-   * `reckoned`: it calculates a wrong deadline. `compared`: the timer expires one tick too early or too late.
+   * `kept`: the program doesn't set the timer when the correct run does. `set`: it sets the timer
+   * when the correct run doesn't. `reckoned`: it calculates a wrong deadline. `compared`: the timer
+   * expires one tick too early or too late.
    */
   readonly kind: "kept" | "set" | "reckoned" | "compared";
   /** When the program made the mistake; null if the deadline itself is wrong. */
@@ -19,9 +20,9 @@ export interface TimerCause {
   readonly cause: EventCause | null;
   /** False if the event log ends before the timer expires, or if other constants fit too. */
   readonly is_certain: boolean;
-  /** The program's wrong constants, if they give every line and the log leaves no doubt about their values. */
+  /** The program's wrong constants, if they reproduce every line and no other values fit. */
   readonly constants?: WrongConstant[] | undefined;
-  /** The ids of the misreadings with other constants that give most of the log. */
+  /** The ids of the misreadings whose timer constants best fit the log. */
   readonly fits?: string[] | undefined;
 }
 
@@ -29,25 +30,28 @@ export interface TimerCause {
 export interface WrongTimer {
   readonly event: EventRecord;
   readonly isMissing: boolean;
-  /** For a missing expiry: the tick in which the program's timer expires next; null if it never does. */
+  /** For a missing expiry: the tick in which the program's timer next expires, if ever. */
   readonly next: number | null;
 }
 
-/** In ticks. */
+/** The longest plausible timer duration. */
 const MAX_TIMER_TICKS = 1000;
 
-/** What the correct run tells about a wrong timer. All are null if the run is too large. */
+/** What the correct run reveals about a wrong timer. All null if the run is too large. */
 export interface TimerFindings {
-  /** Null too if the event log doesn't tell. */
+  /** Also null if the event log is inconclusive. */
   readonly cause: TimerCause | null;
   readonly deadline: Deadline | null;
-  /** The last time that the correct run sets the deadline, perhaps hundreds of ticks earlier; null if it keeps its first one. */
+  /**
+   * Where the correct run last set the deadline, perhaps hundreds of ticks earlier; null if it
+   * still has its initial value.
+   */
   readonly setting: DeadlineSetting | null;
 }
 
 /**
- * Finds the mistake that made a timer expire in the wrong tick. Until then both runs have the same events, so the deadline tells
- * when the program set the timer.
+ * Finds the mistake that made a timer expire in the wrong tick. Both runs have the same events
+ * until then, so the expiry tick reveals when the program set the timer.
  */
 export function* examineTimer(scenario: Scenario, wrong: WrongTimer): Work<TimerFindings> {
   const form = formOf(scenario, wrong.event);
@@ -68,7 +72,10 @@ export function isUnexplainedTimer(cause: Pick<TimerCause, "kind" | "is_certain"
   return cause === null || (cause.kind === "reckoned" && !cause.is_certain);
 }
 
-/** Chooses between `cause`, which assumes the expected constants, and the fitted constants. `isWhole`: the whole log was buffered. */
+/**
+ * Chooses between `cause`, which assumes the expected constants, and the fitted constants.
+ * `isWhole` is true if the whole log was buffered.
+ */
 export function withConstants(
   cause: TimerCause | null,
   fitted: FittedTimers,
@@ -103,7 +110,6 @@ function inferCause(
   if (due === undefined) return null;
   const last = actions.findLastIndex(isChanging);
   const deadline = Number(actions[last]?.value);
-  // The tick in which the program's timer expires.
   const actualExpiry = isMissing ? next : tick;
   if (actualExpiry !== null && (deadline === actualExpiry - 1 || deadline === actualExpiry + 1)) {
     return { kind: "compared", tick: null, cause: null };
@@ -114,12 +120,12 @@ function inferCause(
     const settings = actions.filter(isChanging);
     const missed = settings.find((action, i) => {
       const before = settings[i - 1];
-      // A leader doesn't look at its election timer, which then expires as soon as it steps down.
+      // A leader ignores its election timer, so an overdue one expires when it steps down.
       const isOverdue = action.tick === actualExpiry && Number(before?.value) < actualExpiry;
       return before !== undefined && (explainsExpiry(before) || isOverdue);
     });
     if (missed !== undefined) return { kind: "kept", tick: missed.tick, cause: missed.cause };
-    // An extra reset before the last correct one would have left no trace.
+    // Only extra resets after the last correct one matter; it overwrote any earlier ones.
     const set = actions
       .slice(last + 1)
       .filter((action) => !isChanging(action) && explainsExpiry(action));
@@ -127,7 +133,8 @@ function inferCause(
     const extraReset = likely.at(-1) ?? set.at(-1);
     if (extraReset !== undefined)
       return { kind: "set", tick: extraReset.tick, cause: extraReset.cause };
-    // Otherwise a later action may have set the timer again.
+    // Blame the deadline's formula, unless a reset after the missed expiry could explain the actual
+    // one.
     let isLater = false;
     for (
       let at = Math.max(tick + 1, actualExpiry - MAX_TIMER_TICKS);
@@ -146,7 +153,10 @@ function inferCause(
     : null;
 }
 
-/** If every action of this kind set the timer, the last one decided the deadline. */
+/**
+ * Whether this is the last action of its kind that leaves the deadline unchanged. If a bug made all
+ * of them reset the timer, this one would decide the deadline.
+ */
 function isLastOfItsKind(action: Action, actions: readonly Action[]): boolean {
   const kind = kindOf(action);
   return actions.findLast((other) => !isChanging(other) && kindOf(other) === kind) === action;
@@ -160,13 +170,16 @@ function formOf({ lab }: Scenario, { timer }: EventRecord): TimerForm | undefine
   return lab.timers?.find(({ name }) => name === timer);
 }
 
-/** A node's actions in the correct run before a timer's event, with the deadlines that they set. None if the run is too large. */
+/**
+ * Collects a node's actions in the correct run before a timer event, with the deadlines that they
+ * set. Returns none if the run is too large.
+ */
 export function* actionsBefore(scenario: Scenario, event: EventRecord): Work<Action[]> {
   const { node, tick: step } = event;
   const column = formOf(scenario, event)?.deadline;
   if (column === undefined || typeof node !== "number" || typeof step !== "number") return [];
   const actions = yield* collectActions(scenario, { node, column, step });
-  // In the last tick the wrong timer itself sets the next deadline.
+  // In the event's tick, keep only message handlers: the timer itself sets the next deadline.
   return actions.filter(({ tick, cause: { by } }) => tick < step || by === "message");
 }
 
@@ -177,16 +190,16 @@ export interface DeadlineSetting {
   readonly cause: EventCause;
 }
 
-/** A timer's deadline in the correct run: when and why it was last set, and what the node has done since. */
+/** When and why the correct run last set a timer, and what the node has done since. */
 export interface Deadline {
   readonly name: string;
   readonly tick: number;
   readonly cause: EventCause;
-  /** The first action of each rule. */
+  /** The rules that the node has run since then, each listed once. */
   readonly since: readonly EventCause[];
 }
 
-/** The deadline of a timer after a node's `actions`; null without any. */
+/** Finds a timer's deadline after a node's `actions`. Returns null if there are no actions. */
 export function deadlineAfter(
   { deadline: name }: TimerForm,
   actions: readonly Action[],

@@ -1,10 +1,13 @@
 import type { Lab } from "../../labs/lab.ts";
 import type { EventRecord } from "./event_lines.ts";
 
-/** A clue about a wrong value in a message. It may be a coincidence, but often shows which value the program used instead. */
+/**
+ * A clue about a wrong value in a message. It may be a coincidence, but often shows which value the
+ * program used instead.
+ */
 export type ValueClue =
   | { readonly kind: "off"; readonly by: 1 | -1 }
-  /** The handled message has the same value under `name`, or the node's state had it. */
+  /** The wrong value equals the field `name` of the handled message, or of the node's state. */
   | { readonly kind: "message" | "state"; readonly name: string; readonly value: string };
 
 interface WrongValue {
@@ -14,12 +17,15 @@ interface WrongValue {
   readonly cause: { readonly event: EventRecord | null };
 }
 
-/** Smaller numbers are equal by chance too often. */
+/** Smaller numbers match by chance too often to be clues. */
 const MIN_CLUE_VALUE = 3;
 /** A value that occurs in more places than this is too ambiguous to be a clue. */
 const MAX_PLACES = 3;
 
-/** Finds clues about the first wrong value of a sent message. `state` is the sender's state in the correct run, before it acts. */
+/**
+ * Finds clues about the first wrong value of a sent message. `state` is the sender's state in the
+ * correct run, before it acts.
+ */
 export function valueClues(
   { timers = [], scope }: Pick<Lab, "timers" | "scope">,
   { expected, actual, members: [first], cause }: WrongValue,
@@ -39,7 +45,7 @@ export function valueClues(
       (!value.includes(".") && Number(value) < MIN_CLUE_VALUE)
     )
       return [];
-    // A term and an index are only equal by chance.
+    // Match terms only with terms, because a term equals an index only by chance.
     const isTerm = (fieldName: string) => fieldName.includes(scope.reign?.word ?? "");
     const isEqual = ([otherName, otherValue]: [string, string]) =>
       otherValue === value && (value.includes(".") || isTerm(otherName) === isTerm(name));
@@ -53,7 +59,7 @@ export function valueClues(
       ...inState.map(([name]) => ({ kind: "state", name, value }) as const),
     ];
   };
-  // A whole zxid or ballot says more than its part.
+  // Try the whole zxid or ballot first, because it is a stronger clue than one component.
   const names = [path.replace(/\.\w+$/, ""), path];
   const places = names.map(placesOf).find((clues) => clues.length > 0) ?? [];
   const by = Number(actualValues.get(path)) - Number(expectedValues.get(path));
@@ -63,13 +69,19 @@ export function valueClues(
   ];
 }
 
-/** Picks one peer's name and value from a column such as `0:22 2:53`. Returns other columns as they are. */
+/**
+ * Picks one peer's name and value from a column such as `0:22 2:53`. Returns other columns as they
+ * are.
+ */
 export function peerEntry(column: string, value: string, peer: unknown): [string, string] {
   const entry = value.split(" ").find((pair) => pair.startsWith(`${peer}:`));
   return entry === undefined ? [column, value] : [`${column}[${peer}]`, entry.split(":")[1] ?? ""];
 }
 
-/** A message's values by path. A pair such as a zxid also gets a combined entry, as in a trace: `1.5`. */
+/**
+ * A message's values by path. A pair such as a zxid also gets a combined entry, as in a trace:
+ * `1.5`.
+ */
 function contentsOf(message: EventRecord | null): Map<string, string> {
   const valuesByName = new Map<string, string>();
   const visit = (value: object, prefix: string): void => {

@@ -4,13 +4,13 @@ import type { EventRecord } from "./event_lines.ts";
 
 type Sides = Pick<EventDifference, "kind" | "expected" | "actual">;
 
-/** Either is given if a timer is wrong. */
+/** At least one of these is set if a timer is wrong. */
 interface OfTimer {
   readonly timer: object | null;
   readonly deadline?: object | undefined;
 }
 
-/** The event that must not be there, or that is missing. */
+/** Picks the event to blame: the unexpected one, or else the expected one. */
 export function wrongEvent(first: Sides & OfTimer): EventRecord {
   const { kind, expected, actual, timer, deadline } = first;
   const isActualTimer = Boolean(timer ?? deadline) && expected?.["kind"] !== "timer";
@@ -18,7 +18,7 @@ export function wrongEvent(first: Sides & OfTimer): EventRecord {
   return (isActual ? actual : (expected ?? actual)) ?? {};
 }
 
-/** Whether a node does something before the message arrives that it must wait for. */
+/** Whether a node acted before a message that should have arrived first. */
 export function isTooEarly({ kind, expected, actual }: Sides): boolean {
   return kind === "reordered" && isArrival(expected ?? {}) && !isArrival(actual ?? {});
 }

@@ -42,8 +42,9 @@ const FOUNDATIONS: Readonly<Record<FoundationDefect["kind"], RuleId>> = {
 };
 
 /**
- * The rules that may have caused the first wrong event. `areStatesCorrect` covers the program's states through that event's step.
- * `interval` has the node's earlier actions, if the event reveals a hidden value.
+ * Finds the rules that may have caused the first wrong event. `areStatesCorrect` says whether the
+ * program's states are correct up to and including that step. `interval` has the node's earlier
+ * actions, if the event reveals a hidden value.
  */
 export function ruleOfEvent(
   lab: Lab,
@@ -56,7 +57,8 @@ export function ruleOfEvent(
   if (first.cause.by === "arrival" && first.cause.section === lab.event_rules.loss) {
     return { paths: buildRulePath(ruleStepsOf(lab).loop?.deliver ?? []) };
   }
-  // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
+  // If the program logs a lab-specific event where a message is expected, blame that event's rule,
+  // not the message's.
   const isLabEvent = lab.events.some((eventKind) => eventKind.kind === actual?.["kind"]);
   const isInserted = kind === "different" && expected?.["kind"] === "sent" && isLabEvent;
   const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
@@ -70,7 +72,10 @@ export function ruleOfEvent(
   return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesCorrect, interval);
 }
 
-/** The rules for a timer that expires in a wrong tick. Any action since its deadline was last set may have moved it. */
+/**
+ * The rules for a timer that expires in a wrong tick. Any action since its deadline was last set
+ * may have moved it.
+ */
 function ruleOfExpiry(
   lab: Lab,
   { timer }: WrongEvent,
@@ -90,7 +95,10 @@ function ruleOfExpiry(
   return timer.kind === "reckoned" ? earlier : { ...timerRules, rivals: earlier.paths };
 }
 
-/** The specification steps that order two swapped events. Empty if the rule that causes the events also orders them. */
+/**
+ * The specification steps that order two swapped events. Empty if the rule that causes the events
+ * also orders them.
+ */
 function stepsOfOrder(lab: Lab, first: WrongEvent): readonly RuleId[] {
   const { kind, expected, actual, cause } = first;
   if (kind !== "reordered") return [];
@@ -105,7 +113,7 @@ function stepsOfOrder(lab: Lab, first: WrongEvent): readonly RuleId[] {
   return nodeOf(expected) === nodeOf(actual) ? [] : tick;
 }
 
-/** The rule paths for a lab-specific event that is missing, is unexpected or has a wrong `member`. */
+/** The rule paths for a lab-specific event that is missing, extra or has a wrong `member`. */
 function pathsOfLabEvent(
   lab: Lab,
   { cause }: WrongEvent,
@@ -113,7 +121,7 @@ function pathsOfLabEvent(
   member: string | undefined,
 ): RulePath[] {
   const { events = {}, places = {} } = ruleStepsOf(lab);
-  // The message was sent with the correct contents, so they have changed on the way.
+  // The message was sent with the correct contents, so they changed in transit.
   if (member?.startsWith("contents.")) return buildRulePath(places["carries"] ?? []);
   const steps = events[`${kind} ${member}`] ?? events[String(kind)] ?? [];
   const paths = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
@@ -148,7 +156,7 @@ function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): Rule
   });
 }
 
-/** The suspected rules for an expected message whose member `name` has a wrong value. */
+/** The suspected rules for a message with a wrong value in the field `name`. */
 function ruleOfContents(
   lab: Lab,
   first: WrongEvent,
@@ -174,7 +182,7 @@ function ruleOfContents(
   const contentRule = contentRuleOf(lab, first);
   // If the program's states are correct, the rules that set them aren't to blame.
   if (contentRule === undefined || (contentRule.isDumped && areStatesCorrect)) {
-    // A flag is the result of the rule's conditions.
+    // A boolean field is the outcome of the rule's conditions, so suspect their inputs too.
     if (typeof expectedContents[name] === "boolean")
       return { paths: sending.map((sendPath) => withInputs(lab, sendPath)) };
     const newer = name === lab.scope.reign?.word ? stepsForNewerTerm(lab, first) : [];
@@ -198,7 +206,10 @@ function ruleOfContents(
   return { paths: paths.map((path) => ({ ...path, inputs: [column] })), rivals };
 }
 
-/** The rule that sets the first wrong value of a message, if that isn't the rule that sends it. */
+/**
+ * Finds the rule that sets a message's first wrong field, if it differs from the rule that sends
+ * the message.
+ */
 export function contentRuleOf(
   lab: Lab,
   { expected, cause, members: [first] }: WrongEvent,
@@ -220,7 +231,7 @@ export function settersIn({ actions }: SendInterval, { steps }: ContentRule): st
   return sinceLastChange(setters).map(({ cause }) => cause.section);
 }
 
-/** The role of a message's sender, if a timer makes it send. */
+/** The sender's role, if a timer triggered the message. */
 function roleInTick(
   { scope }: Lab,
   { cause, state = [] }: WrongEvent,
@@ -230,7 +241,7 @@ function roleInTick(
   return cause.by === "timer" ? role : undefined;
 }
 
-/** The steps of a node's tick that wait for another timer than the one that makes it send. */
+/** The steps of a node's tick that check timers other than the one that triggered the message. */
 function stepsOfOtherTimers(lab: Lab, { cause }: WrongEvent): RuleId[] {
   if (cause.by !== "timer") return [];
   const others = (lab.timers ?? []).filter(({ name }) => name !== cause.event?.["timer"]);
@@ -240,7 +251,7 @@ function stepsOfOtherTimers(lab: Lab, { cause }: WrongEvent): RuleId[] {
     .map(({ id }) => id);
 }
 
-/** The step before the handler, if the handled message has a newer term than the node. */
+/** The steps that run before the handler if the handled message has a newer term than the node. */
 function stepsForNewerTerm(
   lab: Lab,
   { expected, cause, state = [] }: WrongEvent,
@@ -251,7 +262,7 @@ function stepsForNewerTerm(
   return isNewer ? (ruleStepsOf(lab).newer ?? []) : [];
 }
 
-/** The rule by which a timer is set, or compared. */
+/** Finds the rules that set or check the timer `name`, depending on the kind of mistake. */
 export function ruleOfTimer(lab: Lab, { kind, cause }: WrongTimer, name: string): SuspectedRules {
   return timerRulesIn(lab, [cause?.section ?? lab.event_rules.tick], name, kind);
 }
@@ -267,7 +278,8 @@ function timerRulesIn(
     return { paths: pathsToEffect(lab, sections, [comparesDeadline(column)]) };
   const { sets = {}, loop } = ruleStepsOf(lab);
   const setting = sets[column] ?? [];
-  // The lab's first timer has a reset procedure. Unless its formula is wrong, the program has a missing or extra call to it.
+  // The lab's first timer has a reset procedure. Unless its formula is wrong, the program has a
+  // missing or extra call to it.
   const isReset = kind !== "reckoned" && name === lab.timers?.[0]?.name;
   const resetting: StepPredicate = ({ calls = [] }) =>
     setting.some((id) => calls.includes(ruleOfStep(id)));
@@ -275,7 +287,7 @@ function timerRulesIn(
   return { paths: pathsToEffect(lab, sections, effects), ...(isReset ? {} : { changed: column }) };
 }
 
-/** The steps that compare a deadline with the time. */
+/** Selects the steps that check a deadline. */
 export function comparesDeadline(deadline: string): StepPredicate {
   return ({ names, condition }) => condition !== undefined && names?.includes(deadline) === true;
 }

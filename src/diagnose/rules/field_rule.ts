@@ -13,23 +13,26 @@ import {
   withInputs,
 } from "./suspect.ts";
 
-/** A node's role after a step, in the correct run and in the program. */
+/** A node's role after a step: `due` in the correct run, and `taken` in the program. */
 export interface Roles {
   readonly due?: string | undefined;
   readonly taken?: string | undefined;
 }
 
-/** What else the program's output shows. */
 export interface FieldEvidence {
-  /** Whether the step's events are known to be correct. If not, the node may have handled a wrong message correctly. */
+  /**
+   * Whether the step's events are known to be correct. If not, the node may have handled a wrong
+   * message correctly.
+   */
   readonly areEventsRight?: boolean;
-  /** Whether the dump breaks no invariant, such as the order of its keys. */
+  /** Whether the dump satisfies all invariants, such as sorted keys. */
   readonly isWellFormed?: boolean;
 }
 
 /**
- * The rule of a field that is wrong after a step. `causes` is what the node did in that step, and `isFirst` whether it is the first
- * step. `before` is the node's state before it, if that is known.
+ * Finds the rules that may have made a field wrong in a step. `causes` are the node's actions in
+ * that step, `isFirst` is true for the run's first step, and `before` is the node's previous state,
+ * if known.
  */
 export function ruleOfField(
   lab: Lab,
@@ -64,7 +67,7 @@ export function ruleOfField(
   const mentionsField: StepPredicate = (step) =>
     step.names?.includes(changed) === true && !isSending(step);
   const entering = name === lab.scope.state ? (taken ?? due) : undefined;
-  // If no rule of this step leads to the program's role, it took that role in its tick.
+  // If no rule that ran in this step leads to the program's role, blame the node's tick.
   if (
     name === lab.scope.state &&
     taken &&
@@ -77,8 +80,8 @@ export function ruleOfField(
     .map((path) => (evidence.areEventsRight === false ? withSendersInputs(lab, path) : path));
   if (changing.length > 0 || entering !== undefined) return { paths };
 
-  // The correct run doesn't change the field, so a procedure that sets it may not have run. Prefer rules that did run: the handler,
-  // and any procedure that changes the role.
+  // The correct run doesn't change the field, so a procedure that sets it may not have run. Prefer
+  // rules that did run: the handler, and any procedure that changes the role.
   const likelier = paths.map((path) => {
     if (path.rules.length === 1 && path.steps.length > 0) return path;
     const [named, entered] = [mentionsField, anyOf(due)].map((effect) =>
@@ -90,7 +93,7 @@ export function ruleOfField(
   return { paths: likelier, changed, rivals: due === undefined ? [] : paths };
 }
 
-/** Whether the output shows that the program follows a step. */
+/** Whether the program's output shows that it implements this specification step correctly. */
 function isCleared(lab: Lab, id: RuleId, { areEventsRight, isWellFormed }: FieldEvidence): boolean {
   if (findRule(id)?.section === lab.layout_section) return isWellFormed === true;
   return (
@@ -101,7 +104,10 @@ function isCleared(lab: Lab, id: RuleId, { areEventsRight, isWellFormed }: Field
   );
 }
 
-/** The procedures that can't have run, because the node would have another role after them. */
+/**
+ * Lists the procedures that can't have run, because they would leave the node in a role other than
+ * `role`.
+ */
 function proceduresOfOtherRoles(lab: Lab, role: string | undefined): RuleId[] {
   const prefix = `${lab.scope.state} `;
   return Object.entries(ruleStepsOf(lab).sets ?? {})
@@ -110,7 +116,7 @@ function proceduresOfOtherRoles(lab: Lab, role: string | undefined): RuleId[] {
     .filter((id) => findRule(id)?.kind === "procedure");
 }
 
-/** Adds the hidden values from which the sender made the message that the path handles. */
+/** Adds to a handler's inputs the hidden values that the sender put into the handled message. */
 function withSendersInputs(lab: Lab, path: RulePath): RulePath {
   const type = path.rules[0]?.split("#")[1] ?? "";
   const { contents = {}, hidden = [] } = ruleStepsOf(lab);
@@ -121,7 +127,10 @@ function withSendersInputs(lab: Lab, path: RulePath): RulePath {
   return { ...path, inputs: [...new Set(inputs)] };
 }
 
-/** The lines of the dump's specification for a field and the one before it: bytes may be inserted or lost between the two. */
+/**
+ * Finds the layout specification's lines for a field and its predecessor, since bytes may have been
+ * inserted or lost between them.
+ */
 export function ruleOfLayout(lab: Lab, field: string): SuspectedRules {
   const { leaves } = lab.field_map;
   const kind = field.replace(/\[\d+\]/g, "[]");
@@ -137,7 +146,10 @@ export function ruleOfLayout(lab: Lab, field: string): SuspectedRules {
   return { paths: buildRulePath([...new Set(steps)]) };
 }
 
-/** The suspected rules for a wrong field that no event changed: the encoding in the first step, later the node's tick. */
+/**
+ * The suspected rules for a wrong field that no event changed: the encoding in the first step,
+ * later the node's tick.
+ */
 function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): SuspectedRules {
   const deadline = lab.timers?.[0]?.deadline;
   if (isFirst || deadline === undefined) {
@@ -149,7 +161,10 @@ function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string)
   return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparesDeadline(deadline)]) };
 }
 
-/** Suspects a procedure that changes a node without logging an event. The rules that the events point to become rivals. */
+/**
+ * Suspects a procedure that changes a node without logging an event. The rules that the events
+ * point to become rivals.
+ */
 export function ruleOfSilentChange(
   lab: Lab,
   name: string,

@@ -6,20 +6,23 @@ import { findRule, ruleStepsOf, stepOf, withParents } from "./rule_table.ts";
 /** A call chain in the specification, from a running rule to the rule that has an effect. */
 export interface RulePath {
   readonly rules: readonly RuleId[];
-  /** The steps to show: the calls, the steps with the effect, and perhaps steps of other rules. Empty means the whole rule. */
+  /**
+   * The steps to show: the calls, the steps with the effect, and perhaps steps of other rules.
+   * Empty means the whole rule.
+   */
   readonly steps: readonly RuleId[];
-  /** The steps that didn't run, such as those that other roles take in their ticks. */
+  /** The steps that didn't run, such as other roles' tick steps. */
   readonly skipped?: readonly RuleId[];
   /** The hidden values that the rule reads. One of them may have gone wrong earlier. */
   readonly inputs?: readonly string[];
 }
 
-/** The maximum call depth. A rule further from the running rule is too remote to explain anything. */
+/** The maximum call depth. Deeper rules are too remote to be useful suspects. */
 const MAX_CALL_DEPTH = 4;
 
 /**
- * Builds one path from steps, or none if there are no steps. It starts at the first step's rule, and includes the second step's rule
- * if the first step calls it.
+ * Builds one path from steps, or none if there are no steps. It starts at the first step's rule,
+ * and includes the second step's rule if the first step calls it.
  */
 export function buildRulePath(steps: readonly RuleId[]): RulePath[] {
   const [first, second] = steps.map(ruleOfStep);
@@ -30,8 +33,8 @@ export function buildRulePath(steps: readonly RuleId[]): RulePath[] {
 }
 
 /**
- * The shortest path from a running rule to each rule that it may run, the nearest first. `role` is the node's, if it is known. No path
- * leads through the steps in `unrun`.
+ * Finds the shortest call path from a running rule to each rule that it can reach, nearest first.
+ * Skips the steps in `unrun`, and those of roles other than `role`, if given.
  */
 export function pathsFrom(
   lab: Lab,
@@ -82,18 +85,22 @@ export function stepsAtEnd(path: RulePath): RuleStep[] {
   );
 }
 
-/** If the last procedure's effect is unconditional, its caller makes the decision, so this shortens the path to that call. */
+/**
+ * If the last procedure's effect is unconditional, its caller makes the decision, so this shortens
+ * the path to that call.
+ */
 export function upToCondition(path: RulePath): RulePath {
   const steps = stepsAtEnd(path);
   const hit = steps.findLastIndex(({ id }) => path.steps.includes(id));
   const isDecided = steps.slice(0, hit + 1).some(({ condition }) => condition !== undefined);
   const caller = path.rules.at(-2);
-  // The step before all handlers is a section, and no program has a function for it.
+  // Don't shorten the path to a section, such as the check before all handlers: programs have no
+  // function for it.
   if (isDecided || caller === undefined || findRule(caller)?.kind === "section") return path;
   return upToCall(path);
 }
 
-/** The path to the step that calls the last rule. */
+/** Shortens a path to end at the call of its last rule. */
 export function upToCall(path: RulePath): RulePath {
   if (path.rules.length === 1) return path;
   const steps = path.steps.filter((id) => ruleOfStep(id) !== lastRuleOf(path));

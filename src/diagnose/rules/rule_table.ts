@@ -3,13 +3,11 @@ import { RULE_STEPS, RULES } from "../../labs/mutations/generated/rules.js";
 import { type RuleId, ruleOfSection, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { Rule, RuleStep, RuleSteps } from "../../labs/parts/rule_steps.ts";
 
-/** The specification by id. */
-
 const STEPS = RULES.flatMap((rule) => rule.steps);
 const RULES_BY_ID = new Map(RULES.map((rule) => [rule.id, rule]));
 const STEPS_BY_ID = new Map(STEPS.map((step) => [step.id, step]));
 
-/** A rule, or the rule of a step; undefined if the specification has none. */
+/** Looks up a rule by its id, or by the id of one of its steps. */
 export function findRule(id: RuleId): Rule | undefined {
   return RULES_BY_ID.get(ruleOfStep(id));
 }
@@ -18,7 +16,10 @@ export function stepOf(id: RuleId): RuleStep | undefined {
   return STEPS_BY_ID.get(id);
 }
 
-/** The rules in a section, which is named as in reports: the section's own rule, then its procedures. */
+/**
+ * Lists a section's own rule, then its procedures. `section` is a reference such as
+ * `zab.md, "Node state"`.
+ */
 export function rulesInSection(section: string): Rule[] {
   return RULES.filter((rule) => rule.section === section);
 }
@@ -33,7 +34,10 @@ export function stepsOfBug(lab: string, bug: string): RuleId[] {
   return STEPS.filter(({ bugs }) => bugs?.includes(`${lab}-${bug}`)).map(({ id }) => id);
 }
 
-/** The steps that a mutation breaks, by the section and the word that reports give for it. A rule's id if no step is known. */
+/**
+ * Finds the steps that a mutation breaks, from its description's `section` and `word`. Falls back
+ * to a whole rule's id.
+ */
 export function stepsOfChange(lab: string, section: string, word: string): RuleId[] {
   const rule = ruleOfSection(section);
   if (rule === null) return [];

@@ -15,7 +15,7 @@ import { findRule, ruleStepsOf, stepOf } from "./rule_table.ts";
 export interface SuspectedRules {
   /** One path for each rule that was running, the likeliest first. */
   readonly paths: readonly RulePath[];
-  /** Other rules that may have had the same effect. Other scenarios may show that one of them is the broken one. */
+  /** Other rules that could have had the same effect. Other scenarios may point to one of them. */
   readonly rivals?: readonly RulePath[];
   /** The field that a running rule has set wrongly, or should have left alone. */
   readonly changed?: string;
@@ -24,7 +24,7 @@ export interface SuspectedRules {
 /** Selects the specification steps that have a given effect. */
 export type StepPredicate = (step: RuleStep) => boolean;
 
-/** How many steps of other procedures with the same effect are worth reading. */
+/** The maximum number of extra steps to show from other procedures with the same effect. */
 const MAX_OTHERS = 2;
 
 export function anyOf(steps: readonly RuleId[] = []): StepPredicate {
@@ -32,8 +32,9 @@ export function anyOf(steps: readonly RuleId[] = []): StepPredicate {
 }
 
 /**
- * The path from each running section to the nearest step with an effect, the shortest first. `effects` are tried in order until one
- * is reachable. If none is, the whole section is suspected. No path leads through the procedures or steps in `unrun`.
+ * Finds the path from each running section to the nearest step with an effect. Tries `effects` in
+ * order until one is reachable; if none is, suspects the whole section. Avoids the procedures and
+ * steps in `unrun`. Sorts the paths by effect, then by length.
  */
 export function pathsToEffect(
   lab: Lab,
@@ -62,8 +63,8 @@ export function pathsToEffect(
 }
 
 /**
- * Adds the hidden values that the path's steps read up to the effect. A correctly implemented rule still gives a wrong result from a
- * wrong input, and no dump shows hidden values.
+ * Adds the hidden values (state that no dump shows) that the path reads up to its effect. A correct
+ * rule still gives a wrong result if one of them is wrong.
  */
 export function withInputs(lab: Lab, path: RulePath): RulePath {
   const { hidden = [], sets = {} } = ruleStepsOf(lab);
@@ -86,8 +87,8 @@ export interface LikeliestRule {
 }
 
 /**
- * Several rules may have caused a divergence, as when several messages arrive in its tick. Assumes that one mistake causes the first
- * divergence of every scenario, and picks the rule that is suspected most often.
+ * Picks one suspected rule for each divergence. Assumes that a single mistake causes the first
+ * divergence in every scenario, and so prefers the rule that the most scenarios suspect.
  */
 export function likeliestRules(
   divergences: readonly {
