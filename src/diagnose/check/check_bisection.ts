@@ -13,22 +13,21 @@ import { type StepSummary, summariseStep } from "../../labs/trace/step_summary.t
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
 
-/** The findings about a program from some hashes of its states. */
 export interface BisectionFindings {
   readonly scenario: Scenario;
   readonly of: StateKind;
-  /** In ascending order of their steps. */
+  /** The known states, sorted by step. */
   readonly checked: readonly CheckedState[];
   readonly finding: BisectionFinding;
-  /** The first known wrong state, and what the correct run does in its step; null if no state is wrong. */
+  /** The first known wrong state, if any, and what the correct run does in its step. */
   readonly divergent: { readonly state: CheckedState; readonly account: StepSummary } | null;
-  /** The bugs that explain all known hashes; null if none is wrong, or if more hashes are needed first. */
+  /** The bugs that explain all known hashes; null if none is wrong or more are needed. */
   readonly diagnosis: Diagnosis | null;
 }
 
 /**
- * Returns the steps to examine next, or the result. It only depends on the known states; nothing is remembered between calls. The run
- * must have at least one step. Throws a WorkLimitError.
+ * Returns the steps to examine next, or the result. Keeps no state between calls. The run must have
+ * at least one step. May throw a WorkLimitError.
  */
 export async function checkBisection(
   scenario: Scenario,

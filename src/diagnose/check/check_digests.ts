@@ -12,7 +12,6 @@ import type { Diagnosis } from "../findings.ts";
 import type { ObservedState } from "../program/evidence.ts";
 import { diagnoseStates } from "./check_program.ts";
 
-/** The findings about submitted digests. */
 export interface DigestsFindings {
   readonly scenario: Scenario;
   /** The steps that the digests must cover. */
@@ -22,22 +21,25 @@ export interface DigestsFindings {
   readonly is_exact: boolean;
   /** What the correct run does in the first wrong step; null unless `is_exact`. */
   readonly account: StepSummary | null;
-  /** The bugs that explain all lines; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
+  /**
+   * The bugs that explain all lines; null if no line is wrong, there are too many lines, or no
+   * diagnosis was asked for.
+   */
   readonly diagnosis: Diagnosis | null;
 }
 
 export interface DigestsOptions {
   readonly limits?: DigestsLimits;
   readonly runContext?: RunContext | undefined;
-  /** Whether the digests come directly from the program. Then they must follow the contract exactly. */
+  /** Whether the digests come directly from the program, and so must be in the exact format. */
   readonly isExact?: boolean;
   /** Whether to search for the bug behind wrong digests. */
   readonly diagnoses?: boolean;
 }
 
 /**
- * Compares digests with the correct run. `feed` supplies them in chunks of any size. Throws a Problem for an invalid line or an
- * exceeded limit.
+ * Compares digests with the correct run. `feed` supplies them in chunks of any size. Throws a
+ * Problem for an invalid line or an exceeded limit.
  */
 export async function checkDigests(
   scenario: Scenario,
@@ -63,7 +65,7 @@ export async function checkDigests(
   return { scenario, part, comparison, is_exact, account, diagnosis };
 }
 
-/** The causes that give every line, or else the known bug that gives the most. */
+/** Finds the causes that reproduce every line, or else the known bug that reproduces the most. */
 async function diagnoseDigests(
   scenario: Scenario,
   states: readonly ObservedState[],

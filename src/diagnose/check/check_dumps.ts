@@ -24,13 +24,16 @@ export interface DumpPairFindings extends RunbookRows, EntryAndShift {
   readonly actual: HashedDump;
   /** Why the second dump is the expected side; null if the first one is. */
   readonly swapped: SwapReason | null;
-  /** The listed scenario for which `expected` is the correct dump; null if none is known. */
+  /** The id of the suite scenario whose correct dump is `expected`, if any. */
   readonly right_in: string | null;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
 }
 
-/** The first dump can't be read with the lab's layout, or only the second one is the expected dump of a listed scenario. */
+/**
+ * Why two dumps were swapped: the first doesn't parse, or only the second is a suite scenario's
+ * expected dump.
+ */
 export type SwapReason = { readonly parseError: string } | { readonly right_in: string };
 
 /** Neither of two dumps parses with the lab's layout. */
@@ -50,8 +53,9 @@ export function isDumpOf({ field_map }: Lab, bytes: Uint8Array): boolean {
 }
 
 /**
- * Compares two dumps. The first is the expected side, unless only the second is a valid or a known correct dump of the lab. With
- * `isOrdered`, they are swapped only if the first is invalid. Throws {@link UnreadableDumps} if neither is valid.
+ * Compares two dumps. The first is the expected side, unless only the second is a valid or a known
+ * correct dump of the lab. With `isOrdered`, they are swapped only if the first is invalid. Throws
+ * {@link UnreadableDumps} if neither is valid.
  */
 export async function checkDumps(
   lab: Lab,
@@ -112,7 +116,7 @@ function scenarioIdByHash(lab: Lab, sha256: string): string | null {
   return listedScenarios(lab).find((listed) => listed.sha256 === sha256)?.id ?? null;
 }
 
-/** The labs of two dumps that begin like dumps of different labs; otherwise null. */
+/** Returns both dumps' labs if their magics belong to different labs, and otherwise null. */
 export function differingLabs(
   registry: Registry,
   [a, b]: readonly [Uint8Array, Uint8Array],
@@ -121,7 +125,10 @@ export function differingLabs(
   return labA === null || labB === null || labA === labB ? null : [labA, labB];
 }
 
-/** The lab of the dumps, if one has its magic and one parses with its layout. Null for other files. */
+/**
+ * Detects a lab from the first known magic among the dumps. Returns null unless at least one dump
+ * parses with its layout.
+ */
 export async function detectDumpLab(
   registry: Registry,
   dumps: readonly Uint8Array[],

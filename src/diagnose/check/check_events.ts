@@ -26,23 +26,31 @@ import {
 } from "../events/timer_cause.ts";
 import type { Diagnosis } from "../findings.ts";
 
-/** The findings about a submitted event log. */
 export interface EventsFindings {
   readonly scenario: Scenario;
   /** The steps that the event log must cover. */
   readonly range: EventRange;
   readonly comparison: EventComparison;
-  /** The correct state before the step of the first difference, with all columns of the scope; null if there is no difference. */
+  /** The correct state, with all traced columns, before the first wrong step, if any. */
   readonly state: readonly (readonly ScopeValue[])[] | null;
-  /** If a timer expires but shouldn't: where the correct run last reset it. Otherwise null. */
+  /** If a timer expires too early: where the correct run last reset it. */
   readonly put_off: DeadlineSetting | null;
-  /** Why a timer expires in a wrong tick; null for other differences, or if the event log doesn't show the reason. */
+  /**
+   * Why a timer expires in a wrong tick; null for other differences, or if the event log doesn't
+   * show the reason.
+   */
   readonly timer: TimerCause | null;
-  /** For a timer that expires in a wrong tick: its deadline in the correct run. Otherwise null. */
+  /** If a timer expires in the wrong tick: its deadline in the correct run. */
   readonly deadline: Deadline | null;
-  /** A defect in the random generator or message order, which outranks protocol bugs. Null if none shows, or the log starts late. */
+  /**
+   * A defect in the random generator or message order, which outranks protocol bugs. Null if there
+   * is none, or the log doesn't start at step 0.
+   */
   readonly foundation: FoundationDefect | null;
-  /** The bugs that give the event log; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
+  /**
+   * The bugs that reproduce the event log; null if no line is wrong, there are too many lines, or
+   * no diagnosis was requested.
+   */
   readonly diagnosis: Diagnosis | null;
 }
 
@@ -52,8 +60,8 @@ export interface EventsOptions extends Omit<ComparatorOptions, "onEvent"> {
 }
 
 /**
- * Compares an event log with the correct run. `feed` passes it on in chunks of any size. Throws a Problem for an invalid line or an
- * exceeded limit.
+ * Compares an event log with the correct run. `feed` supplies it in chunks of any size. Throws a
+ * Problem for an invalid line or an exceeded limit.
  */
 export async function checkEvents(
   scenario: Scenario,
@@ -124,7 +132,7 @@ function wrongTimer(difference: EventDifference): WrongTimer | null {
   const isMissing = kind !== "additional" && timerOf(expected) !== null;
   const event = isMissing ? expected : timerOf(actual);
   if (event === null || kind === "reordered") return null;
-  // If a reply or another action is missing, the log's timer isn't wrong: it is merely the next event.
+  // If another event is missing, the log's timer isn't wrong: it is merely the next event.
   const isInstead = kind === "additional" || (kind === "different" && cause.by === "tick");
   if (!isMissing && !isInstead) return null;
   return { event, isMissing, next: late_timer };

@@ -21,7 +21,10 @@ export async function diagnoseStates(
   );
 }
 
-/** Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null if nothing is wrong. */
+/**
+ * Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null
+ * if nothing is wrong.
+ */
 export async function checkProgram(
   evidence: Evidence,
   options?: ReproductionOptions,
@@ -31,7 +34,10 @@ export async function checkProgram(
   return diagnoseEvidence(evidence, options);
 }
 
-/** The causes that fit a program's hashes in a whole suite, with the effects of the first; null if nothing is wrong. */
+/**
+ * Finds the causes of a program's hashes in a whole suite, and adds the first one's effects.
+ * Returns null if nothing is wrong.
+ */
 export async function diagnoseSuite(
   evidence: Evidence,
   { usesIndex = true, ...options }: ReproductionOptions & { readonly usesIndex?: boolean },
@@ -43,7 +49,10 @@ export async function diagnoseSuite(
   return diagnosis && withFirstFailureEffects(evidence, diagnosis, options.runContext);
 }
 
-/** Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the program fails. */
+/**
+ * Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the
+ * program fails.
+ */
 export async function withFirstFailureEffects<D extends Diagnosis>(
   { cases }: Pick<Evidence, "cases">,
   diagnosis: D,

@@ -39,7 +39,7 @@ import { findDumpViolations, type Violation } from "./violations.ts";
  */
 export type CheckStage = "place" | "alignment" | "bugs" | "diagnosis";
 
-/** A copy of this bug's id, so that the bug catalogue needn't be loaded before a diagnosis. */
+/** Duplicated from transports.ts, to avoid loading the bug catalogue before a diagnosis. */
 const WRONG_LAB = "wrong-lab";
 
 const STAGES: readonly CheckStage[] = ["place", "alignment", "bugs", "diagnosis"];
@@ -63,7 +63,7 @@ export interface Findings extends RunbookRows {
   readonly other_leader: OtherLeader | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
-  /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't buffered. */
+  /** The invariants that the dump violates. Empty for a hash or an unbuffered dump. */
   readonly violations: readonly Violation[];
   /** The last completed stage. */
   readonly stage: CheckStage;
@@ -73,7 +73,10 @@ export interface Findings extends RunbookRows {
   readonly diagnosis: Diagnosis | null;
 }
 
-/** Checks a submission, for all front ends and for exams. `registry` is needed to recognise a dump that was sent to the wrong lab. */
+/**
+ * Checks a submission, for all front ends and for exams. `registry` is needed to recognise a dump
+ * that was sent to the wrong lab.
+ */
 export async function checkSubmission(
   expected: Expected,
   submission: Submission,
@@ -208,7 +211,10 @@ async function addEntryAndShift(
   );
 }
 
-/** Inserted or lost bytes garble all later values, so this drops the findings that rely on values. */
+/**
+ * Adds the entry and shift. A shift garbles all later values, so it also drops the findings that
+ * rely on values.
+ */
 function withShift(findings: Findings, entryAndShift: EntryAndShift): Findings {
   return {
     ...findings,
@@ -237,7 +243,8 @@ async function addAlignment(
   if (shift !== null) return { ...withShift(findings, { shift, entry: null }), stage, alignment };
   if (findings.shape?.kind === "other-parameter") return { ...findings, stage, alignment };
   const map = expected.scenario.lab.field_map;
-  // Unsorted keys always violate an invariant, and a violation also proves that the dump parses.
+  // Look for unsorted keys only if an invariant is violated: they always cause that, and it proves
+  // that the dump parses.
   const shape =
     ("skipped" in alignment ? null : detectReordering(alignment)) ??
     (findings.violations.length > 0 ? detectKeyReordering(map, expected.dump, bytes) : null) ??
@@ -261,7 +268,7 @@ async function addDiagnosis(
     sha256,
     bytes,
     isHash: kind === "hash",
-    // The runbook explains wrong fields. If bytes were only shifted, it would mislead.
+    // Omit the runbook row if bytes were shifted, because it only explains wrong values.
     row:
       findings.shift === null && (isUnaligned || isReadable(expected.scenario.lab.field_map, bytes))
         ? row
@@ -272,7 +279,7 @@ async function addDiagnosis(
   const isFullDiagnosis = stage === "diagnosis";
   const options = { runContext, changes: isFullDiagnosis, effects: isFullDiagnosis };
   const diagnosis = await diagnose(expected, mismatch, registry, options);
-  // A dump of another lab breaks this lab's invariants only by accident.
+  // Drop the violations for another lab's dump, where they are meaningless.
   const isForeign = diagnosis.findings.some(({ bugs }) => bugs.some(({ id }) => id === WRONG_LAB));
   const violations = isForeign ? [] : findings.violations;
   const diagnosed = { ...findings, violations, stage, diagnosis };

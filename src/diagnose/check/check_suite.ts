@@ -7,7 +7,7 @@ export type ScenarioVerdict = "passed" | "failed" | "missing" | "not-asked";
 /** Which known bugs of one kind the passed scenarios of a suite rule out. */
 export interface KindScore {
   readonly kind: BugKind;
-  /** Bugs with which the program would have failed a passed scenario. */
+  /** The bugs that would have failed a scenario that the program passed. */
   readonly ruled_out: readonly Bug[];
   readonly possible: readonly Bug[];
   /** Bugs that no scenario can show or rule out. */
@@ -22,7 +22,10 @@ export interface SuiteScore {
   readonly kinds: readonly KindScore[];
 }
 
-/** Scores the verdicts on a suite's scenarios, given by id. A bug is ruled out if all its variants fail a passed scenario. */
+/**
+ * Scores the verdicts on a suite's scenarios, given by id. A bug is ruled out if all its variants
+ * fail a passed scenario.
+ */
 export function scoreVerdicts(
   suite: Suite,
   bugs: readonly Bug[],

@@ -1,13 +1,16 @@
 import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import type { KindDifferences, Lab } from "../../labs/lab.ts";
 
-/** The leaders of two dumps that differ in nothing else. */
+/** The expected and actual leader, for two dumps that differ only in which node leads. */
 export interface OtherLeader {
   readonly expected: number;
   readonly actual: number;
 }
 
-/** null unless another node leads, the others have the same roles, and only fields that follow from that differ. */
+/**
+ * Detects a dump with a different leader, in which the roles are only permuted and all other
+ * differences follow from that.
+ */
 export function findOtherLeader(
   { leadership, layout }: Lab,
   dumps: readonly [expected: Uint8Array, actual: Uint8Array | null],

@@ -22,9 +22,10 @@ interface ScenarioMatch {
 }
 
 /**
- * Recognises the scenario of digests or an event log by the first lines; null if nothing fits. Prefers `likely`, the scenario that
- * the user looked at last, even if no line fits: a wrong encoding changes every digest. Scenarios with the same number of nodes
- * begin alike, so digests must also have the expected length or be truncated.
+ * Recognises the scenario of digests or an event log by its first lines, or returns null. Prefers
+ * `likely`, the scenario that the user last viewed, even if no line matches: a wrong encoding
+ * changes every digest. Scenarios with equally many nodes start alike, so digests must also have
+ * the expected length or be truncated.
  */
 export async function recogniseRunLog(
   runLog: Uint8Array,
@@ -47,7 +48,7 @@ export async function recogniseRunLog(
   if (of === "events") {
     if (best === undefined && guessed) return { ...guessed, is_certain: false };
     if (best === undefined) return recogniseIgnoringTicks(registry, actualLines);
-    // Users often submit the event log after the dump of the same scenario. A wrong log only agrees in its first lines.
+    // Trust a partial match with `likely`: users often submit an event log after its dump.
     const is_guess =
       isLikely(best) === 0 && best.count < Math.min(actualLines.size, COMPARED_LINES);
     return { ...common, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
@@ -90,7 +91,10 @@ async function candidatesFor(
   return candidates;
 }
 
-/** The scenario that begins with the most of these events, whatever their ticks: a wrong timer moves even the first one. */
+/**
+ * Finds the scenario whose first events match best if ticks are ignored. A wrong timer shifts even
+ * the first event.
+ */
 async function recogniseIgnoringTicks(
   registry: Registry,
   actualLines: ReadonlySet<string>,
@@ -100,7 +104,7 @@ async function recogniseIgnoringTicks(
   const candidates = await candidatesFor(registry, new Set(withoutTicks(actualLines)), (run) =>
     withoutTicks(eventLines(run)),
   );
-  // One matching line is only a timer event, which every cluster has.
+  // Require two matching lines, because the first is just a timer event, which every cluster has.
   const [best] = candidates.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
   if (best === undefined) return null;
   const { lab, scenario } = best;
@@ -143,7 +147,10 @@ async function* digestLines(scenario: Scenario): AsyncGenerator<string> {
   }
 }
 
-/** The expected events. A cluster has none until the first timer expires. */
+/**
+ * Yields the first expected events. Steps until it has enough, because a cluster is silent until
+ * its first timer expires.
+ */
 function* eventLines(scenario: Scenario): Generator<string> {
   const run = scenario.start();
   let lines: string[] = [];

@@ -7,8 +7,8 @@ import type { Recognition } from "../recognition/recognise.ts";
 import { checkSubmission } from "./check_submission.ts";
 
 /**
- * Finds the published scenario, of any lab, in which a known bug gives this hash; null if there is none. Runs all known bugs in the
- * published scenarios that detect them, which takes about a second for each lab.
+ * Finds the published scenario, in any lab, in which a known bug produces this hash, or returns
+ * null. This simulates the known bugs, which takes about a second per lab.
  */
 export async function recogniseWrongHash(
   sha256: string,

@@ -9,8 +9,8 @@ import type { KindDifferences, Lab, RunbookRow } from "../../labs/lab.ts";
 import type { LabEntry } from "../../labs/lab_entry.ts";
 
 /**
- * Counts the differing fields per kind (such as `nodes[].role`), comparing at equal offsets; null if the dumps have different sizes or
- * are too large.
+ * Counts the differing fields per kind (such as `nodes[].role`), comparing at equal offsets; null
+ * if the dumps have different sizes or are too large.
  */
 export function differencesByKind(
   { field_map }: Lab,
@@ -37,21 +37,21 @@ export function differencesByKind(
   });
 }
 
-/** The runbook's advice for the first wrong byte. Both are null for a match. */
+/** The runbook's rows for the first wrong byte. `row` and `published_row` are null for a match. */
 export interface RunbookRows {
   /** The most specific row; null if none matches. */
   readonly row: RunbookRow | null;
-  /** The published row for that place, which may be `row` itself; null if the lab has none. */
+  /** The best matching row in the course's runbook, if any. It may be `row` itself. */
   readonly published_row: RunbookRow | null;
-  /** The row of a later field that differs too, and that the first wrong field follows from. */
+  /** The row of a later wrong field from which the first wrong field is derived. */
   readonly underlying_row?: RunbookRow | undefined;
-  /** The advice that replaces that of `row`, if its exception applies. */
+  /** Replaces `row`'s advice if that row's exception applies. */
   readonly corrected_advice?: string | undefined;
 }
 
 const NO_ROWS: RunbookRows = { row: null, published_row: null };
 
-/** What some rows depend on, besides the first difference. */
+/** Extra facts that some rows need in order to match. */
 interface RowContext {
   /** The submission; null if it wasn't buffered. */
   readonly actual: Uint8Array | null;
@@ -60,7 +60,7 @@ interface RowContext {
   readonly is_healed_follower?: boolean;
 }
 
-/** `comparison` is null for a hash. */
+/** Finds the runbook rows for the first difference. `comparison` is null for a hash. */
 export function findRunbookRows(
   lab: Lab,
   expected: Uint8Array,
@@ -117,7 +117,7 @@ export function wrongLabRow({ id, name }: LabEntry): RunbookRow {
   };
 }
 
-/** Whether a value is a member of the field's enumeration; null for other fields and for a truncated value. */
+/** Whether a value is in the field's enumeration; null for other fields or if truncated. */
 function isEnumMember({ names, type, size }: Leaf, actual: Uint8Array): boolean | null {
   if (names === null || !isIntegerType(type) || actual.length !== size) return null;
   const view = new DataView(actual.buffer, actual.byteOffset, actual.byteLength);

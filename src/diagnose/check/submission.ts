@@ -26,7 +26,10 @@ export interface HashSubmission {
   readonly sha256: string;
 }
 
-/** Compares a dump while it arrives in chunks. Keeps up to LIMITS.kept_submission_bytes for stages that need the whole dump. */
+/**
+ * Compares a dump while it arrives in chunks. Keeps up to LIMITS.kept_submission_bytes for stages
+ * that need the whole dump.
+ */
 class SubmissionReader {
   private readonly comparator: Comparator;
   /** Null once the dump is too large. */
@@ -38,14 +41,14 @@ class SubmissionReader {
     this.buffered = new Uint8Array(Math.min(dump.length + 1, LIMITS.kept_submission_bytes));
   }
 
-  /** The caller may reuse the chunk afterwards. */
+  /** Compares and buffers a chunk. The caller may reuse it afterwards. */
   push(chunk: Uint8Array): void {
     this.comparator.push(chunk);
     this.keep(chunk);
     this.size += chunk.length;
   }
 
-  /** Returns the submission after all chunks were pushed. `sha256` is the hash of the whole dump. */
+  /** Returns the submission after the last chunk. `sha256` is the hash of the whole dump. */
   finish(sha256: string): DumpSubmission {
     const bytes = this.buffered?.subarray(0, this.size) ?? null;
     return { kind: "dump", sha256, comparison: this.comparator.finish(), bytes };
@@ -80,15 +83,18 @@ export async function buildDumpSubmission(
   return reader.finish(await sha256Hex(dump));
 }
 
-/** A dump that is still arriving. The front end supplies the hasher, because WebCrypto can't hash a stream. */
+/**
+ * A dump that is still arriving. The front end supplies the hasher, because WebCrypto can't hash a
+ * stream.
+ */
 export interface DumpStream {
   readonly feed: Feed;
   readonly sha256: { write(chunk: Uint8Array): Promise<void>; finish(): Promise<Uint8Array> };
 }
 
 /**
- * Compares a dump while it arrives. The usual case, a correct dump in one chunk, isn't hashed, and its `bytes` are `expected.dump`
- * itself.
+ * Compares a dump while it arrives. The usual case, a correct dump in one chunk, isn't hashed, and
+ * its `bytes` are `expected.dump` itself.
  */
 export async function readSubmission(
   expected: Expected,
@@ -106,7 +112,7 @@ export async function readSubmission(
     reader.push(chunk);
     if (isCorrect) return;
     await sha256.write(chunk);
-    // Don't pause while the reader buffers the dump: many waiting requests would fill the memory.
+    // Don't pause while the dump is being buffered: many paused requests would exhaust memory.
     if (reader.size <= LIMITS.kept_submission_bytes) return;
     if (runContext?.counter.shouldYieldAfter(unitsOfDump(chunk.length)))
       await runContext.giveWay?.();

@@ -11,17 +11,20 @@ import {
 export interface UndetectedBugs {
   /** The ids of known bugs with a variant that passes the scenario. */
   readonly bugs: readonly string[];
-  /** The number of all observable known bugs. */
+  /** The total number of observable known bugs. */
   readonly of: number;
-  /** How many mutations pass the scenario, out of all that have any effect; null if none were tried. */
+  /** How many mutations pass the scenario, of those with any effect; null if none were tried. */
   readonly changes: { readonly passed: number; readonly of: number } | null;
-  /** The scenario that detects most of these bugs, and their number. */
+  /** The scenario that detects the most of `bugs`, and how many it detects. */
   readonly next: { readonly scenario: string; readonly sees: number } | null;
   /** How many of these bugs the course forbids, and how many of those the next scenario detects. */
   readonly forbidden: { readonly bugs: number; readonly sees: number };
 }
 
-/** Returns null for a scenario that isn't in a suite and for a state within a run, because the effects of bugs on them are unknown. */
+/**
+ * Lists the bugs that a scenario can't detect. Returns null outside the suites and for intermediate
+ * states, which have no precomputed results.
+ */
 export function bugsUndetectedBy({ lab, listed, after }: Scenario): UndetectedBugs | null {
   if (listed === null || after !== null) return null;
   const suite = lab.suites.find(({ scenarios }) => scenarios.includes(listed));
@@ -31,7 +34,7 @@ export function bugsUndetectedBy({ lab, listed, after }: Scenario): UndetectedBu
     ({ id }) => !failingScenariosOf(suite, id).always.includes(listed.id),
   );
   const bugs = passing.map(({ id }) => id);
-  // A program that runs `basic` may not know the flags of the other suites.
+  // Stay within the basic suite: a program that runs it may not support other suites' flags.
   const suites = isBasic(suite) ? [suite] : diagnosticSuites(lab.suites);
   const next = bestNextScenario(suites, bugs);
   const forbidden = passing.filter(({ course }) => course === "forbidden");

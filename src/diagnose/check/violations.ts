@@ -2,20 +2,19 @@ import { LIMITS } from "../../base/limits.ts";
 import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import type { Lab } from "../../labs/lab.ts";
 
-/** An invariant that a submitted dump breaks. */
+/** An invariant that a submitted dump violates. */
 export interface Violation {
-  /** The invariant's id. */
   readonly invariant: string;
   readonly statement: string;
-  /** Up to LIMITS.listed_breaches violations in words. They may quote text from the dump. */
+  /** Descriptions of up to LIMITS.listed_breaches violations. They may quote text from the dump. */
   readonly details: readonly string[];
-  /** The number of all violations. */
+  /** The number of violations, including unlisted ones. */
   readonly total: number;
 }
 
 /**
- * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't buffered, or is
- * larger than LIMITS.weighed_dump_bytes.
+ * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's
+ * layout, wasn't buffered, or is larger than LIMITS.weighed_dump_bytes.
  */
 export function findDumpViolations(
   { layout, dump_invariants = [] }: Lab,

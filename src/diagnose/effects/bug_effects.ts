@@ -9,7 +9,7 @@ import { type Diagnosis, type Finding, isReproducing } from "../findings.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
 import { type Harm, harmOfBug } from "./harm.ts";
 
-/** What a bug does to a run. It is simulated, so it says nothing certain about a user's program. */
+/** How a bug affects Assay's simulation. The user's program may behave differently. */
 export interface BugEffects {
   /** The variant of the bug that was run. */
   readonly changed: ChangedScenario;
@@ -19,14 +19,20 @@ export interface BugEffects {
 }
 
 interface EffectOptions {
-  /** The hash of the program's dump, which selects the variant. Without it, the first variant that changes the run is used. */
+  /**
+   * The hash of the program's dump, which selects the variant. Without it, the first variant that
+   * changes the run is used.
+   */
   readonly sha256?: string | null;
   readonly runContext?: RunContext | undefined;
   /** The maximum number of units of work for comparing two runs; LIMITS.changed_work by default. */
   readonly max?: number;
 }
 
-/** Compares a buggy run of a scenario with the correct run. `name` identifies the bug, as in {@link changedScenarios}. */
+/**
+ * Compares a buggy run of a scenario with the correct run. `name` identifies the bug, as in
+ * {@link changedScenarios}.
+ */
 export async function effectsOfBug(
   scenario: Scenario,
   name: string,
@@ -49,7 +55,10 @@ export async function effectsOfBug(
   return { changed: matchingVariant ?? variants[0], departure: null, harm: null };
 }
 
-/** Adds the simulated effects to the first finding, if that finding explains all evidence. Skipped on a small budget. */
+/**
+ * Adds the simulated effects to the first finding, if that finding explains all evidence. Skipped
+ * on a small budget.
+ */
 export async function withEffects<D extends Diagnosis>(
   diagnosis: D,
   scenario: Scenario,
@@ -72,13 +81,16 @@ export async function withEffects<D extends Diagnosis>(
     const effects = { scenario: scenario.listed?.id ?? null, departure, harm };
     return { ...diagnosis, findings: [{ ...first, effects }, ...others] };
   } catch (error) {
-    // A mutation may give a dump, and still fail when its events are read.
+    // Omit the effects if the mutation produces a dump but aborts when its events are read.
     if (isRunAborted(error) || isRunAborted((error as Error).cause)) return diagnosis;
     throw error;
   }
 }
 
-/** The name of a finding for {@link changedScenarios}; null if it changes nothing in the run. */
+/**
+ * The finding's name as {@link changedScenarios} takes it; null if the cause doesn't affect the run
+ * itself.
+ */
 function changeNameOf({ bugs, changes: [change] }: Finding): string | null {
   if (bugs.length === 0) {
     if (change === undefined || change.of === "layout") return null;

@@ -17,29 +17,28 @@ export interface ChangedScenario {
   /** The name for {@link changedScenarios}, including the variant. */
   readonly name: string;
   readonly title: string;
-  /** What exactly the program does wrong. */
   readonly explanation: string;
   /** Whether the program runs wrongly, only writes its state wrongly, or runs another scenario. */
   readonly kind: "run" | "written" | "scenario";
   /** Simulates the wrong program. */
   readonly scenario: Scenario;
-  /** Like `scenario`, but with the correct encoding, so that it can be shown beside the correct run. */
+  /** Like `scenario`, but correctly encoded, so that it can be shown beside the correct run. */
   readonly simulated: Scenario;
 }
 
-/** A change with its name and description. */
 interface NamedChange extends Pick<ChangedScenario, "name" | "title" | "explanation"> {
   readonly parts: readonly InjectedChange[];
 }
 
 /**
- * Simulates a wrong program, given by its name. Returns one scenario for each variant. A name is one of:
+ * Simulates a wrong program, given by its name. Returns one scenario for each variant. A name is
+ * one of:
  * - a known bug, `ID` or `ID:VARIANT`, or two of them, `ID+ID`
  * - the id of a mutation of the simulation
  * - another mutation, `layout:ID`, `parameters:ID` or `misreading:ID`
  * - another scenario (other_scenario.ts)
  *
- * Throws a Problem if the lab doesn't have the name.
+ * Throws a Problem for an unknown name.
  */
 export async function changedScenarios(
   scenario: Scenario,
@@ -67,7 +66,8 @@ function applyChange(
   { parts, ...words }: NamedChange,
 ): ChangedScenario {
   const of = (some: readonly InjectedChange[]): Scenario => {
-    // A program that misreads a parameter runs another scenario, unless the mistake has no effect on this one.
+    // A program that misreads a parameter runs another scenario, unless the mistake has no effect
+    // on this one.
     const [misreadScenario] = some.flatMap((part) =>
       part.of === "parameters" ? (part.change.of(scenario) ?? []) : [],
     );
@@ -126,7 +126,7 @@ function combineVariants(variants: readonly VariantWithBug[]): NamedChange[] {
   ];
 }
 
-/** A mutation of the layout, of the parameters or of the simulation, or a misreading. */
+/** Resolves the name of a mutation or misreading, or returns null. */
 async function resolveMutation(
   { lab, mutations }: MutationRuns,
   name: string,
@@ -173,7 +173,7 @@ async function resolveOtherScenario(
   };
 }
 
-/** Makes `other` stop after the same step as the requested scenario, or at its end if it is shorter. */
+/** Makes `other` stop at the same step as the requested scenario, unless it is shorter. */
 function withSameStop(other: Scenario, { after }: Scenario): Scenario {
   return { ...other, after: after === null || after >= other.steps ? null : after };
 }

@@ -5,10 +5,16 @@ import { OutOfFuel } from "../../labs/mutations/switch.ts";
 /** Matches JavaScript's results for an out-of-bounds read and for a division with a remainder. */
 const JS_ARTEFACTS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
 
-/** A log is read backwards. It counts as cyclic if the position fails to decrease more often than this. */
+/**
+ * A node's log is read backwards, so positions should decrease. After this many that don't, the log
+ * is assumed to be cyclic.
+ */
 const MAX_REPEATS = 10_000;
 
-/** Replaces values such as `undefined` and `NaN` with `?`: a program with integers and arrays can't have them. */
+/**
+ * Replaces values such as `undefined` and `NaN` with `?`, because a typed program could never
+ * produce them.
+ */
 function sanitise<T>(value: T): T;
 function sanitise(value: unknown): unknown {
   if (value === undefined) return "?";
@@ -21,7 +27,10 @@ function sanitise(value: unknown): unknown {
   return copy;
 }
 
-/** A mutant may give a dump, and still crash or never end when its messages or logs are read. */
+/**
+ * Explains the abort of a mutant that produces a dump, but crashes or hangs when its messages or
+ * logs are read.
+ */
 function wrapMutantError(error: unknown): unknown {
   const message = "with this change, Assay's simulation crashes or takes too long";
   return error instanceof MutantAborted ? new Error(message, { cause: error }) : error;

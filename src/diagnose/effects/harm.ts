@@ -8,14 +8,17 @@ import { isKnownToPass } from "../../labs/parts/suite.ts";
 import { findDumpViolations } from "../check/violations.ts";
 import { changedScenarios } from "./changed_scenario.ts";
 
-/** Where the run with a bug first breaks an invariant. */
+/** Where a buggy run first violates an invariant. */
 export interface Harm {
-  /** The scenario's id (null outside the suites), its parameters, and whether it is the requested scenario. */
+  /**
+   * The scenario's id (null outside the suites), its parameters, and whether it is the requested
+   * scenario.
+   */
   readonly scenario: string | null;
   readonly query: Scenario["query"];
   readonly isHere: boolean;
   readonly step: number;
-  /** The invariant's id, and a clause on how the run breaks it. */
+  /** The invariant's id, and a clause that describes the violation. */
   readonly invariant: string;
   readonly how: string;
 }
@@ -26,8 +29,9 @@ type InvariantViolation = Pick<Harm, "step" | "invariant" | "how">;
 const UNITS_PER_CHECK = 20;
 
 /**
- * Finds an invariant that a bug breaks: in the given scenario, then in others if the bug is known to be unsafe. `bug` is a name for
- * {@link changedScenarios}. Null if no invariant breaks within LIMITS.changed_work.
+ * Finds an invariant that a bug violates: in the given scenario, then in others if the bug is known
+ * to be unsafe. `bug` is a name for {@link changedScenarios}. Returns null if none is found within
+ * LIMITS.changed_work.
  */
 export async function harmOfBug(
   baseScenario: Scenario,
@@ -63,7 +67,7 @@ function* findFirstViolation(
       if (budget.work < 0) return null;
       if (counter.shouldYieldAfter(units)) yield;
     }
-    // Some invariants are only checked in dumps, and the run of a mutation checks none itself.
+    // Check the final dump too: some invariants apply only to dumps, and mutants check none.
     const [broken] = findDumpViolations(scenario.lab, run.dump());
     if (broken === undefined) return null;
     const how = `in the final dump, ${broken.details[0]}`;

@@ -2,8 +2,8 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findScenario } from "../../labs/named_scenarios.ts";
 
 /**
- * A program may run another scenario than it was asked for. This cause is named `scenario:B` if a suite has that scenario, and
- * `scenario:seed=1;nodes=3` if not.
+ * Prefixes the name of the cause "the program ran the wrong scenario": `scenario:B` for a suite
+ * scenario, otherwise `scenario:seed=1;nodes=3`.
  */
 
 const PREFIX = "scenario:";
@@ -13,7 +13,7 @@ export function nameOfScenario({ listed, query }: Pick<Scenario, "listed" | "que
   return PREFIX + text;
 }
 
-/** Parses a `scenario:` name; null for other names. Throws a Problem if the lab has no such scenario. */
+/** Parses a `scenario:` name; null for other names. Throws a Problem for an unknown scenario. */
 export async function scenarioOfName(lab: Lab, name: string): Promise<Scenario | null> {
   if (!name.startsWith(PREFIX)) return null;
   const text = name.slice(PREFIX.length);

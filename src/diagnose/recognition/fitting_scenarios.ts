@@ -11,8 +11,9 @@ import { dumpOfHypothesis } from "../dump/hypothesis_dump.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 
 /**
- * The scenarios in which a known bug or a mutation gives exactly this wrong dump. The budget may run out, so put the likeliest
- * scenarios first. Known bugs are skipped for the scenarios in `tried`.
+ * Finds the scenarios in which a known bug or mutation produces exactly this wrong dump. The budget
+ * may run out, so pass the likeliest scenarios first. Skips known bugs for the scenarios in
+ * `tried`.
  */
 export async function fittingScenarios(
   lab: Lab,
@@ -22,7 +23,8 @@ export async function fittingScenarios(
   runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
   const { bugs, changes } = await hypothesesOf(lab);
-  // Changes with tables come first, because the tables rule most of them out. Changes without tables come last.
+  // Try mutations with precomputed outcomes first, since few of them need a run; then known bugs;
+  // then the other mutations.
   const kinds = [
     ({ id }: SuiteScenario) => changes.filter((hypothesis) => hypothesis.mayGive?.(id, sha256)),
     (listed: SuiteScenario) =>

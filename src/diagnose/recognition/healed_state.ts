@@ -5,15 +5,15 @@ import { simulateInSlices } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 
-/** A scenario's state when its followers have just caught up. All replicas have the same dump then. */
+/** A scenario's state when its followers have just caught up, and all replicas are equal. */
 export interface HealedState {
   /** The procedure that has just returned, such as `heal()`. */
   readonly procedure: string;
-  /** The parameters that select this state, beside the scenario's name. */
+  /** The parameters to add to the scenario to select this state. */
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** Null unless `sha256` is the hash of the scenario's {@link HealedState}, and not that of its final state. */
+/** Returns the scenario's {@link HealedState} if it has this hash and the final state doesn't. */
 export async function matchHealedState(
   lab: Lab,
   scenario: SuiteScenario,

@@ -33,7 +33,10 @@ export function inferParameters(
   });
 }
 
-/** One more than the highest number after `prefix` in any length-prefixed string; null if there is none. */
+/**
+ * One more than the highest number after `prefix` in any length-prefixed string; null if there is
+ * none.
+ */
 function countNumberedStrings(view: DataView, prefix: string): number | null {
   const isDigit = (at: number): boolean => {
     const digit = view.getUint8(at);
@@ -55,7 +58,10 @@ function countNumberedStrings(view: DataView, prefix: string): number | null {
   return count;
 }
 
-/** Whether a scenario fits the inferred parameters. A lower bound may be one too high, because a program may count from 1. */
+/**
+ * Whether a scenario fits the inferred parameters. A lower bound may be one too high, because a
+ * program may count from 1.
+ */
 export function fitsParameters(
   { parameters }: SuiteScenario,
   shown: readonly InferredParameter[],
@@ -66,7 +72,10 @@ export function fitsParameters(
   });
 }
 
-/** Whether a dump has less than half of the expected commands or keys. Programs seldom lose that many. */
+/**
+ * Whether a dump has less than half of the expected commands or keys. Programs seldom lose that
+ * many.
+ */
 export function lacksOverHalf(
   shown: readonly InferredParameter[],
   expected: readonly InferredParameter[],

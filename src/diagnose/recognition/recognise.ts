@@ -1,3 +1,11 @@
+/**
+ * Recognises a dump's lab by its magic, and then guesses its scenario.
+ *
+ * It tries the strongest evidence first: an expected hash; an expected dump that was truncated or
+ * followed by text; a known bug or mutation that produces exactly these bytes. Failing that, it
+ * picks the most similar expected dump, by shared 4-byte chunks.
+ */
+
 import { areEqual, concatenated } from "../../base/bytes.ts";
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
@@ -42,12 +50,11 @@ function chunksOf(dump: Uint8Array): DumpChunks {
   return { counts, total };
 }
 
-/** The number of chunks in a dump of this size. */
 function chunkCount(bytes: number): number {
   return Math.max(0, Math.min(bytes, MAX_BYTES) - CHUNK_BYTES + 1);
 }
 
-/** The share of chunks that two dumps have in common, at any offset: from 0 (none) to 1000 (all). */
+/** The share of chunks that two dumps have in common at any offset, from 0 to 1000. */
 function similarity(a: DumpChunks, b: DumpChunks): number {
   let common = 0;
   for (const [chunk, count] of a.counts) common += Math.min(count, b.counts.get(chunk) ?? 0);
@@ -74,22 +81,25 @@ export interface Recognition {
   readonly lab: Lab;
   /** Whether the dump begins with the lab's exact magic. If not, the magic is damaged. */
   readonly is_certain: boolean;
-  /** The listed scenario that most likely produced the dump; null if none fits or can be identified. */
+  /** The suite scenario that most likely produced the dump, if one can be identified. */
   readonly scenario: SuiteScenario | null;
   /** Whether the dump is that scenario's expected dump. */
   readonly is_right: boolean;
   /** Whether the dump could equally be correct for other parameters. */
   readonly is_guess: boolean;
   /**
-   * Whether a bug gives exactly this dump in the guessed scenario. That may be chance: one of the many bugs tried may give the
-   * expected dump of another seed.
+   * Whether a bug produces exactly this dump in the guessed scenario. That may be chance: one of
+   * the many bugs tried may produce another seed's expected dump.
    */
   readonly is_fitting?: boolean;
-  /** More scenarios in which a bug gives this dump, or one that begins with it. Only the user knows which one was run. */
+  /** Other scenarios in which a bug produces this dump, or one that starts with it. */
   readonly others?: readonly SuiteScenario[];
-  /** Set if it is the expected dump of this scenario, but also a wrong dump of a published one. Then `scenario` is null. */
+  /**
+   * The scenario that expects this dump, if it is also a wrong dump of a published scenario.
+   * `scenario` is then null.
+   */
   readonly ambiguous_with?: string;
-  /** Set if the dump is wrong as the guessed scenario's final state, but correct at this earlier one. */
+  /** Set if the dump is the guessed scenario's state after the heal, but not its final one. */
   readonly healed?: HealedState;
   /** The run's parameters that can be inferred from the dump. */
   readonly shown: readonly InferredParameter[];
@@ -98,7 +108,10 @@ export interface Recognition {
 /** A magic is still recognised with one wrong byte per this many bytes. */
 const MAGIC_BYTES_PER_MISMATCH = 4;
 
-/** The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null if that isn't clear. */
+/**
+ * The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null
+ * if that isn't clear.
+ */
 function labByClosestMagic(registry: Registry, dump: Uint8Array): LabEntry | null {
   const candidates = registry
     .flatMap((entry) => {
@@ -118,8 +131,8 @@ function countMismatches(magic: string, dump: Uint8Array): number {
 }
 
 /**
- * Finds the lab whose layout parses the dump once the magic is replaced. If several do, prefers the lab that expects the repaired
- * dump, then the closest magic. Null on a tie, or if none does.
+ * Finds the lab whose layout parses the dump once the magic is replaced. If several do, prefers the
+ * lab that expects the repaired dump, then the closest magic. Null on a tie, or if none does.
  */
 async function labByLayout(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
   // The dump is copied for each lab, so skip large dumps.
@@ -138,10 +151,7 @@ async function labByLayout(registry: Registry, dump: Uint8Array): Promise<Lab | 
   return first === undefined || first.mismatches === second?.mismatches ? null : first.lab;
 }
 
-/**
- * Recognises the lab of a dump by its magic, and the scenario by its contents, even if the dump was damaged in transport. Null if it
- * begins like no lab's dump.
- */
+/** Recognises a dump's lab and scenario, even after damage in transit, or returns null. */
 export async function recogniseDump(
   dump: Uint8Array,
   registry: Registry,
@@ -156,14 +166,14 @@ export async function recogniseDump(
     runContext,
   );
   const { lab, scenario, is_guess } = recognition;
-  // A small budget allows no extra run.
+  // On a reduced budget, skip the extra run that checks for the healed state.
   if (scenario === null || !is_guess || runContext?.diagnosis_work !== undefined)
     return recognition;
   const healed = await matchHealedState(lab, scenario, await sha256Hex(dump), runContext);
   return healed === null ? recognition : { ...recognition, healed };
 }
 
-/** The lab of a dump, and the dump as it was before any damage in transport. */
+/** Recognises a dump's lab, and undoes any transport encoding that hides its magic. */
 export async function recogniseLab(
   dump: Uint8Array,
   registry: Registry,
@@ -191,7 +201,7 @@ export async function recogniseHash(
   return null;
 }
 
-/** Null if no listed scenario of the lab expects this hash. */
+/** Finds the lab's scenario that expects this hash, or returns null. */
 function recogniseByExpectedHash(lab: Lab, sha256: string): Recognition | null {
   const isAmbiguous = ({ id }: SuiteScenario) =>
     lab.suites.some(({ ambiguous }) => ambiguous?.includes(id));
@@ -231,7 +241,7 @@ async function recogniseInLab(
     ? await scenarioByPrefix(lab, possible, dump, runContext)
     : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...common, scenario: whole, is_right: false, is_guess: false };
-  // A small budget allows none of the runs below.
+  // On a reduced budget, use the cause index instead of the simulations below.
   const indexed =
     runContext?.diagnosis_work === undefined
       ? null
@@ -244,12 +254,13 @@ async function recogniseInLab(
     runContext?.diagnosis_work === undefined &&
     dump.length <= LIMITS.weighed_dump_bytes
   ) {
-    // A bug may change a dump beyond recognition, so published scenarios are always tried. They come first, as more people run them.
+    // Always try the published scenarios, since a bug may change a dump beyond recognition. They
+    // come first, because more people run them.
     const tried = possible.filter(
       (candidate) => similar.includes(candidate) || lab.scenarios.includes(candidate),
     );
     const matchesExactly = (expectedDump: Uint8Array) => areEqual(expectedDump, dump);
-    // Less than half of a dump fits too many runs.
+    // Require at least half of the dump, because a shorter prefix matches too many runs.
     const matchesPrefix = (expectedDump: Uint8Array) =>
       expectedDump.length <= 2 * dump.length &&
       matchesExactly(expectedDump.subarray(0, dump.length));
@@ -269,7 +280,7 @@ async function recogniseInLab(
     }
   }
   const [scenario = similar[0] ?? null, ...others] = fitting;
-  // A dump with a damaged magic is wrong for any parameters.
+  // It isn't a guess if the magic is damaged, because the dump is then wrong for any parameters.
   const is_guess = is_certain && fitting.length === 0;
   return { ...common, scenario, others, is_right: false, is_guess };
 }
@@ -290,7 +301,7 @@ async function recogniseByIndex(
     : { scenario, others, is_guess: true, is_fitting: true };
 }
 
-/** Whether any known bug gives a dump in this scenario that `fits` accepts. */
+/** Whether any known bug produces a dump in this scenario that `fits` accepts. */
 async function isReproducedByBug(
   lab: Lab,
   listed: SuiteScenario,
@@ -336,16 +347,19 @@ async function scenarioByPrefix(
   return null;
 }
 
-/** Most people run published scenarios, so another one must be more similar by this much, in thousandths. */
+/**
+ * Most people run published scenarios, so another one must be more similar by this much, in
+ * thousandths.
+ */
 const PUBLISHED_BONUS = 60;
 
 /** The number of similar scenarios in which known bugs are tried. */
 const MAX_SIMILAR_SCENARIOS = 4;
 
 /**
- * The scenarios with the most similar expected dumps, the best first. Skips those whose size rules them out. On a small budget it
- * simulates nothing, and picks the nearest size. `shown` is null for a dump that may be truncated, which is compared with prefixes
- * of the same length.
+ * Ranks scenarios by the similarity of their expected dumps, skipping those whose size rules them
+ * out. On a reduced budget, picks the nearest size without simulating. Pass null for `shown` if the
+ * dump may be truncated, to compare it with prefixes of its own length.
  */
 async function mostSimilar(
   lab: Lab,

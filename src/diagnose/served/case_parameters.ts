@@ -4,14 +4,14 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LabWithSource } from "./lab_source.ts";
 
-/** An exported lab's cases can be named by their parameters, like the scenarios of the built-in lab. */
+/** Selects an exported lab's cases by their parameters, like the built-in lab's scenarios. */
 
 type Parameters = ReadonlyMap<string, string>;
 
-/** Every request needs the names. */
+/** Cached, because every request needs the parameter names. */
 const namesByCases = new WeakMap<LabWithSource["cases"], string[]>();
 
-/** The parameters of the built-in lab, and the flags that the team has added. */
+/** Lists the built-in lab's parameters, plus any other flags in the custom lab's cases. */
 export function parameterNames({ source, cases }: LabWithSource): string[] {
   if (source === null) return [];
   const known = namesByCases.get(cases);
@@ -38,7 +38,7 @@ export function caseOfParameters(
     );
   });
   if (literal !== undefined) return literal;
-  // The built-in lab knows the defaults, and other spellings of a value.
+  // Without a literal match, let the built-in lab apply defaults and normalise the values.
   const { lab } = source;
   if ([...requested.keys()].some((name) => !Object.hasOwn(lab.parameters, name))) return null;
   const wanted = scenarioOrNull(() => lab.scenario(requested));
@@ -46,7 +46,10 @@ export function caseOfParameters(
   return cases.find(({ flags }) => knownScenario(lab, flags)?.flags === wanted.flags) ?? null;
 }
 
-/** Null unless the flags are pairs, `--name VALUE`, with different names. */
+/**
+ * Parses a case's flags as `--name VALUE` pairs. Returns null for any other form, or if a name
+ * repeats.
+ */
 function parametersOf({ flags }: RecordedCase): Parameters | null {
   const words = splitWords(flags);
   const parameters = new Map<string, string>();
@@ -57,7 +60,7 @@ function parametersOf({ flags }: RecordedCase): Parameters | null {
   return 2 * parameters.size === words.length ? parameters : null;
 }
 
-/** Null for flags or values that only the changed specification has. */
+/** Parses flags as a built-in scenario. Returns null if the built-in lab rejects them. */
 export function knownScenario(lab: Lab, flags: string): Scenario | null {
   return scenarioOrNull(() => scenarioOfFlags(lab, flags));
 }

@@ -5,10 +5,13 @@ import type { Suite } from "../../labs/parts/suite.ts";
 import { AUTO_SUITES } from "../../labs/registry.ts";
 import { goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
 
-/** The built-in lab that a recorded lab was exported from, and replaces in an oracle that serves both. */
+/**
+ * The built-in lab that a custom lab was exported from. An oracle that serves the custom lab uses
+ * it instead of the built-in one.
+ */
 export interface LabSource {
   readonly lab: Lab;
-  /** Null if the cases resemble none of its suites. */
+  /** The suite that the cases most resemble, if any. */
   readonly suite: Pick<Suite, "id"> | null;
 }
 
@@ -19,7 +22,10 @@ export interface LabWithSource extends RecordedLab {
 /** Keyed by the cases, which all copies of an opened lab share. */
 const sources = new WeakMap<RecordedLab["cases"], LabSource | null>();
 
-/** A folder doesn't store its source. The id of its layout and the names of its cases show it, or else the magic of a dump. */
+/**
+ * Adds a custom lab's source. Its folder doesn't record that, so it is inferred from the layout's
+ * id and the case names, or else from a dump's magic.
+ */
 export async function withSource(lab: RecordedLab, registry: Registry): Promise<LabWithSource> {
   if (!sources.has(lab.cases)) sources.set(lab.cases, await findSource(lab, registry));
   return { ...lab, source: sources.get(lab.cases) ?? null };
@@ -39,12 +45,15 @@ async function findSource(recorded: RecordedLab, registry: Registry): Promise<La
   return lab ? { lab, suite: await closestSuite(lab, recorded) } : null;
 }
 
-/** Teams remove cases, and suites grow, so a lab needs only most scenarios of its suite. */
+/**
+ * Finds the suite that best matches the case names. A majority of its scenarios suffices, because
+ * teams remove cases and suites grow.
+ */
 async function closestSuite(lab: Lab, { cases }: RecordedLab): Promise<LabSource["suite"]> {
   const names = new Set(cases.map(({ name }) => name));
   const scoreOf = (ids: readonly string[]) =>
     ids.reduce((score, id) => score + (names.has(id) ? 1 : -1), 0);
-  // No other suite has these parts.
+  // Only the auto suite has short runs and recovery scenarios.
   const { short = [], recovery = [] } = (await AUTO_SUITES[lab.id]?.())?.auto ?? {};
   const idsOf = (lines: readonly string[]) => lines.flatMap((line) => line.split(" ", 1));
   if ([short, recovery].some((part) => scoreOf(idsOf(part)) > 0)) return { id: AUTO };

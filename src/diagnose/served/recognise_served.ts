@@ -13,8 +13,9 @@ export interface ServedRecognition {
 }
 
 /**
- * Recognises a dump or a hash among the labs that an oracle serves. Null leaves it to the built-in labs, so the result is never null
- * for a dump or an expected hash of a lab that one of these replaces.
+ * Recognises a dump or hash among the custom labs that an oracle serves. Returns null to defer to
+ * the built-in labs, but never for a dump or expected hash of a built-in lab that a custom lab
+ * replaces.
  */
 export async function recogniseServed(
   labs: readonly LabWithSource[],
@@ -34,7 +35,7 @@ export async function recogniseServed(
   });
   for (const { lab, former, changed, current } of labMatches) {
     if (current === undefined) continue;
-    // A program that wasn't updated, or one with a known bug, may write these bytes in another case.
+    // Don't pick a case if an outdated or buggy program could write these bytes in another.
     const isAmbiguous =
       changed !== undefined ||
       lab.source?.lab.suites.some(
@@ -51,7 +52,7 @@ export async function recogniseServed(
   return lab ? { lab, testCase: await mostSimilarCase(lab, builtIn.original) } : null;
 }
 
-/** Each dump that is read costs the Worker a subrequest. */
+/** Kept low, because reading each case's dump costs the Worker a subrequest. */
 const MAX_COMPARED_CASES = 8;
 
 async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<RecordedCase | null> {

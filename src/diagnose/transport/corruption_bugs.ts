@@ -8,11 +8,17 @@ export interface TransportCorruption {
   readonly bug: Bug;
   /** Whether the damage turns `dump` into exactly the received bytes. */
   matches(dump: Uint8Array): boolean;
-  /** The original bytes if they can be restored; otherwise null. They help even if the program is also wrong. */
+  /**
+   * The original bytes, if they can be recovered. They identify the damage even if the original
+   * dump is wrong too.
+   */
   readonly restored: Uint8Array | null;
 }
 
-/** Declares a transport bug that has its own detection code, instead of a function that corrupts the expected dump. */
+/**
+ * Declares a transport bug that has its own detection code, instead of a function that corrupts the
+ * expected dump.
+ */
 export function defineDetectedBug(text: BugText): Bug {
   return toCatalogueEntry("transport", { ...text, variants: [null] });
 }
@@ -21,7 +27,7 @@ const ANY_PROGRAM = dumpToFileCommand("PROGRAM");
 
 const cmdAdvice = (program: string) => `Redirect in cmd instead: cmd /c "${program}".`;
 
-/** The fix of a bug. `program` is the command line that wrote the dump, if that is known. */
+/** Returns a bug's fix. `program` is the command that wrote the dump, if known. */
 export function fixOf(bug: Bug, program = ANY_PROGRAM): string {
   return bug.id === POWERSHELL.id ? cmdAdvice(program) : bug.fix;
 }
@@ -158,7 +164,7 @@ export const TEXT_FIELD = defineDetectedBug({
   fix: "Send it as a file: in FormData, append a Blob.",
 });
 
-/** The bugs that lose no byte of a dump. */
+/** The bugs whose damage is fully reversible. */
 export const LOSSLESS_BUGS: readonly Bug[] = [
   BASE64_BUG,
   HEX_DUMP_BUG,

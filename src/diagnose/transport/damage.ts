@@ -5,7 +5,10 @@ import { possibleCorruptions } from "./transport_corruption.ts";
 import { applyTransportBugs } from "./transports.ts";
 import { possibleWrappings } from "./wrappings.ts";
 
-/** The transport bug that turns `expected` into exactly `actual`; null if there is none. Only with `mayBePosted` is curl -d a suspect. */
+/**
+ * Finds the transport bug that turns `expected` into exactly `actual`, or returns null. Considers
+ * curl -d only if `mayBePosted`.
+ */
 export async function findTransportBug(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -13,7 +16,7 @@ export async function findTransportBug(
 ): Promise<Bug | null> {
   for (const { bug, bytes } of applyTransportBugs(expected))
     if (areEqual(bytes, actual)) return bug;
-  // In an unknown format, more text may be more data.
+  // Never suspect debug text: in an unknown format, extra text may be real data.
   const excluded = mayBePosted ? [STRAY_TEXT] : [STRAY_TEXT, CURL_FORM_DATA];
   return (
     (await possibleCorruptions(actual)).find(
@@ -22,7 +25,7 @@ export async function findTransportBug(
   );
 }
 
-/** Like {@link findTransportBug}, but only for what an HTTP client's encodings do. */
+/** Like {@link findTransportBug}, but only for HTTP request encodings (wrappings.ts). */
 export function findWrapping(expected: Uint8Array, actual: Uint8Array): Bug | null {
   return possibleWrappings(actual).find(({ matches }) => matches(expected))?.bug ?? null;
 }

@@ -12,10 +12,13 @@ const PLAIN_HEX = /^[0-9a-f\n]*$/;
 const PEM_MARKS = /^-----[^\n]*-----\s*$/gm;
 /** A word or two before a list, as in `dump: [68 83]`. */
 const LABEL = /^[a-z][\w ]{0,40}[:=]? (?=\[)/i;
-/** Text that decodes to fewer bytes may be an ordinary word. */
+/** Shorter decodings are ignored, because an ordinary word could produce them. */
 export const MIN_PRINTED_BYTES = 8;
 
-/** Decodes a dump that was printed as text. Yields each possible decoding, with the bug that prints that form. */
+/**
+ * Decodes a dump that was printed as text. Yields each possible decoding, with the bug that prints
+ * that form.
+ */
 export function* decodePrintedDump(printed: string): Generator<CorruptedDump> {
   const text = printed.replace(PEM_MARKS, "").replace(LABEL, "");
   for (const form of new Set(

@@ -5,7 +5,7 @@ import type { SuiteScenario } from "../../labs/parts/suite.ts";
 
 /** Finds a binary dump among the text that a program printed to the same output. */
 
-/** The control characters of logs: tab, line feed, carriage return, and the escape that begins a colour. */
+/** The control characters found in logs: tab, LF, CR and the escape that starts a colour. */
 const LOG_CONTROLS = [0x09, 0x0a, 0x0d, 0x1b];
 const TAIL_BYTES = 64;
 
@@ -15,29 +15,35 @@ function leadingTextLength(bytes: Uint8Array): number {
   return end < 0 ? bytes.length : end;
 }
 
-/** Whether bytes look like a message. One or two characters without a line end may as well be a field. */
+/**
+ * Whether bytes look like a log message. One or two characters without a newline could just as well
+ * be a field.
+ */
 function isMessage(bytes: Uint8Array): boolean {
   if (leadingTextLength(bytes) < bytes.length) return false;
   const text = new TextDecoder().decode(bytes);
   return !text.includes("\ufffd") && (text.length > 2 || text.includes("\n"));
 }
 
-/** Returns a function that tells whether `output` is exactly a given dump with text before it, after it, or both. */
+/**
+ * Returns a function that tells whether `output` is exactly a given dump with text before it, after
+ * it, or both.
+ */
 export function strayTextMatcher(output: Uint8Array): (dump: Uint8Array) => boolean {
   const textLength = leadingTextLength(output);
   return (dump) => {
-    // The first binary byte of the output must be that of the dump, so there is only one place to look.
+    // Align on the first binary byte, which must belong to the dump.
     const start = textLength - leadingTextLength(dump);
     const end = start + dump.length;
     if (start < 0 || !areEqual(output.subarray(start, end), dump)) return false;
     const [before, after] = [output.subarray(0, start), output.subarray(end)];
     if (start > 0) return isMessage(before) && (after.length === 0 || isMessage(after));
-    // A line end alone is the bug `trailing-newline` or `trailing-crlf` (transports.ts).
+    // A lone line ending is `trailing-newline` or `trailing-crlf` instead (transports.ts).
     return isMessage(after) && !["\n", "\r\n"].some((line) => areEqual(after, utf8Bytes(line)));
   };
 }
 
-/** The scenario whose expected dump is the output without the text at its end; null if there is none. */
+/** Finds the scenario whose expected dump, followed by text, makes up the output. */
 export async function scenarioBeforeText(
   output: Uint8Array,
   scenarios: readonly SuiteScenario[],
@@ -52,7 +58,7 @@ export async function scenarioBeforeText(
   return null;
 }
 
-/** The output from its magic on; null unless there is text before one of these magics. */
+/** Strips a message that precedes one of these magics. Returns null if there is none. */
 export function withoutLeadingText(
   output: Uint8Array,
   magics: readonly string[],
@@ -62,7 +68,7 @@ export function withoutLeadingText(
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(
     output.subarray(0, length),
   );
-  // A message may mention the magic, so the last one counts.
+  // Use the last occurrence, because the message itself may mention the magic.
   const index = Math.max(0, ...magics.map((magic) => text.lastIndexOf(magic)));
   const before = utf8Bytes(text.slice(0, index));
   return isMessage(before) ? output.subarray(before.length) : null;

@@ -18,14 +18,20 @@ import { decodePrintedDump } from "./printed_dump.ts";
 import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 import { asTextField, possibleWrappings } from "./wrappings.ts";
 
-/** Recognises damage in transport by the received bytes, without knowing the expected dump. */
+/** Infers from the received bytes alone which kinds of damage in transit are possible. */
 
 const [NUL, LINE_FEED, CARRIAGE_RETURN, END_OF_TEXT] = [0x00, 0x0a, 0x0d, 0x1a];
-/** Replaces bytes that aren't valid text. The bug `utf8-replaced` (transports.ts) covers this. */
+/**
+ * The character that replaces invalid text. The `utf8-replaced` bug (transports.ts) covers dumps
+ * that contain it.
+ */
 const REPLACEMENT = "\ufffd";
 const BYTE_ORDER_MARK = "\ufeff";
 
-/** The kinds of damage that are possible for these bytes. The magics of the `registry` show where a dump begins. */
+/**
+ * Lists the kinds of damage that could have produced these bytes. The registry's magics locate a
+ * dump after leading text.
+ */
 export async function possibleCorruptions(
   received: Uint8Array,
   registry?: Registry,
@@ -79,12 +85,12 @@ export async function possibleCorruptions(
   return corruptions;
 }
 
-/** Before version 8, curl reads a file in chunks of at most this size, which end with a line. */
+/** Before version 8, curl reads a file line by line, in chunks of at most this size. */
 const FORM_CHUNK_BYTES = 255;
 
 /**
- * Whether `received` is the dump without the bytes that curl -d removes: each 00, 0A and 0D. Before version 8 (`isOlder`), curl also
- * removed the rest of the chunk after such a byte.
+ * Whether `received` is the dump without the bytes that curl -d removes: each 00, 0A and 0D. Before
+ * version 8 (`isOlder`), curl also removed the rest of the chunk after such a byte.
  */
 function isStripped(dump: Uint8Array, received: Uint8Array, isOlder: boolean): boolean {
   let [length, end, isSkipping] = [0, 0, false];
@@ -106,7 +112,7 @@ function isCopiedAsText(dump: Uint8Array, received: Uint8Array): boolean {
   return isWithoutReturns(dump, received) || isWithReturns(dump, received);
 }
 
-/** Whether each 0D before a 0A was removed. A copy in text mode may also end before the first 1A. */
+/** Whether each 0D before a 0A was removed. A text-mode copy may also stop at the first 1A. */
 function isWithoutReturns(dump: Uint8Array, received: Uint8Array): boolean {
   let length = 0;
   for (let i = 0; i < dump.length; i++) {
@@ -118,7 +124,10 @@ function isWithoutReturns(dump: Uint8Array, received: Uint8Array): boolean {
   return length === received.length && length < dump.length;
 }
 
-/** Whether a 0D was inserted before each 0A that had none. If no 0A had one, it is the bug `newline-translated` (transports.ts). */
+/**
+ * Whether a 0D was inserted before each 0A that had none. If no 0A had one, it is the bug
+ * `newline-translated` (transports.ts).
+ */
 function isWithReturns(dump: Uint8Array, received: Uint8Array): boolean {
   let [length, pairs] = [0, 0];
   for (let i = 0; i < dump.length; i++) {
@@ -131,7 +140,7 @@ function isWithReturns(dump: Uint8Array, received: Uint8Array): boolean {
   return pairs > 0 && length === received.length && length > dump.length;
 }
 
-/** Whether there is a line end, and each is 0D 0A. */
+/** Whether the bytes contain a line ending, and all of them are 0D 0A. */
 function hasOnlyCrLf(bytes: Uint8Array): boolean {
   return (
     bytes.includes(LINE_FEED) &&
@@ -140,7 +149,10 @@ function hasOnlyCrLf(bytes: Uint8Array): boolean {
   );
 }
 
-/** Whether `received` is the dump as a form's text field. Other bugs cover a dump in which only 0A or only invalid UTF-8 changed. */
+/**
+ * Whether `received` is the dump as a form's text field. Other bugs cover a dump in which only 0A
+ * or only invalid UTF-8 changed.
+ */
 function isTextField(dump: Uint8Array, received: Uint8Array): boolean {
   if (received.length <= dump.length || !areEqual(asTextField(dump), received)) return false;
   const hasLoneReturn = dump.some(
@@ -155,7 +167,7 @@ interface ReceivedText {
   readonly isWide: boolean;
 }
 
-/** Whether a text is the dump decoded with some code page: each byte from 0x80 on has its own character. */
+/** Whether the text is the dump decoded with a single-byte code page. */
 function isReencoded({ text }: ReceivedText, dump: Uint8Array): boolean {
   if (text.includes(REPLACEMENT)) return false;
   const characters = new CodePage();
@@ -163,7 +175,7 @@ function isReencoded({ text }: ReceivedText, dump: Uint8Array): boolean {
   return isSame && text.length === dump.length && characters.isUsed;
 }
 
-/** Whether a text is the dump as PowerShell prints it. Each line ends with CR LF, including the last one. */
+/** Whether the text is the dump as PowerShell prints it, with CR LF after every line. */
 function isPowerShellOutput({ text, isWide }: ReceivedText, dump: Uint8Array): boolean {
   const characters = new CodePage();
   let at = 0;
@@ -179,7 +191,10 @@ function isPowerShellOutput({ text, isWide }: ReceivedText, dump: Uint8Array): b
   return isEnded && (isWide || characters.isUsed);
 }
 
-/** The file that PowerShell's > writes for a dump, to compare it with a submitted hash; null if it depends on the code page. */
+/**
+ * The file that PowerShell's > writes for a dump, to compare it with a submitted hash; null if it
+ * depends on the code page.
+ */
 export function printedByPowerShell(dump: Uint8Array): Uint8Array | null {
   if (hasCharactersBeyondAscii(dump)) return null;
   const text = new TextDecoder().decode(dump).replace(/\r\n|\n|\r/g, "\r\n");
@@ -193,7 +208,7 @@ export function printedByPowerShell(dump: Uint8Array): Uint8Array | null {
   return bytes;
 }
 
-/** Learns the characters of a code page. ASCII stays as it is, and any other byte must always have the same character. */
+/** Infers a code page: ASCII maps to itself, and every other byte to one fixed character. */
 class CodePage {
   private readonly characters = new Map<number, number>();
 
@@ -221,10 +236,11 @@ function hasCharactersBeyondAscii(bytes: Uint8Array): boolean {
   return bytes.some((byte) => byte >= 0x80);
 }
 
-/** Decompresses a gzip file; null if it isn't one, or if the contents are too large for a diagnosis. */
+/** Decompresses a gzip file; null if it is invalid or too large to diagnose. */
 async function gunzip(bytes: Uint8Array): Promise<Uint8Array | null> {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return null;
-  // Empty blocks take time and give nothing, so the input has a limit too. No compressor doubles a dump.
+  // Limit the input too, because empty blocks cost time without producing output. No compressor
+  // doubles a dump.
   if (bytes.length > 2 * LIMITS.diagnosed_dump_bytes) return null;
   const { Decompressor } = await import("../../base/decompressor.ts");
   const decompressor = new Decompressor("gzip");

@@ -5,14 +5,17 @@ import type { Lab } from "../../labs/lab.ts";
 import { type Bug, type BugDefinition, toCatalogueEntry } from "../../labs/parts/bug.ts";
 import { CORRUPTION_BUGS, defineDetectedBug, POWERSHELL } from "./corruption_bugs.ts";
 
-/** Changes a correct dump as a transport bug does. Every lab has these bugs. */
+/** Corrupts a correct dump as a transport bug would. */
 type DumpTransform = (dump: Uint8Array) => Uint8Array;
 
 function followedBy(dump: Uint8Array, tail: string): Uint8Array {
   return concatenated([dump, utf8Bytes(tail)]);
 }
 
-/** Replaces each newline by 0D 0A. Written for speed: it is done to every bug's dump, and some have 200 kB. */
+/**
+ * Replaces each 0A with 0D 0A. Optimised, because it runs on every suspected dump, and some are 200
+ * kB.
+ */
 function withCarriageReturns(dump: Uint8Array): Uint8Array {
   let newlines = 0;
   for (let i = 0; i < dump.length; i++) if (dump[i] === NEWLINE) newlines++;
@@ -49,7 +52,7 @@ const NEWLINE = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 const HEX_DIGITS = utf8Bytes("0123456789abcdef");
 
-/** Bugs that corrupt a dump in transport. Each variant is a function that applies the corruption. */
+/** Bugs that corrupt a dump in transit. Each variant is a function that applies the damage. */
 const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
   {
     id: "trailing-newline",
@@ -82,7 +85,7 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
     variants: [
       hexText,
       (dump) => followedBy(hexText(dump), "\n"),
-      // As xxd -p writes it.
+      // The format of xxd -p.
       (dump) => hexLines(dump, 30),
     ],
   },
@@ -109,7 +112,10 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
   },
 ];
 
-/** Returns what a program with the bug hashes instead of the dump. Only a submitted hash can show it. */
+/**
+ * Returns the bytes that a buggy program hashes instead of the dump. These bugs only apply to a
+ * submitted hash.
+ */
 type HashInput = (dump: Uint8Array, sha256: Uint8Array) => Uint8Array;
 
 const HASHING_BUGS: readonly BugDefinition<HashInput>[] = [
@@ -252,8 +258,9 @@ export interface CorruptedDump {
 }
 
 /**
- * Yields the dump as PowerShell 7 writes it on a UTF-8 console, on Windows and elsewhere: line ends are converted, and one is
- * appended. Skips results that differ only by the appended line end, because another bug covers them.
+ * Yields the dump as PowerShell 7 writes it on a UTF-8 console, on Windows and elsewhere: line ends
+ * are converted, and one is appended. Skips results that differ only by the appended line end,
+ * because another bug covers them.
  */
 function* printLikePowerShell7(dump: Uint8Array): Generator<Uint8Array> {
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(dump);
@@ -263,13 +270,16 @@ function* printLikePowerShell7(dump: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** Applies each transport bug to the dump, and yields the results that differ from it. `bytes` are valid only until the next iteration. */
+/**
+ * Applies each transport bug to the dump, and yields the results that differ from it. `bytes` are
+ * valid only until the next iteration.
+ */
 export function* applyTransportBugs(dump: Uint8Array): Generator<CorruptedDump> {
   for (const bytes of printLikePowerShell7(dump)) yield { bug: POWERSHELL, bytes };
   for (const { bug, variants } of transformBugs) {
     for (const variant of variants) {
       const bytes = variant(dump);
-      // For example, a dump without newlines stays the same.
+      // Skip bugs that have no effect, such as newline translation on a dump without newlines.
       if (!areEqual(bytes, dump)) yield { bug, bytes };
       if (bytes !== dump) releaseLarge(bytes);
     }

@@ -6,9 +6,12 @@ import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { HEX_AS_BASE64, type TransportCorruption, URL_ENCODED } from "./corruption_bugs.ts";
 import { decodePrintedDump, MIN_PRINTED_BYTES } from "./printed_dump.ts";
 
-/** Recognises what an HTTP client's encodings make of a dump. The result is only named: a match needs the bytes themselves. */
+/**
+ * Recognises a dump that an HTTP client has wrapped in another encoding. This only identifies the
+ * cause: a match still requires the raw bytes.
+ */
 
-/** The encodings that these bytes may be in. */
+/** Lists the encodings that could have produced these bytes. */
 export function possibleWrappings(received: Uint8Array): TransportCorruption[] {
   const forms = dumpsInForm(received).map((restored) => ({
     bug: URL_ENCODED,
@@ -20,7 +23,10 @@ export function possibleWrappings(received: Uint8Array): TransportCorruption[] {
 
 const ESCAPE = /%([0-9a-f]{2})/gi;
 
-/** The contents of the first field that has escapes or is named `dump`. With `curl --data-urlencode @FILE`, it has no name. */
+/**
+ * Decodes the first form field that has escapes or is named `dump`. `curl --data-urlencode @FILE`
+ * sends an unnamed one.
+ */
 function dumpsInForm(received: Uint8Array): Uint8Array[] {
   const text = new TextDecoder().decode(received).trimEnd();
   if (!/^[!-~]+$/.test(text)) return [];
@@ -32,7 +38,8 @@ function dumpsInForm(received: Uint8Array): Uint8Array[] {
   const characters = withoutEscapes(value.replaceAll("+", " "));
   if (characters.length < MIN_PRINTED_BYTES) return [];
   const bytes = new Uint8Array(characters.length).map((_, at) => characters.charCodeAt(at));
-  // curl -d doesn't escape the + of base64.
+  // Also decode the value as a printed dump, keeping each +, because curl -d doesn't escape those
+  // in base64.
   return [
     bytes,
     ...Array.from(decodePrintedDump(withoutEscapes(value)), (decoded) => decoded.bytes),
@@ -43,15 +50,15 @@ function withoutEscapes(text: string): string {
   return text.replace(ESCAPE, (_, digits) => String.fromCharCode(Number.parseInt(digits, 16)));
 }
 
-/** Hex digits are valid base64, and three received bytes stand for four of them. */
+/** Detects hex text that was decoded as base64, which turns every four digits into three bytes. */
 function hexReadAsBase64(received: Uint8Array): TransportCorruption[] {
   const digitsOf = (size: number) => toBase64(received.subarray(0, size - (size % 3)));
   const isHex = (digits: string) => /^[0-9a-f]+$/i.test(digits);
-  // The beginning rules out nearly every dump, which saves encoding all of it.
+  // Test a short prefix first. It rules out nearly every dump without encoding all of it.
   if (received.length < MIN_PRINTED_BYTES || !isHex(digitsOf(MIN_PRINTED_BYTES))) return [];
   const digits = digitsOf(received.length);
   if (!isHex(digits)) return [];
-  // The last byte of a dump of odd size is partly lost, so it is left out here.
+  // If the dump's size is odd, its last byte is partly lost, so `restored` omits it.
   const restored = bytesOfHex(digits);
   const isDecodingOf = (text: string) => areEqual(bytesOfBase64(text) as Uint8Array, received);
   const matches = (dump: Uint8Array) =>
@@ -60,7 +67,10 @@ function hexReadAsBase64(received: Uint8Array): TransportCorruption[] {
   return [{ bug: HEX_AS_BASE64, matches, restored }];
 }
 
-/** The bytes that FormData sends for a dump that isn't in a Blob: invalid UTF-8 is replaced, and every line end becomes CR LF. */
+/**
+ * The bytes that FormData sends for a dump that isn't in a Blob: invalid UTF-8 is replaced, and
+ * every line end becomes CR LF.
+ */
 export function asTextField(dump: Uint8Array): Uint8Array {
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(dump);
   return utf8Bytes(text.replace(/\r\n|\n|\r/g, "\r\n"));
