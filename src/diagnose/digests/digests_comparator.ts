@@ -339,7 +339,7 @@ class DigestWindow {
       bytesOf: (state) => state.digestInput(),
       limit: {
         bytes: byteLimit,
-        remedyAt: () => ({ expected: "a part of the digests, or every n-th line" }),
+        remedyAt: () => ({ expected: "fewer steps, or every n-th line" }),
       },
     });
   }
