@@ -45,7 +45,7 @@ export const CSV: Format = {
     );
     const hasColumns = [expected, actual].every(({ columns }) => columns.length > 1);
     if (!hasColumns && !isNamed && isTooWide(expectedBytes, expected)) {
-      return { trees: null, selection, limit: `a table may have ${MAX_COLUMNS} columns` };
+      return { trees: null, selection, limit: `a table can have at most ${MAX_COLUMNS} columns` };
     }
     // An excerpt from a file has no header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };

@@ -112,7 +112,7 @@ function readArgument(input: Cursor, info: number, start: number): number | bigi
 }
 
 function invalidItemError({ bytes }: Cursor, start: number): DecodeError {
-  return new DecodeError(start, `no value begins with 0x${bytes[start]?.toString(16)}`);
+  return new DecodeError(start, `invalid initial byte 0x${bytes[start]?.toString(16)}`);
 }
 
 function consumeBreak(input: Cursor): boolean {
@@ -167,7 +167,7 @@ function readSimple(input: Cursor, out: NodeTable, start: number, info: number):
   }
   const number = info === ONE_BYTE ? input.byte() : info;
   if (info === ONE_BYTE && number < 32)
-    throw new DecodeError(start, "a simple value below 32 has two bytes");
+    throw new DecodeError(start, "a simple value below 32 must be one byte");
   out.value(LITERAL, start, input.at, LITERALS[number - 20] ?? `simple(${number})`);
 }
 

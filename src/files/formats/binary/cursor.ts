@@ -28,8 +28,11 @@ export class Cursor {
     const left = Math.max(0, this.end - at);
     if (size > left) {
       const holder = this.end === this.bytes.length ? "the file" : "the enclosing value";
-      const needed = size === 1 ? "another byte is" : `${size} bytes are`;
-      throw new DecodeError(at, `${needed} needed, but ${holder} has ${plural(left, "byte")} left`);
+      const needed = size === 1 ? "another byte" : `${size} bytes`;
+      throw new DecodeError(
+        at,
+        `expected ${needed}, but ${holder} has ${plural(left, "byte")} left`,
+      );
     }
     this.at += Number(size);
     return at;

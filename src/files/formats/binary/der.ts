@@ -15,7 +15,7 @@ export const DER: BinaryFormat<boolean> = {
   read(input, out, hasChunks) {
     // The dashes of PEM would be read as a tag and a length.
     if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
-      throw new DecodeError(0, "it begins like PEM");
+      throw new DecodeError(0, "it looks like PEM");
     do readItem(input, out, !hasChunks);
     while (!input.isAtEnd);
     out.evidence += FITTING_LENGTH;
@@ -44,7 +44,7 @@ interface Head {
 function readHead(input: Cursor): Head {
   const start = input.at;
   const first = input.byte();
-  if (first === 0) throw new DecodeError(start, "no value begins with 0x00");
+  if (first === 0) throw new DecodeError(start, "invalid tag 0x00");
   const number = (first & LONG_TAG) === LONG_TAG ? readLongTag(input, start) : first & LONG_TAG;
   const known = first >> 6 === 0 ? TYPE_NAMES[number] : undefined;
   const isConstructed = (first & CONSTRUCTED) !== 0;
@@ -57,8 +57,7 @@ function readHead(input: Cursor): Head {
   }
   const digits = input.take(length - INDEFINITE);
   const size = digits.reduce((sum, byte) => 256 * sum + byte, 0);
-  if (!Number.isSafeInteger(size))
-    throw new DecodeError(start, "the length is larger than any file");
+  if (!Number.isSafeInteger(size)) throw new DecodeError(start, "the length is too large");
   const isShortest = size >= INDEFINITE && digits[0] !== 0;
   const form = isShortest ? "" : ` with its length in ${1 + digits.length} bytes`;
   return { start, type, name, isConstructed, size, form };
@@ -69,10 +68,9 @@ function readLongTag(input: Cursor, start: number): number {
   for (let byte = 0x80; byte & 0x80; ) {
     byte = input.byte();
     number = 128 * number + (byte & 0x7f);
-    if (number === 0 || number > 2 ** 32)
-      throw new DecodeError(start, "the tag is not a valid number");
+    if (number === 0 || number > 2 ** 32) throw new DecodeError(start, "invalid tag number");
   }
-  if (number < LONG_TAG) throw new DecodeError(start, "a small tag has several bytes");
+  if (number < LONG_TAG) throw new DecodeError(start, "a tag below 31 must be one byte");
   return number;
 }
 
@@ -166,7 +164,7 @@ function readChunks(input: Cursor, whole: Head): Uint8Array {
     const { start, type, isConstructed, size } = readHead(input);
     const isValid = (type === whole.type || (!isBits && type === OCTET_STRING)) && unused === 0;
     if (!isValid || (isBits && size === 0 && !isConstructed))
-      throw new DecodeError(start, "expected a chunk of the string");
+      throw new DecodeError(start, "expected a string chunk");
     if (depth > MAX_CHUNK_DEPTH)
       throw new DecodeLimitError(
         start,

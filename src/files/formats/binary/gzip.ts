@@ -30,7 +30,7 @@ const GZIP_LEVELS: Readonly<Record<number, string>> = {
 export const GZIP: BinaryFormat = {
   read(input, out) {
     if (input.uint(2) !== 0x1f8b) throw new DecodeError(0, "it doesn't begin with 1f 8b");
-    if (input.byte() !== DEFLATE) throw new DecodeError(2, "the method isn't deflate");
+    if (input.byte() !== DEFLATE) throw new DecodeError(2, "the compression method isn't deflate");
     const flags = input.byte();
     if (flags & RESERVED) throw new DecodeError(3, "a reserved flag is set");
     out.open(RECORD, 0);
@@ -90,7 +90,7 @@ export const ZLIB: BinaryFormat = {
     if ((method & 0x8f) !== DEFLATE || (256 * method + flags) % 31 !== 0) {
       throw new DecodeError(0, "the first two bytes are not a zlib header");
     }
-    if (flags & HAS_DICTIONARY) throw new DecodeError(1, "it needs a dictionary");
+    if (flags & HAS_DICTIONARY) throw new DecodeError(1, "it needs a preset dictionary");
     out.open(RECORD, 0);
     const window = method === USUAL_METHOD ? "" : ` with a window of ${256 << (method >> 4)} bytes`;
     const style = `deflate at ${ZLIB_LEVELS[flags >> 6]} level${window}`;

@@ -21,7 +21,7 @@ export function inflaterFor(runContext: RunContext | undefined): Inflate {
     if (left < 0)
       throw new DecodeLimitError(
         0,
-        `unpacking has reached its limit of ${mib(maxTotal)} for one comparison, where each packed file adds ${OVERHEAD_BYTES_PER_FILE / 1024} KiB`,
+        `one comparison can unpack at most ${mib(maxTotal)}, counting an extra ${OVERHEAD_BYTES_PER_FILE / 1024} KiB per file`,
       );
     if (runContext?.counter.shouldYieldAfter(UNITS_PER_CHUNK + (bytes >>> 3)))
       await runContext.pause();
@@ -39,7 +39,10 @@ export function inflaterFor(runContext: RunContext | undefined): Inflate {
       await spend(chunk.length);
     }
     if (decompressor.isComplete) return concatenated(chunks);
-    throw new DecodeError(0, "the compressed data is damaged, cut off, or followed by other bytes");
+    throw new DecodeError(
+      0,
+      "the compressed data is corrupt, truncated, or followed by extra bytes",
+    );
   };
 }
 

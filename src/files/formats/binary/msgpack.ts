@@ -78,7 +78,7 @@ defineFixed("int", 0xe0, range(32, -32), "fixint");
 function readItem(input: Cursor, out: NodeTable): void {
   const start = input.at;
   const head = HEADS[input.byte()];
-  if (head === undefined) throw new DecodeError(start, "no value begins with 0xc1");
+  if (head === undefined) throw new DecodeError(start, "invalid initial byte 0xc1");
   const { family, size, held, type } = head;
   const number =
     size === 0

@@ -56,7 +56,7 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
   out.member("label").value({ isText: true }, labelEnd - label.length, labelEnd, labelBytes);
   const lastLine = `-----END ${label}-----`;
   const end = text.indexOf(lastLine, after);
-  if (end < 0) throw new DecodeError(after, `the block has no line ${lastLine}`);
+  if (end < 0) throw new DecodeError(after, `missing ${lastLine}`);
   const hasHeaders = find(FIRST_HEADER, text, after) !== null;
   const start = hasHeaders ? Math.min(end, find(EMPTY_LINE, text, after)?.index ?? end) : after;
   addText(out, "headers", after, start);
@@ -82,12 +82,12 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
 
 function decodeBase64(body: string, start: number): Uint8Array {
   const wrong = body.search(/[^A-Za-z\d+/= \t\r\n]/);
-  if (wrong >= 0) throw new DecodeError(start + wrong, "this character is not base64");
+  if (wrong >= 0) throw new DecodeError(start + wrong, "invalid base64 character");
   let characters: string;
   try {
     characters = atob(body);
   } catch {
-    throw new DecodeError(start, "the base64 has a wrong length or padding");
+    throw new DecodeError(start, "invalid base64 length or padding");
   }
   return new Uint8Array(characters.length).map((_, i) => characters.charCodeAt(i));
 }

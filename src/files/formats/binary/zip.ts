@@ -76,7 +76,7 @@ function* readByDirectory(
   if (count !== listed.length && count !== listed.length % 0x10000) {
     throw new DecodeError(
       end,
-      `the end record counts ${count} entries, the directory ${listed.length}`,
+      `the end record counts ${count} entries, but the directory has ${listed.length}`,
     );
   }
   const sorted = listed.toSorted((a, b) => a.offset - b.offset);
@@ -126,7 +126,7 @@ function* readWithoutDirectory(
     out.close(input.at);
     if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
-  throw new DecodeError(input.at, "the central directory is missing, cut off or damaged");
+  throw new DecodeError(input.at, "the central directory is missing, truncated or corrupt");
 }
 
 /** Finds the first data descriptor whose compressed size equals its distance from the cursor. */
@@ -141,7 +141,7 @@ function findDescriptor({ bytes, at }: Cursor): Partial<ZipHeader> {
     const isWide = size === 0 && checksum !== 0;
     return { checksum, packedSize, size: isWide ? input.uint(4, true) : size };
   }
-  throw new DecodeError(at, "the content of an entry has no end");
+  throw new DecodeError(at, "can't find the end of an entry's data");
 }
 
 /** Leaves the entry open. Without a directory, `central` is the local header with the right sizes. */

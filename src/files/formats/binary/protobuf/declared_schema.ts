@@ -123,11 +123,9 @@ class SchemaBuilder {
   private unknownType(name: string, declared: FieldBase): ProtoError {
     const { lacking } = this;
     const reason =
-      lacking.length === 0
-        ? ""
-        : `; no file was found for the import of ${lacking.slice(0, 5).join(", ")}`;
+      lacking.length === 0 ? "" : `; missing imports: ${lacking.slice(0, 5).join(", ")}`;
     return new ProtoError(
-      `${declared.filename}: ${fullNameOf(declared)} has the type ${name}, which no file declares${reason}`,
+      `${declared.filename}: ${fullNameOf(declared)} has unknown type ${name}${reason}`,
     );
   }
 }

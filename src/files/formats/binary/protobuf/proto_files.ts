@@ -65,9 +65,7 @@ export function* parseWithImports(
       // Two paths may lead to the same file.
       else if (files.every(({ text }) => text !== imported.text)) files.push(imported);
       if (files.length > LIMITS.proto_files) {
-        throw new ProtoError(
-          `${main.name} has more than ${LIMITS.proto_files} files with its imports`,
-        );
+        throw new ProtoError(`${main.name} and its imports exceed ${LIMITS.proto_files} files`);
       }
     }
   }
@@ -139,7 +137,7 @@ export function checkSize({ name, text }: ProtoFile, maxFields: number): void {
     else if (block && (token === ";" || token === ",")) pairs += block.fields++;
     if (2 * pairs > maxFields ** 2) {
       throw new ProtoError(
-        `${name}:${tokens.line}: its messages are too long; expected at most ${maxFields} fields in one, and fewer in several`,
+        `${name}:${tokens.line}: too many fields; the limit is ${maxFields} in one message, or fewer each in several`,
       );
     }
     [keyword, previous] = [previous, token];

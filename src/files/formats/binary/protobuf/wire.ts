@@ -60,7 +60,7 @@ export class Wire {
     const tag = tagEnd < 0 ? 0 : Number(this.varint(start, tagEnd));
     const wireType = tag & 7;
     if (tag < 8 || tag > MAX_TAG || wireType > I32) {
-      return { offset: start, message: "no valid tag begins there" };
+      return { offset: start, message: "invalid tag" };
     }
     if (wireType === GROUP) return this.groupAt(tag, start, tagEnd, limit, depth);
     // A LEN begins with a varint too.
@@ -131,7 +131,7 @@ export class Wire {
     }
     let last = this.endTags.get(start);
     for (let at = from; last === undefined; ) {
-      if (at === limit) return { offset: start, message: `group ${tag >>> 3} has no end` };
+      if (at === limit) return { offset: start, message: `group ${tag >>> 3} has no end tag` };
       const inner = this.recordAt(at, limit, depth + 1);
       if ("message" in inner) return { ...inner, offset: start };
       if (inner.tag === tag - GROUP + END_GROUP) last = inner;

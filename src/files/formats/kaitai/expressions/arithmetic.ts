@@ -23,7 +23,7 @@ export function calculate(operator: string, left: LayoutValue, right: LayoutValu
   if (isIntegerValue(left) && isIntegerValue(right))
     return calculateIntegers(operator, left, right);
   if (operator === "+" && typeof left === "string" && typeof right === "string") {
-    if (left.length + right.length > MAX_TEXT_LENGTH) throw new Error("a text is too long");
+    if (left.length + right.length > MAX_TEXT_LENGTH) throw new Error("a string is too long");
     return left + right;
   }
   const [a, b] = [toFloat(left), toFloat(right)];
@@ -61,7 +61,7 @@ function calculateIntegers(operator: string, left: Integer, right: Integer): Int
       return checkMagnitude(a * b);
     case "/":
     case "%": {
-      if (b === 0n) throw new Error("a division by 0");
+      if (b === 0n) throw new Error("division by zero");
       const rest = ((a % b) + b) % b;
       return checkMagnitude(operator === "%" ? rest : (a - rest) / b);
     }
@@ -72,7 +72,7 @@ function calculateIntegers(operator: string, left: Integer, right: Integer): Int
     case "^":
       return checkMagnitude(a ^ b);
     default:
-      if (b < 0n || b > MAX_SHIFT) throw new Error(`a shift by ${b} bits; expected 0 to 256`);
+      if (b < 0n || b > MAX_SHIFT) throw new Error(`can't shift by ${b} bits; expected 0 to 256`);
       return checkMagnitude(operator === "<<" ? a << b : a >> b);
   }
 }
@@ -90,8 +90,8 @@ export function applyUnary(operator: string, value: LayoutValue): LayoutValue {
 
 export function requireBoolean(value: LayoutValue): boolean {
   if (typeof value === "boolean") return value;
-  const way = isIntegerValue(value) ? ": write … != 0" : "";
-  throw new Error(`true or false is needed here, not ${describeLayoutValue(value)}${way}`);
+  const way = isIntegerValue(value) ? "; write … != 0" : "";
+  throw new Error(`expected true or false, not ${describeLayoutValue(value)}${way}`);
 }
 
 /** Negative if `left` comes first, 0 if both are equal, NaN if they differ but have no order. */
@@ -123,12 +123,12 @@ export function bytesIn(value: LayoutValue): Uint8Array | null {
 }
 
 export function describeLayoutValue(value: LayoutValue): string {
-  if (value === null) return "a field that isn't there";
+  if (value === null) return "an absent field";
   if (isIntegerValue(value)) return `the number ${value}`;
-  if (typeof value === "string") return "a text";
+  if (typeof value === "string") return "a string";
   if (typeof value === "boolean") return String(value);
   if (value instanceof Uint8Array) return "bytes";
   if (value instanceof FloatValue) return "a float";
-  if (value instanceof EnumValue) return "a member of an enum: write .to_i";
+  if (value instanceof EnumValue) return "an enum value (use .to_i)";
   return Array.isArray(value) ? "a list" : "a structure";
 }

@@ -174,7 +174,7 @@ export class DumpExpressions implements ExpressionHost {
         ([key]) => key === null || areSame(evaluate(key, scope), value, scope),
       );
       if (matchingCase === undefined)
-        throw new Error(`no byte order is given for ${describeLayoutValue(value)}`);
+        throw new Error(`missing byte order for ${describeLayoutValue(value)}`);
       return matchingCase[1];
     }) as boolean;
   }
@@ -188,11 +188,11 @@ export class DumpExpressions implements ExpressionHost {
   private once(of: ParsedStruct, name: string, calculate: () => LayoutValue): LayoutValue {
     const { values } = of;
     const known = values.get(name);
-    if (known === IN_PROGRESS) throw new Error(`the instance ${name} needs itself`);
+    if (known === IN_PROGRESS) throw new Error(`instance ${name} depends on itself`);
     if (known !== undefined) return known;
     if (this.depth === LIMITS.layout_levels) {
       const max = LIMITS.layout_levels;
-      throw new Error(`more than ${max} instances need each other (layout_levels)`);
+      throw new Error(`more than ${max} instances depend on each other (layout_levels)`);
     }
     this.depth++;
     values.set(name, IN_PROGRESS);
@@ -256,8 +256,8 @@ function areSame(a: LayoutValue, b: LayoutValue, scope: ExpressionScope): boolea
 
 function whyUnknown({ fields, params }: LayoutType, name: string): string {
   if (params.some(({ id }) => id === name)) {
-    return `the param ${name} has no value; expected -assay-value beside its id`;
+    return `param ${name} has no value; add -assay-value next to its id`;
   }
   const isField = fields.some(({ id }) => id === name);
-  return isField ? `${name} is used before it is read` : `${name} is unknown`;
+  return isField ? `${name} is used before it is read` : `unknown name ${name}`;
 }

@@ -168,17 +168,18 @@ function sizeOfField(of: Expression, scope: ExpressionScope): number | null {
 function memberOfEnum(path: readonly string[], { self, host }: ExpressionScope): LayoutValue {
   const of = findEnum(self.type, path.slice(0, -1), host.files);
   const value = of?.members.get(path.at(-1) ?? "");
-  if (of === null || value === undefined) throw new Error(`${path.join("::")} is unknown`);
+  if (of === null || value === undefined) throw new Error(`unknown enum value ${path.join("::")}`);
   return new EnumValue(of, value);
 }
 
 function element(of: LayoutValue, index: LayoutValue): LayoutValue {
-  if (typeof index !== "number") throw new Error(`an index is ${describeLayoutValue(index)}`);
+  if (typeof index !== "number")
+    throw new Error(`can't use ${describeLayoutValue(index)} as an index`);
   const list = listOf(of);
   const selected = list?.[index];
   if (selected === undefined) {
     throw new Error(
-      `there is no element ${index} in ${list === null ? describeLayoutValue(of) : `a list of ${list.length}`}`,
+      `no element ${index} in ${list === null ? describeLayoutValue(of) : `a list of ${list.length}`}`,
     );
   }
   return selected;
@@ -222,7 +223,7 @@ function memberOfNumber(of: LayoutValue, name: string): LayoutValue | undefined 
   if (name !== "to_i") return undefined;
   if (of instanceof EnumValue) return of.value;
   if (of instanceof FloatValue) {
-    if (!Number.isFinite(of.value)) throw new Error(`${of.value} is not a whole number`);
+    if (!Number.isFinite(of.value)) throw new Error(`${of.value} is not an integer`);
     return toNumberIfSafe(BigInt(of.value < 0 ? Math.ceil(of.value) : Math.floor(of.value)));
   }
   if (typeof of === "boolean") return of ? 1 : 0;
@@ -255,7 +256,7 @@ function memberOfList(
   const bytes = bytesIn(of);
   if (bytes === null) return undefined;
   const encoding = typeof first === "string" ? first : scope.self.type.encoding;
-  if (encoding === null) throw new Error('to_s needs an encoding: write .to_s("UTF-8")');
+  if (encoding === null) throw new Error('to_s needs an encoding; write .to_s("UTF-8")');
   return decodeText(bytes, encodingNamed(encoding));
 }
 
@@ -265,5 +266,5 @@ function textOfValue(value: LayoutValue): string {
   if (isIntegerValue(value) || typeof value === "string" || typeof value === "boolean") {
     return String(value);
   }
-  throw new Error(`${describeLayoutValue(value)} isn't a text`);
+  throw new Error(`expected a string, not ${describeLayoutValue(value)}`);
 }

@@ -24,10 +24,7 @@ const NOT_LEVEL = 2;
 
 export function parseExpression(source: string, place: SourceLocation): Expression {
   if (source.length > MAX_EXPRESSION_LENGTH) {
-    refuse(
-      place,
-      `an expression has more than ${MAX_EXPRESSION_LENGTH} characters; expected a shorter one`,
-    );
+    refuse(place, `an expression is longer than ${MAX_EXPRESSION_LENGTH} characters`);
   }
   try {
     return new Parser(source).parse();
@@ -35,7 +32,7 @@ export function parseExpression(source: string, place: SourceLocation): Expressi
     // Instances are parsed lazily during evaluation, so a stack overflow may have nothing to do with this expression.
     if (isStackOverflow(error as Error)) throw error;
     const { message } = error as Error;
-    return refuse(place, `the expression ${JSON.stringify(source)} can't be read: ${message}`);
+    return refuse(place, `invalid expression ${JSON.stringify(source)}: ${message}`);
   }
 }
 
@@ -72,11 +69,11 @@ class Parser {
 
   private expect(text: string): void {
     if (!this.take(text))
-      throw new Error(`expected ${text} before ${this.token.text || "its end"}`);
+      throw new Error(`expected ${text} before ${this.token.text || "the end"}`);
   }
 
   private choice(): Expression {
-    if (++this.level > MAX_DEPTH) throw new Error(`more than ${MAX_DEPTH} levels`);
+    if (++this.level > MAX_DEPTH) throw new Error(`nested more than ${MAX_DEPTH} deep`);
     const condition = this.binary(0);
     let result = condition;
     if (this.take("?")) {
@@ -101,7 +98,7 @@ class Parser {
   }
 
   private prefixed(operator: string, level: number | null): Expression {
-    if (++this.level > MAX_DEPTH) throw new Error(`more than ${MAX_DEPTH} levels`);
+    if (++this.level > MAX_DEPTH) throw new Error(`nested more than ${MAX_DEPTH} deep`);
     const of = level === null ? this.unary() : this.binary(level);
     this.level--;
     return { kind: "unary", operator, of };
@@ -128,7 +125,7 @@ class Parser {
 
   private name(): string {
     const { kind, text } = this.token;
-    if (kind !== "name") throw new Error(`expected a name before ${text || "its end"}`);
+    if (kind !== "name") throw new Error(`expected a name before ${text || "the end"}`);
     this.at++;
     return text;
   }

@@ -60,6 +60,6 @@ function parseInteger(text: string, base: number): LayoutValue {
     if (place < 0 || place >= base) throw new Error(`${JSON.stringify(text)} is not a number`);
     value = value * BigInt(base) + BigInt(place);
   }
-  if (digits === "") throw new Error("an empty text is not a number");
+  if (digits === "") throw new Error("an empty string is not a number");
   return toNumberIfSafe(text.startsWith("-") ? -value : value);
 }

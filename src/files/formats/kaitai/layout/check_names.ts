@@ -1,3 +1,4 @@
+import { plural } from "../../../../base/text/plural.ts";
 import type { Work, YieldCounter } from "../../../../base/work.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
@@ -17,7 +18,7 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
       if (argumentCount !== params.length) {
         refuse(
           field,
-          `${field.id} gives ${argumentCount} params; expected ${params.length} for ${name}`,
+          `${field.id} passes ${plural(argumentCount, "argument")}, but ${name} takes ${params.length}`,
         );
       }
     }
@@ -45,7 +46,7 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
 function checkKey(key: string, field: LayoutField, from: LayoutType, names: LayoutNames): void {
   const { type, repeat } = field;
   if (type.kind !== "own" || repeat === null) {
-    refuse(field, `${field.id} has -assay-key; expected that only on a list of structures`);
+    refuse(field, `${field.id} has -assay-key, which only applies to a list of structures`);
   }
   const element = names.typeOf(type.path, from, field);
   const keyField = element.fields.find(({ id }) => id === key);
@@ -55,7 +56,7 @@ function checkKey(key: string, field: LayoutField, from: LayoutType, names: Layo
   if (!isKey)
     refuse(
       field,
-      `-assay-key is ${key}; expected a field of ${element.name} that is a number, a text or a structure`,
+      `-assay-key is ${key}; expected a field of ${element.name} that is a number, string or structure`,
     );
 }
 
@@ -64,7 +65,7 @@ function checkUniqueNames({ fields, params, instances }: LayoutType): void {
   const seen = new Set(params.map(({ id }) => id));
   for (const field of fields) {
     if (seen.has(field.id) || instances.has(field.id)) {
-      refuse(field, `the name ${field.id} is taken in this type; expected another`);
+      refuse(field, `duplicate name ${field.id} in this type`);
     }
     seen.add(field.id);
   }
@@ -79,7 +80,7 @@ function checkExpression(
 ): void {
   const needs = (of: LayoutType, name: string) => {
     if (name.startsWith("_") || hasMember(of, name)) return;
-    refuse(place, `${name} is unknown in ${of.name}; expected a field, a param or an instance`);
+    refuse(place, `unknown name ${name} in ${of.name}; expected a field, param or instance`);
   };
   if (expression.kind === "name") needs(type, expression.name);
   if (expression.kind === "member") {
@@ -90,7 +91,7 @@ function checkExpression(
     const { path } = expression;
     const members = findEnum(type, path.slice(0, -1), files)?.members;
     if (!members?.has(path.at(-1) ?? "")) {
-      refuse(place, `${path.join("::")} is unknown; expected a member of an enum`);
+      refuse(place, `unknown enum value ${path.join("::")}`);
     }
   }
   for (const part of partsOf(expression)) checkExpression(part, type, place, files);

@@ -69,11 +69,11 @@ export function checkKeys(
     const known = isAssayKey ? ASSAY_KEYS : [...keys];
     if (isAssayKey || parsingKeysNear(keys).some((candidate) => mayMean(key, candidate))) {
       const remedy = didYouMean(key, known, `expected one of ${known.join(", ")}`);
-      refuse(node, `${of} has the unknown key ${key}; ${remedy}`);
+      refuse(node, `${of} has unknown key ${key}; ${remedy}`);
     }
     warn(
       node,
-      `${of} has the unknown key ${key}, which has no effect; write -${key} to keep it as a remark`,
+      `${of} has unknown key ${key}, which has no effect; rename it -${key} to keep it as a note`,
     );
   }
 }
@@ -121,7 +121,7 @@ export function checkFieldKeys(
   if (isInstance) return;
   for (const key of ["pos", "io", "value"]) {
     const node = members.get(key);
-    if (node !== undefined) refuse(node, `${id} has ${key}; expected that only under instances`);
+    if (node !== undefined) refuse(node, `${id} has ${key}, which is only allowed under instances`);
   }
 }
 
@@ -136,17 +136,17 @@ export function checkKeysOfType(id: string, members: Members, type: FieldType, w
     const isItsSize =
       "bytes" in type && node.kind === "text" && wholeNumberOf(node.text) === BigInt(type.bytes);
     const report = key === "encoding" || (key === "size" && isItsSize) ? warn : refuse;
-    report(node, `${id} has ${key}, but its type is ${label}; expected that only on ${where}`);
+    report(node, `${id} has type ${label}, but ${key} only applies to ${where}`);
   }
 }
 
 const TYPE_DESCRIPTIONS: Readonly<Record<FieldType["kind"], string>> = {
-  integer: "whole numbers",
+  integer: "integers",
   float: "floats",
   bits: "bits",
-  text: "texts",
+  text: "strings",
   bytes: "bytes",
   contents: "constants",
-  own: "types of your own",
+  own: "custom types",
   switch: "switch-on",
 };

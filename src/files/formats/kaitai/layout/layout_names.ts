@@ -33,7 +33,7 @@ export class LayoutNames {
     if (known === null) {
       const name = path.join("::");
       const remedy = suggestNumberType(name) ?? this.suggestType(name, from);
-      refuse(place, `the type ${name} is unknown; ${remedy}`);
+      refuse(place, `unknown type ${name}; ${remedy}`);
     }
     this.types.set(path, known);
     return known;
@@ -43,13 +43,13 @@ export class LayoutNames {
     const names = [...this.files.keys()];
     for (let at: LayoutType | null = from; at !== null; at = at.outer)
       names.push(...at.types.keys());
-    return didYouMean(name, names, "expected it under types, or in an import");
+    return didYouMean(name, names, "define it under types, or import it");
   }
 
   enumOf(path: readonly string[], from: LayoutType, place: SourceLocation): LayoutEnum {
     const known = this.enums.get(path) ?? findEnum(from, path, this.files);
     if (known === null) {
-      refuse(place, `the enum ${path.join("::")} is unknown; expected it under enums`);
+      refuse(place, `unknown enum ${path.join("::")}; define it under enums`);
     }
     this.enums.set(path, known);
     return known;

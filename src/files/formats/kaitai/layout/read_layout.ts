@@ -83,7 +83,7 @@ export function* readLayoutInSlices(
     if (source.length > LIMITS.layout_characters) {
       refuse(
         { file: name, line: 1 },
-        `more than ${LIMITS.layout_characters} characters; expected fewer`,
+        `the layout is longer than ${LIMITS.layout_characters} characters`,
       );
     }
     const root = readYaml(name, source);
@@ -98,14 +98,14 @@ export function* readLayoutInSlices(
       const imported = readImport(path, name);
       if (imported === null) {
         const place = path.startsWith("/")
-          ? `${path.slice(1)}.ksy beside the layout, or in a folder above`
+          ? `${path.slice(1)}.ksy next to the layout or in a parent folder`
           : `${path}.ksy`;
-        refuse(item, `the import ${path} isn't there; expected the file ${place}`);
+        refuse(item, `import ${path} not found; looked for ${place}`);
       }
       if (seen.has(imported.file)) continue;
       seen.add(imported.file);
       if (seen.size > LIMITS.layout_files)
-        refuse(item, `more than ${LIMITS.layout_files} files; expected fewer imports`);
+        refuse(item, `too many imports; the limit is ${LIMITS.layout_files} files`);
       yield* readSource(imported.file, imported.text);
     }
     return type;
@@ -180,7 +180,7 @@ function* readType(
     instances: instancesOf(instances, defaults),
   };
   for (const [name, node] of readYamlMap(entries.get("types"), "types")) {
-    if (node.kind !== "map") refuse(node, `the type ${name} is empty; expected seq:`);
+    if (node.kind !== "map") refuse(node, `type ${name} is empty; add seq:`);
     types.set(nameOf(name, node), yield* readType(node, name, type, defaults, counter));
   }
   return type;
@@ -233,13 +233,13 @@ const NAME = /^[A-Za-z]\w*$/;
 function nameOf(text: string, place: SourceLocation): string {
   return NAME.test(text)
     ? text
-    : refuse(place, `${JSON.stringify(text)} isn't a name; expected letters, digits and _`);
+    : refuse(place, `${JSON.stringify(text)} isn't a valid name; use letters, digits and _`);
 }
 
 function idOf(node: YamlNode, fallback: string | null): string {
   const id = readYamlMap(node, "a field").get("id");
   if (id !== undefined) return nameOf(readYamlString(id, "id"), id);
-  return fallback ?? refuse(node, "id is missing");
+  return fallback ?? refuse(node, "missing id");
 }
 
 function paramOf(node: YamlNode, warn: Warn): LayoutParam {
@@ -264,12 +264,12 @@ function enumsOf(node: YamlNode | undefined, warn: Warn): ReadonlyMap<string, La
     for (const [key, value] of readYamlMap(values, name)) {
       if (key.startsWith("-") && wholeNumberOf(key) === null) continue;
       const number = toNumberIfSafe(
-        wholeNumberOf(key) ?? refuse(value, `${key} is not a whole number`),
+        wholeNumberOf(key) ?? refuse(value, `${key} is not an integer`),
       );
       if (value.kind === "map") checkKeys(key, value.entries, KEYS.member, warn);
       const id = value.kind === "map" ? value.entries.get("id") : value;
       const member = nameOf(
-        readYamlString(id ?? refuse(value, "id is missing"), "a member"),
+        readYamlString(id ?? refuse(value, "missing id"), "an enum value"),
         value,
       );
       members.set(member, number);

@@ -16,7 +16,7 @@ export function bitsOfType(name: string, from: LayoutType, files: Files): number
   const number = NUMBER.exec(name);
   if (number !== null) return 8 * Number(number[1] ?? number[2]);
   const type = findType(from, name.split("::"), files);
-  if (type === null) throw new Error(`the type ${name} is unknown`);
+  if (type === null) throw new Error(`unknown type ${name}`);
   return bitsOfStruct(type, files, 0);
 }
 
@@ -63,7 +63,7 @@ function bitsOfFields(
   for (const field of fields) {
     const size = fieldBits(field.type, type, files, level);
     if (size === null || field.condition !== null || field.repeat !== null) {
-      throw new Error(`${type.name} has no fixed size: ${field.id} may be longer or shorter`);
+      throw new Error(`${type.name} has no fixed size: the size of ${field.id} can vary`);
     }
     if (field.type.kind !== "bits") bits = 8 * Math.ceil(bits / 8);
     bits += size;

@@ -33,11 +33,11 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
       return yamlEvents(file, text.replace(/^(?= *[\]}])/gm, " "), true);
     }
     const { at, words } = explainYamlError(error.reason, text, offset);
-    refuse({ file, line: text.slice(0, at).split("\n").length }, `this is not YAML: ${words}`);
+    refuse({ file, line: text.slice(0, at).split("\n").length }, `invalid YAML: ${words}`);
   }
   if (events.findLastIndex(({ type }) => type === EVENT_ID.DOCUMENT) > 0) {
     const line = text.split("\n").findLastIndex((lineText) => /^(---|\.\.\.)/.test(lineText)) + 1;
-    refuse({ file, line }, "a second document begins here; expected one layout in a file");
+    refuse({ file, line }, "a second document begins here; use one file per layout");
   }
   return { text, events };
 }
@@ -58,8 +58,7 @@ function explainYamlError(
   const at = isKeyAbove ? above.length : errorOffset;
   const before = text.slice(lineStart(at), at);
   const errorHere = (words: string) => ({ at, words });
-  if (reason.startsWith("nesting"))
-    return errorHere(`more than ${MAX_YAML_DEPTH} levels; expected fewer`);
+  if (reason.startsWith("nesting")) return errorHere(`nested more than ${MAX_YAML_DEPTH} deep`);
   if (/^.*\u00a0/.test(text.slice(lineStart(at)))) {
     return errorHere("this line has a no-break space; use a plain space");
   }
@@ -69,7 +68,7 @@ function explainYamlError(
     const end = { "{": "}", "[": "]" }[sign];
     return end !== undefined && openAt(text, text.length) === null
       ? errorHere(`this line is inside ${sign} ${end}; indent it more`)
-      : { at: open, words: `this ${sign} has no ${end ?? sign}` };
+      : { at: open, words: `this ${sign} has no closing ${end ?? sign}` };
   }
   if (isKeyAbove || reason.startsWith("expected ':'")) {
     return errorHere("expected a colon and a space after the key");
@@ -80,13 +79,11 @@ function explainYamlError(
   if (!/^(bad indentation|end of the stream)/.test(reason)) return errorHere(reason);
   const sign = text.charAt(at);
   if (sign === ":" && /:\s/.test(before)) {
-    return errorHere("there is a second colon; put a nested map in { }, or quote the text");
+    return errorHere("unexpected second colon; put a nested map in { }, or quote the text");
   }
   return sign === ":" || (before.trim() === "" && /[\w-]/.test(sign))
-    ? errorHere("this line doesn't fit below the one above it; check its indentation and its dash")
-    : errorHere(
-        `${JSON.stringify(sign)} isn't allowed here; expected quotes around the whole text`,
-      );
+    ? errorHere("this line doesn't line up with the previous one; check its indentation and dash")
+    : errorHere(`${JSON.stringify(sign)} isn't allowed here; quote the whole value`);
 }
 
 /** The innermost bracket or quote that is still open at `end`; null if there is none. */

@@ -91,10 +91,8 @@ class Converter {
   /** An alias shares its node, but counts as a copy: the readers of the layout visit it again. */
   private resolveAlias(name: string, place: SourceLocation, level: number): YamlNode {
     const anchored = this.anchors.get(name);
-    if (anchored === undefined)
-      refuse(place, `*${name} names no anchor; expected &${name} before it`);
-    if (anchored === null)
-      refuse(place, `more than ${MAX_YAML_DEPTH} levels: *${name} is inside &${name}`);
+    if (anchored === undefined) refuse(place, `unknown anchor *${name}; define &${name} first`);
+    if (anchored === null) refuse(place, `recursive alias: *${name} is inside &${name}`);
     this.add(anchored.count, level + anchored.levels, place);
     return anchored.node;
   }
@@ -128,11 +126,11 @@ class Converter {
     while (!this.consumeEnd()) {
       const key = this.events[this.next];
       const name = this.node(place.line, level + 1);
-      if (name.kind !== "text") refuse(name, "a key isn't a text; expected a name");
+      if (name.kind !== "text") refuse(name, "a key must be a string");
       if (event.style === COLLECTION_STYLE.FLOW && key?.type === EVENT_ID.SCALAR) {
         this.checkValue(name, key);
       }
-      if (entries.has(name.text)) refuse(name, `${name.text} is given twice; expected it once`);
+      if (entries.has(name.text)) refuse(name, `duplicate key ${name.text}`);
       entries.set(name.text, this.node(name.line, level + 1));
     }
     return { kind: "map", entries, file, line: nodeLine };
@@ -146,7 +144,7 @@ class Converter {
     const isPair = /^(id|type|size|repeat|if|enum|encoding|contents|pos) \S+$/.test(name.text);
     const advice = isPair
       ? `expected "${name.text.replace(" ", ": ")}"`
-      : "put quotes around a text with a comma";
+      : "quote text that contains a comma";
     refuse(name, `"${name.text}" has no value; ${advice}`);
   }
 
@@ -160,9 +158,8 @@ class Converter {
   private add(count: number, level: number, place: SourceLocation): void {
     this.count += count;
     this.deepest = Math.max(this.deepest, level);
-    if (level > MAX_YAML_DEPTH) refuse(place, `more than ${MAX_YAML_DEPTH} levels; expected fewer`);
-    if (this.count > MAX_NODES)
-      refuse(place, `more than ${MAX_NODES} values; expected a smaller layout`);
+    if (level > MAX_YAML_DEPTH) refuse(place, `nested more than ${MAX_YAML_DEPTH} deep`);
+    if (this.count > MAX_NODES) refuse(place, `the layout has more than ${MAX_NODES} values`);
   }
 
   /** Offsets must come in rising order. */
@@ -183,18 +180,16 @@ export function readYamlMap(
   what: string,
 ): ReadonlyMap<string, YamlNode> {
   if (node === undefined || (node.kind === "text" && node.text === "")) return NOTHING;
-  return node.kind === "map" ? node.entries : refuse(node, `${what} isn't a map; expected NAME: …`);
+  return node.kind === "map" ? node.entries : refuse(node, `${what} must be a map (NAME: …)`);
 }
 
 export function itemsOf(node: YamlNode | undefined, what: string): readonly YamlNode[] {
   if (node === undefined || (node.kind === "text" && node.text === "")) return [];
-  return node.kind === "list" ? node.items : refuse(node, `${what} isn't a list; expected - …`);
+  return node.kind === "list" ? node.items : refuse(node, `${what} must be a list (- …)`);
 }
 
 export function readYamlString(node: YamlNode, what: string): string {
-  return node.kind === "text"
-    ? node.text
-    : refuse(node, `${what} isn't a text; expected one value`);
+  return node.kind === "text" ? node.text : refuse(node, `${what} must be a single value`);
 }
 
 /** Reads `true` or `false`; `fallback` if the key is missing. */

@@ -35,7 +35,7 @@ export function describeUnknownField(layout: LayoutFile, name: string): string |
   const unknown = [path, ...keys].find((candidate) => fieldsAlong(layout, candidate) === null);
   if (unknown === undefined) return null;
   const text = unknown === path ? name : pathText(wildcardPath(unknown));
-  const remedy = didYouMean(text, namesIn(layout), "expected a name that the report shows");
+  const remedy = didYouMean(text, namesIn(layout), "use a name from the report");
   return `${unknown === path ? "is" : "has a key that is"} not a field of the layout; ${remedy}`;
 }
 

@@ -50,7 +50,7 @@ function decoderOf(encoding: string): TextDecoder | null {
     try {
       decoder = new TextDecoder(encoding, { fatal: false, ignoreBOM: true });
     } catch {
-      throw new Error(`the encoding ${encoding} is unknown; expected UTF-8, ASCII or another`);
+      throw new Error(`unknown encoding ${encoding}; use one such as UTF-8 or ASCII`);
     }
   }
   if (decoders.size >= MAX_DECODERS) decoders.clear();

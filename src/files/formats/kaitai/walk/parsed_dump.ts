@@ -184,7 +184,7 @@ export class ParsedDump {
     // Instances may describe the rest.
     if (unnamed_end === 0 || parseError !== null || kinds.layout.hasPlaced) return null;
     const file = kinds.layout.main.fields[0]?.file ?? "the layout";
-    return `${file} names only ${dump.length - unnamed_end} of ${dump.length} bytes; check it with assay annotate`;
+    return `${file} covers only ${dump.length - unnamed_end} of ${dump.length} bytes; check it with assay annotate`;
   }
 
   /** Whether a row is at or after the parse error. */

@@ -58,10 +58,7 @@ export function readField(
   checkFieldKeys(id, members, isInstance, defaults.warn);
   const process = members.get("process");
   if (process !== undefined) {
-    refuse(
-      process,
-      `${id} has process, which isn't supported; leave the key out to compare the bytes as they are`,
-    );
+    refuse(process, `${id} has process, which isn't supported; remove it to compare the raw bytes`);
   }
   const text = (key: string): string | null => {
     const node = members.get(key);
@@ -73,20 +70,17 @@ export function readField(
   if (ignoredLeftover !== null && !mayHaveLeftover(type)) {
     refuse(
       place,
-      `${id} has ${IGNORE_LEFTOVER_KEY}; expected that only on a text or bytes with a size and a terminator`,
+      `${id} has ${IGNORE_LEFTOVER_KEY}, which only applies to strings or bytes with a size and a terminator`,
     );
   }
   const isEnum = members.has("enum");
   const signed = text("-assay-signed");
   if (signed !== null && (signed !== "true" || type.kind !== "bits" || isEnum)) {
-    refuse(
-      place,
-      `${id} has -assay-signed; expected that only as true, on a bit field without an enum`,
-    );
+    refuse(place, `${id} has -assay-signed, which must be true and on a bit field without an enum`);
   }
   const valid = rulesOf(members.get("valid"));
   if (!isEnum && valid.some(({ kind }) => kind === "in-enum")) {
-    refuse(place, `${id} has in-enum, but no enum; expected both or none`);
+    refuse(place, `${id} has in-enum, but no enum`);
   }
   return {
     id,
@@ -113,7 +107,8 @@ function toleranceOf(
   type: FieldType,
 ): { tolerance?: Tolerance } {
   if (node === undefined) return {};
-  if (!mayBeFloat(type)) refuse(node, `${id} has -assay-tolerance; expected that only on f4 or f8`);
+  if (!mayBeFloat(type))
+    refuse(node, `${id} has -assay-tolerance, which only applies to f4 and f8`);
   const text = readYamlString(node, "-assay-tolerance");
   const tolerance = readTolerance(text.split(","));
   if (tolerance !== null) return { tolerance };
@@ -134,13 +129,13 @@ function repeatOf(members: Members, place: SourceLocation): FieldRepeat | null {
   for (const other of ["expr", "until"]) {
     const rule = members.get(`repeat-${other}`);
     if (rule === undefined || kind === other) continue;
-    refuse(rule, `repeat-${other} needs repeat: ${other}; expected both or none`);
+    refuse(rule, `repeat-${other} needs repeat: ${other}`);
   }
   if (node === undefined) return null;
   if (kind === "eos") return { kind: "to-end" };
   const key = kind === "expr" || kind === "until" ? `repeat-${kind}` : null;
   if (key === null) refuse(node, `repeat is ${kind}; expected expr, eos or until`);
-  const rule = optionalExpression(members, key) ?? refuse(place, `${key} is missing`);
+  const rule = optionalExpression(members, key) ?? refuse(place, `missing ${key}`);
   return { kind: kind === "expr" ? "count" : "until", rule };
 }
 
@@ -159,7 +154,10 @@ function rulesOf(node: YamlNode | undefined): ValidRule[] {
     }
     return key.startsWith("-")
       ? []
-      : refuse(value, `valid has ${key}; expected eq, min, max, any-of, in-enum or expr`);
+      : refuse(
+          value,
+          `valid has unknown key ${key}; expected eq, min, max, any-of, in-enum or expr`,
+        );
   });
 }
 
@@ -194,14 +192,14 @@ class TypeReader {
   private bytes(): FieldType {
     const extent = this.extent();
     if (extent !== null) return { kind: "bytes", label: "bytes", extent };
-    return refuse(this.place, `${this.id} has no end; expected type, size, size-eos or terminator`);
+    return refuse(this.place, `${this.id} needs a type, size, size-eos or terminator`);
   }
 
   private switch(entries: Members, place: SourceLocation): FieldType {
     checkKeys("the type", entries, KEYS.switch, this.defaults.warn);
     const on = entries.get("switch-on") ?? refuse(place, "the type has no switch-on");
     const cases = entries.get("cases") ?? refuse(place, "the type has no cases");
-    if (cases.kind !== "map") refuse(cases, "cases isn't a map; expected VALUE: TYPE");
+    if (cases.kind !== "map") refuse(cases, "cases must be a map (VALUE: TYPE)");
     const all = [...cases.entries].map(([key, type]) => ({
       key,
       type: this.named(type),
@@ -231,7 +229,7 @@ class TypeReader {
     const number = NUMBER.exec(name);
     if (number !== null && !/^f[12]/.test(name)) return this.number(name, number, node);
     const userTypeMatch = USER_TYPE.exec(name);
-    if (userTypeMatch === null) refuse(node, `the type ${JSON.stringify(name)} can't be read`);
+    if (userTypeMatch === null) refuse(node, `invalid type ${JSON.stringify(name)}`);
     const [, path = "", argsText] = userTypeMatch;
     const list = argsText === undefined ? null : parseExpression(`[${argsText}]`, node);
     return {
@@ -257,7 +255,7 @@ class TypeReader {
       return { kind: "switch", label: name, on, cases: [[yes, little]], other: big };
     }
     if (bytes > 1 && endian === null) {
-      refuse(at, `${name} has no byte order; expected ${name}le, or endian: le in meta`);
+      refuse(at, `${name} has no byte order; write ${name}le, or add endian: le to meta`);
     }
     return {
       kind: letter === "f" ? "float" : "integer",
@@ -273,12 +271,12 @@ class TypeReader {
     const encoding =
       encodingNode === undefined ? this.defaults.encoding : readEncoding(encodingNode);
     if (encoding === null) {
-      return refuse(at, `${this.id} has no encoding; expected encoding: UTF-8 here or in meta`);
+      return refuse(at, `${this.id} has no encoding; add encoding: UTF-8 here or in meta`);
     }
     const zero = name === "strz" ? new Array<number>(unitOf(encoding)).fill(0) : null;
     const extent = this.extent(zero);
     if (extent !== null) return { kind: "text", label: name, extent, encoding };
-    return refuse(this.place, `${this.id} has no end; expected size, size-eos or terminator`);
+    return refuse(this.place, `${this.id} needs a size, size-eos or terminator`);
   }
 
   /** Where the field ends; null if it has neither a size nor a terminator. */
@@ -327,7 +325,6 @@ function bytesOf(node: YamlNode): Uint8Array {
   const text = readYamlString(node, "a constant");
   const number = node.kind === "text" && !node.isQuoted ? wholeNumberOf(text) : null;
   if (number === null) return ENCODER.encode(text);
-  if (number < 0n || number > 255n)
-    refuse(node, `${text} isn't a byte; expected 0 to 255, or quotes`);
+  if (number < 0n || number > 255n) refuse(node, `${text} isn't a byte; use 0 to 255, or quote it`);
   return Uint8Array.of(Number(number));
 }

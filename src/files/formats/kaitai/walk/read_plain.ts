@@ -98,7 +98,7 @@ export class PlainReader {
     if (size !== null) this.requireBytes(struct, field, io, index, size);
     const bounds = measure(this.dump, io, extent, size);
     if (bounds === null) {
-      throw parseErrorAt(struct, field, index, "has no end: its terminator isn't there", io.at);
+      throw parseErrorAt(struct, field, index, "is missing its terminator", io.at);
     }
     this.budget.spend((bounds.next - io.at) >> 5);
     return bounds;
@@ -113,11 +113,11 @@ export class PlainReader {
   ): void {
     const left = Math.max(0, io.end - io.at);
     if (size >= 0 && size <= left) return;
-    const where = io.end < this.dump.length ? "in its part" : "in the dump";
+    const where = io.end < this.dump.length ? "in its substream" : "in the dump";
     const reason =
       size < 0
-        ? `would have ${size} bytes`
-        : `needs ${size} ${size === 1 ? "byte" : "bytes"}; ${left} ${left === 1 ? "is" : "are"} left ${where}`;
+        ? `has negative size ${size}`
+        : `needs ${size} ${size === 1 ? "byte" : "bytes"}, but ${left} ${left === 1 ? "is" : "are"} left ${where}`;
     throw parseErrorAt(struct, field, index, reason, io.at);
   }
 

@@ -74,7 +74,7 @@ export class StructReader {
         this.expressions.with(struct, field, index, null, (scope) => {
           for (const [i, { id }] of type.params.entries()) {
             const argument = args[i];
-            if (argument === undefined) throw new Error(`the parameter ${id} isn't given`);
+            if (argument === undefined) throw new Error(`missing parameter ${id}`);
             values.set(id, evaluate(argument, scope));
           }
           if (chosenParent !== null) parent = structIn(evaluate(chosenParent, scope));

@@ -307,7 +307,7 @@ export class DumpWalk {
       const isLast =
         repeat?.kind === "until" &&
         this.expressions.holds(repeat.rule, struct, field, value, element);
-      if (!isValid) this.addViolation(frame, field, "breaks its rule (valid)");
+      if (!isValid) this.addViolation(frame, field, "fails its valid check");
       if (isLast) frame.count = 0;
     }
     frame.isRead = false;
@@ -329,7 +329,7 @@ export class DumpWalk {
     const readsSameInstance = ({ aside, struct, fields }: WalkFrame) =>
       aside !== null && struct === of && fields[0]?.id === field.id;
     if (this.frames.slice(0, this.depth + 1).some(readsSameInstance)) {
-      throw parseErrorAt(of, field, -1, "can't be read: the instance needs itself", range.at);
+      throw parseErrorAt(of, field, -1, "can't be read: the instance depends on itself", range.at);
     }
     this.enterStruct(of, [field], range, this.parsedField);
     this.parsedField = new ParsedField(this.dump, this.layout.names);
@@ -341,11 +341,11 @@ export class DumpWalk {
     const last =
       parsedField.field === null
         ? ""
-        : `; it stopped at ${parsedField.path()}, byte ${parsedField.start}`;
+        : `; stopped at ${parsedField.path()}, byte ${parsedField.start}`;
     throw new DumpLimitError(
       budget.isCapped
-        ? `the dump takes more than ${layout.max_steps} steps to read${last}. That is the limit here (served_layout_steps)`
-        : `the layout needs too many steps for a dump of this size${last} (layout_steps). Is a count read from the wrong place?`,
+        ? `reading the dump exceeds this oracle's limit of ${layout.max_steps} steps (served_layout_steps)${last}`
+        : `the layout needs too many steps for a dump of this size (layout_steps)${last}. Is a count read from the wrong place?`,
     );
   }
 
