@@ -32,7 +32,7 @@ const FORMS: readonly Reader[] = [
     () => ({ what: "recurring" }),
   ],
   [
-    /^(.+ is .*, expected .*; .+ differs|(members|elements) are in another order) in /,
+    /^(.+ is .*, expected .*; .+ differs|(fields|elements) are in another order) in /,
     () => ({ what: "recurring" }),
   ],
   [
@@ -41,7 +41,7 @@ const FORMS: readonly Reader[] = [
   ],
   // file_check.ts checks the widths in the findings instead.
   [
-    /^.+ (is|are) written as \w+, not as \w+$|has the same value in other bytes$/,
+    /^.+ (is|are) written as \w+, not as \w+$|has the same value but different bytes$/,
     () => ({ what: "recurring" }),
   ],
   // line_check.ts checks these differences in the findings instead.
@@ -51,7 +51,7 @@ const FORMS: readonly Reader[] = [
     ({ path = "", actual = "", expected = "" }) => ({ what: "value", path, actual, expected }),
   ],
   [/^the values are the same, but .* in another order/, () => ({ what: "space" })],
-  [/^only white space between the values of the JSON differs$/, () => ({ what: "space" })],
+  [/^only the whitespace between JSON values differs$/, () => ({ what: "space" })],
   [
     /^(all \d+ bytes? agree|all bytes agree, except in ignored fields|both dumps are empty|nothing was compared: .+)$/,
     () => ({ what: "nothing" }),
@@ -63,7 +63,7 @@ const FORMS: readonly Reader[] = [
   [/^(.+: )?the dump is empty$/, () => ({ what: "short", path: "", missing: 0 })],
   [/^(?<extra>\d+) bytes? too many \(/, ({ extra }) => ({ what: "long", extra: Number(extra) })],
   [
-    /^(?<path>.+) has the same (\d+ )?(elements?|members?) in another order/,
+    /^(?<path>.+) has the same (\d+ )?(elements?|fields?) in another order/,
     ({ path = "" }) => ({ what: "order", path, isSame: true }),
   ],
   [
@@ -72,7 +72,7 @@ const FORMS: readonly Reader[] = [
   ],
   [/^the lines are in another order/, () => ({ what: "order", path: "line", isSame: false })],
   [
-    /^the (elements|members) of (?<path>.+) are in another order/,
+    /^the (elements|fields) of (?<path>.+) are in another order/,
     ({ path = "" }) => ({ what: "order", path, isSame: false }),
   ],
   [

@@ -14,7 +14,7 @@ export interface JsonPair {
 
 /** A difference in the terms of the model. */
 interface JsonDifference {
-  readonly what: "value" | "spelling" | "members" | "elements" | "entries";
+  readonly what: "value" | "spelling" | "fields" | "elements" | "entries";
   readonly path: string;
   readonly expected: string | null;
   readonly actual: string | null;

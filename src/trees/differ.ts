@@ -330,7 +330,7 @@ class Differ {
       paired.isMoved && (yield* expected.withoutIgnored(partners, scope, this.counter));
     const isReported = counted && !scope.isOnly && !isIncreasing(counted);
     const order = isReported
-      ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
+      ? this.addOrder(pair, { ...paired, partners: counted }, "fields", null)
       : null;
     if (paired.isMoved && scope.isOnly)
       this.findings.ignore({ ...pair, what: "moved" }, "--only", THE_REST);
@@ -578,7 +578,7 @@ class Differ {
     const order = (): OrderDifference => {
       const sideOf = (tree: Tree, node: number) => {
         const side = this.findings.sideOf(tree, node);
-        return of === "members" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
+        return of === "fields" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
       };
       const [i, j] = firstMoved(partners);
       const divergence = [
@@ -615,7 +615,7 @@ class Differ {
       from: expected.from,
       key,
     } as const;
-    const isForm = of === "members" || this.expected.about?.(expectedNode).isUnordered;
+    const isForm = of === "fields" || this.expected.about?.(expectedNode).isUnordered;
     if (isForm) this.addForm({ ...finding, form: MEMBER_ORDER });
     else this.findings.add(finding);
     return listed;

@@ -54,7 +54,7 @@ export interface Difference {
 }
 
 export interface OrderDifference {
-  readonly of: "members" | "elements" | "entries";
+  readonly of: "fields" | "elements" | "entries";
   /** The number of parts in the actual list or record. */
   readonly count: number;
   /** How many parts have moved, while the rest are in order, and the first few with their indexes in the actual file. */

@@ -108,7 +108,7 @@ export async function compareFormats(
   const isUnapplied = !isSame && !selection.isEmpty && refusals.some(({ isTooDeep }) => isTooDeep);
   if (isUnapplied || (pass.diff.isTooDeep && pass.diff.total === 0)) {
     throw new LimitReached(
-      `options only apply to values that are nested up to ${LIMITS.nested_values} deep`,
+      `options only apply to values nested at most ${LIMITS.nested_values} deep`,
     );
   }
   const { limit } = refusals.find((refusal) => refusal.limit) ?? {};

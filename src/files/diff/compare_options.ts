@@ -120,7 +120,7 @@ const OPTIONS = {
     selects: true,
     isOnlyForDiff: true,
     label: "Compare only",
-    expected: "a field, or a member of JSON",
+    expected: "a layout field or JSON field",
     forms: [
       [
         "FIELD",
@@ -149,7 +149,7 @@ const OPTIONS = {
     kind: "text",
     isOnlyForDiff: true,
     label: "Lab",
-    expected: "the id of a lab",
+    expected: "a lab id",
     forms: [
       [
         "LAB",

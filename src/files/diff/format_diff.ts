@@ -131,7 +131,7 @@ export class LimitReached extends Problem {
   readonly limit: string;
 
   constructor(limit: string) {
-    const detail = `no verdict: a limit ended the comparison before it found a difference: ${limit}`;
+    const detail = `no verdict, because Assay hit a limit before finding a difference: ${limit}`;
     super("work-limit-exceeded", [{ detail }]);
     this.limit = limit;
   }

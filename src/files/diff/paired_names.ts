@@ -32,7 +32,7 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
   const words = pairs.length === 0 ? pairByWordSubstitution(a, b) : null;
   if (words !== null) {
     for (const [expectedName, actualName] of words.pairs) pair(expectedName, actualName);
-    notes.push(`files were paired by the rest of their names: ${words.how}`);
+    notes.push(`files were paired by similar names: ${words.how}`);
   }
   const natural = new Intl.Collator("en", { numeric: true });
   pairs.sort(([nameA], [nameB]) => natural.compare(nameA, nameB));
@@ -59,7 +59,7 @@ function pairByWordSubstitution(expected: readonly string[], actual: readonly st
       continue;
     const [word, otherWord] = [inExpected.word, inActual.word];
     const isWord = word !== "" && otherWord !== "";
-    const how = isWord ? `${otherWord} stands for ${word}` : `without ${word || otherWord}`;
+    const how = isWord ? `${otherWord} replaces ${word}` : `ignoring ${word || otherWord}`;
     const pairs = pairsBySubstitution.get(how) ?? new Map<string, string>();
     pairsBySubstitution.set(how, pairs.set(inExpected.name, inActual.name));
   }

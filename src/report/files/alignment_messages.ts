@@ -60,11 +60,11 @@ export function skippedDocument(
 export function describeSkipped(skipped: Report["alignment_skipped"]): string | null {
   switch (skipped) {
     case "not-kept":
-      return `Inserted or lost bytes were not searched for: your dump has more than ${LIMITS.kept_submission_bytes} bytes.`;
+      return `Assay didn't look for inserted or lost bytes: your dump is over ${LIMITS.kept_submission_bytes} bytes.`;
     case "too-large":
-      return `Inserted or lost bytes were not searched for: more than ${LIMITS.align_bytes} bytes lie between the first and the last difference.`;
+      return `Assay didn't look for inserted or lost bytes: the differences span over ${LIMITS.align_bytes} bytes.`;
     case "too-different":
-      return "No inserted or lost bytes were found within the limits of the search.";
+      return "No inserted or lost bytes were found within the search limits.";
     default:
       return null;
   }
@@ -140,7 +140,7 @@ function describeEdit(
   switch (detail.what) {
     case "inserted-beside": {
       const end = detail.isAtEnd ? ", at the end of the dump" : "";
-      const copy = detail.copied === null ? "" : `: ${detail.copied} once more`;
+      const copy = detail.copied === null ? "" : `: a copy of ${detail.copied}`;
       const isFirst = root.expected_offset === 0 && detail.relation === "before";
       if (isFirst && isPrintedText(actual)) {
         return `${inserted} before ${subject}: the text ${printedText(actual)}`;
@@ -187,7 +187,7 @@ function describeEdit(
       const extra = actual.subarray(expected.length);
       const follow = extra.length === 1 ? "follows" : "follow";
       const zeros = root.kind === "widened" ? ` (${formatExcerpt(extra)} ${follow})` : "";
-      const value = detail.isSameValue || number === "some" ? "" : ", and holds another value";
+      const value = detail.isSameValue || number === "some" ? "" : ", and its value differs";
       return `${subject} ${is} ${plural(actual.length, "byte")} wide instead of ${expected.length}${zeros}${value}`;
     }
   }
@@ -224,7 +224,7 @@ function replacement(leaf: Leaf, expected: Uint8Array, actual: Uint8Array): stri
 function reorderingDocument(reordering: Reordering): AlignmentDocument["reordered"][number] {
   const { kind, path, order, names, places } = reordering;
   const count = order.length;
-  const others = places > 1 ? ` (and so in ${places - 1} more ${kind})` : "";
+  const others = places > 1 ? ` (also in ${places - 1} more ${kind})` : "";
   const isReverse = order.every((index, i) => index === count - 1 - i);
   // Begin two elements before the first in the wrong place.
   const first = order.findIndex((index, i) => index !== i);
@@ -256,7 +256,7 @@ function nameOf(names: ElementNames | null, index: number): string {
 function swapDocument(swap: Swap): AlignmentDocument["swapped"][number] {
   const { first, second, group, count, total, owner } = swap;
   const name = (kind: string) => (group === "" ? kind : kind.slice(group.length + 1));
-  const shows = count === total ? "" : ` (it shows in ${count}: in the others the two are equal)`;
+  const shows = count === total ? "" : ` (visible in ${count}; the two are equal in the rest)`;
   const everywhere = total === 1 ? "" : ` in each of the ${total} ${group}${shows}`;
   const [expected, actual] = [valuesText(swap.first_values), valuesText(swap.second_values)];
   const example = `${owner || "the dump"} has ${actual}, ${expected} instead of ${expected}, ${actual}`;

@@ -45,12 +45,12 @@ export function describeBinary(binaryDiff: BinaryDiff): string[] {
   };
   const each = diff.differences.map(describe);
   if (parseErrors.length > 0 && damage.length + each.length === 0) {
-    return ["the bytes differ; a limit ended the comparison of their values"];
+    return ["the bytes differ, and comparing their values hit a limit"];
   }
   // After a parse error, we can't claim that the values are the same.
   if (parseErrors.length > 0) return [...damage.map(describeParseError), ...each];
   const [first, ...rest] = each;
-  if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
+  if (first === undefined) return [`the bytes differ, but the ${format} values don't`];
   if (hasSameEntries) return [`the contents are the same; ${first}`, ...rest];
   if (sameContent === null) return describeDiff(diff, describe);
   return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];

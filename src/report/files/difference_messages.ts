@@ -93,13 +93,13 @@ export function formNotes({ differences }: Pick<Diff, "differences">): string[] 
   // Varying parts of lines, such as timestamps, have their own hint.
   return [...new Set(forms)]
     .filter((form) => !isMaskName(form ?? ""))
-    .map((form) => `${ADVICE[form ?? ""] ?? "to ignore that"}: --ignore '${form}'`);
+    .map((form) => `${ADVICE[form ?? ""] ?? "to ignore this,"} pass --ignore '${form}'`);
 }
 
 const ADVICE: Readonly<Record<string, string>> = {
-  [MEMBER_ORDER]: "sort the members the same way in both programs, or ignore their order",
-  [LINE_ENDS]: "end lines the same way in both programs, or ignore their ends",
-  [VALUE_SPELLING]: "write values the same way in both programs, or ignore their spelling",
+  [MEMBER_ORDER]: "sort the fields the same way in both programs, or",
+  [LINE_ENDS]: "use the same line endings in both programs, or",
+  [VALUE_SPELLING]: "write values the same way in both programs, or",
 };
 
 /** How many floats differ, and by how much at most. A single wrong float gets no note, since it has its own sentence. */
@@ -111,7 +111,7 @@ export function floatNotes({
   const notes: string[] = [];
   if (hasOtherPadding) {
     notes.push(
-      "the spaces beside a number differ; a tolerance allows that only if the column keeps its width",
+      "the spacing around a number differs, which a tolerance allows only at the same column width",
     );
   }
   if (floats !== null && floats.count > 1) {
@@ -131,7 +131,7 @@ const MAX_SHOWN_ULP = 1e6;
 /** In the form that `--tolerance` takes. */
 function describeDistance({ max, path }: FloatSummary): string {
   const steps = max.ulp > MAX_SHOWN_ULP ? "" : `, ulp=${max.ulp}`;
-  return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; furthest at ${describePlace(path)}`;
+  return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; largest at ${describePlace(path)}`;
 }
 
 /** Rounds up to two significant digits, so the result is still an upper bound. */
@@ -184,7 +184,7 @@ function describeChange(difference: Difference): string {
   const { path, count, isUniform, region, innerOffsets } = difference;
   if (region === "bytes") {
     const content = pathText(path) || "the content";
-    return `from its byte ${innerOffsets?.[1]} on, ${content} ${describePair(difference, SHOWN_CHARACTERS, "has")}`;
+    return `at byte ${innerOffsets?.[1]} of ${content}, ${describePair(difference, SHOWN_CHARACTERS, "found")}`;
   }
   const pair = describePair(difference) + explainDifference(difference);
   const first = `${describePlace(path)} ${pair}`;
@@ -227,7 +227,7 @@ function isEntry(step: PathStep | undefined): boolean {
 
 /** Suggests why two numbers differ. Also handles two lines that differ in one number. */
 export function explainDifference(difference: Difference): string {
-  if (difference.mayBeSame) return " (may be the same value; --proto would tell)";
+  if (difference.mayBeSame) return " (may be the same value; check with --proto)";
   const isLine = isAllLines(difference.path.slice(0, -1));
   return (isLine ? explainLineDifference : explainNumberDifference)(...textsOf(difference));
 }
@@ -267,7 +267,7 @@ function describeDefault(difference: Difference): string {
   const { what, path, count } = difference;
   const presence = what === "missing" ? "expected, but not written" : "written, but not expected";
   const more = count === 1 ? "" : `, in ${describeLocation(difference)[1]}`;
-  return `${describePath(path)} = ${textsOf(difference).join("")} is ${presence}: a default value${more}`;
+  return `${describePath(path)} = ${textsOf(difference).join("")} (a default value) is ${presence}${more}`;
 }
 
 /** Names the elements after the first that only one file has; null if there are none. */
@@ -320,7 +320,7 @@ export function describeOrder(list: string, parts: string, count: number | null)
 
 /** The first two members that are out of order, as the actual file has them. They often show how each program sorts. */
 function describeFirstKeys({ order, path, count }: Difference): string {
-  if (order?.of !== "members") return "";
+  if (order?.of !== "fields") return "";
   const [expected = "", actual = ""] = order.divergence.map(({ text }) =>
     order.hasFieldNumbers ? text.replace(/^"(\d+)"$/, "field $1") : text,
   );

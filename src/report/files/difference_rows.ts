@@ -93,5 +93,5 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
 
 function describeForm(difference: Difference): string {
   if (partOfLine(difference) !== null) return difference.form ?? "";
-  return `same ${respelledPart(difference)}, other spelling`;
+  return `same ${respelledPart(difference)}, different spelling`;
 }

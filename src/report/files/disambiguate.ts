@@ -27,7 +27,7 @@ export function describeAlikeNames(
   for (const name of expected) {
     const twin = byLook.get(keyOf(name)) ?? name;
     if (twin !== name && /[^ -~]/.test(twin + name))
-      return `two names only look alike: ${withCodePoints(twin, name).join(", expected ")}`;
+      return `look-alike names differ: found ${withCodePoints(twin, name).join(", expected ")}`;
   }
   return null;
 }

@@ -11,11 +11,11 @@ const ORDERS: Readonly<Record<OrderName, string>> = {
   numbers: "as numbers",
   text: "as text",
   "unsigned numbers": "as unsigned numbers",
-  "little-endian bytes": "by its bytes in memory",
-  descending: "backwards",
-  "UTF-8": "by its UTF-8 bytes",
-  "UTF-16": "by its UTF-16 units",
-  "without case": "without regard to case",
+  "little-endian bytes": "by little-endian bytes",
+  descending: "in reverse",
+  "UTF-8": "by UTF-8 bytes",
+  "UTF-16": "by UTF-16 units",
+  "without case": "case-insensitively",
   length: "by length",
 };
 
@@ -40,23 +40,23 @@ export function describeFilesCause(cause: FilesCause): string {
 function subjectOf(cause: FilesCause, fields: string): string {
   switch (cause.kind) {
     case "byte-order":
-      return `the other byte order of ${fields}`;
+      return `swapping the byte order of ${fields}`;
     case "width":
       return `writing ${fields} as ${cause.actual} instead of ${cause.expected}`;
     case "nul": {
       const counted = cause.isCounted ? ", counted in the length," : "";
       return cause.isAdded
-        ? `a NUL after ${fields}${counted}`
-        : `leaving out the NUL after ${fields}${counted}`;
+        ? `adding a NUL after ${fields}${counted}`
+        : `omitting the NUL after ${fields}${counted}`;
     }
     case "length":
       return `counting ${fields} in ${cause.unit} instead of bytes`;
     case "padding":
-      return `the padding of the C struct${cause.fields.length === 1 ? "" : "s"} ${fields}`;
+      return `adding C struct padding to ${fields}`;
     case "element-order": {
       const { key, expected, actual } = cause;
       if (expected === null || actual === null || actual === "descending") {
-        return `${actual === null ? "another" : "the reverse"} order of ${fields}`;
+        return `${actual === null ? "reordering" : "reversing"} ${fields}`;
       }
       const by = key === null ? "" : ` by ${key}`;
       return `sorting ${fields}${by} ${ORDERS[actual]} instead of ${ORDERS[expected]}`;
@@ -88,7 +88,7 @@ export function widthsDocument({
       offset: value.offset,
       description:
         actual_value === expected_value
-          ? `${path} has the same value in other bytes`
+          ? `${path} has the same value but different bytes`
           : `${path} is ${actual_value}, expected ${expected_value}`,
     })),
   ].sort((a, b) => a.offset - b.offset);
@@ -129,8 +129,7 @@ export function describeElements({
     ...reordered.map((list) => `${list} are ${IN_ANOTHER_ORDER}`),
     ...differences.map(({ description }) => description),
   ];
-  const more =
-    total > 1 ? `${total} elements differ in all` : "and more: the JSON report has the rest";
+  const more = total > 1 ? `${total} elements differ in total` : "and more in the JSON report";
   return all.length > SHOWN_ELEMENTS ? [...all.slice(0, SHOWN_ELEMENTS), more] : all;
 }
 

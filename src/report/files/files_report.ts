@@ -149,7 +149,7 @@ function recurringNotes({ recurring, moved, ignored }: FilesFindings): string[] 
       : `all differences are in ${bytes}, or a multiple of ${distance} bytes later`;
   const except = ignored.length > 0 ? "except for ignored bytes, " : "";
   return [
-    `${except}${fact}: probably one field in records of ${distance} bytes, or of a size that divides ${distance}`,
+    `${except}${fact}: probably one field in records of ${distance} bytes (or a divisor of ${distance})`,
   ];
 }
 

@@ -28,7 +28,7 @@ export function formatDocument(
     if (diff.total === 0 || isUnreported) return { format, besides: [] };
   }
   if (diff.total === 0 && !hasOtherEncoding) {
-    const finding = "only white space between the values of the JSON differs";
+    const finding = "only the whitespace between JSON values differs";
     return { format, finding, besides: [], besides_total: 0, only_space: true };
   }
   const broken = leadingParseError(formatDiff);
@@ -59,14 +59,14 @@ export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
 }
 
 function describeEncoding(expected: Content, actual: Content): string {
-  const ignore = "to ignore that: --ignore 'text encoding'";
+  const ignore = "to ignore this, pass --ignore 'text encoding'";
   if (expected.encoding !== actual.encoding) {
-    const shell = expected.encoding === "UTF-8" ? "PowerShell's > may cause this; " : "";
-    return `the text is ${actual.encoding}, expected ${expected.encoding}; ${shell}${ignore}`;
+    const shell = expected.encoding === "UTF-8" ? " (PowerShell's > may cause this)" : "";
+    return `the text is ${actual.encoding}, expected ${expected.encoding}${shell}; ${ignore}`;
   }
   return actual.hasMark
-    ? `the text begins with a byte order mark (BOM), but the expected one doesn't; ${ignore}`
-    : `the text lacks the byte order mark (BOM) with which the expected one begins; ${ignore}`;
+    ? `the text starts with an unexpected byte order mark (BOM); ${ignore}`
+    : `the text is missing the expected byte order mark (BOM); ${ignore}`;
 }
 
 /** Reports what would still differ if the user ignored varying parts such as timestamps. */
@@ -93,7 +93,7 @@ function describeInvalidJson({
   const invalid = `the ${file === "expected" ? "expected file" : "file"} is not valid JSON`;
   if (unexpected === null) return `${invalid}: it ends too early`;
   const after = before === null ? "" : ` after ${quoted(before)}`;
-  return `${invalid}: unexpected ${quoted(unexpected)}${after} in line ${line}, column ${column}`;
+  return `${invalid}: unexpected ${quoted(unexpected)}${after} at line ${line}, column ${column}`;
 }
 
 /** Describes the first difference if it is a reordering; otherwise null. */
@@ -123,29 +123,29 @@ export function formatNotes(formatDiff: FormatDiff | null): string[] {
 export function describeNote(note: FormatNote): string {
   switch (note.why) {
     case "unread":
-      return `neither file can be read as ${note.name}; in the expected one, at byte ${note.parseError.offset}: ${note.parseError.message}`;
+      return `neither file can be read as ${note.name}; the expected file fails at byte ${note.parseError.offset}: ${note.parseError.message}`;
     case "possible":
-      return `both files also parse as ${note.names.join(" and as ")}, which may be chance; to compare their values: --as ${note.names[0]}`;
+      return `both files also parse as ${note.names.join(" and as ")}, possibly by chance; to compare values, pass --as ${note.names[0]}`;
     case "other-format":
       return `compared as text: at least one file can't be read as ${note.name}`;
     case "no-names":
-      return `${note.name} was not applied: the files aren't both JSON or both CSV. In text, you can ignore timestamps, the value of a word such as pid=, or a line such as line[3]`;
+      return `${note.name} was not applied: the files aren't both JSON or both CSV. In text, you can ignore timestamps, a named value such as pid=, or a line such as line[3]`;
     case "all-lines":
-      return `all lines were compared: --only ${note.name} needs two files of JSON or CSV`;
+      return `all lines were compared: --only ${note.name} needs two JSON or CSV files`;
     case "spans":
-      return "your text was read with the expected bytes instead of the ignored ones";
+      return "ignored bytes in your text were replaced with the expected ones";
     case "spans-break-json":
-      return "the ranges of bytes were not ignored, because they cover different parts of the JSON in the two files; ignore members by name instead";
+      return "the byte ranges were not ignored, because they cover different JSON in each file; ignore fields by name instead";
     case "not-found":
       if (note.near !== null) return `neither file has ${note.name}; did you mean ${note.near}?`;
       return note.name === TIMESTAMPS
-        ? `neither file has a member ${TIMESTAMPS}; in JSON, name the member with the time, such as line[].time`
+        ? `neither file has a ${TIMESTAMPS} field; for JSON, specify the time field, such as line[].time`
         : `neither file has ${note.name}`;
     case "ambiguous-table":
-      return `compared by lines: the table's separator may be ${note.separators.map((separator) => quoted(separator)).join(" or ")}; a header of plain names would tell`;
+      return `compared as text: the separator may be ${note.separators.map((separator) => quoted(separator)).join(" or ")}; add a header row of plain names`;
     case "too-deep":
-      return "compared as text: the JSON is nested too deep to compare its values";
+      return "compared as text: the JSON is nested too deeply to compare its values";
     case "given-up":
-      return "too much differs to find everything that was inserted or lost: the rest is compared place by place";
+      return "too many differences to find every insertion and deletion; the rest was compared by position";
   }
 }

@@ -36,7 +36,7 @@ function describeField(difference: Difference): string {
 }
 
 function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField): ReportedMembers {
-  const moved = next.isLast ? next.path : `${next.path} and the later fields`;
+  const moved = next.isLast ? next.path : `${next.path} and later fields`;
   return {
     finding: `${path} takes ${plural(actual, "byte")}, expected ${expected}`,
     besides: [
@@ -53,7 +53,7 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
     ...(distances ? floatNotes(distances) : []),
     ...(findings.ignores_nothing
       ? [
-          "ignored fields were compared too: the layout doesn't fit, so they may cover bytes of other fields",
+          "ignored fields were compared too: the layout doesn't fit, so they may overlap other fields",
         ]
       : []),
     ...findings.uncompared.map(
@@ -61,7 +61,7 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
     ),
     ...findings.by_index.map(
       (list) =>
-        `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
+        `${list} was compared by index, because over ${LIMITS.waiting_elements} elements may differ; run assay diff to find missing and moved ones`,
     ),
     ...parseResults[0].warnings,
     ...parseResults.flatMap(({ parseError, violations, shortness }, i) => {
@@ -70,9 +70,7 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
       if (i === 1 && cause !== null) return [];
       if (i === 1 && counted !== null) return describeLengthUnits(counted);
       const all =
-        parseError === null
-          ? violations
-          : [`can't be read to its end: ${parseError}`, ...violations];
+        parseError === null ? violations : [`can't be fully parsed: ${parseError}`, ...violations];
       const notes = all.map((note) => `${file}: ${note}`);
       return i === 0 && shortness !== null ? [shortness, ...notes] : notes;
     }),

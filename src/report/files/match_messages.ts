@@ -16,7 +16,7 @@ export function caveatDocument(
   const more = guesses.length > NAMED_GUESSES ? ", among other guesses" : "";
   return {
     caveat: "guess",
-    finding: `the match holds only if ${named}${more}; --proto would tell`,
+    finding: `the match holds only if ${named}${more}; check with --proto`,
   };
 }
 
@@ -24,6 +24,6 @@ function describeGuess({ is, path }: ProtobufGuess): string {
   const name = pathText(path);
   if (is === "protobuf") return `${name || "the format"} is protobuf`;
   return is === "default"
-    ? `field ${name} means the same when absent as when zero or empty`
+    ? `field ${name} defaults to zero or empty when absent`
     : `field ${name} is a ${is}`;
 }

@@ -16,23 +16,23 @@ function describeObservation(observation: RunOutput): string {
   switch (observation.kind) {
     case "byte-order": {
       const groups = observation.width === null ? "several sizes" : `${observation.width} bytes`;
-      return `all differing bytes are reversed in groups of ${groups}: likely the same numbers in the other byte order`;
+      return `all differing bytes are reversed in groups of ${groups}: likely the same numbers in the opposite byte order`;
     }
     case "length-prefix": {
       const { isAdded, type, count, first } = observation;
       const what = isAdded ? "added" : "missing";
-      const others = count === 1 ? "" : ` (the first of ${count} such lengths)`;
+      const others = count === 1 ? "" : ` (the first of ${count})`;
       return `the ${what} ${type} at ${unnamedPath(first.offset)} is the length of the ${plural(first.length, "byte")} after it${others}, and nothing else differs: likely ${isAdded ? "an" : "a"} ${what} length prefix`;
     }
     case "zeros":
-      return `only zero bytes were ${describeZeros(observation)}: likely numbers of another width, or other padding`;
+      return `only zero bytes were ${describeZeros(observation)}: likely a different number width or padding`;
     case "digests":
-      return `both look like digests of ${observation.bits} bits, which don't show where their inputs differ; compare the bytes that were hashed`;
+      return `both look like ${observation.bits}-bit hashes, which don't show where their inputs differ; compare the inputs instead`;
   }
 }
 
 function describeZeros({ added, lost }: { readonly added: number; readonly lost: number }): string {
   if (added === lost) return "moved";
   if (added > 0 && lost > 0) return `added (${added}) and lost (${lost})`;
-  return `${added > 0 ? "added" : "lost"} (${added + lost} in all)`;
+  return `${added > 0 ? "added" : "lost"} (${added + lost} in total)`;
 }

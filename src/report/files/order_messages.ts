@@ -56,7 +56,7 @@ export function orderDocument(
 
 function adviceOf(key: string | null, isSorted: boolean, cause: FilesCause | null): string {
   const by = key === null ? "" : ` by ${key}`;
-  if (isSorted) return `; sort them${by} before you write them`;
+  if (isSorted) return `; sort them${by} before writing them`;
   return cause?.kind === "element-order" && cause.expected && cause.actual
     ? SORT_RULE_ADVICE
     : HASH_MAP_ADVICE;

@@ -28,13 +28,13 @@ export function describePastedHint(
     case "same":
       return `decoded with --as ${as}, both are the same ${plural(shown.size, "byte")}`;
     case "damage":
-      return `decoded with --as ${as}, the bytes differ only by this damage: ${describeDamage(shown.damage)}`;
+      return `decoded with --as ${as}, the only difference is this damage: ${describeDamage(shown.damage)}`;
     case "format":
       return `decoded with --as ${as}, they are ${shown.format}; ${describeFirst(shown.report)}`;
     case "nothing": {
       const [format] = shown.possible;
-      const values = format === undefined ? "" : `, or --as ${format}, which reads both`;
-      return `the text looks like ${looks}; to compare the bytes that it stands for: --as ${as}${values}`;
+      const values = format === undefined ? "" : `, or --as ${format}, which parses both`;
+      return `the text looks like ${looks}; to compare the decoded bytes, pass --as ${as}${values}`;
     }
   }
 }

@@ -22,5 +22,5 @@ export function leftoverHint(
   const isAfter = areEqual(expected.subarray(0, end), actual.subarray(0, end));
   if (!isAfter || expected.length !== actual.length) return null;
   const value = type.kind === "text" ? `"${formatParsedField(parsedField)}"` : "the same";
-  return `${field.id} is ${value} in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add ${IGNORE_LEFTOVER_KEY}: REASON to ${field.id} in the layout.`;
+  return `${field.id} is ${value} in both files, but the bytes after its terminator differ. They may be uninitialised. To ignore them, add ${IGNORE_LEFTOVER_KEY}: REASON to ${field.id} in the layout.`;
 }
