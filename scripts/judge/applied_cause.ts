@@ -116,9 +116,9 @@ export function matchesPattern(bytes: readonly (number | null)[], file: Uint8Arr
   if (last === undefined) return text === first;
   let at = first.length;
   for (const part of parts) {
-    const found = text.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
+    const partStart = text.indexOf(part, at);
+    if (partStart < 0) return false;
+    at = partStart + part.length;
   }
   return text.startsWith(first) && text.slice(at).endsWith(last);
 }

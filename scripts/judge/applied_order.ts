@@ -54,27 +54,27 @@ export function isSorted(keys: readonly Key[], order: OrderName): boolean {
   return keys.every((key, i) => i === 0 || isBefore(keys[i - 1] as Key, key, order));
 }
 
-export function isBefore(one: Key, other: Key, order: OrderName): boolean {
+export function isBefore(key: Key, otherKey: Key, order: OrderName): boolean {
   switch (order) {
     case "numbers":
-      return typeof one === "string" ? Number(one) < Number(other) : one < BigInt(other);
+      return typeof key === "string" ? Number(key) < Number(otherKey) : key < BigInt(otherKey);
     case "descending":
-      return typeof one === "string" ? bytesOf(one) > bytesOf(other) : one > BigInt(other);
+      return typeof key === "string" ? bytesOf(key) > bytesOf(otherKey) : key > BigInt(otherKey);
     case "text":
-      return String(one) < String(other);
+      return String(key) < String(otherKey);
     case "unsigned numbers":
-      return BigInt.asUintN(64, BigInt(one)) < BigInt.asUintN(64, BigInt(other));
+      return BigInt.asUintN(64, BigInt(key)) < BigInt.asUintN(64, BigInt(otherKey));
     case "little-endian bytes":
-      return reversedHex(BigInt(one)) < reversedHex(BigInt(other));
+      return reversedHex(BigInt(key)) < reversedHex(BigInt(otherKey));
     case "UTF-8":
-      return bytesOf(one) < bytesOf(other);
+      return bytesOf(key) < bytesOf(otherKey);
     case "UTF-16":
-      return one < other;
+      return key < otherKey;
     case "without case":
-      return String(one).toLowerCase() < String(other).toLowerCase();
+      return String(key).toLowerCase() < String(otherKey).toLowerCase();
     case "length": {
-      const more = String(other).length - String(one).length;
-      return more > 0 || (more === 0 && bytesOf(one) < bytesOf(other));
+      const more = String(otherKey).length - String(key).length;
+      return more > 0 || (more === 0 && bytesOf(key) < bytesOf(otherKey));
     }
   }
 }

@@ -61,14 +61,14 @@ function slotsOf({ fields }: Structure, values: MutableValues): Slot[] {
     if (value === undefined || !isThere) return [];
     const elements = field.repeat === null ? [value] : (value as readonly Value[]);
     const { kind } = field;
-    const inner = elements.flatMap((one) => {
-      if (kind.is === "structure") return slotsOf(kind.type, one as MutableValues);
+    const inner = elements.flatMap((element) => {
+      if (kind.is === "structure") return slotsOf(kind.type, element as MutableValues);
       if (kind.is !== "switch") return [];
       const chosen = Number(values[kind.on]);
       const type = kind.cases[chosen] ?? null;
       return type === null
         ? []
-        : slotsOf(type, (one as readonly MutableValues[])[chosen] as MutableValues);
+        : slotsOf(type, (element as readonly MutableValues[])[chosen] as MutableValues);
     });
     const isHolder = kind.is === "structure" || kind.is === "switch";
     return field.repeat === null && isHolder ? inner : [{ field, values }, ...inner];
@@ -224,13 +224,17 @@ function numbersIn({ fields }: Structure): Field[] {
 }
 
 function replaceFieldKind(structure: Structure, field: Field, kind: Kind): Structure {
-  const inKind = (one: Kind): Kind => {
-    if (one.is === "structure") return { ...one, type: replaceFieldKind(one.type, field, kind) };
-    if (one.is !== "switch") return one;
-    return { ...one, cases: one.cases.map((type) => type && replaceFieldKind(type, field, kind)) };
+  const inKind = (current: Kind): Kind => {
+    if (current.is === "structure")
+      return { ...current, type: replaceFieldKind(current.type, field, kind) };
+    if (current.is !== "switch") return current;
+    return {
+      ...current,
+      cases: current.cases.map((type) => type && replaceFieldKind(type, field, kind)),
+    };
   };
-  const fields = structure.fields.map((one) =>
-    one === field ? { ...one, kind } : { ...one, kind: inKind(one.kind) },
+  const fields = structure.fields.map((sibling) =>
+    sibling === field ? { ...sibling, kind } : { ...sibling, kind: inKind(sibling.kind) },
   );
   return { ...structure, fields };
 }

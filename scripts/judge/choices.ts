@@ -94,8 +94,8 @@ export async function shrink(
   return best;
 }
 
-function isSimpler(one: readonly number[], other: readonly number[]): boolean {
-  if (one.length !== other.length) return one.length < other.length;
-  const at = one.findIndex((choice, i) => choice !== other[i]);
-  return at >= 0 && (one[at] as number) < (other[at] as number);
+function isSimpler(candidate: readonly number[], best: readonly number[]): boolean {
+  if (candidate.length !== best.length) return candidate.length < best.length;
+  const at = candidate.findIndex((choice, i) => choice !== best[i]);
+  return at >= 0 && (candidate[at] as number) < (best[at] as number);
 }

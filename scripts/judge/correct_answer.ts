@@ -38,24 +38,24 @@ export function findCorrectAnswer(
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
   // Unused bits are only compared if both files have the same number of them at that path.
   const isUnmatched = ({ isUnused, path, raw }: Leaf) =>
-    isUnused && parsedFiles.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
+    isUnused && parsedFiles.some((parsed) => leafAt(parsed, path ?? "")?.raw.length !== raw.length);
   const [inExpected, inActual] = parsedFiles.map(({ leaves }) =>
     leaves.filter((leaf) => !mayDiffer(leaf) && !isUnmatched(leaf)),
   ) as [Leaf[], Leaf[]];
   let at = 0;
   while (at < inExpected.length && isSame(inExpected[at], inActual[at])) at++;
-  const [one = null, other = null] = [inExpected[at], inActual[at]];
+  const [nextExpected = null, nextActual = null] = [inExpected[at], inActual[at]];
   const first =
-    one === null && other === null
+    nextExpected === null && nextActual === null
       ? null
-      : wrongField(parsedFiles, [expected, actual], [one, other]);
+      : wrongField(parsedFiles, [expected, actual], [nextExpected, nextActual]);
   // Elements of a list may be paired in another way than by index.
   const list = first?.path?.replace(/[.[].*/s, "") ?? null;
   const before = parsedFiles.map(({ leaves }, i) =>
     leaves.filter(
       (leaf) =>
         mayDiffer(leaf) &&
-        leaf.start < ([one, other][i]?.start ?? Infinity) &&
+        leaf.start < ([nextExpected, nextActual][i]?.start ?? Infinity) &&
         !(list !== null && isWithin(leaf.path ?? "", list)),
     ),
   );
@@ -77,35 +77,36 @@ function wrongField(
   files: readonly [Uint8Array, Uint8Array],
   next: readonly [Leaf | null, Leaf | null],
 ): WrongField {
-  const [one, other] = next;
-  const isFirst = other === null || (one !== null && isBefore(one, other));
-  const { path } = (isFirst ? one : other) as Leaf;
+  const [nextExpected, nextActual] = next;
+  const isFirst =
+    nextActual === null || (nextExpected !== null && isBefore(nextExpected, nextActual));
+  const { path } = (isFirst ? nextExpected : nextActual) as Leaf;
   const [expected, actual] =
     path === null
       ? next
       : [
-          counterpartAt(parsedFiles[0], path, next, one),
-          counterpartAt(parsedFiles[1], path, next, other),
+          counterpartAt(parsedFiles[0], path, next, nextExpected),
+          counterpartAt(parsedFiles[1], path, next, nextActual),
         ];
   // A whole structure may be unreadable.
   const inside = parsedFiles[0].leaves.find(
     (leaf) => leaf.path !== path && isWithin(leaf.path ?? "", path ?? "?"),
   );
   const whole = inside && actual?.kind === null ? { ...inside, end: files[0].length } : null;
-  const [inExpected, inActual] = [expected ?? whole, actual ?? other];
+  const [inExpected, inActual] = [expected ?? whole, actual ?? nextActual];
   // If only one file has the field, use the offset where it is or would be in the actual file.
   const isInBoth = inExpected != null && actual !== null;
   const offset = isInBoth
     ? offsetOf([files[0], withSize(inExpected)], [files[1], withSize(actual)])
     : inActual?.start;
-  const isUnnamed = one?.path === null || other?.path === null;
+  const isUnnamed = nextExpected?.path === null || nextActual?.path === null;
   const correctOffset = offset ?? files[1].length;
   // Ignored fields may follow the place where a missing field would stand.
   const following = parsedFiles[1].leaves.find((leaf) =>
-    isBefore((isFirst ? one : other) as Leaf, leaf),
+    isBefore((isFirst ? nextExpected : nextActual) as Leaf, leaf),
   );
   const isBeforeIgnored = path !== null && actual === null && following?.ignored != null;
-  const place = isUnnamed && !isBeforeIgnored ? other : following;
+  const place = isUnnamed && !isBeforeIgnored ? nextActual : following;
   const start = isUnnamed || actual === null ? place?.start : correctOffset;
   const from = Math.min(correctOffset, start ?? correctOffset);
   return { path, expected, actual, from, offset: correctOffset, isUnnamed };
@@ -122,15 +123,15 @@ function counterpartAt(
   own: Leaf | null,
 ): Leaf | null {
   if (own?.path === path) return own;
-  const found = leafAt(parsed, path);
-  const isOther = next.some((leaf) => leaf?.path === path && leaf.holder !== found?.holder);
-  return isOther || found?.ignored != null ? null : found;
+  const counterpart = leafAt(parsed, path);
+  const isOther = next.some((leaf) => leaf?.path === path && leaf.holder !== counterpart?.holder);
+  return isOther || counterpart?.ignored != null ? null : counterpart;
 }
 
 /** Whether a field comes before another in the layout, or is the same. */
-function isBefore({ order: one }: Leaf, { order: other }: Leaf): boolean {
-  const at = one.findIndex((place, i) => place !== other[i]);
-  return at < 0 || (one[at] as number) < (other[at] ?? -1);
+function isBefore({ order }: Leaf, { order: otherOrder }: Leaf): boolean {
+  const at = order.findIndex((place, i) => place !== otherOrder[i]);
+  return at < 0 || (order[at] as number) < (otherOrder[at] ?? -1);
 }
 
 export function leafAt({ leaves }: ParseResult, path: string): Leaf | null {
@@ -142,21 +143,21 @@ export function isWithin(path: string, outer: string): boolean {
   return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 }
 
-function areEqual(one: Uint8Array, other: Uint8Array, start: number, end: number): boolean {
-  return one.subarray(start, end).every((byte, i) => byte === other[start + i]);
+function areEqual(expected: Uint8Array, actual: Uint8Array, start: number, end: number): boolean {
+  return expected.subarray(start, end).every((byte, i) => byte === actual[start + i]);
 }
 
-function isSame(one: Leaf | undefined, other: Leaf | undefined): boolean {
-  if (one === undefined || other === undefined) return false;
+function isSame(expected: Leaf | undefined, actual: Leaf | undefined): boolean {
+  if (expected === undefined || actual === undefined) return false;
   // A field that can't be read isn't an empty one.
-  const areRead = (one.kind === null) === (other.kind === null);
-  return one.path === other.path && haveSameBytes(one, other) && areRead;
+  const areRead = (expected.kind === null) === (actual.kind === null);
+  return expected.path === actual.path && haveSameBytes(expected, actual) && areRead;
 }
 
 /** The bytes after a terminator may be ignored, but the fixed size of their text still counts. */
-export function haveSameBytes(one: Leaf | null, other: Leaf | null): boolean {
+export function haveSameBytes(expected: Leaf | null, actual: Leaf | null): boolean {
   const ignoredBytes = (leaf: Leaf | null) => leaf && withSize(leaf).end - leaf.end;
-  return one?.raw === other?.raw && ignoredBytes(one) === ignoredBytes(other);
+  return expected?.raw === actual?.raw && ignoredBytes(expected) === ignoredBytes(actual);
 }
 
 /** The paths of fields with other bytes, and if `areInBoth` is false, of fields that only one file has. */
@@ -164,13 +165,15 @@ function differingPaths(
   [expected = [], actual = []]: readonly Leaf[][],
   areInBoth: boolean,
 ): string[] {
-  const [known, found] = [expected, actual].map(
+  const [expectedBytes, actualBytes] = [expected, actual].map(
     (all) => new Map(all.map((leaf) => [nameOf(leaf), leaf.raw])),
   );
   const paths = new Set([...expected, ...actual].map(nameOf));
   return [...paths].flatMap((path) => {
-    const isInBoth = known?.has(path) === true && found?.has(path) === true;
-    return known?.get(path) === found?.get(path) || (areInBoth && !isInBoth) ? [] : path;
+    const isInBoth = expectedBytes?.has(path) === true && actualBytes?.has(path) === true;
+    return expectedBytes?.get(path) === actualBytes?.get(path) || (areInBoth && !isInBoth)
+      ? []
+      : path;
   });
 }
 
@@ -195,8 +198,11 @@ function markIgnored({ leaves, failedPath }: ParseResult, names: readonly string
 
 /** Whether `names` has the field, a structure or a list around it, with or without indexes. */
 function isNamed(path: string, names: readonly string[]): boolean {
-  return [path, path.replaceAll(/\[\d+\]/g, "[]")].some((one) =>
-    names.some((name) => one === name || one.startsWith(`${name}.`) || one.startsWith(`${name}[`)),
+  return [path, path.replaceAll(/\[\d+\]/g, "[]")].some((variant) =>
+    names.some(
+      (name) =>
+        variant === name || variant.startsWith(`${name}.`) || variant.startsWith(`${name}[`),
+    ),
   );
 }
 
@@ -209,14 +215,17 @@ function withSize(leaf: Leaf): Leaf {
 
 /** The first byte that differs between two fields, or the end of the shorter one. */
 function offsetOf(
-  [expected, one]: readonly [Uint8Array, Leaf],
-  [actual, other]: readonly [Uint8Array, Leaf],
+  [expected, expectedLeaf]: readonly [Uint8Array, Leaf],
+  [actual, actualLeaf]: readonly [Uint8Array, Leaf],
 ): number {
   const [inExpected, inActual] = [
-    expected.subarray(one.start),
-    actual.subarray(other.start, other.end),
+    expected.subarray(expectedLeaf.start),
+    actual.subarray(actualLeaf.start, actualLeaf.end),
   ];
   const same = inActual.findIndex((byte, i) => byte !== inExpected[i]);
   const size = same < 0 ? inActual.length : same;
-  return other.start + (one.kind === null ? size : Math.min(size, one.end - one.start));
+  return (
+    actualLeaf.start +
+    (expectedLeaf.kind === null ? size : Math.min(size, expectedLeaf.end - expectedLeaf.start))
+  );
 }

@@ -42,25 +42,31 @@ export function checkDifferences(
     LeavesByKind,
   ];
   const listed = new Map(groups.map((group) => [group.kind, group.fields]));
-  const hasUnmatched = [...listed.values()].flat().some((one) => one.actual_value === null);
+  const hasUnmatched = [...listed.values()].flat().some((entry) => entry.actual_value === null);
   for (const kind of new Set([...inExpected.keys(), ...inActual.keys(), ...listed.keys()])) {
-    const [one, other] = [inExpected.get(kind) ?? [], inActual.get(kind) ?? []];
-    const found = listed.get(kind) ?? [];
-    const lost = found.filter(({ actual_value }) => actual_value === null).length;
-    const added = found.filter(({ expected_value }) => expected_value === null).length;
-    const reported = { kind, found };
+    const [expectedLeaves, actualLeaves] = [inExpected.get(kind) ?? [], inActual.get(kind) ?? []];
+    const listedFields = listed.get(kind) ?? [];
+    const lost = listedFields.filter(({ actual_value }) => actual_value === null).length;
+    const added = listedFields.filter(({ expected_value }) => expected_value === null).length;
+    const reported = { kind, listedFields };
     // Unused bits are never missing or added.
-    const isUnused = [...one, ...other].some((leaf) => leaf.isUnused);
-    const areAll = isUnused ? lost + added === 0 : one.length - lost + added === other.length;
+    const isUnused = [...expectedLeaves, ...actualLeaves].some((leaf) => leaf.isUnused);
+    const areAll = isUnused
+      ? lost + added === 0
+      : expectedLeaves.length - lost + added === actualLeaves.length;
     checker.check("fields of a kind", areAll, reported);
-    const areThere = found.every(
+    const areThere = listedFields.every(
       ({ expected_value, actual_value }) =>
-        hasValue(one, expected_value) && hasValue(other, actual_value),
+        hasValue(expectedLeaves, expected_value) && hasValue(actualLeaves, actual_value),
     );
     checker.check("values of differing fields", areThere, reported);
     const widthsOf = (leaves: readonly Leaf[]) => String(leaves.map(({ raw }) => raw.length));
-    if (isUnused && (hasUnmatched || widthsOf(one) !== widthsOf(other))) continue;
-    checker.check("differences left out", countUnmatched(one, other) <= found.length, reported);
+    if (isUnused && (hasUnmatched || widthsOf(expectedLeaves) !== widthsOf(actualLeaves))) continue;
+    checker.check(
+      "differences left out",
+      countUnmatched(expectedLeaves, actualLeaves) <= listedFields.length,
+      reported,
+    );
   }
 }
 

@@ -19,7 +19,7 @@ export function isAtSite(
       // Lost or ignored bytes may lie between the field and the insertion.
       return (
         parsed.leaves.every(
-          (one) => one.ignored !== null || one.end <= end || one.start >= start,
+          (leaf) => leaf.ignored !== null || leaf.end <= end || leaf.start >= start,
         ) || edits.some(({ root: { expected_offset: from } }) => from === end)
       );
     case "inserted-inside":

@@ -93,7 +93,7 @@ export async function checkFiles(pair: DumpPair): Promise<FalseStatement[]> {
     const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
     // The ignored bytes after a terminator are a leaf of their own.
     const rest = answer.expected.leaves.find(
-      (one) => one.start === end && one.ignored === AFTER_TERMINATOR,
+      (leaf) => leaf.start === end && leaf.ignored === AFTER_TERMINATOR,
     );
     const isCorrect = path === first.path && (rest?.end ?? end) - start === sizes[0];
     checker.check("resized field", isCorrect && rests[0] === rests[1], line);
@@ -123,10 +123,12 @@ function checkLead(
   ];
   const isTrue =
     lead.what === "changed"
-      ? inExpected.some((one) => inActual.some((other) => one.raw !== other.raw))
+      ? inExpected.some((leaf) => inActual.some((other) => leaf.raw !== other.raw))
       : (lead.what === "missing" ? inExpected : inActual).length > 0;
   checker.check(`leading difference: ${lead.what}`, isTrue, lead);
-  const isReported = files?.differences?.some((one) => one.actual_offset === first?.actual?.start);
+  const isReported = files?.differences?.some(
+    (difference) => difference.actual_offset === first?.actual?.start,
+  );
   checker.check("size after its cause", isReported === true, first_divergence?.field);
 }
 
@@ -215,17 +217,21 @@ function checkFindings(
       continue;
     }
     const isThere = [countOf, countAcrossElements].some((count) => {
-      const [one, other] = [count(expected, path), count(read, path)];
-      return what === "missing" ? one > other : what === "added" ? one < other : one > 0;
+      const [expectedCount, actualCount] = [count(expected, path), count(read, path)];
+      return what === "missing"
+        ? expectedCount > actualCount
+        : what === "added"
+          ? expectedCount < actualCount
+          : expectedCount > 0;
     });
     // Fields of different types are different fields.
-    const [one, other] = [leafNamed(expected, path), leafNamed(read, path)];
+    const [expectedLeaf, actualLeaf] = [leafNamed(expected, path), leafNamed(read, path)];
     const [has, lacks] = what === "added" ? [read, expected] : [expected, read];
     const isOther =
-      (one !== null && other !== null && one.holder !== other.holder) ||
+      (expectedLeaf !== null && actualLeaf !== null && expectedLeaf.holder !== actualLeaf.holder) ||
       (what !== "different" && shapeDiffers(path, has, lacks)) ||
       outerElementDiffers(path, [expected, read]) ||
-      keyed?.differences.some((one) => one.path === path && one.what !== what) ||
+      keyed?.differences.some((candidate) => candidate.path === path && candidate.what !== what) ||
       isExchanged(difference, keyed?.differences ?? [], has);
     checker.check(`element: ${what}`, isThere || isOther === true, difference);
   }
@@ -241,7 +247,7 @@ function isExchanged(
   const opposite = { added: "missing", missing: "added", different: null }[reported.what];
   return (
     list(reported) !== undefined &&
-    all.some((one) => one.what === opposite && list(one) === list(reported)) &&
+    all.some((difference) => difference.what === opposite && list(difference) === list(reported)) &&
     isShownAs(leafNamed(has, reported.path), reported.actual ?? reported.expected)
   );
 }
@@ -256,15 +262,16 @@ function isTrueOfUnnamed(
   actual: ParseResult,
 ): boolean {
   const [structure = "", offset] = reported.path.split(".@");
-  const [one, other] = [unnamedIn(expected, structure), unnamedIn(actual, structure)];
+  const [expectedLeaf, actualLeaf] = [unnamedIn(expected, structure), unnamedIn(actual, structure)];
   const isShown = (leaf: Leaf | null, value: string | null) =>
     leaf === null || value === null ? leaf === value : isShownAs(leaf, value);
   return (
-    (one ?? other)?.start === Number(offset) &&
-    reported.what === (one === null ? "added" : other === null ? "missing" : "different") &&
-    one?.raw !== other?.raw &&
-    isShown(one, reported.expected) &&
-    isShown(other, reported.actual)
+    (expectedLeaf ?? actualLeaf)?.start === Number(offset) &&
+    reported.what ===
+      (expectedLeaf === null ? "added" : actualLeaf === null ? "missing" : "different") &&
+    expectedLeaf?.raw !== actualLeaf?.raw &&
+    isShown(expectedLeaf, reported.expected) &&
+    isShown(actualLeaf, reported.actual)
   );
 }
 
@@ -272,8 +279,10 @@ function isTrueOfUnnamed(
 function outerElementDiffers(path: string, parsedFiles: readonly ParseResult[]): boolean {
   const [, list = "", index] = /^([^[]*)\[(\d+)\]./.exec(path) ?? [];
   if (index === undefined) return false;
-  const [one, other] = parsedFiles.map((parsed) => elementsOf(parsed, list)[Number(index)]);
-  return one !== other;
+  const [expectedElement, actualElement] = parsedFiles.map(
+    (parsed) => elementsOf(parsed, list)[Number(index)],
+  );
+  return expectedElement !== actualElement;
 }
 
 /** Whether the expected file with all changes is the actual one. */

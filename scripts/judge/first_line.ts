@@ -126,12 +126,12 @@ export function readFirstLine(line: string): FirstLine | null {
   const [, verdict = "", byte, sentence = ""] =
     /^(\S+) {2}b\.bin(?:, byte (\d+))?: (.*)$/s.exec(line) ?? [];
   for (const [form, read] of FORMS) {
-    const found = form.exec(sentence);
-    if (found === null) continue;
+    const match = form.exec(sentence);
+    if (match === null) continue;
     return {
       verdict,
       byte: byte === undefined ? null : Number(byte),
-      said: read(found.groups ?? {}),
+      said: read(match.groups ?? {}),
     };
   }
   return null;

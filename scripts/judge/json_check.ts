@@ -44,7 +44,9 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
     values,
   ];
   const [expected, actual] =
-    stages.find(([one, other]) => firstDifferingPath(one, other, "") !== null) ?? values;
+    stages.find(
+      ([inExpected, inActual]) => firstDifferingPath(inExpected, inActual, "") !== null,
+    ) ?? values;
   const firsts = [
     firstDifferingPath(expected, actual, ""),
     firstDifferingPath(actual, expected, ""),
@@ -55,11 +57,11 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   );
   checker.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.format === "json" ? findings.text.diff : null;
-  const found = json && toModelDifferences(json, areLines);
+  const reported = json && toModelDifferences(json, areLines);
   if (report.verdict === "match") return checker.wrong;
-  checker.check("read as JSON", found != null);
-  if (found == null) return checker.wrong;
-  for (const difference of found.differences) {
+  checker.check("read as JSON", reported != null);
+  if (reported == null) return checker.wrong;
+  for (const difference of reported.differences) {
     const { places, what, offset, path } = difference;
     if (places === 1)
       checker.check(`json ${what}`, isDifferenceTrue(difference, values), difference);
@@ -67,11 +69,11 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
     const [start] = (value && files[1].places.get(value)) ?? [offset];
     checker.check("byte of a value", start === offset, difference);
   }
-  if (found.total === found.differences.length && found.differences.every(isSingle)) {
+  if (reported.total === reported.differences.length && reported.differences.every(isSingle)) {
     checker.check(
       "values that nothing is said about",
-      isRestSame(found, values),
-      found.differences,
+      isRestSame(reported, values),
+      reported.differences,
     );
   }
   const read = readFirstLine(line);
@@ -89,7 +91,7 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   const isShorter = statement.what === "short" && files[0].text.startsWith(files[1].text);
   checker.check(
     `first line: ${statement.what}`,
-    isLonger || isShorter || namesFirstDifference(statement, firsts, startOf, found),
+    isLonger || isShorter || namesFirstDifference(statement, firsts, startOf, reported),
   );
   return checker.wrong;
 }
@@ -144,15 +146,15 @@ function withoutExtra(value: Json, other: Json | undefined): Json {
 }
 
 /** The path of the first difference, in the order of `one`, with parts that only `other` has last; null if there is none. */
-function firstDifferingPath(one: Json, other: Json, path: string): string | null {
-  if (one.is === "plain" || one.is !== other.is) {
-    return compactJson(one) === compactJson(other) ? null : path;
+function firstDifferingPath(root: Json, other: Json, path: string): string | null {
+  if (root.is === "plain" || root.is !== other.is) {
+    return compactJson(root) === compactJson(other) ? null : path;
   }
-  const [parts, others] = [partsOf(one, path), partsOf(other, path)];
+  const [parts, others] = [partsOf(root, path), partsOf(other, path)];
   for (const [at, value] of [...parts, ...others]) {
     const [expected, actual] = [parts.get(at), others.get(at)];
-    const found = expected && actual ? firstDifferingPath(expected, actual, at) : value && at;
-    if (found !== null) return found;
+    const differing = expected && actual ? firstDifferingPath(expected, actual, at) : value && at;
+    if (differing !== null) return differing;
   }
   return null;
 }
@@ -198,7 +200,7 @@ function memberOf(value: Json, name: string | undefined): Json | null {
 /** Whether a value is written as `text`, whatever the white space. Long values may be cut. */
 function isSpelled(value: Json | null, text: string): boolean {
   if (value === null) return false;
-  const [own, other] = [compactJson(value), text].map((one) => one.replaceAll(/\s/g, ""));
+  const [own, other] = [compactJson(value), text].map((spelling) => spelling.replaceAll(/\s/g, ""));
   return own === other || (other?.length ?? 0) > 40;
 }
 
@@ -241,16 +243,16 @@ function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: Va
     else return true;
   }
   const isOrdered = members === "" && values.length === differences.length;
-  const [one, other] = [
+  const [expectedText, undoneText] = [
     serializeWithout(inExpected, lost),
     serializeWith(inActual, changes) + members,
   ];
-  return isOrdered ? one === other : sorted(one) === sorted(other);
+  return isOrdered ? expectedText === undoneText : sorted(expectedText) === sorted(undoneText);
 }
 
 /** A state as text, without some of its values. */
 function serializeWithout(value: Json, lost: ReadonlySet<Json>): string {
-  return serializeWith(value, new Map([...lost].map((one) => [one, null])));
+  return serializeWith(value, new Map([...lost].map((lostValue) => [lostValue, null])));
 }
 
 /** A state as text, with other texts for some of its values; null leaves them out. */
@@ -288,7 +290,9 @@ function namesFirstDifference(
   if (!("path" in statement)) return false;
   const path = statement.path === "the file" ? "" : statement.path;
   // If a list's elements were moved, a path into the list counts as naming the list.
-  const moved = differences.find((one) => one.what === "elements" && isInside(path, one.path));
+  const moved = differences.find(
+    (difference) => difference.what === "elements" && isInside(path, difference.path),
+  );
   const list = moved?.path ?? path.replace(/\[((\w+|"[^"]*")=.*|\d+\])$/s, "");
   return firsts.some((first) => {
     if (statement.what === "order") return first === null || startOf(path) <= startOf(first);

@@ -35,7 +35,7 @@ function makeMembers(choices: Choices, levels: number): Member[] {
     name: choices.pick(NAMES),
     value: makeJson(choices, levels - 1),
   }));
-  return members.filter(({ name }, i) => members.findIndex((one) => one.name === name) === i);
+  return members.filter(({ name }, i) => members.findIndex((member) => member.name === name) === i);
 }
 
 export function makeUnit(choices: Choices, index: number): Json {
@@ -87,8 +87,8 @@ export function writeJson(root: Json, style: JsonStyle): JsonFile {
     places.set(value, [start, Buffer.byteLength(text)]);
   };
   const texts = style === "lines" && root.is === "array" ? root.items : [root];
-  for (const one of texts) {
-    write(one, "");
+  for (const topValue of texts) {
+    write(topValue, "");
     text += "\n";
   }
   places.set(root, [0, Buffer.byteLength(text)]);

@@ -117,11 +117,13 @@ export async function checkText({
   const files = [encodeText(texts[0], encodings[0]), encodeText(texts[1], encodings[1])] as const;
   const { findings, report, line } = await runAssay(files, null, ignored);
   const lines = texts.map(linesIn) as [Line[], Line[]];
-  const comparedText = (one?: Line) =>
-    one &&
-    (ignored.includes("timestamps") ? maskTimes(one.text) : one.text) +
-      (ignored.includes("line ends") ? "" : one.end);
-  const at = lines[0].findIndex((one, i) => comparedText(one) !== comparedText(lines[1][i]));
+  const comparedText = (textLine?: Line) =>
+    textLine &&
+    (ignored.includes("timestamps") ? maskTimes(textLine.text) : textLine.text) +
+      (ignored.includes("line ends") ? "" : textLine.end);
+  const at = lines[0].findIndex(
+    (textLine, i) => comparedText(textLine) !== comparedText(lines[1][i]),
+  );
   const first = at < 0 ? lines[0].length : at;
   const [expected, actual] = lines.map((all) => JSON.stringify(all[first]?.text ?? null));
   const checker = new StatementChecker(
@@ -171,24 +173,27 @@ function isDifferenceTrue(difference: Difference, lines: Lines): boolean {
   const { what, path, form, expected, actual } = difference;
   if (what === "moved") return true;
   const [i = -1, j = -1] = indexesOf(difference, lines);
-  const [one, other] = [lines[0][i], lines[1][j]];
+  const [expectedLine, actualLine] = [lines[0][i], lines[1][j]];
   const isNamed = JSON.stringify(path.at(-1)) === `{"index":${(j < 0 ? i : j) + 1}}`;
   // A line is shown in quotes, and may have `<time>` for its timestamp.
   const shows = (side: Difference["actual"], line?: Line) =>
     side === null ||
     maskTimes(JSON.parse(side.text)).replace("<time>", "@") === maskTimes(line?.text);
-  if (!isNamed || (form === null && !(shows(expected, one) && shows(actual, other)))) return false;
-  if (what === "missing") return one !== undefined && actual === null;
-  if (what === "added") return other !== undefined && expected === null;
-  if (what === "changed") return one?.text !== other?.text;
-  if (maskTimes(one?.text) !== maskTimes(other?.text)) return false;
-  return form === "line ends" ? one?.end !== other?.end : one?.text !== other?.text;
+  if (!isNamed || (form === null && !(shows(expected, expectedLine) && shows(actual, actualLine))))
+    return false;
+  if (what === "missing") return expectedLine !== undefined && actual === null;
+  if (what === "added") return actualLine !== undefined && expected === null;
+  if (what === "changed") return expectedLine?.text !== actualLine?.text;
+  if (maskTimes(expectedLine?.text) !== maskTimes(actualLine?.text)) return false;
+  return form === "line ends"
+    ? expectedLine?.end !== actualLine?.end
+    : expectedLine?.text !== actualLine?.text;
 }
 
 /** Whether the unreported lines are equal in both files, and in the same order unless a move is reported. */
 function areRestSame(differences: readonly Difference[], lines: Lines): boolean {
   const isMoved = differences.some(({ what }) => what === "moved");
-  const [one, other] = lines.map((all, side) => {
+  const [expectedRest, actualRest] = lines.map((all, side) => {
     const reported = differences.flatMap((difference) => {
       if (difference.what === "moved" || difference.what === "respelled") return [];
       const first = indexesOf(difference, lines)[side] as number;
@@ -198,5 +203,5 @@ function areRestSame(differences: readonly Difference[], lines: Lines): boolean 
     const rest = all.filter((_, i) => !reported.includes(i)).map(({ text }) => maskTimes(text));
     return JSON.stringify(isMoved ? rest.sort() : rest);
   });
-  return one === other;
+  return expectedRest === actualRest;
 }

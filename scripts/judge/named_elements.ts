@@ -79,7 +79,7 @@ export function elementsOf({ leaves }: ParseResult, list: string, isShown = isCo
 
 /** Whether the path has a different shape (field, structure or list) in each file, as the cases of a switch can. */
 export function shapeDiffers(path: string, has: ParseResult, lacks: ParseResult): boolean {
-  const [one, other] = [has, lacks].map((parsed) => {
+  const [shape, otherShape] = [has, lacks].map((parsed) => {
     const [place] = resolvePath(parsed, path);
     if (place === undefined) return null;
     // The character after the path gives the shape: none for a field, a dot for a structure, a bracket for a list.
@@ -87,5 +87,5 @@ export function shapeDiffers(path: string, has: ParseResult, lacks: ParseResult)
       .find((leaf) => isWithin(leaf.path ?? "", place))
       ?.path?.charAt(place.length);
   });
-  return one !== null && other !== null && one !== other;
+  return shape !== null && otherShape !== null && shape !== otherShape;
 }

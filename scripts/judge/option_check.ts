@@ -63,8 +63,11 @@ export function optionsOf({ areLines, ignored, only, forms, tolerance }: PairWit
 /** Checks the verdict against a naive comparison of the values, index by index. */
 export async function checkOptions(pair: PairWithOptions): Promise<FalseStatement[]> {
   const options = optionsOf(pair);
-  const [one, other] = pair.files.map(({ text }) => new TextEncoder().encode(text));
-  const verdict = await compareFiles([one, other] as never, null, { ...options, spans: [] }).then(
+  const [expectedBytes, actualBytes] = pair.files.map(({ text }) => new TextEncoder().encode(text));
+  const verdict = await compareFiles([expectedBytes, actualBytes] as never, null, {
+    ...options,
+    spans: [],
+  }).then(
     ({ comparison }) => (comparison.verdict === "match" ? "match" : "mismatch"),
     (error) => (error instanceof NothingCompared ? "nothing" : Promise.reject(error)),
   );
@@ -94,8 +97,8 @@ function covers(path: Steps, at: Steps): boolean {
 
 function agree(
   pair: PairWithOptions,
-  one: Json | undefined,
-  other: Json | undefined,
+  expectedValue: Json | undefined,
+  actualValue: Json | undefined,
   at: Steps,
 ): boolean {
   const { ignored, only, forms } = pair;
@@ -103,22 +106,23 @@ function agree(
     ignored.some((path) => covers(path, place)) ||
     (only.length > 0 && !only.some((path) => covers(path.slice(0, place.length), place)));
   if (isLeftOut(at)) return true;
-  if (one?.is === "plain" && other?.is === "plain") return areAlike(pair, one.text, other.text);
-  if (one?.is === "array" && other?.is === "array") {
-    const length = Math.max(one.items.length, other.items.length);
+  if (expectedValue?.is === "plain" && actualValue?.is === "plain")
+    return areAlike(pair, expectedValue.text, actualValue.text);
+  if (expectedValue?.is === "array" && actualValue?.is === "array") {
+    const length = Math.max(expectedValue.items.length, actualValue.items.length);
     return [...Array(length).keys()].every((i) =>
-      agree(pair, one.items[i], other.items[i], [...at, i]),
+      agree(pair, expectedValue.items[i], actualValue.items[i], [...at, i]),
     );
   }
-  if (one?.is !== "object" || other?.is !== "object") return false;
-  const [expected = [], actual = []] = [one, other].map(({ members }) =>
+  if (expectedValue?.is !== "object" || actualValue?.is !== "object") return false;
+  const [expected = [], actual = []] = [expectedValue, actualValue].map(({ members }) =>
     members.map(({ name }) => name).filter((name) => !isLeftOut([...at, name])),
   );
   const isWhole = only.length === 0 || only.some((path) => covers(path, at));
   if (isWhole && !forms.includes("member order") && `${expected}` !== `${actual}`) return false;
   // An object may have duplicate names. Pair them in order.
   return [...expected, ...actual].every((name) => {
-    const [inExpected = [], inActual = []] = [one, other].map(({ members }) =>
+    const [inExpected = [], inActual = []] = [expectedValue, actualValue].map(({ members }) =>
       members.filter((member) => member.name === name),
     );
     return (

@@ -40,12 +40,14 @@ export async function checkPaths(pair: KeyedPair): Promise<FalseStatement[]> {
   const { report, line } = await runAssay(files, layout);
   const checker = new StatementChecker(line, "a path stands for its fields");
   const printed = reportedPaths(report);
-  for (const one of printed)
-    checker.check("refused path", describeUnknownField(layout, one) === null, one);
+  for (const printedPath of printed)
+    checker.check("refused path", describeUnknownField(layout, printedPath) === null, printedPath);
   const parsedFiles = files.map((file) => readValues(pair.layout, file));
   if (parsedFiles.some(({ failedPath }) => failedPath !== null)) return checker.wrong;
   // Skip paths with indexes, which may differ between the files.
-  const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
+  const keyed = printed.find(
+    (printedPath) => printedPath.includes("=") && !/\[\d/.test(printedPath),
+  );
   if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {
     const again = await runAssay(files, layout, [keyed]);
     checker.check("ignored path is told", !reportedPaths(again.report).includes(keyed), keyed);
@@ -55,10 +57,10 @@ export async function checkPaths(pair: KeyedPair): Promise<FalseStatement[]> {
   const isNamed = (leaf: Leaf, places: readonly string[]) =>
     places.some((place) => isWithin(leaf.path ?? leaf.around ?? "", place));
   const agree = (isChosen: boolean) => {
-    const [one, other] = [expected, actual].map((places, i) =>
+    const [expectedValues, actualValues] = [expected, actual].map((places, i) =>
       valuesOf(parsedFiles[i] as ParseResult, (leaf) => isNamed(leaf, places) === isChosen),
     );
-    return one === other;
+    return expectedValues === actualValues;
   };
   const isMatch = (await runAssay(files, layout, [path])).report.verdict === "match";
   const answer = findCorrectAnswer(pair.layout, files, expected);

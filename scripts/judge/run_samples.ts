@@ -38,9 +38,9 @@ export async function checkSamples<Sample>(
 ): Promise<SampleResults> {
   for (let sample = from; sample < until; sample++) {
     const choices = Choices.random(seed, sample);
-    const found = await findFalseStatements(subject, choices);
-    for (const { kind } of found) results.add(kind, choices.made, sample);
-    if (found.length > 0) results.failed++;
+    const falseStatements = await findFalseStatements(subject, choices);
+    for (const { kind } of falseStatements) results.add(kind, choices.made, sample);
+    if (falseStatements.length > 0) results.failed++;
     results.changes += choices.changes;
   }
   return results;
@@ -65,13 +65,13 @@ export async function describeSmallestSample<Sample>(
   subject: Subject<Sample>,
   { kind, made }: Pick<FailureGroup, "kind" | "made">,
 ): Promise<string> {
-  const found = async (choices: Choices) =>
-    (await findFalseStatements(subject, choices)).find((one) => one.kind === kind);
+  const findStatement = async (choices: Choices) =>
+    (await findFalseStatements(subject, choices)).find((statement) => statement.kind === kind);
   const minimal = await shrink(made, async (list) => {
     const choices = Choices.again(list);
-    return (await found(choices)) === undefined ? null : choices.made;
+    return (await findStatement(choices)) === undefined ? null : choices.made;
   });
   const sample = subject.make(Choices.again(minimal));
-  const { said = "", right = "" } = (await found(Choices.again(minimal))) ?? {};
+  const { said = "", right = "" } = (await findStatement(Choices.again(minimal))) ?? {};
   return `${subject.shown(sample)}\nsays  ${said}\nright ${right}`;
 }

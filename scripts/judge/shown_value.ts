@@ -1,8 +1,8 @@
 import type { Leaf } from "./read_values.ts";
 
 /** Whether two fields have the same value. Their bytes may still differ, for example after a terminator. */
-export function haveSameValue(one: Leaf | null, other: Leaf | null): boolean {
-  return one !== null && other !== null && String(one.value) === String(other.value);
+export function haveSameValue(expected: Leaf | null, actual: Leaf | null): boolean {
+  return expected !== null && actual !== null && String(expected.value) === String(actual.value);
 }
 
 /** Whether `given` is how a report shows the field's value. Strings that need escapes always pass: escaping is tested elsewhere. */

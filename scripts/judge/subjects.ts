@@ -90,9 +90,9 @@ const JSON_TEXTS: Subject<JsonPair> = {
   name: "json",
   share: 0.12,
   make(choices) {
-    const one = makeJson(choices, 3);
-    const parts = [one, makeJson(choices, 2), makeUnit(choices, 0)];
-    const state: Json = one.is === "plain" ? { is: "array", items: parts } : one;
+    const generated = makeJson(choices, 3);
+    const parts = [generated, makeJson(choices, 2), makeUnit(choices, 0)];
+    const state: Json = generated.is === "plain" ? { is: "array", items: parts } : generated;
     const lines = { is: "array", items: choices.list(8, (i) => makeUnit(choices, i)) } as const;
     const areLines = lines.items.length > 1 && choices.rarely(4);
     const expected = areLines ? lines : state;

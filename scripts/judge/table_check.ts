@@ -63,14 +63,14 @@ export async function checkTables(pair: TablePair): Promise<FalseStatement[]> {
   const { findings, report, line } = await runAssay(files, null, ignored);
   const checker = new StatementChecker(line, JSON.stringify(tables));
   const isCompared = (_: string, column: number) => !ignored.includes(HEADER[column] as string);
-  const [one, other] = tables.map((all) =>
+  const [expectedCells, actualCells] = tables.map((all) =>
     JSON.stringify(all.map((row) => row.filter(isCompared))),
   );
   const [expected, actual] = styles;
   const isSpelledAlike =
     expected.separator === actual.separator && expected.quotesAll === actual.quotesAll;
   const isSame =
-    one === other &&
+    expectedCells === actualCells &&
     (expected.end === actual.end || ignored.includes("line ends")) &&
     (isSpelledAlike || ignored.includes("value spelling"));
   checker.check("verdict", isSame === (report.verdict === "match"));
@@ -79,7 +79,11 @@ export async function checkTables(pair: TablePair): Promise<FalseStatement[]> {
   if (findings.text?.format !== "csv") return checker.wrong;
   const { differences } = findings.text.diff;
   const isOfValues = differences[0]?.what !== "respelled";
-  checker.check("wrong values come first", isOfValues === (one !== other), differences);
+  checker.check(
+    "wrong values come first",
+    isOfValues === (expectedCells !== actualCells),
+    differences,
+  );
   for (const difference of differences) {
     checker.check(`row ${difference.what}`, isDifferenceTrue(difference, pair), difference);
   }
@@ -107,17 +111,19 @@ function isDifferenceTrue(
     return isOther && !ignored.includes(form ?? "");
   }
   if (what === "moved") return tables[0].some(([id], i) => id !== tables[1][i]?.[0]);
-  const one = expected && rowAt(pair, 0, expected.start);
-  const other = actual && rowAt(pair, 1, actual.start);
+  const expectedRow = expected && rowAt(pair, 0, expected.start);
+  const actualRow = actual && rowAt(pair, 1, actual.start);
   const element = path.find((step) => !("name" in step));
   if (element && "key" in element && element.key === "id") {
-    if ((other ?? one)?.[0] !== element.value) return false;
+    if ((actualRow ?? expectedRow)?.[0] !== element.value) return false;
     const lacking = what === "missing" ? tables[1] : what === "added" ? tables[0] : [];
     if (lacking.some(([id]) => id === element.value)) return false;
   }
-  if (what !== "changed") return (what === "missing" ? other : one) === null;
+  if (what !== "changed") return (what === "missing" ? actualRow : expectedRow) === null;
   const { name } = path.at(-1) as { name: string };
-  const [expectedCell, actualCell] = [one, other].map((row) => row?.[HEADER.indexOf(name)]);
+  const [expectedCell, actualCell] = [expectedRow, actualRow].map(
+    (row) => row?.[HEADER.indexOf(name)],
+  );
   const shows = (text = "", cell = "") => [cell, JSON.stringify(cell), `'${cell}'`].includes(text);
   return (
     expectedCell !== actualCell &&

@@ -31,15 +31,19 @@ export function isStatementTrue(
     case "nothing":
       return false;
     case "value": {
-      const [one, other] = [leafNamed(expected, statement.path), leafNamed(actual, statement.path)];
+      const [expectedLeaf, actualLeaf] = [
+        leafNamed(expected, statement.path),
+        leafNamed(actual, statement.path),
+      ];
       // The field, or a structure around it, doesn't parse.
       const isCut = first.actual?.kind === null && isWithin(statement.path, place);
-      if (isCut && statement.actual === "incomplete") return isQuoted(one, statement.expected);
+      if (isCut && statement.actual === "incomplete")
+        return isQuoted(expectedLeaf, statement.expected);
       return (
         isWithin(place, listOf(statement.path) ?? statement.path) &&
-        !haveSameBytes(one, other) &&
-        (haveSameValue(one, other) ||
-          (isQuoted(one, statement.expected) && isQuoted(other, statement.actual))) &&
+        !haveSameBytes(expectedLeaf, actualLeaf) &&
+        (haveSameValue(expectedLeaf, actualLeaf) ||
+          (isQuoted(expectedLeaf, statement.expected) && isQuoted(actualLeaf, statement.actual))) &&
         statement.expected !== statement.actual
       );
     }

@@ -86,7 +86,7 @@ class Writer {
       const all = repeat === null ? [value] : (value as readonly Value[]);
       const wasHidden = this.isHidden;
       this.isHidden ||= this.areHidden && field.ignored !== null;
-      for (const one of all) this.value(kind, one, written);
+      for (const element of all) this.value(kind, element, written);
       this.isHidden = wasHidden;
     }
     if (members === fields.length) this.endStruct(structure, isOutermost);
