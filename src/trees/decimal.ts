@@ -6,12 +6,12 @@ const [PLUS, MINUS, POINT, ZERO, E] = [0x2b, 0x2d, 0x2e, 0x30, 0x65] as const;
 const MAX_EXPONENT_DIGITS = 9;
 /** A double represents every integer with up to this many digits exactly. */
 const EXACT_DIGITS = 15;
-/** Outside the range of bytes and characters, so that a number never equals a text. */
+/** A type tag outside the range of bytes and characters, so that a number never equals a string. */
 const NUMBER = -1;
 
 /**
- * Writes a decimal number in canonical form, without rounding: sign, significant digits and power of ten. Returns false, and writes
- * nothing, if the bytes aren't a valid JSON number.
+ * Writes a decimal number in canonical form, without rounding: sign, significant digits and power
+ * of ten. Returns false, and writes nothing, if the bytes aren't a valid JSON number.
  */
 export function writeDecimal(
   bytes: Uint8Array,
@@ -46,7 +46,7 @@ export function writeDecimal(
   while (head < tail && (bytes[head] as number) <= ZERO) head++;
   while (head < tail && (bytes[tail - 1] as number) <= ZERO) tail--;
   into.add(NUMBER);
-  // -0 isn't 0: a float keeps its sign.
+  // Write the sign even for zero, because -0 and 0 are different floats.
   into.add(first - start);
   for (let at = head; at < tail; at++) if (at !== point) into.add(bytes[at] as number);
   into.add(POINT);
@@ -54,7 +54,10 @@ export function writeDecimal(
   return true;
 }
 
-/** Parses without creating a string. The digits and the power of ten are both exact, so the division rounds as `Number` does. */
+/**
+ * Parses without creating a string. The digits and the power of ten are both exact, so the division
+ * rounds as `Number` does.
+ */
 function parseShortDecimal(bytes: Uint8Array, first: number, point: number, end: number): number {
   let digits = 0;
   let scale = 1;

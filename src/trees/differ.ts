@@ -1,3 +1,16 @@
+/**
+ * The differ: compares two trees of any format, from the roots down.
+ *
+ * Nodes with equal bytes are skipped unread. For two nodes that differ, it pairs their children and
+ * descends into each pair: a record's members by name (walk/members.ts), and a list's elements by
+ * key, content or index (walk/pair_lists.ts), after trimming the list's equal ends. An unpaired
+ * child is missing or added, and a pairing that isn't in order is a reordering.
+ *
+ * Leaves are compared in canonical form. If they are equal but their bytes aren't, the difference
+ * is a "form" (formatting only), which `--ignore` can hide. Hashes only guide the pairing; they
+ * never decide a match. walk/findings.ts groups and ranks the results.
+ */
+
 import { areEqual } from "../base/bytes.ts";
 import { releaseLarge } from "../base/memory.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
@@ -43,12 +56,11 @@ import { ValueComparer } from "./walk/values.ts";
 export const MAX_DEPTH = 256;
 /** Locating and reporting a difference takes as long as skipping this many equal parts. */
 const UNITS_PER_DIFFERENCE = 16;
-/** How many moved parts a reordering names. */
+/** How many moved parts are listed for a reordering. */
 const LISTED_MOVES = 3;
-/** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
+/** Trials may read the files TRIAL_PASSES times. Small files count as MIN_TRIAL_BYTES. */
 const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
 
-/** Compares two trees. It only reads the nodes whose bytes differ, and their direct parts. */
 export function diffTrees(
   expected: Tree,
   actual: Tree,
@@ -58,7 +70,6 @@ export function diffTrees(
   return new Differ(expected, actual, selection, options).run();
 }
 
-/** An expected node and an actual node at the same position. Either may be NONE. */
 interface NodePair {
   readonly expectedNode: number;
   readonly actualNode: number;
@@ -66,13 +77,16 @@ interface NodePair {
   readonly scope: SelectionScope;
 }
 
-/** The parts of two records or lists that may differ, and how they are paired. Indexes count from `from`. */
+/** The children of two records or lists, and their pairing. Indexes count from `from`. */
 interface PairedParts {
   readonly expected: Pick<ListSlice, "parts" | "from" | "size">;
   readonly actual: Pick<ListSlice, "parts" | "from" | "size">;
   readonly partners: Int32Array;
   readonly isMoved: boolean;
-  /** The offset at which each file would have its missing last parts. Cached, because a tree may have to scan its last part to find it. */
+  /**
+   * The offset at which each file's missing last parts would begin. Cached, because finding it may
+   * mean scanning the last part.
+   */
   expectedEnd?: number | null;
   actualEnd?: number | null;
   /** The position and scope of expected part `i` and actual part `j`. One index may be -1. */
@@ -138,13 +152,16 @@ class Differ {
     return this.findings.result(isRestSame, this.selection.ignored);
   }
 
-  /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
+  /**
+   * Compares two nodes whose bytes differ. Returns any remaining work instead of being a generator,
+   * because a generator per value would be slow.
+   */
   private compare(originalPair: NodePair): Work<void> | null {
     const { expected, actual } = this;
     const { expectedNode, actualNode, place, scope } = originalPair;
     const reason = ignoreReason(actual, actualNode, scope);
     if (reason !== null && ignoreReason(expected, expectedNode, scope) !== null) {
-      // Bit fields share their bytes with others.
+      // Compare bit fields by their text, because they share bytes with their neighbours.
       const isSame = this.areWholeBytes(originalPair)
         ? this.haveSameScatteredBytes(expectedNode, actualNode)
         : expected.show(expectedNode) === actual.show(actualNode);
@@ -172,7 +189,10 @@ class Differ {
     return null;
   }
 
-  /** Whether two values are nested too deep to inspect, although the options might allow their difference. */
+  /**
+   * Whether two values are nested too deep to inspect, although the options might allow their
+   * difference.
+   */
   private isTooDeep({ expectedNode, actualNode, scope }: NodePair): boolean {
     if (!this.expected.isDeep?.(expectedNode) || !this.actual.isDeep?.(actualNode)) return false;
     const { selection } = this;
@@ -180,7 +200,10 @@ class Differ {
     return scope !== FULL_SCOPE || ignoresForm || selection.tolerance !== null;
   }
 
-  /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
+  /**
+   * Tests whether two nodes match, without reporting or unpacking anything. Returns null if the
+   * trial budget is spent.
+   */
   private *agree(pair: NodePair): Work<boolean | null> {
     const { expected, actual, findings, options } = this;
     const { expectedNode, actualNode } = pair;
@@ -200,7 +223,10 @@ class Differ {
     return isSame;
   }
 
-  /** Reports differences in how two nodes are written. `isRespelled` reports a different spelling even if the styles are equal. */
+  /**
+   * Reports differences in how two nodes are written. `isRespelled` reports a different spelling
+   * even if the styles are equal.
+   */
   private compareStyles(pair: NodePair, isRespelled = false): void {
     const { expected, actual } = this;
     const { expectedNode, actualNode, place, scope } = pair;
@@ -232,7 +258,7 @@ class Differ {
     packed: NonNullable<TreeDiffOptions["packed"]>,
   ): Work<void> {
     const { expectedNode, actualNode, place, scope } = pair;
-    // null if both unpack to the same bytes.
+    // `inner` is null if both unpack to the same bytes.
     const inner = yield* packed({
       nodes: [expectedNode, actualNode],
       path: buildTreePath(place),
@@ -255,7 +281,8 @@ class Differ {
     const { expectedNode, actualNode, place } = pair;
     const marked = expected.about?.(expectedNode).tolerance;
     const tolerance = marked ?? this.selection.tolerance;
-    // With a tolerance the distances are needed anyway, and one of them already shows that the values differ.
+    // With a tolerance, measure distances first: any distance proves that the values differ, which
+    // saves reading them again.
     let distances = tolerance === null ? null : values.distances(expectedNode, actualNode);
     const isPaddedAlike = distances === null || values.arePaddedAlike();
     const isSame = !distances?.length && values.areSame(expectedNode, actualNode);
@@ -297,7 +324,7 @@ class Differ {
     return this.compareParts(pair, pairedMembers(pair, expected, actual, partners, false), null);
   }
 
-  /** Compares the pairs of parts in `changed` from index `from` on. */
+  /** Compares the (expected, actual) node pairs in `changed`, starting at index `from`. */
   private compareChanged(
     whole: NodePair,
     changed: readonly number[],
@@ -345,7 +372,8 @@ class Differ {
     };
     const isByIndex = this.options.isByIndex || scope.choosesIndexes;
     const expected = whole(this.expected, pair.expectedNode, this.hashes[0]);
-    // Equal last elements need not belong together if one of them may be left out.
+    // If a rule may drop an element, keep the indexes aligned: equal last elements may not be
+    // partners.
     const mayLeaveOut =
       scope.namesElements &&
       expected.size > 0 &&
@@ -367,7 +395,7 @@ class Differ {
     const cut = ends && (yield* ends.cut(maxIgnoredEvents, this.counter));
     const lists = cut?.lists ?? differing;
     const [inExpected, inActual] = lists;
-    // Listing the elements may have visited each of them.
+    // Charge for `parts()`, which may have visited every element.
     if (this.counter.shouldYieldAfter((inExpected.parts.length + inActual.parts.length) >>> 3))
       yield;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.maxPaired);
@@ -420,7 +448,7 @@ class Differ {
       this.agree({
         expectedNode: elementAt(lists[0], i),
         actualNode: elementAt(lists[1], j),
-        // A kind holds the groups of its findings, so each trial needs its own.
+        // A PathPattern stores its groups of findings, so give each trial a new one.
         place: { ...above, kind: new PathPattern(), depth: above.depth + 1 },
         scope: scopeOfPair(lists, i, j, scope),
       });
@@ -429,7 +457,7 @@ class Differ {
 
   private *pairElements(lists: TwoLists, whole: NodePair): Work<ListPairing> {
     const { scope } = whole;
-    // The search would mistake the point where a limit cut a list for its real end.
+    // If a limit cut the list short, pair by index. The search would mistake the cut for its end.
     if (this.isCutShort(whole) && !this.expected.about?.(whole.expectedNode).key)
       return pairByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
@@ -444,7 +472,9 @@ class Differ {
     return pairing.isMoved && isInOrder ? pairByIndex(lists) : pairing;
   }
 
-  /** Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added. */
+  /**
+   * Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added.
+   */
   private *compareParts(
     whole: NodePair,
     paired: PairedParts,
@@ -484,7 +514,8 @@ class Differ {
       if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
       if (rest !== null) yield* rest;
-      // The name or tag before a value may include its length, so it is only compared if the value is right.
+      // Compare the name or tag before a value only if the value matches. It may hold a length,
+      // which would differ as a side effect.
       if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
     }
     for (let j = isMoved ? 0 : next; j < actual.size; j++) {
@@ -494,14 +525,18 @@ class Differ {
     }
     const isRight = findings.wrong === wrong;
     if (order !== null) order.isWhole = isRight;
-    // The bytes before the first part may include a length too.
+    // Compare the container's header only if all its children match. It may hold a length, which
+    // would differ as a side effect.
     if (isAllPaired && isRight) this.compareGap(whole, paired, 0, 0);
     if (expected.size > 0 && actual.size > 0 && partners[expected.size - 1] === actual.size - 1) {
       this.compareGap(whole, paired, expected.parts.length, actual.parts.length);
     }
   }
 
-  /** Reports expected part `i` as missing, or actual part `j` as added. In the other file it would precede part `next`. */
+  /**
+   * Reports expected part `i` as missing, or actual part `j` as added. In the other file it would
+   * precede part `next`.
+   */
   private addUnmatched(
     whole: NodePair,
     paired: PairedParts,
@@ -515,7 +550,7 @@ class Differ {
       ? [paired.expected, paired.actual]
       : [paired.actual, paired.expected];
     const around = isMissing ? whole.actualNode : whole.expectedNode;
-    // The other file may have the part beyond the limit where parsing stopped.
+    // Report nothing if a limit cut the other file short: the part may be in its unread rest.
     if (isCutShort(lacking, around)) return;
     const after = lacks.parts[lacks.from + next];
     const side = isMissing ? "actualEnd" : "expectedEnd";
@@ -567,7 +602,10 @@ class Differ {
     } else this.findings.add(finding);
   }
 
-  /** Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole` later. */
+  /**
+   * Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole`
+   * later.
+   */
   private addOrder(
     { expectedNode, actualNode, place }: NodePair,
     { expected, actual, partners }: PairedParts,
@@ -621,7 +659,10 @@ class Differ {
     return listed;
   }
 
-  /** Compares the gap before expected part `i` and actual part `j`. The gap after the last part extends to the end of the parent. */
+  /**
+   * Compares the gap before expected part `i` and actual part `j`. The gap after the last part
+   * extends to the end of the parent.
+   */
   private compareGap(
     whole: NodePair,
     { expected, actual }: PairedParts,
@@ -704,7 +745,10 @@ class Differ {
     );
   }
 
-  /** An archive entry has bytes outside its span, so this compares its members one by one. */
+  /**
+   * Compares two archive entries member by member, because some of their bytes lie outside their
+   * spans.
+   */
   private haveSameScatteredBytes(expectedNode: number, actualNode: number): boolean {
     const { expected, actual } = this;
     const about = expected.about?.(expectedNode);
@@ -781,7 +825,7 @@ function pairedMembers(
   return { expected: all(expected), actual: all(actual), partners, isMoved, locate };
 }
 
-/** One index may be -1. */
+/** The selection scope of expected element `i` paired with actual element `j`. One may be -1. */
 function scopeOfPair(
   [expected, actual]: TwoLists,
   i: number,
@@ -794,7 +838,7 @@ function scopeOfPair(
 }
 
 function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string | null): PathStep {
-  // An ignored element need not have the key.
+  // Fall back to the index if the element has no key, as an ignored element may not.
   const part = key === null ? NO_NODE : memberOf(tree, parts[from + i] as number, key);
   if (key === null || part === NO_NODE || tree.about?.(list).isNumbered)
     return { index: tree.index?.(list, from + i) ?? from + i };
@@ -802,7 +846,10 @@ function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string |
   return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };
 }
 
-/** The indexes of the parts at which the two orders first diverge. Only parts that both files have count. */
+/**
+ * The indexes of the parts at which the two orders first diverge. Only parts that both files have
+ * count.
+ */
 function firstMoved(partners: Int32Array): [expected: number, actual: number] {
   let [i, j, min] = [0, 0, Infinity];
   for (let at = partners.length - 1; at >= 0; at--) {

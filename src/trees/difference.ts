@@ -5,7 +5,10 @@ import type { Distance } from "./tolerance.ts";
 import type { Span } from "./tree.ts";
 import type { ListSize, TreePosition } from "./walk/tree_position.ts";
 
-/** "moved": a list or record has its parts in another order. "respelled": different bytes have the same meaning. */
+/**
+ * "moved": a list or record has its parts in a different order. "respelled": different bytes have
+ * the same meaning.
+ */
 export type DifferenceKind = "changed" | "missing" | "added" | "moved" | "respelled";
 
 /** A node of one file. For "respelled", the span and text cover only the region that differs. */
@@ -19,18 +22,17 @@ export interface Difference {
   readonly what: DifferenceKind;
   /** The path in the actual file, or in the expected file for a missing node. */
   readonly path: Path;
-  /** null if that file lacks the node. */
+  /** The node in each file; null if that file lacks it. */
   readonly expected: DifferenceSide | null;
   readonly actual: DifferenceSide | null;
   /** The node's offset in each file. If a file lacks the node, the offset where it belongs. */
   readonly offsets: readonly [expected: number, actual: number];
   /** The start of the actual record that lacks this member; null unless a member is missing. */
   readonly holder: number | null;
-  /** The name under which `--ignore` hides it, if no value differs: "member order", "line ends". Otherwise null. */
+  /** For a formatting difference, its `--ignore` name, such as "member order". Otherwise null. */
   readonly form: string | null;
   /** Whether the value derives from others: a size, count, offset, checksum or metadata. */
   readonly follows: boolean;
-  /** The number of occurrences, this one included. */
   readonly count: number;
   /** Whether the value is metadata of a packed file, such as its modification time. */
   readonly isMetadata?: true;
@@ -40,24 +42,29 @@ export interface Difference {
   readonly isUniform: boolean;
   /** For missing or added elements: the paths of further occurrences, up to the `listed` limit. */
   readonly others: readonly Path[];
-  /** If the path leads through exactly one list, its size; otherwise null. */
+  /** The size of the enclosing list; null unless the path goes through exactly one list. */
   readonly listSize: ListSize | null;
-  /** null unless "moved". */
   readonly order: OrderDifference | null;
   /**
-   * Set if the texts show something other than the value. For "respelled": the region that differs, or the "style" in which the
-   * value is written. For "changed": the "bytes" of a packed file without a format, from the first mismatch on.
+   * Set if the texts show something other than the value. For "respelled": the region that differs,
+   * or the "style" in which the value is written. For "changed": the "bytes" of a packed file
+   * without a format, from the first mismatch on.
    */
   readonly region: "lead" | "gap" | "style" | "bytes" | null;
-  /** For a difference inside a packed file: its offsets in the unpacked bytes. `offsets` then locate the packed file. */
+  /**
+   * For a difference inside a packed file: its offsets in the unpacked bytes. `offsets` then locate
+   * the packed file.
+   */
   readonly innerOffsets?: Difference["offsets"];
 }
 
 export interface OrderDifference {
   readonly of: "fields" | "elements" | "entries";
-  /** The number of parts in the actual list or record. */
   readonly count: number;
-  /** How many parts have moved, while the rest are in order, and the first few with their indexes in the actual file. */
+  /**
+   * The fewest parts whose removal restores the order: their count, and the first few with their
+   * indexes in the actual file.
+   */
   readonly moved: {
     readonly count: number;
     readonly first: readonly { readonly index: number; readonly text: string }[];
@@ -78,14 +85,16 @@ export interface OrderDifference {
 
 /** A difference that the options or the format allow. */
 export interface IgnoredDifference {
-  /** The text of the rule, or the form. If the tree gave the reason, the path of the node, without indexes if there are several. */
+  /**
+   * The rule's text or the form's name. If the tree gave the reason, the node's path (without
+   * indexes if several nodes differ).
+   */
   readonly name: string;
   /** "--ignore", "--only", "--tolerance", or a reason from the tree. */
   readonly reason: string;
   readonly count: number;
 }
 
-/** Floats that differ by a finite amount. */
 export interface FloatSummary {
   readonly count: number;
   /** The largest distance in each measure. */
@@ -98,26 +107,29 @@ export interface Diff {
   /** Whether all compared values agree. This never relies on hashes, which only pair elements. */
   readonly isSame: boolean;
   /**
-   * The first `listed` differences, by rank: wrong, missing and moved values; added members; derived values such as checksums;
-   * spellings; member order. Within a rank, they are in file order.
+   * The first `listed` differences, by rank: wrong, missing and moved values; added members;
+   * derived values such as checksums; spellings; member order. Within a rank, they are in file
+   * order.
    */
   readonly differences: readonly Difference[];
   /** The number of differences, listed or not. */
   readonly total: number;
-  /** The number of places at which a value is wrong, missing or added. */
   readonly wrong: number;
   /** How many of `total` concern only an order or a form, which `wrong` doesn't count. */
   readonly orderOrFormCount: number;
   readonly ignored: readonly IgnoredDifference[];
-  /** The floats that count as different; null if there are none. */
+  /** The floats that differ beyond any tolerance, or null. */
   readonly floats: FloatSummary | null;
-  /** The floats that differ within the tolerance; null if there are none. */
+  /** The floats that differ within the tolerance, or null. */
   readonly tolerated: FloatSummary | null;
-  /** Whether too much differs to find all elements that were inserted or lost. */
+  /** Whether the search for inserted and missing elements gave up because too much differs. */
   readonly isGivenUp: boolean;
-  /** Whether the bytes differ in values that are nested too deep to apply the options. Then the diff is never the same. */
+  /**
+   * Whether values differ that are nested too deeply to apply the options. If so, `isSame` is
+   * false.
+   */
   readonly isTooDeep?: true;
-  /** Whether a text would be within the tolerance, but for the spaces beside its numbers. */
+  /** Whether some text is within the tolerance except for the spaces around its numbers. */
   readonly hasOtherPadding?: true;
   /** Whether `TreeDiffOptions.each` missed some ignored differences. */
   readonly hasSkippedEvents?: true;
@@ -135,7 +147,6 @@ export const NO_DIFF: Diff = {
   isGivenUp: false,
 };
 
-/** The same diff with each path changed. */
 export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
   const { differences, floats, tolerated } = diff;
   return {
@@ -150,17 +161,20 @@ export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
   };
 }
 
-/** Two packed files in the same place. */
+/** Two embedded files at the same path. */
 export interface PackedPair {
   readonly nodes: readonly [expected: number, actual: number];
   readonly path: Path;
   readonly scope: SelectionScope;
 }
 
-/** One occurrence of a difference, as passed to `TreeDiffOptions.each`. It is only valid during that call. */
+/**
+ * One occurrence of a difference, as passed to `TreeDiffOptions.each`. It is only valid during that
+ * call.
+ */
 export interface DiffEvent {
   readonly what: DifferenceKind;
-  /** Nodes; NONE if the file lacks it. */
+  /** The two nodes; NO_NODE for a file that lacks the node. */
   readonly expected: number;
   readonly actual: number;
   readonly offsets: Difference["offsets"];
@@ -168,43 +182,58 @@ export interface DiffEvent {
   /** The reason why the difference is ignored; null if it counts. */
   readonly ignoredBy: string | null;
   /**
-   * For "moved": the index of each expected part's actual partner, or -1. Indexes count from part `from`; parts outside the array
-   * are equal.
+   * For "moved": the index of each expected part's actual partner, or -1. Indexes count from part
+   * `from`; parts outside the array are equal.
    */
   readonly partners: Int32Array | null;
   readonly from: number;
   /** For "moved" elements: the member by which they were paired; otherwise null. */
   readonly key: string | null;
-  /** If one file lacks the node: its would-be neighbours in that file. Each may be NONE. */
+  /** If one file lacks the node: its would-be neighbours in that file. Each may be NO_NODE. */
   readonly beside: readonly [before: number, after: number];
-  /** Stays valid after the call, and links to the enclosing nodes. */
+  /** Unlike the event, this stays valid after the call. It links to the enclosing nodes. */
   readonly place: TreePosition;
   path(): Path;
 }
 
 export interface TreeDiffOptions {
-  /** The maximum number of differences to list; LIMITS.listed_elements by default. */
   readonly listed?: number | undefined;
   /**
-   * How occurrences are grouped into differences. "kinds", the default, groups paths that differ only in their indexes. "places"
-   * groups only a run of missing or added elements, and all occurrences of a form.
+   * How occurrences are grouped into differences. "kinds", the default, groups paths that differ
+   * only in their indexes. "places" groups only a run of missing or added elements, and all
+   * occurrences of a form.
    */
   readonly group?: "kinds" | "places";
-  /** Called for every occurrence, even unlisted and ignored ones. Hints and byte edits need them all. */
+  /**
+   * Called for every occurrence, even unlisted and ignored ones. Hints and byte edits need them
+   * all.
+   */
   readonly each?: (event: DiffEvent) => void;
-  /** For logs and tables: if the ends of a list have more ignored differences, those are only counted, and the diff `hasSkippedEvents`. */
+  /**
+   * For logs and tables: if a list's ends have more ignored differences than this, they are counted
+   * without calling `each`, and `hasSkippedEvents` is set.
+   */
   readonly maxIgnoredEvents?: number;
-  /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
+  /**
+   * Lists with more elements than this between their equal ends are paired by index to save memory,
+   * and `isGivenUp` is set.
+   */
   readonly maxPaired?: number;
-  /** Pairs all elements by their indexes, so that the first difference is the first in the files. */
+  /** Pairs all elements by index, so that the first difference is the first in the files. */
   readonly isByIndex?: boolean;
-  /** Pairs elements by their indexes where the best pairing would move some. */
+  /** Pairs a list by index if its best pairing would reorder elements. */
   readonly isInOrder?: boolean;
-  /** Replaces the search for pairs. Returns the index of each expected element's actual partner, or -1. The indexes must increase. */
+  /**
+   * Replaces the search for pairs. Returns the index of each expected element's actual partner, or
+   * -1. The indexes must increase.
+   */
   readonly partnersOf?: (expected: readonly number[], actual: readonly number[]) => Int32Array;
-  /** Compares the contents of two packed files, and returns null if they are equal. By default the packed bytes are compared. */
+  /**
+   * Compares the contents of two packed files, and returns null if they are equal. By default the
+   * packed bytes are compared.
+   */
   readonly packed?: (pair: PackedPair) => Work<Diff | null>;
-  /** For trees whose depth has its own bound. The default is MAX_DEPTH. */
+  /** Overrides MAX_DEPTH, for trees that limit their own depth. */
   readonly maxDepth?: number;
   readonly counter?: YieldCounter | undefined;
 }

@@ -3,13 +3,14 @@ import type { Work } from "../base/work.ts";
 import { type Costs, findEditSteps, GAP_BYTE_COST, STEP, type StepMeter } from "./wavefront.ts";
 
 /**
- * Limits of the alignment search: the bytes between the common prefix and suffix, the size of a dump that is searched for
- * reorderings, the cost of the edit script, and the work. See LIMITS.align_bytes, ordered_bytes, align_cost and align_steps.
+ * Limits of the alignment search: the bytes between the common prefix and suffix, the size of a
+ * dump that is searched for reorderings, the cost of the edit script, and the work. See
+ * LIMITS.align_bytes, ordered_bytes, align_cost and align_steps.
  */
 export interface AlignmentLimits {
   readonly bytes: number;
   readonly ordered_bytes: number;
-  /** A larger dump's fields are not compared by name. */
+  /** The largest dump whose fields are compared by name, in bytes. */
   readonly paired_bytes: number;
   readonly cost: number;
   readonly steps: number;
@@ -36,9 +37,9 @@ export function equalEnds(expected: Uint8Array, actual: Uint8Array): EqualEnds {
 }
 
 /**
- * The cheapest edit script from `expected` to `actual`. Equal ends of any size are removed
- * first, so a single gap is found without a search. Returns null if more than `limits.bytes` of a dump remain, or if the
- * search exceeds its cost or steps. `meter` counts the work.
+ * Finds the cheapest edit script from `expected` to `actual`. The common prefix and suffix are
+ * removed first, so a single gap needs no search. Returns null if more than `limits.bytes` remain,
+ * or if the search exceeds its cost or step limit.
  */
 export function* alignBytesInSlices(
   expected: Uint8Array,
@@ -62,14 +63,17 @@ export function* alignBytesInSlices(
   return changes.list;
 }
 
-/** The script that compares byte by byte at equal offsets. If one dump is longer, its end is a gap. */
+/** Builds an edit script by comparing bytes at equal offsets. A longer dump's tail is one gap. */
 export function scriptByOffset(expected: Uint8Array, actual: Uint8Array): Change[] {
   const changes = new ChangeList(0, 0);
   changes.compareByOffset(expected, actual);
   return changes.list;
 }
 
-/** The cost of {@link scriptByOffset}, computed without the script, which may have a change for every byte. */
+/**
+ * The cost of {@link scriptByOffset}, computed without the script, which may have a change for
+ * every byte.
+ */
 export function costByOffset(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -91,7 +95,7 @@ export function costOf(script: readonly Change[], { substitution, gap }: Costs):
   return cost;
 }
 
-/** Turns each removal next to an insertion into a replacement, as far as their sizes match. */
+/** Merges each adjacent removal and insertion into a replacement, plus a gap for any excess. */
 export function withReplacements(script: readonly Change[]): Change[] {
   const changes: Change[] = [];
   for (const change of script) {
@@ -108,7 +112,6 @@ export function withReplacements(script: readonly Change[]): Change[] {
   return changes;
 }
 
-/** The offset after the change in the expected dump. */
 export function alignedRangeEnd({ expected_offset, expected_size }: AlignedRange): number {
   return expected_offset + expected_size;
 }
@@ -156,7 +159,7 @@ export class ChangeList {
     this.actualOffset += actualSize;
   }
 
-  /** Puts `added` bytes in the place of `lost` ones: a replacement, and a gap for the rest. */
+  /** Replaces `lost` bytes with `added` bytes. Any difference in size becomes a gap. */
   exchange(lost: number, added: number): void {
     const both = Math.min(lost, added);
     this.add("replaced", both, both);
@@ -164,7 +167,7 @@ export class ChangeList {
     this.add("inserted", 0, added - both);
   }
 
-  /** Replaces a value by another, except the bytes that are equal at both ends. */
+  /** Records that `expected` became `actual`, leaving out their common prefix and suffix. */
   replace(expected: Uint8Array, actual: Uint8Array): void {
     const { prefix, suffix } = equalEnds(expected, actual);
     this.skip(prefix);
@@ -172,7 +175,6 @@ export class ChangeList {
     this.skip(suffix);
   }
 
-  /** Replaces the bytes that differ at equal offsets. */
   compareByOffset(expected: Uint8Array, actual: Uint8Array): void {
     const shorter = Math.min(expected.length, actual.length);
     for (let i = 0; i < shorter; i++) {
@@ -182,7 +184,10 @@ export class ChangeList {
     this.exchange(expected.length - shorter, actual.length - shorter);
   }
 
-  /** Adds the changes for the steps of {@link findEditSteps}. `from` and `to` are the dumps' bytes from this list's start offset. */
+  /**
+   * Adds the changes for the steps of {@link findEditSteps}. `from` and `to` are the dumps' bytes
+   * from this list's start offset.
+   */
   addSteps(steps: readonly number[], from: Uint8Array, to: Uint8Array): void {
     for (const step of steps) {
       const extendsGap = step === STEP.extendInsertion || step === STEP.extendRemoval;
@@ -203,7 +208,10 @@ export class ChangeList {
   }
 }
 
-/** A byte range of the expected dump and its counterpart in the actual one. An insertion has an expected size of 0. */
+/**
+ * A byte range of the expected dump and its counterpart in the actual one. An insertion has an
+ * expected size of 0.
+ */
 export interface AlignedRange {
   readonly kind: "equal" | "inserted" | "removed" | "replaced";
   readonly expected_offset: number;
@@ -212,7 +220,6 @@ export interface AlignedRange {
   readonly actual_size: number;
 }
 
-/** A range in which the dumps differ. */
 export interface Change extends AlignedRange {
   readonly kind: "inserted" | "removed" | "replaced";
 }

@@ -1,6 +1,6 @@
 /** One step from a node to a part of it. */
 export type PathStep =
-  /** `repeat` counts the earlier parts of the same name. */
+  /** `repeat` counts the earlier members with the same name. */
   | { readonly name: string; readonly repeat?: number; readonly isFieldNumber?: true }
   | { readonly index: number }
   | KeyStep
@@ -16,27 +16,35 @@ export interface KeyStep {
   readonly isPrefix?: true;
 }
 
-/** The meanings of a plain name in an archive or folder: the entry `README`, or all entries in `lib` or `lib/`. */
+/**
+ * Converts a plain name to steps that match the archive or folder entry of that name, and all
+ * entries below it. `lib/` matches only the latter.
+ */
 export function entrySteps(text: string): KeyStep[] {
   const folder = JSON.stringify(text.replace(/\/?$/, "/")).slice(0, -1);
   const inFolder = { key: "name", value: folder, isPrefix: true } as const;
   return text.endsWith("/") ? [inFolder] : [inFolder, { key: "name", value: JSON.stringify(text) }];
 }
 
-/** The step to a file's list of lines. Compare it by identity, because a member may be named `line` too. */
+/**
+ * The step to a file's list of lines. Compare it by identity, because a member may be named `line`
+ * too.
+ */
 export const ALL_LINES: PathStep = { name: "line" };
 
-/** Marks the first step of a path in a file that is read line by line. */
+/** Replaces a path's first step with {@link ALL_LINES}. */
 export function asLinePath(path: Path): Path {
   return path.length === 0 ? path : [ALL_LINES, ...path.slice(1)];
 }
 
-/** Every element of a list. */
 export const ANY = { any: true } as const;
 
 export type Path = readonly PathStep[];
 
-/** `units[2].hp`, `units[id=7]`, `units[]`, `["the wind"]`, `hp (2nd)`. Empty for the root. {@link readPath} reads it back. */
+/**
+ * Formats a path: `units[2].hp`, `units[id=7]`, `units[]`, `["the wind"]`, `hp (2nd)`, or "" for
+ * the root. The inverse of {@link readPath}.
+ */
 export function pathText(path: Path): string {
   return path.map((step, i) => stepText(step, i === 0)).join("");
 }
@@ -74,7 +82,6 @@ function stepText(step: PathStep, isFirst: boolean): string {
   return repeat === 0 ? text : `${text} (${ordinal(repeat + 1)})`;
 }
 
-/** `2nd`, `3rd`, `4th`. */
 export function ordinal(number: number): string {
   return ["2nd", "3rd"][number - 2] ?? `${number}th`;
 }
@@ -89,7 +96,7 @@ const STEP = new RegExp(
   "y",
 );
 
-/** Returns null if the text is empty or isn't a valid path. */
+/** Parses a path. Returns null if the text is empty or invalid. */
 export function readPath(text: string): Path | null {
   const steps: PathStep[] = [];
   for (STEP.lastIndex = 0; STEP.lastIndex < text.length; ) {
@@ -104,7 +111,7 @@ export function readPath(text: string): Path | null {
   return steps.length === 0 ? null : steps;
 }
 
-/** If an escape isn't valid JSON, the text between the quotes is taken literally. */
+/** Decodes a JSON string. If it has an invalid escape, only strips the quotes. */
 function unquoted(text: string): string {
   if (!text.startsWith('"')) return text;
   try {

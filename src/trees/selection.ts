@@ -11,10 +11,13 @@ import {
 import type { Tolerance } from "./tolerance.ts";
 import { NO_NODE, type Tree } from "./tree.ts";
 
-/** A value of `--ignore` or `--only`. A format may replace the path from {@link parseSelectionRule}, for example to select a column. */
+/**
+ * A value of `--ignore` or `--only`. A format may replace the path from {@link parseSelectionRule},
+ * for example to select a column.
+ */
 export interface SelectionRule {
   readonly text: string;
-  /** null if the rule selects no nodes. Its text may still name a kind of formatting difference. */
+  /** The path to select; null if there is none, though `text` may still name a form. */
   readonly path: Path | null;
 }
 
@@ -22,7 +25,10 @@ export function parseSelectionRule(text: string): SelectionRule {
   return { text, path: readPath(text) };
 }
 
-/** Kinds of formatting difference ("forms") common to all formats. The space keeps their names from clashing with member names. */
+/**
+ * Kinds of formatting difference ("forms") common to all formats. The space keeps their names from
+ * clashing with member names.
+ */
 export const VALUE_SPELLING = "value spelling";
 export const MEMBER_ORDER = "member order";
 /** The kind of difference between the key 1 and the key "1". */
@@ -60,12 +66,11 @@ export class Selection {
     this.root = scopeOf(activate(ignored), activate(only), only.length > 0);
   }
 
-  /** The same selection with other rules. Formats use it, so that no other option gets lost on its way to the differ. */
+  /** Returns a copy with different rules and the same tolerance. */
   withRules(ignored: readonly SelectionRule[], only: readonly SelectionRule[]): Selection {
     return new Selection(ignored, only, this.tolerance);
   }
 
-  /** Returns a copy with each rule mapped. Formats use this to translate paths. */
   mapRules(map: (rule: SelectionRule) => SelectionRule | SelectionRule[]): Selection {
     return this.withRules(this.ignored.flatMap(map), this.only.flatMap(map));
   }
@@ -75,19 +80,21 @@ export class Selection {
     return this.ignored.length + this.only.length === 0 && this.tolerance === null;
   }
 
-  /** Whether a kind of formatting difference, such as "line ends", is ignored. */
   ignoresForm(form: string): boolean {
     return this.ignored.some(({ text }) => text === form);
   }
 
-  /** The rules of `only` that choose nothing, because an ignored path covers them. */
+  /** The `--only` rules that select nothing because an ignored path covers them. */
   get hidden(): SelectionRule[] {
     return this.only.filter(({ path }) =>
       this.ignored.some((rule) => path !== null && rule.path !== null && covers(rule.path, path)),
     );
   }
 
-  /** The rules of `only` that select nothing in these trees. If no rule selects anything, a match is meaningless. */
+  /**
+   * The rules of `only` that select nothing in these trees. If no rule selects anything, a match is
+   * meaningless.
+   */
   *uncompared(
     trees: readonly Tree[],
     counter = new YieldCounter(),
@@ -101,7 +108,7 @@ export class Selection {
     return unmatched;
   }
 
-  /** The rules of `ignored` whose paths none of these trees has. */
+  /** Finds the `--ignore` rules that match nothing in these trees. */
   *absent(trees: readonly Tree[], counter = new YieldCounter()): Work<SelectionRule[]> {
     const unmatched: SelectionRule[] = [];
     for (const rule of this.ignored) {
@@ -111,7 +118,7 @@ export class Selection {
   }
 }
 
-/** Whether `inner` is `outer` or lies in it. */
+/** Whether path `inner` equals `outer` or lies below it. */
 export function covers(outer: Path, inner: Path): boolean {
   return outer.every((step, i) => {
     const other = inner[i];
@@ -127,15 +134,21 @@ export interface ActiveRule {
 
 /** The selection as it applies to one node. */
 export class SelectionScope {
-  /** The rule that leaves the whole node out; null if any of it is compared. */
+  /** The rule that excludes the whole node; null if any of the node is compared. */
   readonly leftOutBy: SelectionRule | null;
-  /** False if `--only` leaves the node out, even if it is ignored too. */
+  /** False if `--only` excludes the node, whether or not `--ignore` does too. */
   readonly isChosen: boolean;
-  /** Whether only some chosen parts are compared. Then their order and the bytes between them don't count. */
+  /**
+   * Whether `--only` selects just some of the node's parts. If so, their order and the bytes
+   * between them aren't compared.
+   */
   readonly isOnly: boolean;
-  /** Whether `--only` chooses elements by their index. Then they are paired by it. */
+  /** Whether `--only` selects elements by index, in which case they are also paired by index. */
   readonly choosesIndexes: boolean;
-  /** Whether a rule names a duplicate member, such as `hp (2nd)`. If not, callers needn't count duplicates. */
+  /**
+   * Whether a rule names a duplicate member, such as `hp (2nd)`. If not, callers needn't count
+   * duplicates.
+   */
   readonly namesRepeats: boolean;
   /** Whether a rule names an element by index or key, here or deeper. */
   readonly namesElements: boolean;
@@ -163,7 +176,10 @@ export class SelectionScope {
     this.namesElements = [...ignored, ...only].some(({ rest }) => rest.some(isSpecificElement));
   }
 
-  /** The scope of a member. A rule without a suffix such as `(2nd)` matches every member of that name. */
+  /**
+   * The scope of a member. A rule without a suffix such as `(2nd)` matches every member of that
+   * name.
+   */
   member(name: string, repeat = 0): SelectionScope {
     if (this.steps.length === 0) return this;
     return this.follow(
@@ -182,7 +198,7 @@ export class SelectionScope {
     return this.steps.length === 0 ? this : this.follow((step) => "any" in step);
   }
 
-  /** The scope of two paired elements. A part is only left out if it is left out of both. */
+  /** Combines the scopes of two paired elements. A part is excluded only if both exclude it. */
   pairedWith(other: SelectionScope): SelectionScope {
     if (this === other || this.leftOutBy !== null) return other;
     if (other.leftOutBy !== null) return this;
@@ -213,7 +229,6 @@ export class SelectionScope {
   }
 }
 
-/** The scope that compares the entire node. */
 export const FULL_SCOPE = new SelectionScope([], [], null);
 
 function scopeOf(
@@ -224,7 +239,7 @@ function scopeOf(
   const isEnd = ({ rest }: ActiveRule) => rest.length === 0;
   const isChosen = !isOnly || only.length > 0;
   const rules = ignored.filter(isEnd).map(({ rule }) => rule);
-  // `units[3]` allows more than `units[]`: the element may be absent.
+  // Prefer a rule like `units[3]` to `units[]`, because it also lets the element be absent.
   const widest = rules.find(({ path }) => path?.at(-1) !== ANY) ?? rules[0];
   const by = widest ?? (isChosen ? null : THE_REST);
   if (by === null && ignored.length === 0 && (!isOnly || only.some(isEnd))) return FULL_SCOPE;
@@ -247,11 +262,11 @@ export function hasKey(tree: Tree, element: number, step: KeyStep): boolean {
 }
 
 export function fitsKey(shown: string, { value, isPrefix }: KeyStep): boolean {
-  // People leave out the quotes of a text.
+  // Accept a string key with or without its quotes.
   return isPrefix ? shown.startsWith(value) : shown === value || shown === `"${value}"`;
 }
 
-/** The first member with this name; NONE if there is none, or if the node isn't a record. */
+/** The first member with this name; NO_NODE if there is none, or if the node isn't a record. */
 export function memberOf(tree: Tree, node: number, name: string): number {
   if (tree.shape(node) !== "record") return NO_NODE;
   if (tree.partNamed !== undefined) return tree.partNamed(node, name);

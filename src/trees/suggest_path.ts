@@ -7,8 +7,8 @@ const MAX_NODES = 5000;
 const MAX_ELEMENTS = 8;
 
 /**
- * For a rule that matches nothing, suggests the shortest path that ends in the same names: `line[].t` for `t`, `["a.b"]` for `a.b`.
- * Returns null if there is none.
+ * For a rule that matches nothing, suggests the shortest path that ends in the same names:
+ * `line[].t` for `t`, `["a.b"]` for `a.b`. Returns null if there is none.
  */
 export function suggestPath(trees: readonly Tree[], { text, path }: SelectionRule): string | null {
   const wanted = namesIn(path ?? []);
@@ -16,7 +16,8 @@ export function suggestPath(trees: readonly Tree[], { text, path }: SelectionRul
     const queue: [node: number, path: Path][] = [[tree.root, []]];
     for (const [node, at] of queue) {
       const isNear = wanted !== "" && `.${namesIn(at)}`.endsWith(`.${wanted}`);
-      // A suggestion covers all elements, so it would be too broad for a rule that names a specific one.
+      // A suggestion covers all elements, so it would be too broad for a rule that names a specific
+      // one.
       if (isNear && pathText(at) !== text && !(path ?? []).some(isSpecificElement))
         return pathText(at);
       const shape = tree.shape(node);

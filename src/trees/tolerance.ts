@@ -9,7 +9,10 @@ export interface Tolerance {
   readonly ulp?: number;
 }
 
-/** How far two floats are apart, in each measure. All are infinite if one float is NaN or infinite, and the other isn't the same. */
+/**
+ * The distance between two floats in each measure; infinite if only one is finite, or if they are
+ * different non-finite values.
+ */
 export type Distance = Required<Tolerance>;
 
 export const TOLERANCE_FORMS = "rel=1e-9, abs=0.001 or ulp=4";
@@ -17,7 +20,10 @@ export const TOLERANCE_FORMS = "rel=1e-9, abs=0.001 or ulp=4";
 const MEASURES = { rel: "relative", abs: "absolute", ulp: "ulp" } as const;
 const BOUND = /^(rel|abs|ulp)=((?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?)$/i;
 
-/** Reads bounds such as `rel=1e-9`. Returns null if one is malformed, or if a measure is given twice. */
+/**
+ * Reads bounds such as `rel=1e-9`. Returns null if one is malformed, or if a measure is given
+ * twice.
+ */
 export function readTolerance(bounds: readonly string[]): Tolerance | null {
   const tolerance: { -readonly [measure in keyof Tolerance]: number } = {};
   for (const text of bounds) {
@@ -30,7 +36,7 @@ export function readTolerance(bounds: readonly string[]): Tolerance | null {
   return tolerance;
 }
 
-/** The type in which two numbers are compared. It must hold both, or rounding would hide their distance. */
+/** Picks a type that holds both numbers exactly, so that rounding can't hide their distance. */
 export function widerType(
   value: number,
   type: NumberType | undefined,
@@ -52,7 +58,6 @@ export function distanceOf(a: number, b: number, type: NumberType): Distance {
   return { relative, absolute, ulp: stepsBetween(a, b, type) };
 }
 
-/** The larger of two distances in each measure. */
 export function maxDistance(a: Distance, b: Distance): Distance {
   if (b.relative <= a.relative && b.absolute <= a.absolute && b.ulp <= a.ulp) return a;
   return {
@@ -69,7 +74,10 @@ export function isWithinTolerance(distance: Distance, tolerance: Tolerance): boo
 
 const BITS = new DataView(new ArrayBuffer(16));
 
-/** The bits of a magnitude, read as an integer, count the floats between it and zero. */
+/**
+ * Counts the ulps between two floats. A float's magnitude bits, read as an integer, are its
+ * distance from zero in ulps.
+ */
 function stepsBetween(a: number, b: number, type: NumberType): number {
   const sign = a < 0 === b < 0 ? -1 : 1;
   if (type === "f4") {

@@ -2,12 +2,16 @@ import { release } from "../base/memory.ts";
 import type { Work } from "../base/work.ts";
 
 /**
- * Finds the cheapest edit script between two byte sequences by furthest-reaching points (Ukkonen; Landau and Vishkin), with affine
- * gaps (Marco-Sola's wavefronts). Affine gaps make a missing history entry one gap rather than a dozen small ones of the same total
- * length.
+ * Finds the cheapest edit script between two byte sequences, by furthest-reaching points (Ukkonen;
+ * Landau and Vishkin) with affine gaps (Marco-Sola's wavefronts). Affine gaps make a missing
+ * history entry one gap rather than a dozen small ones.
+ *
+ * For each cost from 0 up, a wavefront stores how far a script of that cost gets on each diagonal.
+ * It is derived from cheaper wavefronts by one edit, then extended over equal bytes. Once a
+ * wavefront reaches the end of both sequences, the steps are traced back.
  */
 
-/** The costs of edits: whole numbers from 1. Each byte of a gap also costs {@link GAP_BYTE_COST}. */
+/** The costs of edits: integers from 1. Each byte of a gap also costs {@link GAP_BYTE_COST}. */
 export interface Costs {
   /** Replacing a byte. */
   readonly substitution: number;
@@ -17,7 +21,7 @@ export interface Costs {
 
 export const GAP_BYTE_COST = 1;
 
-/** What happens to the next byte. Equal bytes may come before each step except an `extend` step. */
+/** The edit steps. Equal bytes are skipped before each step, except one that extends a gap. */
 export const STEP = {
   substitute: 0,
   openInsertion: 1,
@@ -32,9 +36,7 @@ export interface StepMeter {
 }
 
 export interface SearchLimits {
-  /** The maximum cost of an edit script. */
   readonly cost: number;
-  /** The search gives up once the meter exceeds this. */
   readonly steps: number;
 }
 
@@ -44,7 +46,10 @@ const STEPS_PER_SLICE = 200_000;
 /** Marks a point that can't be reached. It stays negative after a few additions. */
 const UNREACHABLE = -(2 ** 30);
 
-/** How a point was reached, in one byte: the lower bits are the last step, the others say whether a gap continues. */
+/**
+ * How a point was reached, in one byte: the low two bits are the last step, and the next two say
+ * whether a gap was extended.
+ */
 const BY_SUBSTITUTION = 0;
 const BY_INSERTION = 1;
 const BY_REMOVAL = 2;
@@ -52,16 +57,17 @@ const LAST_STEP = 3;
 const INSERTION_EXTENDED = 4;
 const REMOVAL_EXTENDED = 8;
 
-/** How the points of one cost were reached. A diagonal is the position in `to` minus that in `from`. */
+/**
+ * How the points of one cost were reached. A diagonal is the position in `to` minus that in `from`.
+ */
 interface Trace {
   readonly lowest: number;
   readonly reachedBy: Uint8Array;
 }
 
 /**
- * The cheapest steps ({@link STEP}) that turn `from` into `to`. Before each step that doesn't extend a gap, all equal bytes are
- * skipped. Returns null if they cost more than `limits.cost` or the search takes more than `limits.steps`. Memory: one byte for each
- * cost and diagonal.
+ * Finds the cheapest steps ({@link STEP}) that turn `from` into `to`. Returns null if the search
+ * exceeds `limits`. Needs one byte of memory per cost and diagonal.
  */
 export function* findEditSteps(
   from: Uint8Array | Uint32Array,
@@ -72,7 +78,8 @@ export function* findEditSteps(
 ): Work<number[] | null> {
   const traces: Trace[] = [];
   const steps = yield* expandWavefronts(from, to, costs, limits, meter, traces);
-  // The traces take up to 16 MiB, and are old enough that the garbage collector would free them late.
+  // Free the traces explicitly. They take up to 16 MiB, and the garbage collector frees long-lived
+  // objects late.
   for (const { reachedBy } of traces.slice(SMALL_TRACES)) release(reachedBy);
   return steps;
 }
@@ -91,7 +98,7 @@ function* expandWavefronts(
   const last = to.length - from.length;
   if (Math.max(last, -last) > limits.cost) return null;
   const opening = costs.gap + GAP_BYTE_COST;
-  // The current wavefront, and the earlier ones that it depends on.
+  // A ring buffer holds the current wavefront and the earlier ones that it depends on.
   const ringSize = Math.max(costs.substitution, opening) + 1;
   const middle = Math.min(limits.cost, Math.max(from.length, to.length)) + 1;
   const wavefronts = (count: number) =>
@@ -104,7 +111,8 @@ function* expandWavefronts(
     const openable = all[(cost + ringSize - opening) % ringSize] as Int32Array;
     const [insertions, removals] = [inserting[cost % 2], removing[cost % 2]] as Int32Array[];
     const [inserted, removed] = [inserting[(cost + 1) % 2], removing[(cost + 1) % 2]];
-    // Only diagonals that this cost can reach, and from which the rest of the allowed cost leads to the end.
+    // Visit only diagonals that this cost can reach, and from which the remaining cost can reach
+    // the end.
     const reach = Math.max(0, cost - costs.gap);
     const left = limits.cost - cost;
     const lowest = Math.max(-reach, -from.length, last - left);
@@ -159,7 +167,7 @@ function* expandWavefronts(
   return null;
 }
 
-/** Traces the steps back from the end of the last wavefront, and returns them from the first on. */
+/** Traces the steps back from the last wavefront, and returns them in forward order. */
 function traceBack(traces: readonly Trace[], costs: Costs, end: number): number[] {
   const steps: number[] = [];
   let cost = traces.length - 1;

@@ -4,7 +4,10 @@ import type { Tree } from "../tree.ts";
 import { Members } from "./members.ts";
 import { ignoreReason } from "./node_hashes.ts";
 
-/** Whether the scope leaves no value of any tree to compare. `top` gives the node that has this scope. */
+/**
+ * Whether `scope` excludes every value in all trees. `top` returns the node that `scope` applies
+ * to.
+ */
 export function* areAllIgnored(
   trees: readonly Tree[],
   scope: SelectionScope,

@@ -1,4 +1,4 @@
-/** A part of two sequences: `expected` from `from` to `until`, `actual` from `start` to `end`. The ends aren't included. */
+/** Two half-open ranges: `from`..`until` in expected, and `start`..`end` in actual. */
 export interface Gap {
   readonly from: number;
   readonly until: number;
@@ -9,7 +9,7 @@ export interface Gap {
 /** The search budget, in comparisons per item of the sequences. */
 const MAX_STEPS_PER_ITEM = 8;
 
-/** The gap without the items that are equal at its beginning and at its end. */
+/** Shrinks a gap by its common prefix and suffix. */
 export function trimEqualEnds(expected: Int32Array, actual: Int32Array, gap: Gap): Gap {
   let { from, until, start, end } = gap;
   while (from < until && start < end && expected[from] === actual[start]) {
@@ -24,8 +24,8 @@ export function trimEqualEnds(expected: Int32Array, actual: Int32Array, gap: Gap
 }
 
 /**
- * The gaps that remain with the fewest insertions and removals, by Myers's greedy algorithm. Returns null if there are more than
- * `limit`, or if the search takes too long.
+ * Finds the fewest insertions and removals with Myers's greedy algorithm, and returns them as gaps.
+ * Returns null if it needs more than `limit` edits or too many steps.
  */
 export function searchEdits(
   expected: Int32Array,
@@ -36,7 +36,10 @@ export function searchEdits(
   const [size, otherSize] = [until - from, end - start];
   const max = Math.min(limit, size + otherSize);
   if (Math.max(size - otherSize, otherSize - size) > max) return null;
-  /** For each number of edits: how far `expected` is paired on each diagonal. */
+  /**
+   * A snapshot of `reach` (the furthest expected index on each diagonal) per edit count, for
+   * backtracking.
+   */
   const trail: Int32Array[] = [];
   const reach = new Int32Array(2 * max + 3);
   const middle = max + 1;
@@ -69,7 +72,7 @@ export function searchEdits(
   return null;
 }
 
-/** How far one more edit gets on a diagonal: by an insertion, or by a removal. */
+/** The furthest expected index on a diagonal after one more insertion or removal. */
 function nextOnDiagonal(
   reach: Int32Array,
   middle: number,
@@ -81,7 +84,6 @@ function nextOnDiagonal(
   return isInsertion(reach, middle, diagonal, edits) ? (above as number) : (below as number) + 1;
 }
 
-/** Whether the edit that gets furthest on a diagonal is an insertion. */
 function isInsertion(reach: Int32Array, middle: number, diagonal: number, edits: number): boolean {
   const [below, above] = [reach[middle + diagonal - 1], reach[middle + diagonal + 1]] as [
     number,
@@ -90,7 +92,7 @@ function isInsertion(reach: Int32Array, middle: number, diagonal: number, edits:
   return diagonal === -edits || (diagonal !== edits && below < above);
 }
 
-/** Follows the trail back to the beginning. Joins edits that touch. */
+/** Backtracks through `trail` to list the edits, merging adjacent ones into one gap. */
 function gapsOf(trail: readonly Int32Array[], size: number, otherSize: number): Gap[] {
   const gaps: Gap[] = [];
   let [i, j] = [size, otherSize];
@@ -100,7 +102,6 @@ function gapsOf(trail: readonly Int32Array[], size: number, otherSize: number): 
     const middle = edits + 1;
     const first = nextOnDiagonal(reach, middle, diagonal, edits);
     const isInserted = isInsertion(reach, middle, diagonal, edits);
-    // Where the edit ends, and where it begins.
     const [until, end] = [first, first - diagonal];
     const [from, start] = isInserted ? [until, end - 1] : [until - 1, end];
     const after = gaps.at(-1);

@@ -9,7 +9,6 @@ export interface ListSlice {
   readonly tree: Tree;
   readonly hashes: NodeHashes;
   readonly list: number;
-  /** All elements of the list. */
   readonly parts: ArrayLike<number>;
   /** If `parts` has only some of them, their indexes in the list. */
   readonly indexes?: ArrayLike<number>;
@@ -30,10 +29,16 @@ export function scopeAt(list: ListSlice, i: number, around: SelectionScope): Sel
   return around.element(list.tree, list.list, index, elementAt(list, i));
 }
 
-/** The number of equal records retained on each side of the differing ones. They help to decide whether a member is a key. */
+/**
+ * The number of equal records retained on each side of the differing ones. They help to decide
+ * whether a member is a key.
+ */
 const MARGIN = 32;
 
-/** Cuts off the first and last elements that have equal bytes, without reading them. `isByIndex` keeps elements at their index. */
+/**
+ * Trims the leading and trailing elements whose bytes are equal, without parsing them. With
+ * `isByIndex`, the tail is trimmed only if the lists have the same length.
+ */
 export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: boolean): TwoLists {
   const [expected, actual] = lists;
   const shorter = Math.min(expected.size, actual.size);
@@ -61,7 +66,7 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
     for (let i = 0; i < last; i++)
       if (!isAlike(expected.size - 1 - i, actual.size - 1 - i)) last = i;
   }
-  // Gaps are compared along with their neighbouring elements, so at least one equal element must remain.
+  // Keep at least one equal element, because gaps are compared along with their neighbours.
   const min = expected.tree.hasFreeGaps ? 0 : 1;
   const margin = expected.tree.shape(elementAt(expected, 0)) === "record" ? MARGIN : min;
   const spare = Math.min(first, margin) + Math.min(last, margin);

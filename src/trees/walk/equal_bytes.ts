@@ -1,16 +1,19 @@
 import { equalAfter, equalBefore, viewOf } from "../../base/bytes.ts";
 
-/** A shorter run is compared again rather than remembered. */
+/** Only runs of equal bytes longer than this are cached. */
 const LONG_RUN = 4096;
 
-/** Equal bytes: `expected` from `from` to `until`, and `actual` `shift` bytes later. */
+/** Expected bytes `from`..`until` equal the actual bytes `shift` positions later. */
 interface Run {
   readonly from: number;
   readonly until: number;
   readonly shift: number;
 }
 
-/** Measures runs of equal bytes in two files. Nested nodes begin in the same long run, so the last one is remembered. */
+/**
+ * Measures runs of equal bytes in two files. Caches the last long run in each direction, because
+ * nested nodes often start in the same one.
+ */
 export class EqualBytes {
   private readonly expected: DataView;
   private readonly actual: DataView;
@@ -42,7 +45,10 @@ export class EqualBytes {
     return size;
   }
 
-  /** Whether two spans are equal. Spans of bit fields must begin at the same bit, and are rounded out to whole bytes. */
+  /**
+   * Whether two spans are equal. Spans of bit fields must begin at the same bit, and are rounded
+   * out to whole bytes.
+   */
   areEqual(start: number, end: number, otherStart: number, otherEnd: number): boolean {
     if (end - start !== otherEnd - otherStart || !Number.isInteger(start - otherStart))
       return false;

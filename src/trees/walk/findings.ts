@@ -24,7 +24,7 @@ import { buildTreePath, type TreePosition } from "./tree_position.ts";
 export interface DiffFinding {
   readonly what: DifferenceKind;
   readonly place: TreePosition;
-  /** The expected and the actual node; NONE if that file lacks it. */
+  /** NO_NODE for a file that lacks the node. */
   readonly expectedNode: number;
   readonly actualNode: number;
   /** The offset at which the node belongs in the file that lacks it. */
@@ -43,14 +43,13 @@ export interface DiffFinding {
 }
 
 type Writable<T> = { -readonly [name in keyof T]: T[name] };
-/** null if the group is only counted. */
+/** A listed difference, or null for one that is only counted. */
 type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
 
 const RANKS = { wrong: 0, addedMember: 1, follows: 2, spelling: 3, memberOrder: 4 } as const;
 
-/** Groups, counts and ranks the differ's findings. Paths and texts are only built for the listed ones. */
+/** Groups, counts and ranks the differ's findings. Builds paths and text only for listed ones. */
 export class FindingCollector {
-  /** The number of places with a wrong, missing or added value. */
   wrong = 0;
   isGivenUp = false;
   isTooDeep = false;
@@ -64,7 +63,9 @@ export class FindingCollector {
     floats: null,
     tolerated: null,
   };
-  /** For `group: "places"`: the open groups by form or type of difference, and the previous finding. */
+  /**
+   * For `group: "places"`: the open groups by form or type of difference, and the previous finding.
+   */
   private readonly forms = new Map<string, unknown>();
   private last: DiffFinding | null = null;
   private readonly expected: Tree;
@@ -127,7 +128,10 @@ export class FindingCollector {
     }
   }
 
-  /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
+  /**
+   * Records an ignored difference. `rule` is a selection rule or a form's name; null if the tree
+   * gave the reason.
+   */
   ignore(finding: DiffFinding, reason: string, rule: SelectionRule | string | null): void {
     this.emit(finding, reason);
     this.countIgnored(finding.place, reason, rule, 1);
@@ -181,12 +185,13 @@ export class FindingCollector {
     const { total, wrong, orderOrFormCount, isGivenUp, isTooDeep, hasOtherPadding } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
-    // A wrong member of an element may be the reason for another order.
+    // If a reordered list also has a wrong member, report that first: it may have caused the
+    // reordering.
     const isMember = second?.what === "changed" && "name" in (second.path.at(-1) ?? {});
     if (first?.what === "moved" && isMember && isInside(second, first)) {
       differences.splice(0, 2, second, first);
     }
-    // Given names stay in the user's order.
+    // List ignored names in the order in which the user passed them.
     const keys = new Set([...rules.flatMap((rule) => [rule, rule.text]), ...this.ignored.keys()]);
     const ignored = [...keys].flatMap((key) => this.ignored.get(key) ?? []);
     const isSame = this.isSame && isRestSame;
@@ -205,7 +210,6 @@ export class FindingCollector {
     };
   }
 
-  /** A node with its text. */
   sideOf(tree: Tree, node: number, from = 0): DifferenceSide {
     return { node, start: tree.start(node), end: tree.end(node), text: tree.show(node, from) };
   }
@@ -339,7 +343,7 @@ export class FindingCollector {
     ];
   }
 
-  /** Whether a later place has the same two values as the first. */
+  /** Whether a new occurrence has the same two values as its group's first. */
   private hasSameBytes(
     { expected, actual }: Difference,
     { expectedNode, actualNode, spans }: DiffFinding,
@@ -383,7 +387,10 @@ export class FindingCollector {
   }
 }
 
-/** Additional members rarely matter, and forms change no value. */
+/**
+ * Ranks a difference for the report. Added members rank low because they rarely matter, and forms
+ * rank last because no value differs.
+ */
 function rankOf(
   { what, form }: Pick<Difference, "what" | "form">,
   isElement: boolean,

@@ -18,9 +18,12 @@ export interface Tally {
   readonly reason: string;
   /** A rule, the name of a form, or null for a tolerance. */
   readonly rule: SelectionRule | string | null;
-  /** null for whole lines. */
+  /** The column's name; null for whole lines. */
   readonly column: string | null;
-  /** The index in the actual list of the row with the furthest float, or else of any of these rows. */
+  /**
+   * The actual list's index of the row with the largest float distance, or else of any of these
+   * rows.
+   */
   row: number;
   count: number;
   floats: number;
@@ -28,8 +31,9 @@ export interface Tally {
 }
 
 /**
- * A fast path for long logs and tables. It walks two lists in step from both ends, while their rows differ only in ways that the
- * options allow. Those rows are only counted: not hashed, paired or located. Any doubtful row is left to the differ.
+ * A fast path for long logs and tables. It walks two lists in step from both ends, while their rows
+ * differ only in ways that the options allow. Those rows are only counted: not hashed, paired or
+ * located. Any doubtful row is left to the differ.
  */
 export class IgnoredEnds {
   private readonly lists: TwoLists;
@@ -56,7 +60,10 @@ export class IgnoredEnds {
     this.values = values;
   }
 
-  /** The lists without their ends, and what differs there; null unless that is more than `blockSize` differences. */
+  /**
+   * Trims the rows with only ignored differences from both ends, and tallies them. Returns null
+   * unless there are more than `blockSize` such differences.
+   */
   *cut(
     blockSize: number,
     counter: YieldCounter,
@@ -79,7 +86,10 @@ export class IgnoredEnds {
     return { lists: [cut(expected), cut(actual)], tallies };
   }
 
-  /** Returns the number of skipped rows. The last block that agrees isn't skipped: it helps the pairing to find a key. */
+  /**
+   * Skips whole blocks of rows while `take` accepts them, and returns the number of rows skipped.
+   * Keeps the last accepted block, which helps the pairing to find a key.
+   */
   private *skipBlocks(
     take: (i: number) => boolean,
     rows: number,
@@ -99,7 +109,7 @@ export class IgnoredEnds {
     return blocks.length * blockSize;
   }
 
-  /** Counts the differences of two rows. Returns false if one may matter. */
+  /** Tallies the differences of two rows. Returns false if any might not be ignored. */
   private takeRow(i: number, j: number): boolean {
     const { expected, actual, lists } = this;
     const expectedNode = elementAt(lists[0], i);
@@ -140,7 +150,10 @@ export class IgnoredEnds {
     return true;
   }
 
-  /** null unless the cells differ in floats within the tolerance, and in nothing else. */
+  /**
+   * Returns the float distances of two cells; null unless all are within the tolerance and nothing
+   * else differs.
+   */
   private toleratedDistances(expectedNode: number, actualNode: number): Distance[] | null {
     const { expected, actual, values } = this;
     const { tolerance } = this.selection;

@@ -39,7 +39,7 @@ export class Members {
       return count;
     }
     this.repeats ??= new DuplicateCounter(this.parts.length);
-    // This can't pause, so it reads no more names than it needs.
+    // Read names only up to `i`, because this method can't pause.
     while (this.repeats.size <= i) this.repeats.add(this.name(this.repeats.size));
     return this.repeats.before[i] as number;
   }
@@ -64,7 +64,10 @@ export class Members {
     return counted;
   }
 
-  /** Fast path of {@link partnersIn} for the usual case: small records with the same names in the same order. Otherwise null. */
+  /**
+   * Fast path of {@link partnersIn} for the usual case: small records with the same names in the
+   * same order. Otherwise null.
+   */
   partnersInPlace(others: Members): Int32Array | null {
     const { length } = this.parts;
     if (length > MAX_LINEAR_SEARCH || length !== others.parts.length) return null;
@@ -72,7 +75,10 @@ export class Members {
     return IDENTITY_PAIRINGS[length] as Int32Array;
   }
 
-  /** For each member, the index of the member of `others` with the same name, or -1. Duplicate names are paired in order. */
+  /**
+   * For each member, the index of the member of `others` with the same name, or -1. Duplicate names
+   * are paired in order.
+   */
   *partnersIn(others: Members, counter: YieldCounter): Work<Int32Array> {
     const [size, otherSize] = [this.parts.length, others.parts.length];
     const partners = new Int32Array(size);
@@ -127,7 +133,7 @@ export class Members {
   }
 }
 
-/** For the first `size` members of a record, how often the same name came before. */
+/** For each of a record's first `size` members, counts the earlier members with the same name. */
 class DuplicateCounter {
   size = 0;
   readonly before: Int32Array;

@@ -2,7 +2,7 @@ import type { Work, YieldCounter } from "../../base/work.ts";
 import { FULL_SCOPE, type SelectionScope } from "../selection.ts";
 import type { NumberType, Tree, ValueSink } from "../tree.ts";
 
-/** Hashes of nodes of at least this size are cached, because every enclosing list needs them again. */
+/** Nodes of at least this size have their hash cached, since every enclosing list needs it. */
 const MIN_CACHED_BYTES = 2048;
 /** Smaller nodes that are nested at least this deep go into a direct-mapped cache. */
 const [MIN_CACHED_DEPTH, CACHE_SLOTS] = [3, 4096];
@@ -12,9 +12,12 @@ export class Hash implements ValueSink {
   high = 0;
   low = 0;
   wantsNumbers = false;
-  /** Whether a float was seen, whose exact value the hash leaves out. */
+  /** Whether a float was seen. The hash doesn't include a float's exact value. */
   hasFloat = false;
-  /** Only key hashes include numbers. Others skip even integers: in text, 1 is within the tolerance of 1.0000001. */
+  /**
+   * Only key hashes include numbers passed to `number`. Other hashes skip even integers, because 1
+   * may be within the tolerance of 1.0000001.
+   */
   private readonly isKeyHash: boolean;
 
   constructor(isKeyHash = false) {
@@ -67,13 +70,12 @@ export class Hash implements ValueSink {
   }
 }
 
-/** A record or list that is being hashed. */
 interface StackFrame {
   readonly node: number;
   readonly isRecord: boolean;
   readonly parts: ArrayLike<number>;
   readonly scope: SelectionScope;
-  /** The part that is being hashed, and its name. */
+  /** The index and name of the child being hashed. */
   index: number;
   name: string;
   /** How many of its elements may be absent. */
@@ -84,12 +86,13 @@ interface StackFrame {
 
 type CachedHash = Pick<StackFrame, "node" | "scope" | "high" | "low">;
 
-/** Selects which direct members of a record are hashed. */
 export type MemberFilter = (name: string) => boolean;
 
-/** Hashes the compared parts of a node. Spellings, member order and floats with a tolerance don't affect the hash. */
+/**
+ * Hashes the compared parts of a node. Spellings, member order and floats with a tolerance don't
+ * affect the hash.
+ */
 export class NodeHashes {
-  /** The hash of the last node. */
   high = 0;
   low = 0;
   private readonly tree: Tree;
@@ -108,8 +111,8 @@ export class NodeHashes {
   }
 
   /**
-   * Starts hashing a node. Returns true if it is time to yield; the caller must then run {@link finish}. Most nodes are small, and a
-   * generator for each would be slow.
+   * Starts hashing a node. Returns true if it is time to yield; the caller must then run
+   * {@link finish}. This isn't a generator, because one per node would be slow.
    */
   begin(node: number, scope: SelectionScope, isCounted: MemberFilter | null = null): boolean {
     this.isCounted = isCounted;
@@ -123,7 +126,10 @@ export class NodeHashes {
     while (this.run());
   }
 
-  /** A loop, not a recursion: a tree may be deep. */
+  /**
+   * Hashes the open nodes until done, or returns true to yield. Iterative, because a tree may be
+   * deep.
+   */
   private run(): boolean {
     const { tree, open } = this;
     for (let top = open.at(-1); top !== undefined; top = open.at(-1)) {
@@ -142,7 +148,7 @@ export class NodeHashes {
         if (!this.enter(part, scope)) this.addPart(top);
       } else if (!top.isRecord && tree.about?.(part).mayDiffer !== undefined) top.optional++;
       else if (!top.isRecord) {
-        // An element that the selection leaves out still has its place.
+        // Hash a placeholder for an excluded element, so that it still takes up a position.
         this.setHash(1, 1);
         this.addPart(top);
       }
@@ -153,12 +159,15 @@ export class NodeHashes {
   private isLeftOut(node: number, scope: SelectionScope): boolean {
     const { tree } = this;
     const about = tree.about?.(node);
-    // A float within the tolerance of zero may be absent.
+    // Skip floats that are omitted when zero: within the tolerance, one file may lack them.
     if (this.hasTolerance && about?.isImplicit && tree.shape(node) === "value") return true;
     return ignoreReason(tree, node, scope) !== null || about?.isDefault === true;
   }
 
-  /** Pushes a record or list on the stack and returns true. For a value or a cached node, sets the hash and returns false. */
+  /**
+   * Pushes a record or list on the stack and returns true. For a value or a cached node, sets the
+   * hash and returns false.
+   */
   private enter(node: number, nodeScope: SelectionScope): boolean {
     const { tree, hash } = this;
     const shape = tree.shape(node);
@@ -196,7 +205,7 @@ export class NodeHashes {
     const { tree, open } = this;
     open.pop();
     this.setHash(avalanche(top.high + 2), avalanche(top.low));
-    // If all elements may be absent, so may their list.
+    // Leave the list out of its parent's hash if all its elements may be absent.
     if (top.optional > 0 && top.optional === top.parts.length) return;
     if (!this.isFiltered()) {
       const { high, low } = this;
@@ -222,7 +231,7 @@ export class NodeHashes {
     }
     const { hash } = this;
     hash.hashText(whole.name);
-    // A sum doesn't depend on the order.
+    // Add the members' hashes, so that their order doesn't matter.
     whole.high = (whole.high + avalanche(rotateLeft(hash.high) ^ this.high)) | 0;
     whole.low = (whole.low + avalanche(rotateLeft(hash.low) ^ this.low)) | 0;
   }
@@ -233,7 +242,10 @@ export class NodeHashes {
   }
 }
 
-/** Why a node may differ: "--ignore", "--only", or a reason from its tree. null if any part of it is compared. */
+/**
+ * Why a node may differ: "--ignore", "--only", or a reason from its tree. null if any part of it is
+ * compared.
+ */
 export function ignoreReason(
   tree: Tree,
   node: number,

@@ -3,13 +3,14 @@ import { enlarged, releaseLarge } from "../../base/memory.ts";
 /** Assigns consecutive numbers from 0 to 64-bit hashes, so that equal items get the same number. */
 export class Numbering {
   size = 0;
-  /** For each slot the number of an item, plus 1. */
+  /** The hash table. Each slot holds an item's number plus 1, or 0 if empty. */
   private slots = new Int32Array(64);
   private hashes = new Int32Array(128);
   private last = 0;
 
   numberOf(high: number, low: number): number {
-    // A second list mostly has the order of the first. Trying the next item saves a jump through a large table.
+    // Try the next number first: the second list is usually in the same order as the first, so this
+    // saves a lookup in a large table.
     const next = this.last + 1;
     const isNext =
       next < this.size &&
@@ -44,7 +45,7 @@ export class Numbering {
     const size = 2 * this.slots.length;
     releaseLarge(this.slots);
     this.slots = new Int32Array(size);
-    // At most three of four slots are used.
+    // Room for two words per item, at the maximum load factor of 3/4.
     const hashes = enlarged(this.hashes, (3 * size) >>> 1);
     this.hashes = hashes;
     const mask = this.slots.length - 1;

@@ -1,3 +1,14 @@
+/**
+ * Decides which elements of two lists correspond, so that one inserted element isn't reported as a
+ * change to every later one.
+ *
+ * If the format declares a key and its values are unique, that key decides. Otherwise, for records,
+ * the first few scalar members are tried as keys. A key that agrees at every index means that
+ * nothing has shifted, so the lists are paired by index. A unique key is used if it pairs more
+ * equal elements than the index does. Failing that, each element is reduced to a number by hashing
+ * its content, and pairing.ts aligns the two number sequences.
+ */
+
 import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { FULL_SCOPE, memberOf, type SelectionScope } from "../selection.ts";
@@ -7,23 +18,25 @@ import { Hash, ignoreReason, type MemberFilter } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
 import { isIncreasing, type Pairing, pairItems } from "./pairing.ts";
 
-/** Indexes count from the first of the {@link Elements}. */
+/** Indexes are relative to each {@link ListSlice}'s `from`. */
 export interface ListPairing extends Pairing {
-  /** The member that names the elements; null if their indexes do. */
+  /** The member that identifies the elements; null if they are identified by index. */
   readonly key: string | null;
   /** `partners` with -1 for the pairs whose order doesn't count. Absent if all count. */
   readonly ordered?: Int32Array;
 }
 
-/** Two lists with each element replaced by a number below `distinct`. Elements with equal hashes share a number. */
+/**
+ * Two lists with each element replaced by a number below `distinct`. Elements with equal hashes
+ * share a number.
+ */
 interface NumberedLists {
   readonly numbers: readonly [expected: Int32Array, actual: Int32Array];
   readonly distinct: number;
 }
 
-/** The maximum number of members tried as an element's key. */
 const MAX_KEYS = 4;
-/** This many elements are sampled to see which members ever agree, and which tell elements apart. */
+/** How many elements are sampled to see which members ever agree, and which are unique. */
 const SAMPLE_SIZE = 1000;
 
 export function pairByIndex([expected, actual]: TwoLists, key: string | null = null): ListPairing {
@@ -33,8 +46,8 @@ export function pairByIndex([expected, actual]: TwoLists, key: string | null = n
 }
 
 /**
- * Whether the first unmatched elements have keys that the other list lacks, so that "[id=7] is missing" is true. The pairing doesn't
- * know: it hasn't read the equal ends of the lists, or the ignored elements.
+ * Whether the other list really lacks the keys of the first unmatched elements, so that "[id=7] is
+ * missing" is true. The pairing can't tell, because it skips equal ends and ignored elements.
  */
 export function* areKeysAbsent(
   [expected, actual]: TwoLists,
@@ -71,7 +84,6 @@ export function* areKeysAbsent(
   );
 }
 
-/** Pairs the elements of two lists: by key, by content or by index. */
 export class ListPairer {
   private readonly lists: TwoLists;
   private readonly scope: SelectionScope;
@@ -140,7 +152,10 @@ export class ListPairer {
     return names.filter((name) => memberOf(actual.tree, elementAt(actual, 0), name) !== NO_NODE);
   }
 
-  /** Whether a member tells the first elements apart, and is the same in both lists at every index. This needs no large table. */
+  /**
+   * Whether member `name` is unique in the first elements, and equal in both lists at every index.
+   * A cheap check that needs no table of all keys.
+   */
   private *isKeyInPlace(name: string): Work<boolean> {
     const [expected, actual] = this.lists;
     if (expected.size !== actual.size) return false;
@@ -166,8 +181,8 @@ export class ListPairer {
   }
 
   /**
-   * Numbers the values of a candidate key; null if an element lacks it, if a list has a value twice, or if it is a float with a
-   * tolerance.
+   * Numbers the values of a candidate key. Returns null if an element lacks the key, a list has a
+   * duplicate, or the key is a float with a tolerance.
    */
   private *keysOf(name: string, mayHaveParts = false): Work<NumberedLists | null> {
     const [numbering, hash] = [new Numbering(), new Hash(true)];
@@ -194,12 +209,16 @@ export class ListPairer {
     return { numbers, distinct: numbering.size };
   }
 
-  /** Whether pairing by key matches more elements than pairing by index, which means that some were moved, inserted or removed. */
+  /**
+   * Whether pairing by key matches more elements than pairing by index, which means that some were
+   * moved, inserted or removed.
+   */
   private *isBetterThanByIndex(keys: NumberedLists, isCompared: boolean): Work<boolean> {
     const partners = partnersOf(keys);
     const i = partners.findIndex((j, at) => j >= 0 && j !== at);
     if (i < 0) return false;
-    // Elements with different keys never agree, so one shifted element that agrees is enough.
+    // Shortcut: one shifted pair that agrees is enough, because elements with different keys can't
+    // agree when paired by index.
     if (isCompared && !this.hasTolerance && (yield* this.areAlike(i, partners[i] as number, null)))
       return true;
     const [expected, actual] = (yield* this.numberByContent(true)).numbers;
@@ -208,7 +227,8 @@ export class ListPairer {
         sum + Number(expected[at] === actual[j]) - Number(expected[at] === actual[at]),
       0,
     );
-    // Hashes can't tell if the shifted elements have changed too, or if they only have numbers with a tolerance.
+    // Break a tie in favour of the key if the lengths differ or there is a tolerance. Hashes show
+    // no gain if the shifted elements also changed, or hold only tolerated numbers.
     const isLikely = isCompared && (expected.length !== actual.length || this.hasTolerance);
     return gain > 0 || (gain === 0 && isLikely);
   }
@@ -220,7 +240,7 @@ export class ListPairer {
     return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key };
   }
 
-  /** Pairs elements without a partner that follow the same element and differ only in their key. */
+  /** Pairs unmatched elements that come after the same pair and differ only in their key. */
   private *pairChangedKeys(partners: Int32Array, key: string): Work<void> {
     const isCounted = (name: string) => name !== key && (this.agreeing?.has(name) ?? true);
     const isFree = new Uint8Array(this.lists[1].size).fill(1);
@@ -235,7 +255,8 @@ export class ListPairer {
         const surplus = until - i - (end - j);
         const isSame = yield* this.areAlike(i, j, isCounted);
         if (isSame) partners[i] = j;
-        // Otherwise the side with more elements has lost or gained this one.
+        // After a mismatch, advance on the side that has more elements left, or on both if neither
+        // has.
         if (isSame || surplus >= 0) i++;
         if (isSame || surplus <= 0) j++;
       }
@@ -244,8 +265,8 @@ export class ListPairer {
   }
 
   /**
-   * Numbers the elements by content. If few records are equal, it hashes only the members that agree somewhere: one program may
-   * write extra members, or write some as text.
+   * Numbers the elements by content. If few records are equal, it hashes only the members that
+   * agree somewhere: one program may write extra members, or write some as text.
    */
   private *numberByContent(areRecords: boolean): Work<NumberedLists> {
     if (this.byContent !== null) return this.byContent;
@@ -306,7 +327,7 @@ export class ListPairer {
   }
 }
 
-/** For each expected item, the index of the actual item with the same number; -1 if there is none. */
+/** For each expected item, the index of the actual item with the same number, or -1. */
 function partnersOf({ numbers: [expected, actual], distinct }: NumberedLists): Int32Array {
   const places = new Int32Array(distinct).fill(-1);
   for (let j = 0; j < actual.length; j++) places[actual[j] as number] = j;
@@ -315,7 +336,7 @@ function partnersOf({ numbers: [expected, actual], distinct }: NumberedLists): I
   return partners;
 }
 
-/** Whether half of the shorter list is in the other. */
+/** Whether the lists share at least half as many elements as the shorter one has. */
 function haveMuchInCommon({ numbers: [expected, actual], distinct }: NumberedLists): boolean {
   const seen = new Uint8Array(distinct);
   for (const number of expected) seen[number] = 1;

@@ -17,29 +17,32 @@ export function mayBeAbsent(tree: Tree, node: number, scope: SelectionScope): bo
   return scope.leftOutBy?.path?.at(-1) !== ANY && !about?.mustBeThere;
 }
 
-/** The differ's callbacks for {@link pairSelected}. */
 export interface PairingTools {
   /** Finds the likeliest partners. */
   pair(lists: TwoLists): Work<ListPairing>;
-  /** Whether two elements agree in all that is compared; null if the budget for such trials is spent. */
+  /**
+   * Whether two elements agree in all that is compared; null if the budget for such trials is
+   * spent.
+   */
   agree(i: number, j: number): Work<boolean | null>;
   readonly counter: YieldCounter;
 }
 
-/** A list, and which of its elements the other file may lack. */
+/** A list with a flag for each optional element: one that the other file may lack. */
 interface MarkedList extends ListSlice {
   readonly isOptional: Uint8Array;
 }
 
-/** The work units for one element, which may involve formatting its key. */
 const UNITS_PER_ELEMENT = 8;
-/** The limits on optional elements tried as partners: in total, and consecutively. Beyond them, optional elements are left out. */
+/** Limits on trying optional elements as partners: how many in total, and how many in a row. */
 const [MAX_CHOICES, MAX_SKIPPED] = [10_000, 32];
 
 /**
- * Pairs two lists when rules select specific elements, as `line[level=debug]` does. The lists match if dropping some ignored
- * elements makes them agree. The likeliest pairing must not decide the verdict: it changes with each rule, and with the order of the
- * files.
+ * Pairs two lists when rules select specific elements, as `line[level=debug]` does.
+ *
+ * The lists match if dropping some ignored ("optional") elements makes them agree, so this searches
+ * for such a pairing. The usual best-guess pairing is only the fallback for reporting a mismatch.
+ * It can't decide the verdict, because it changes with each rule and with the order of the files.
  */
 export function* pairSelected(
   lists: TwoLists,
@@ -57,7 +60,7 @@ export function* pairSelected(
     const partners = yield* findMatchingPairing(expected, actual, scope, tools);
     if (partners !== null) pairing = { partners, isMoved: false, isGivenUp: false, key: null };
     else if (hasOptional && pairing.key === null && scope.isOnly) {
-      // `--only` may leave too few elements to show which member names them.
+      // Guess the key from the full lists, because `--only` may leave too few elements to show it.
       pairing = { ...pairing, key: (yield* tools.pair(lists)).key };
     }
     pairOptional(pairing.partners, expected, actual);
@@ -80,7 +83,6 @@ function* markOptional(
   return { ...list, isOptional };
 }
 
-/** The likeliest pairing of the lists without their optional elements. */
 function* pairRequired(
   expected: MarkedList,
   actual: MarkedList,
@@ -106,9 +108,9 @@ function withoutOptional(list: MarkedList) {
 }
 
 /**
- * Searches depth first for an order-preserving pairing in which every required element equals its partner; null if it finds none.
- * The first try leaves out all optional elements. But one may be needed: if the ignored `[1]` is lost, the next element takes its
- * index.
+ * Searches depth first for an order-preserving pairing in which every required element equals its
+ * partner; null if it finds none. It first tries without optional elements, but may need one: if
+ * the ignored `[1]` is lost, the next element takes that index and becomes optional.
  */
 function* findMatchingPairing(
   expected: MarkedList,
@@ -120,9 +122,10 @@ function* findMatchingPairing(
     const at = isOptional.indexOf(0, from);
     return at < 0 ? size : at;
   };
-  // Pairs to try, as three numbers each: both indexes, and the expected index of the pair before.
+  // The pairs to try, as triples: expected index, actual index, and the previous pair's expected
+  // index.
   const stack: number[] = [];
-  /** Adds the pairs that may follow a pair. Returns false if nothing has to follow. */
+  /** Pushes the pairs that may follow (i, j). Returns false if no required elements remain. */
   const extend = (i: number, j: number): boolean => {
     const [nextExpected, nextActual] = [nextRequired(expected, i + 1), nextRequired(actual, j + 1)];
     const [hasExpected, hasActual] = [nextExpected < expected.size, nextActual < actual.size];
@@ -136,7 +139,8 @@ function* findMatchingPairing(
   const isChosen = (list: MarkedList, i: number) =>
     !list.isOptional[i] || scopeAt(list, i, scope).isChosen;
   const partners = new Int32Array(expected.size).fill(-1);
-  // Only pairs with an optional element are choices, so only those are remembered.
+  // Pairs already tried. Only those with an optional element branch the search, so only those are
+  // stored.
   const tried = new Set<number>();
   if (!extend(-1, -1)) return partners;
   while (stack.length > 0) {
@@ -154,7 +158,10 @@ function* findMatchingPairing(
   return null;
 }
 
-/** Pairs the optional elements that follow the same pair, so that equal ones aren't reported as ignored differences. */
+/**
+ * Pairs the optional elements that follow the same pair, so that equal ones aren't reported as
+ * ignored differences.
+ */
 function pairOptional(partners: Int32Array, expected: MarkedList, actual: MarkedList): void {
   const isTaken = new Uint8Array(actual.size);
   for (const j of partners) if (j >= 0) isTaken[j] = 1;

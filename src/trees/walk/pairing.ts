@@ -1,27 +1,41 @@
+/**
+ * Aligns two sequences of numbers, in which equal items have equal numbers.
+ *
+ * After trimming the equal ends, it pairs equal items wherever they are. If more items moved than
+ * changed, the result is a reordering. Otherwise it looks for insertions and removals with Myers's
+ * algorithm. If there are too many, it splits the sequences at anchors (items that occur exactly
+ * once in each, as in patience diff) and searches between those. The edits are kept only if they at
+ * least halve the number of differences; otherwise items are paired by position.
+ */
+
 import { releaseLarge } from "../../base/memory.ts";
 import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { type Gap, searchEdits, trimEqualEnds } from "./edit_search.ts";
 
-/** Which items of two sequences belong together. */
 export interface Pairing {
-  /** For each expected item the index of its partner, or -1. Partners may differ: then an item was changed. */
+  /** For each expected item, its partner's index or -1. Unequal partners mean a changed item. */
   readonly partners: Int32Array;
-  /** Whether items are reordered. */
   readonly isMoved: boolean;
-  /** Whether too much differs to find all inserted and missing items. The rest is then paired by position. */
+  /**
+   * Whether too much differs to find all inserted and missing items. The rest is then paired by
+   * position.
+   */
   readonly isGivenUp: boolean;
 }
 
-/** Insertions and removals must halve the number of differences. Otherwise one wrong number among equal ones would look like two shifts. */
+/**
+ * Insertions and removals must halve the number of differences. Otherwise one wrong number among
+ * equal ones would look like two shifts.
+ */
 const MIN_SAVING_FACTOR = 2;
-/** The maximum edit distance searched: in a whole sequence, and between two anchors (items that each sequence has exactly once). */
+/** The maximum edit distance searched: in a whole sequence, and between two anchors. */
 const MAX_EDITS = 600;
 const MAX_EDITS_BETWEEN_ANCHORS = 60;
 
 /**
- * Pairs the items of two sequences. Equal items have equal numbers, below `distinct`. Unless `mayDiffer` is set, a reordering is
- * only detected if no item has changed. The time is proportional to the sequences.
+ * Pairs the items of two sequences, which are numbers below `distinct`. Unless `mayDiffer` is set,
+ * a reordering is only detected if no item has changed. Takes roughly linear time.
  */
 export function* pairItems(
   expected: Int32Array,
@@ -38,7 +52,7 @@ export function* pairItems(
   });
   const [size, otherSize] = [whole.until - whole.from, whole.end - whole.start];
   if (size === 0 || otherSize === 0) return pairByPosition(expected, actual, whole);
-  // Each step looks at every item once or twice.
+  // The work units of each pass below, which visits every item once or twice.
   const units = (size + otherSize) >>> 4;
   if (counter.shouldYieldAfter(units)) yield;
   const same = pairEqualItems(expected, actual, whole, distinct);
@@ -65,7 +79,6 @@ export function* pairItems(
   return pairByPosition(expected, actual, whole);
 }
 
-/** Searches for edits between the items that both sequences have exactly once. */
 function* searchBetweenAnchors(
   expected: Int32Array,
   actual: Int32Array,
@@ -82,7 +95,7 @@ function* searchBetweenAnchors(
         ? [anchors[at] as number, anchors[at + 1] as number]
         : [whole.until, whole.end];
     const gap = trimEqualEnds(expected, actual, { from, until, start, end });
-    // Most gaps are empty, or one changed item.
+    // Skip the search for the usual gap, which is empty or one changed item.
     const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
     const edits = isSmall ? null : searchEdits(expected, actual, gap, MAX_EDITS_BETWEEN_ANCHORS);
     if (edits === null) builder.add(gap);
@@ -93,7 +106,10 @@ function* searchBetweenAnchors(
   releaseLarge(anchors);
 }
 
-/** Finds the items that each sequence has exactly once, in the same order. Returns their indexes interleaved: expected, actual, …. */
+/**
+ * Finds the items that each sequence has exactly once, in the same order. Returns their indexes
+ * interleaved: expected, actual, ….
+ */
 function anchorsIn(
   expected: Int32Array,
   actual: Int32Array,
@@ -126,7 +142,10 @@ function anchorsIn(
   return anchors;
 }
 
-/** For each expected item in `gap`, the index of an equal actual item, or -1. Duplicates are paired in order. */
+/**
+ * For each expected item in `gap`, the index of an equal actual item, or -1. Duplicates are paired
+ * in order.
+ */
 export function pairEqualItems(
   expected: Int32Array,
   actual: Int32Array,
@@ -151,7 +170,10 @@ export function pairEqualItems(
 
 /** The indexes of a longest increasing subsequence. Skips negative numbers. */
 function longestIncreasingSubsequence(numbers: Int32Array): Int32Array {
-  /** `ends[n]` is the index of the lowest number that ends a subsequence of length n + 1. `before` links each index to its predecessor. */
+  /**
+   * `ends[n]` is the index of the lowest number that ends a subsequence of length n + 1. `before`
+   * links each index to its predecessor.
+   */
   const ends = new Int32Array(numbers.length);
   const before = new Int32Array(numbers.length);
   let length = 0;
@@ -189,7 +211,7 @@ function pairMovedItems(
   return { partners, isMoved: true, isGivenUp: false };
 }
 
-/** The fewest actual items without which the pairing preserves the order, as ascending indexes. */
+/** The sorted indexes of the fewest actual items whose removal leaves the pairing in order. */
 export function movedItems(partners: Int32Array): Int32Array {
   const moved = partners.slice();
   for (const i of longestIncreasingSubsequence(partners)) moved[i] = -1;
@@ -209,15 +231,14 @@ export function isIncreasing(partners: Int32Array): boolean {
 }
 
 /**
- * Builds a pairing from gaps: it pairs the items between gaps, and by position within each. Gaps aren't stored, as there may be
- * millions.
+ * Builds a pairing from gaps, by pairing items in order both between and within them. Gaps aren't
+ * stored, as there may be millions.
  */
 class PairingBuilder {
   /** The sum of each gap's longer side, in items. */
   cost = 0;
   private readonly partners: Int32Array;
   private readonly otherSize: number;
-  /** Where the last gap ends. */
   private until = 0;
   private end = 0;
 
@@ -226,7 +247,7 @@ class PairingBuilder {
     this.otherSize = actual.length;
   }
 
-  /** Gaps must come in their order. */
+  /** Gaps must be added in ascending order. */
   add({ from, until, start, end }: Gap): void {
     this.pair(this.until, this.end, from - this.until);
     this.pair(from, start, Math.min(until - from, end - start));

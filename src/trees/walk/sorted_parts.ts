@@ -7,7 +7,9 @@ type SortRule = (a: string, b: string) => boolean;
 
 /** How many parts are read on each side of the first moved one. */
 const MAX_NEIGHBOURS = 100;
-/** Fewer keys are often sorted by length or backwards by chance. */
+/**
+ * The minimum for trying ALL_RULES. Fewer keys are often sorted by length or in reverse by chance.
+ */
 const MIN_KEYS_FOR_RARE_RULES = 5;
 
 /** The primary sort key of glibc's locales, which ignores case, accents and punctuation. */
@@ -39,7 +41,10 @@ const ALL_RULES: readonly SortRule[] = [
   ),
 ];
 
-/** Whether the parts around index `moved` follow a usual rule of sorting: members by name, elements by their `key` or their text. */
+/**
+ * Whether the parts around index `moved` are in a common sort order: members by name, elements by
+ * `key` or by their text.
+ */
 export function looksSorted(
   tree: Tree,
   whole: number,
@@ -48,7 +53,7 @@ export function looksSorted(
   key: string | null,
 ): boolean {
   const isRecord = tree.shape(whole) === "record";
-  // Some rule fits nearly any two elements.
+  // Two elements prove nothing, because almost any two fit some rule.
   if (!isRecord && parts.length <= 2) return false;
   const keyOf = (part: number): string => {
     if (isRecord) return tree.name(part);

@@ -1,7 +1,5 @@
 import type { Span, Tree } from "../tree.ts";
 
-/** Where nodes and the gaps between them lie in a file, and whether they were read to their ends. */
-
 /** Whether a limit may have kept some parts of a node from being read. */
 export function isCutShort(tree: Tree, node: number): boolean {
   return tree.parseError?.isLimit === true && reachesParseError(tree, node);
@@ -26,7 +24,10 @@ export function leadOf(tree: Tree, part: number): number {
   return tree.lead?.(part) ?? tree.start(part);
 }
 
-/** The offset at which a further part would begin; null if the node reaches a parse error, since its end is then unknown. */
+/**
+ * The offset at which a further part would begin; null if the node reaches a parse error, since its
+ * end is then unknown.
+ */
 export function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
   if (reachesParseError(tree, whole)) return null;
   const last = parts[parts.length - 1];

@@ -1,6 +1,6 @@
 import type { Path, PathStep } from "../path.ts";
 
-/** The number of paired elements in a list, and whether the actual list has others too. */
+/** The number of elements that both lists have, and whether the actual list has extra ones. */
 export interface ListSize {
   readonly elements: number;
   readonly hasAdded: boolean;
@@ -10,10 +10,9 @@ export interface ListSize {
 export class PathPattern {
   readonly listSize: ListSize | null;
   private readonly isInList: boolean;
-  /** Created on demand, because most patterns have no members. */
   private parts: Map<string, PathPattern> | null = null;
   private elements: PathPattern | null = null;
-  /** The groups of differences at these paths, which the differ's collector maintains. */
+  /** The difference groups at these paths, maintained by `FindingCollector`. */
   groups: Map<string, unknown> | null = null;
 
   constructor(listSize: ListSize | null = null, isInList = false) {
@@ -47,12 +46,12 @@ export interface TreePosition {
   readonly above: TreePosition | null;
   readonly depth: number;
   readonly isElement: boolean;
-  /** The expected and the actual node; NONE if that file lacks it. */
+  /** NO_NODE for a file that lacks the node. */
   readonly expectedNode: number;
   readonly actualNode: number;
-  /** The member that names this element, if there is one. */
+  /** The member that identifies this element, if any. */
   readonly key: string | null;
-  /** Whether it is an element of a list that is longer than `maxPaired`. */
+  /** Whether this is an element of a list longer than `maxPaired`. */
   readonly isTooLong: boolean;
   step(): PathStep;
 }

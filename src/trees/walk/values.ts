@@ -4,13 +4,12 @@ import type { NumberType, Tree, ValueSink } from "../tree.ts";
 
 /** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
 const ESCAPE = 0xff;
-/** Marks the place of a number among the other units. */
+/** Stands in for a number in `units`. The number itself is stored in `numbers`. */
 const NUMBER_MARKER = -2;
 
-/** Records what a value writes to its sink, so that two values can be compared. */
 class ValueBuffer implements ValueSink {
   wantsNumbers = false;
-  /** How many entries of `numbers` and `types` belong to this value. Clearing the arrays would take longer than reading a short value. */
+  /** How many entries of `numbers` and `types` are in use. The arrays aren't cleared, for speed. */
   count = 0;
   readonly numbers: number[] = [];
   readonly types: NumberType[] = [];
@@ -40,7 +39,8 @@ class ValueBuffer implements ValueSink {
   addBytes(bytes: Uint8Array, start: number, end: number): void {
     for (let at = start; at < end; at++) {
       this.reserve(end - at);
-      // A value may have megabytes, and reading it can't pause, so plain bytes are copied without a call for each.
+      // Copy plain bytes inline rather than through `add`: a value may be megabytes long, and this
+      // can't pause.
       const { units } = this;
       let { size } = this;
       while (at < end && bytes[at] !== ESCAPE) units[size++] = bytes[at++] as number;
@@ -110,19 +110,24 @@ export class ValueComparer {
     return true;
   }
 
-  /** After {@link distances}: whether the spaces beside the numbers are equal, or only make up for a number's other width. */
+  /**
+   * Whether the spaces around the numbers are equal, or differ only to offset a number's width.
+   * Call {@link distances} first.
+   */
   arePaddedAlike(): boolean {
     return this.expectedBuffer.isPaddedLike(this.actualBuffer);
   }
 
-  /** How far a float is from zero. */
   distanceFromZero(tree: Tree, node: number): Distance {
     const { expectedBuffer: buffer } = this;
     buffer.read(tree, node, true);
     return distanceOf(buffer.numbers[0] as number, 0, buffer.types[0] as NumberType);
   }
 
-  /** The distances between the differing floats of two values; null if anything else differs, or if they have no floats. */
+  /**
+   * The distances between the differing floats of two values; null if anything else differs, or if
+   * they have no floats.
+   */
   distances(node: number, otherNode: number): Distance[] | null {
     const { expectedBuffer, actualBuffer } = this;
     expectedBuffer.read(this.expected, node, true);
