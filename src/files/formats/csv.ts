@@ -33,8 +33,8 @@ const RAGGED_ROW: NodeInfo = { mustBeThere: true, isAlwaysCompared: true };
 const CELL: NodeInfo = {};
 
 /**
- * CSV and TSV, as a list of rows indexed by line number. The header is a row too. A line with the wrong number of cells, such as a
- * title or a truncated last line, is a single value.
+ * CSV and TSV, as a list of rows indexed by line number. The header is a row too. A line with the
+ * wrong number of cells, such as a title or a truncated last line, is a single value.
  */
 export const CSV: Format = {
   *open([expectedBytes, actualBytes], options) {
@@ -47,7 +47,7 @@ export const CSV: Format = {
     if (!hasColumns && !isNamed && isTooWide(expectedBytes, expected)) {
       return { trees: null, selection, limit: `a table can have at most ${MAX_COLUMNS} columns` };
     }
-    // An excerpt from a file has no header.
+    // Don't parse an excerpt as a table, because it has no header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
     const ambiguous = [expected, actual].find((dialect) => dialect.fittingSeparators.length > 1);
     if (ambiguous) return { trees: null, selection, separators: ambiguous.fittingSeparators };
@@ -59,9 +59,11 @@ export const CSV: Format = {
       );
     const { columns } = isLikeExpected ? expected : actual;
     const names = [...expected.columns, ...columns];
-    // A column named `timestamps` wins over the mask, which would hide the times in all columns.
+    // `--ignore timestamps` means the column of that name if there is one, not the times in all
+    // columns.
     const masks = options.masks.filter((name) => !names.includes(name));
-    // Without options nothing hides the header, so a renamed column is reported there, not in every row.
+    // Without options the header is always compared, so report a renamed column there, not in every
+    // row.
     const areRowsAlike = selection.isEmpty
       ? !hasMovedColumn(expected.columns, columns)
       : haveSameColumns(expected, { ...actual, columns });
@@ -99,7 +101,10 @@ function isTooWide(bytes: Uint8Array, dialect: Dialect): boolean {
   return edges.length > 2 * MAX_COLUMNS;
 }
 
-/** A first row with numbers may be data, so columns get numbered names where the two first rows differ. */
+/**
+ * Uses numbered names such as `column2` where the two headers differ, if a header has numbers and
+ * so may be data.
+ */
 function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect] {
   const isDoubtful =
     (expected.hasNumbersInHeader || actual.hasNumbersInHeader) &&
@@ -115,7 +120,10 @@ function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect
   ];
 }
 
-/** Header detection is a guess, so `column2` also selects a named second column, if both files give it the same unique name. */
+/**
+ * Header detection is a guess, so `column2` also selects a named second column, if both files give
+ * it the same unique name.
+ */
 function resolveColumnNumber(step: PathStep, ...headers: (readonly string[])[]): PathStep {
   const columnName = "name" in step ? step.name : "key" in step ? step.key : "";
   const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === columnName) ?? -1;
@@ -126,7 +134,10 @@ function resolveColumnNumber(step: PathStep, ...headers: (readonly string[])[]):
   return "key" in step ? { ...step, key: name } : { name };
 }
 
-/** Converts a rule to a path in the table. A column is selected by its literal name, a row by `line[3]` or `[id=7]`. */
+/**
+ * Converts a rule to a path in the table. A column is selected by its literal name, a row by
+ * `line[3]` or `[id=7]`.
+ */
 function pathOf({ text, path }: SelectionRule, columns: readonly string[]): Path | null {
   if (columns.includes(text)) return [ANY, { name: text }];
   const [first, second] = path ?? [];
@@ -140,7 +151,7 @@ function shownPath(path: Path): Path {
 }
 
 interface TreeOptions extends Pick<ParseOptions, "masks" | "counter"> {
-  /** Whether rows with equal bytes have equal cells in both tables. The headers decide. */
+  /** Whether rows with equal bytes have equal cells in both tables, given their headers. */
   readonly areRowsAlike: boolean;
 }
 
@@ -166,13 +177,12 @@ interface Rows {
   /** The start offset of each row, followed by the file's length. */
   readonly starts: Int32Array;
   readonly lines: Int32Array;
-  /** The number of cells in each row. */
   readonly widths: Int32Array;
 }
 
 /**
- * Row `i` is node `-3 - i`. A cell's node is its row's offset plus its column index, which is unique because each separator takes a
- * byte.
+ * Row `i` is node `-3 - i`. A cell's node is its row's offset plus its column index, which is
+ * unique because each separator takes a byte.
  */
 class CsvTree implements Tree {
   readonly bytes: Uint8Array;
@@ -328,7 +338,7 @@ class CsvTree implements Tree {
     return [...new Set(forms)];
   }
 
-  /** Most cells have no quotes, and can be read in place. */
+  /** Whether the node is an unquoted cell, which can be read in place. */
   private isPlainCell(node: number): boolean {
     return node >= 0 && this.bytes[this.start(node)] !== QUOTE;
   }
@@ -343,7 +353,6 @@ class CsvTree implements Tree {
     return haveSameColumns(dialect, this.dialect) && new Set(columns).size === columns.length;
   }
 
-  /** The bytes of a cell, or of all cells of a row. */
   private cellsOf(node: number): Uint8Array[] {
     if (node >= 0) return [this.bytes.subarray(this.start(node), this.end(node))];
     this.read(-3 - node);
@@ -367,7 +376,7 @@ class CsvTree implements Tree {
     return this.edges[2 * this.columnOf(cell) + side] as number;
   }
 
-  /** Also reads the cell's row. */
+  /** Finds a cell's column index, and loads its row into `edges`. */
   private columnOf(cell: number): number {
     const { starts, lines } = this.rows;
     const { row } = this;

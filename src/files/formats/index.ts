@@ -4,20 +4,25 @@ import type { BinaryFormat } from "./binary/binary_format.ts";
 import type { Format } from "./format.ts";
 import { dialectOf } from "./lines/dialect.ts";
 
-/** A text format. Its reader gets UTF-8 without a byte order mark, and is loaded only for files that may match. */
+/**
+ * A text format. Its reader gets UTF-8 without a byte order mark, and is loaded only for files that
+ * may match.
+ */
 export interface FormatRow {
   /** The value for `--as`. */
   readonly name: string;
-  /** Whether the format is line-based. If so, masks such as `timestamps` and `pid=` apply, and the first divergence is a line. */
+  /**
+   * Whether the format is line-based. If so, masks such as `timestamps` and `pid=` apply, and the
+   * first divergence is a line.
+   */
   readonly hasLines: boolean;
-  /** The file extensions that indicate this format. */
   readonly extensions?: RegExp;
-  /** A cheap check of one file. If either file passes, the reader decides. */
+  /** A cheap check of one file. The parser is tried if either file passes. */
   mayBe(bytes: Uint8Array): boolean;
   load(): Promise<Format>;
 }
 
-/** Any text can be read as lines. */
+/** The fallback format: any text can be read as lines. */
 export const TEXT_ROW: FormatRow = {
   name: "text",
   hasLines: true,
@@ -25,7 +30,10 @@ export const TEXT_ROW: FormatRow = {
   load: () => import("./lines/lines.ts").then(({ LINES }) => LINES),
 };
 
-/** The first format that parses both texts is used. Formats that match a file extension are tried first. */
+/**
+ * The first format that parses both texts is used. Formats that match a file extension are tried
+ * first.
+ */
 export const FORMATS: readonly FormatRow[] = [
   {
     name: "json",
@@ -43,21 +51,23 @@ export const FORMATS: readonly FormatRow[] = [
   TEXT_ROW,
 ];
 
-/** A binary format. Patterns of bytes match the hex digits of a file's first bytes. */
+/** A binary format. `magic` and `trial` are matched against a file's first bytes in hex. */
 export interface BinaryRow {
   /** The value for `--as`. */
   readonly name: string;
   /** Bytes that hardly any other file begins with. */
   readonly magic?: RegExp;
-  /** The file extensions that indicate this format. */
   readonly extensions?: RegExp;
   /** Files that begin with these bytes get a trial parse. */
   readonly trial?: RegExp;
-  /** Ordinary texts may begin with its magic. */
+  /** Ordinary text may also begin with this format's magic. */
   readonly hasWeakMagic?: true;
-  /** Its files are text. */
+  /** Files in this format are text, as PEM is. */
   readonly isText?: true;
-  /** If the files have this format's magic, `--as` with another format applies to their unpacked content. */
+  /**
+   * If the files have this format's magic, `--as` with another format applies to their unpacked
+   * content.
+   */
   readonly isWrapper?: true;
   load(): Promise<BinaryFormat>;
 }
@@ -104,7 +114,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
   },
   {
     name: "pem",
-    // A line begins with "-----BEGIN ", but doesn't go on with "PGP". Only text comes before it.
+    // A line that begins with "-----BEGIN " but not "-----BEGIN PGP", with only text before it.
     magic: /^((0[9ad]|[^01].)*0a|efbbbf)?(2d){5}424547494e20(?!504750)/,
     isText: true,
     isWrapper: true,
@@ -128,7 +138,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
 /** The values for `--as`. `bytes` compares without a format. */
 export const FORMAT_NAMES = [...[...FORMATS, ...BINARY_FORMATS].map(({ name }) => name), "bytes"];
 
-/** Why a binary format was chosen: the `--as` option, magic bytes, the file name or a trial parse. */
+/** Why a binary format was chosen: `--as`, magic bytes, the file name or a trial parse. */
 export type DetectedBy = "option" | "magic" | "name" | "parsing";
 
 export interface FormatCandidate {
@@ -136,16 +146,18 @@ export interface FormatCandidate {
   readonly sign: DetectedBy;
 }
 
-/** The decoded contents of two files, and their possible formats. */
 export interface DetectedFormats {
   readonly contents: Contents;
   /** The possible text formats, in the order to try them. Each is checked lazily. */
   rows(): Generator<FormatRow>;
-  /** The possible binary formats, in the order to try them. These can apply to text too, as PEM does. */
+  /**
+   * The possible binary formats, in the order to try them. These can apply to text too, as PEM
+   * does.
+   */
   readonly binary: readonly FormatCandidate[];
 }
 
-/** Detects formats by `as` first, then by magic bytes, then by file names, and finally by content. */
+/** Detects formats from `as`, then magic bytes, then file names, and finally content. */
 export function detectFormats(
   files: readonly [Uint8Array, Uint8Array],
   { as, fileNames }: { readonly as?: string | undefined; readonly fileNames?: readonly string[] },
@@ -168,7 +180,6 @@ export function detectFormats(
   return { contents, rows, binary: candidatesFor(files, as, fileNames ?? [], areTexts) };
 }
 
-/** Whether any of the file names has an extension of this format. */
 export function matchesExtension(
   { extensions }: FormatRow | BinaryRow,
   fileNames: readonly string[],
@@ -207,7 +218,7 @@ function candidatesFor(
 /** The number of leading bytes searched for the start of JSON, which may follow a banner. */
 const HEAD_BYTES = 1 << 16;
 
-/** A line begins with an object or a list, or the file is one string or word. */
+/** Whether a line begins with `{` or `[`, or the file looks like a single string or word. */
 function mayBeJson(bytes: Uint8Array): boolean {
   const head = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES)).trim();
   return /^[ \t]*[[{]/m.test(head) || head.startsWith('"') || !/\s/.test(head);

@@ -3,29 +3,33 @@ import { ordinal } from "../../../trees/path.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
-/** Code shared by zip and tar. An archive is a record with the list of entries as its content, followed by its own metadata. */
+/**
+ * Code shared by zip and tar. An archive is a record with the list of entries as its content,
+ * followed by its own metadata.
+ */
 
 export const ARCHIVE: NodeType = { shape: "record", isScattered: true };
 const ENTRIES: NodeType = { shape: "list", key: "name", isUnordered: true, hasEntries: true };
 export const METADATA: NodeType = { isMetadata: true };
 export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 
-/** The cost of reading one entry in units of work: a reader pauses after 250 entries. */
+/** The cost of reading one entry in work units: a reader pauses after 250 entries. */
 export const UNITS_PER_ENTRY = 80;
 
-/** Adds the entries of one archive. */
 export class ArchiveBuilder {
   private readonly out: NodeTable;
   private readonly counts = new Map<string, number>();
 
-  /** Opens the archive and its list. */
   constructor(out: NodeTable) {
     this.out = out;
     out.open(ARCHIVE, 0);
     out.member(CONTENT).open(ENTRIES, 0);
   }
 
-  /** Opens an entry and returns its name. Duplicate names are numbered so that they pair in order: on extraction, the last one wins. */
+  /**
+   * Opens an entry and returns its name. Duplicate names are numbered so that they pair in order:
+   * on extraction, the last one wins.
+   */
   open(type: NodeType, start: number, name: Uint8Array, style = ""): string {
     const text = losslessText(name);
     const count = (this.counts.get(text) ?? 0) + 1;
@@ -37,13 +41,15 @@ export class ArchiveBuilder {
     return text;
   }
 
-  /** Adds a member unless its value is empty. The span is empty, because the bytes may be spread over several places. */
+  /**
+   * Adds a metadata member unless it is empty. It gets an empty span, because its bytes may be
+   * scattered.
+   */
   addMetadata(name: string, at: number, value: string | Uint8Array, type = METADATA): void {
     if (value.length > 0) this.out.member(name).value(type, at, at, value);
   }
 }
 
-/** Joins the phrases with commas, skipping false and empty ones. */
 export function joinPhrases(all: readonly (string | false)[]): string {
   return all.filter(Boolean).join(", ");
 }

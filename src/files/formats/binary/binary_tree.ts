@@ -20,7 +20,7 @@ import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import { NodeTable, TOP } from "./node_table.ts";
 import type { PackedFile, Value } from "./node_type.ts";
 
-/** Type tags, so that a literal, a text and a byte string never compare equal. */
+/** Type tags, so that a literal, a string and a byte string never compare equal. */
 const [LITERAL_TAG, TEXT_TAG, BYTES_TAG] = [-3, -4, -5];
 /** The approximate number of characters shown for a record or list. */
 const MAX_PREVIEW_LENGTH = 120;
@@ -29,7 +29,6 @@ export interface BinaryParseError extends ParseError {
   readonly isLimit: boolean;
 }
 
-/** A file's nodes, up to its end or its parse error. */
 export interface ParsedBinary {
   readonly table: NodeTable;
   readonly parseError: BinaryParseError | null;
@@ -57,18 +56,20 @@ export function toParseError(error: DecodeError, offset: number): BinaryParseErr
   return { offset, message: error.message, isLimit: error instanceof DecodeLimitError };
 }
 
-/** If every file has exactly one top-level value, that value is the root. Otherwise the root is the list of top-level values. */
+/**
+ * If every file has exactly one top-level value, that value is the root. Otherwise the root is the
+ * list of top-level values.
+ */
 export function treesOf(files: readonly ParsedBinary[]): BinaryTree[] {
   const isSingle = files.every(({ table }) => table.parts(TOP, 2).length === 1);
   return files.map((file) => new BinaryTree(file, isSingle ? TOP + 1 : TOP));
 }
 
-/** The tree of any binary format. */
 export class BinaryTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
   readonly parseError: BinaryParseError | null;
-  /** The parts and the style determine the bytes between parts. */
+  /** Gaps needn't be compared, because a node's parts and style determine them. */
   readonly hasFreeGaps = true;
   private readonly table: NodeTable;
 
@@ -112,7 +113,7 @@ export class BinaryTree implements Tree {
       : this.wholeText(key);
   }
 
-  /** A key with nothing cut off or rounded, because members are paired by this text. */
+  /** Formats a key without truncating or rounding, because members are paired by this text. */
   private wholeText(node: number): string {
     const { variant, isText, shape } = this.table.type(node);
     const before = variant === undefined ? "" : `${variant} `;
@@ -129,7 +130,7 @@ export class BinaryTree implements Tree {
     return before + (shape === "list" ? `[${parts.join(", ")}]` : `{${parts.join(", ")}}`);
   }
 
-  /** null unless the node is an embedded file. */
+  /** The embedded file at this node, or null. */
   packed(node: number): PackedFile | null {
     const value = this.table.valueOf(node);
     return isPacked(value) ? value : null;
@@ -187,7 +188,7 @@ export class BinaryTree implements Tree {
   }
 
   spelling(region: Region, expected: NodeSpan, actual: NodeSpan): readonly string[] {
-    // The style may be incomplete, because some of its bytes may come after the parse error.
+    // Report no spelling difference after a parse error: the style may depend on unread bytes.
     const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
     if (isPartlyRead && (this.parseError ?? actual.tree.parseError) !== null) return [];
     if (region !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
@@ -258,7 +259,7 @@ export class BinaryTree implements Tree {
   }
 }
 
-/** Always keeps the first phrase, which the others only qualify. */
+/** Removes the phrases that both styles share, except the first, which the others qualify. */
 function withoutCommonPhrases([a, b]: [string, string]): [string, string] {
   const without = (style: string, common: Set<string>) =>
     style
@@ -288,7 +289,8 @@ function exactText(value: number | bigint | string): string {
 
 function numberText(value: number | bigint | string): string {
   const text = Object.is(value, -0) ? "-0" : String(value);
-  // JavaScript pads a large float with zeros, which makes it look like a different integer.
+  // Print the exact digits. JavaScript pads a large float with zeros, which looks like a different
+  // integer.
   const isPadded = Number.isInteger(value) && !Number.isSafeInteger(value) && !text.includes("e");
   return isPadded ? String(BigInt(value)) : text;
 }

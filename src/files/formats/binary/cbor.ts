@@ -7,7 +7,10 @@ import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 
-/** CBOR (RFC 8949), and sequences of it (RFC 8742). A tag is a record with one member, such as `tag121`. */
+/**
+ * CBOR (RFC 8949), and sequences of it (RFC 8742). A tag is a record with one member, such as
+ * `tag121`.
+ */
 export const CBOR: BinaryFormat = {
   read(input, out) {
     do readItem(input, out);
@@ -16,11 +19,14 @@ export const CBOR: BinaryFormat = {
 };
 
 const [UNSIGNED, NEGATIVE, BYTES, TEXT, LIST, MAP, TAG, SIMPLE] = [0, 1, 2, 3, 4, 5, 6, 7];
-/** The low five bits of a first byte: the argument itself if below 24, or else its size. */
+/**
+ * Values of the initial byte's low five bits. Below 24 they are the argument; from 24 on they give
+ * its size.
+ */
 const [ONE_BYTE, EIGHT_BYTES, INDEFINITE] = [24, 27, 31];
 const BREAK = 0xff;
 const [BIGNUM, NEGATIVE_BIGNUM] = [2, 3];
-/** A longer bignum stays a tag with bytes: its digits would take quadratic time. */
+/** Longer bignums stay tagged bytes, because converting them to digits takes quadratic time. */
 const MAX_BIGNUM_BYTES = 512;
 const LITERALS = ["false", "true", "null", "undefined"];
 
@@ -31,7 +37,10 @@ const FLOATS: readonly NodeType[] = [
   { style: "float64", float: "f8" },
 ];
 
-/** Node types by first byte: one table for arguments in their shortest form, and one for longer forms. */
+/**
+ * Node types by first byte: one table for arguments in their shortest form, and one for longer
+ * forms.
+ */
 const TYPES = [true, false].map((isShortest) =>
   Array.from({ length: 256 }, (_, first) => typeOf(first >> 5, first & 31, isShortest)),
 );
@@ -53,7 +62,7 @@ function typeOf(major: number, info: number, isShortest: boolean): NodeType {
   return major === TEXT ? { style, isText: true } : { style };
 }
 
-/** The tag 55799 only says that CBOR follows, and leaves the value as it is (RFC 8949, 3.4.6). */
+/** Reads an item after any 55799 tags, which only mark the data as CBOR (RFC 8949, 3.4.6). */
 function readItem(input: Cursor, out: NodeTable): void {
   const { bytes, at: start } = input;
   let tags = 0;
@@ -121,7 +130,10 @@ function consumeBreak(input: Cursor): boolean {
   return isBreak;
 }
 
-/** Joins the chunks of an indefinite-length string. There may be millions, so no array is allocated per chunk. */
+/**
+ * Joins the chunks of an indefinite-length string. There may be millions, so no array is allocated
+ * per chunk.
+ */
 function readChunks(input: Cursor, major: number): Uint8Array {
   let [joined, size] = [new Uint8Array(16), 0];
   while (!consumeBreak(input)) {
@@ -136,7 +148,10 @@ function readChunks(input: Cursor, major: number): Uint8Array {
   return joined.subarray(0, size);
 }
 
-/** Reads a bignum as an ordinary integer. Returns false if the tag isn't a bignum, or its length is indefinite or too large. */
+/**
+ * Reads a bignum as an ordinary integer. Returns false if the tag isn't a bignum, or its length is
+ * indefinite or too large.
+ */
 function tryReadBignum(
   input: Cursor,
   out: NodeTable,

@@ -7,7 +7,7 @@ import { DecodeError } from "./decode_error.ts";
 export class Cursor {
   readonly bytes: Uint8Array;
   at: number;
-  /** Lower it to read a part whose length is known. */
+  /** The read limit. Lower it to read a nested value of known length. */
   end: number;
   private readonly view: DataView;
 
@@ -56,7 +56,7 @@ export class Cursor {
     return value;
   }
 
-  /** An integer of 1, 2, 4 or 8 bytes. It is a bigint only if a number can't hold it. */
+  /** Reads an integer of 1, 2, 4 or 8 bytes. Returns a bigint only beyond 2^53. */
   integer(size: number, isSigned: boolean, isLittleEndian = false): number | bigint {
     if (size === 8) {
       const value = this.view.getBigUint64(this.skip(8), isLittleEndian);

@@ -1,4 +1,7 @@
-/** The bytes don't fit the format, or exceed a limit. The message follows "can't be read from byte 12 on: ". */
+/**
+ * The bytes don't fit the format, or exceed a limit. The message follows "can't be read from byte
+ * 12 on: ".
+ */
 export class DecodeError extends Error {
   readonly offset: number;
 
@@ -8,5 +11,5 @@ export class DecodeError extends Error {
   }
 }
 
-/** The bytes may well be valid, but a limit was reached. */
+/** The bytes may be valid, but parsing hit a limit. */
 export class DecodeLimitError extends DecodeError {}

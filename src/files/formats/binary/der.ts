@@ -7,13 +7,14 @@ import { TYPE_NAMES, valueOfType } from "./der_values.ts";
 import type { NodeTable } from "./node_table.ts";
 
 /**
- * ASN.1 in DER, and in the other forms that BER allows (X.690). Nodes can't span the chunks of a constructed string, so if any file
- * has such a string, DER inside strings is left unparsed in all files.
+ * ASN.1 in DER, and in the other forms that BER allows (X.690). Nodes can't span the chunks of a
+ * constructed string, so if any file has such a string, DER inside strings is left unparsed in all
+ * files.
  */
 export const DER: BinaryFormat<boolean> = {
   prepare: (files) => files.some(hasChunkedString),
   read(input, out, hasChunks) {
-    // The dashes of PEM would be read as a tag and a length.
+    // Reject PEM, whose dashes would parse as a tag and a length.
     if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
       throw new DecodeError(0, "it looks like PEM");
     do readItem(input, out, !hasChunks);
@@ -30,12 +31,12 @@ const [FITTING_LENGTH, KNOWN_TAG] = [7, 3];
 
 interface Head {
   readonly start: number;
-  /** The number of a universal type that we know; otherwise -1. */
+  /** The tag number of a known universal type; otherwise -1. */
   readonly type: number;
   /** `INTEGER`, `[0]`. */
   readonly name: string;
   readonly isConstructed: boolean;
-  /** null if it is indefinite. */
+  /** The content's length in bytes; null if indefinite. */
   readonly size: number | null;
   /** How the length is written; empty for its shortest form. */
   readonly form: string;
@@ -80,7 +81,6 @@ function isChunked({ type, isConstructed }: Head): boolean {
   );
 }
 
-/** Scans all headers for a constructed (chunked) string. */
 function hasChunkedString(bytes: Uint8Array): boolean {
   try {
     for (const input = new Cursor(bytes); !input.isAtEnd; ) {
@@ -95,7 +95,7 @@ function hasChunkedString(bytes: Uint8Array): boolean {
   return false;
 }
 
-/** Two zeros end a value of indefinite length. */
+/** Consumes the two zero bytes that end an indefinite-length value, if they come next. */
 function consumeEndMarker(input: Cursor): boolean {
   const isEnd = input.bytes[input.at] === 0 && input.bytes[input.at + 1] === 0;
   if (isEnd) input.skip(2);
@@ -103,8 +103,8 @@ function consumeEndMarker(input: Cursor): boolean {
 }
 
 /**
- * DER inside a string (`isInString`) is only a guess, and the real value is the string's bytes. A different encoding or order
- * therefore counts as a different value there.
+ * Reads one value. DER inside a string (`isInString`) is only a guess and the real value is the
+ * string's bytes, so there a different encoding or order counts as a different value.
  */
 function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInString = false): void {
   const head = readHead(input);
@@ -135,7 +135,10 @@ function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInStrin
   out.value({ ...about, style, ...(isInString && { isVerbatim: true }) }, start, input.at, value);
 }
 
-/** A truncated value is read up to the end of the file, so that its intact parts can be compared. */
+/**
+ * Reads a constructed value's children. If it is truncated, reads up to the end of the file before
+ * throwing, so that the intact children can be compared.
+ */
 function readParts(input: Cursor, size: number | null, readPart: () => void): void {
   if (size === null) {
     while (!consumeEndMarker(input)) readPart();
@@ -151,10 +154,13 @@ function readParts(input: Cursor, size: number | null, readPart: () => void): vo
   input.end = end;
 }
 
-/** BER's constructed strings mostly have one level, and OpenSSL stops after five. */
+/** Constructed strings usually nest one level deep, and OpenSSL allows five. */
 const MAX_CHUNK_DEPTH = 8;
 
-/** Joins the chunks of a constructed string. Each chunk of a BIT STRING begins with the number of its unused bits. */
+/**
+ * Joins the chunks of a constructed string. Each chunk of a BIT STRING begins with the number of
+ * its unused bits.
+ */
 function readChunks(input: Cursor, whole: Head): Uint8Array {
   const isBits = whole.type === BIT_STRING;
   // Concatenate in batches: there may be millions of chunks, too many to keep a view of each.
@@ -181,7 +187,10 @@ function readChunks(input: Cursor, whole: Head): Uint8Array {
   return concatenated([...(isBits ? [Uint8Array.of(unused)] : []), ...blocks, ...chunks]);
 }
 
-/** The tags that DER inside a string usually begins with. A BIT STRING allows fewer, because an elliptic curve point begins with 4. */
+/**
+ * The tags that DER inside a string usually begins with. A BIT STRING allows fewer, because an
+ * elliptic curve point begins with 4.
+ */
 const TAGS_IN_BIT_STRING = [INTEGER, CONSTRUCTED | SEQUENCE];
 const TAGS_IN_OCTET_STRING = [
   ...TAGS_IN_BIT_STRING,
@@ -196,8 +205,8 @@ const TAGS_IN_OCTET_STRING = [
 ];
 
 /**
- * Reads a string that holds exactly one DER value, as keys and extensions do, as a one-element list. On failure it returns false and
- * the string stays bytes, so no byte is parsed twice.
+ * Reads a string that holds exactly one DER value, as keys and extensions do, as a one-element
+ * list. On failure it returns false and the string stays bytes, so no byte is parsed twice.
  */
 function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
   const skipped = head.type === BIT_STRING ? 1 : 0;

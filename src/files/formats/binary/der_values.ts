@@ -60,7 +60,10 @@ const READERS: Readonly<Record<string, (content: Uint8Array) => DecodedPrimitive
   UniversalString: (content) => wideText(content, 4),
 };
 
-/** `type` is -1 for a tag whose type only a schema knows. Content that can't be decoded stays bytes, labelled with the type's name. */
+/**
+ * Decodes a primitive value. `type` is -1 if only a schema could tell. Content that can't be
+ * decoded stays bytes, labelled with the type's name.
+ */
 export function valueOfType(type: number, name: string, content: Uint8Array): DecodedPrimitive {
   const read = READERS[name];
   if (read === undefined && name.endsWith("String")) return { value: content, isText: true };
@@ -93,7 +96,7 @@ function integer(content: Uint8Array, variant?: string): DecodedPrimitive | null
   return { value: digits.subarray(digits[0] === 0 ? 1 : 0), spelling, variant: name };
 }
 
-/** Converting a longer object identifier to digits would take quadratic time. */
+/** Longer OIDs stay bytes, because converting them to digits takes quadratic time. */
 const MAX_OID_BYTES = 256;
 
 function identifier(content: Uint8Array): DecodedPrimitive | null {
@@ -117,7 +120,10 @@ function identifier(content: Uint8Array): DecodedPrimitive | null {
 const TIME = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(?:(\d\d)(?:\.(\d+))?)?(Z|[+-]\d{4})?$/;
 const MAX_TIME_BYTES = 64;
 
-/** In a UTCTime, the years 50 to 99 are those before 2000 (RFC 5280, 4.1.2.5.1). */
+/**
+ * Decodes a GeneralizedTime, or with `isShort` a UTCTime, whose years 50 to 99 mean 19xx (RFC 5280,
+ * 4.1.2.5.1).
+ */
 function time(content: Uint8Array, isShort: boolean): DecodedPrimitive | null {
   if (content.length > MAX_TIME_BYTES) return null;
   const text = String.fromCharCode(...content);

@@ -5,13 +5,16 @@ import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
 
-/** gzip (RFC 1952) and zlib (RFC 1950): a header, and the content with its checksum, which the decoder checks. */
+/**
+ * gzip (RFC 1952) and zlib (RFC 1950): a header, and the content with its checksum, which the
+ * decoder checks.
+ */
 
 const RECORD: NodeType = { shape: "record" };
 const DEFLATE = 8;
 
 const [IS_TEXT, HAS_CHECKSUM, HAS_EXTRA, HAS_NAME, HAS_COMMENT, RESERVED] = [1, 2, 4, 8, 16, 0xe0];
-/** The OS codes of RFC 1952 that are still in use, plus the one that zlib writes on Apple's systems. */
+/** The OS codes of RFC 1952 that are still in use, plus the one that zlib writes on macOS. */
 const SYSTEMS: Readonly<Record<number, string>> = {
   0: "FAT",
   3: "Unix",
@@ -53,12 +56,11 @@ export const GZIP: BinaryFormat = {
     if (flags & HAS_CHECKSUM) input.skip(2);
     out.close(input.at);
     const method = GZIP_LEVELS[level] ?? `deflate with the extra flags ${level}`;
-    // The headers of later members, and zeros at the end, count as a part of the compressed data.
+    // Any later gzip members and trailing zeros count as compressed data.
     addContent(input, out, method, fileName, (inflate) => inflate(input.bytes, "gzip"));
   },
 };
 
-/** Reads a NUL-terminated string. */
 function readText(input: Cursor, out: NodeTable, name: string): string {
   const start = input.at;
   while (input.byte() !== 0);
@@ -67,7 +69,7 @@ function readText(input: Cursor, out: NodeTable, name: string): string {
   return new TextDecoder().decode(text);
 }
 
-/** The decoder needs the header too, so the content counts as scattered. */
+/** Adds the compressed content, marked as scattered because unpacking needs the header too. */
 function addContent(
   { at, end }: Cursor,
   out: NodeTable,
@@ -81,7 +83,7 @@ function addContent(
 
 const ZLIB_LEVELS = ["the fastest", "a fast", "the default", "the best"];
 const HAS_DICTIONARY = 0x20;
-/** Deflate with the largest window. */
+/** The usual first byte of zlib: deflate with the largest window. */
 const USUAL_METHOD = 0x78;
 
 export const ZLIB: BinaryFormat = {

@@ -4,12 +4,15 @@ import type { RunContext } from "../../../base/run_context.ts";
 import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import type { Inflate } from "./node_type.ts";
 
-/** Starting a decoder counts as this many bytes, so that empty files have a limit too. */
+/** Each file counts as this many extra bytes, which also limits the number of empty files. */
 const OVERHEAD_BYTES_PER_FILE = 4096;
-/** The base cost of a chunk in units of work. Empty blocks produce no bytes, but must lead to pauses too. */
+/** The base cost of a chunk in work units, so that even empty blocks lead to pauses. */
 const UNITS_PER_CHUNK = 1024;
 
-/** Creates the in-memory decompressor for one comparison. It limits the size of each file and of all files together. */
+/**
+ * Creates the in-memory decompressor for one comparison. It limits the size of each file and of all
+ * files together.
+ */
 export function inflaterFor(runContext: RunContext | undefined): Inflate {
   const max = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
   const maxTotal = runContext?.isServed

@@ -29,7 +29,10 @@ const TRAITS: Partial<Record<Family, NodeType>> = {
   array: { shape: "list" },
   map: { shape: "record" },
 };
-/** All shortest forms share one style, so that a different length doesn't count as a spelling difference. */
+/**
+ * All shortest forms share one style, so that a different length doesn't count as a spelling
+ * difference.
+ */
 const SHORTEST: Partial<Record<Family, NodeType>> = {
   array: { shape: "list", style: "an array in its shortest form" },
   map: { shape: "record", style: "a map in its shortest form" },

@@ -4,14 +4,17 @@ import { Pool } from "../../../base/pool.ts";
 import { DecodeLimitError } from "./decode_error.ts";
 import type { NodeType, Value } from "./node_type.ts";
 
-/** Row 0 holds the values at the top of the file. */
+/** The row that holds the file's top-level values. */
 export const TOP = 0;
 const TOP_TYPE: NodeType = { shape: "list" };
-/** The columns of a node. A file may have a node every few bytes, so a node is five integers rather than an object. */
+/**
+ * The columns of a node. A file may have a node every few bytes, so a node is five integers rather
+ * than an object.
+ */
 const [START, END, NAME, TYPE, CONTENT] = [0, 1, 2, 3, 4];
 /**
- * The NAME column holds the row of the node's key, IS_KEY, NO_NAME, or FIRST_NAME minus an index into `names`. A key node names the
- * next node, and doesn't count as a part.
+ * The NAME column holds the row of the node's key, IS_KEY, NO_NAME, or FIRST_NAME minus an index
+ * into `names`. A key node names the next node, and doesn't count as a part.
  */
 const [IS_KEY, NO_NAME, FIRST_NAME] = [-1, -2, -3];
 /**
@@ -27,8 +30,9 @@ const [HAS_PARTS, IN_PLACE, INTEGER, OTHER_VALUE] = [0, 1, 2, 3];
 export class NodeTable {
   readonly bytes: Uint8Array;
   /**
-   * A heuristic score, in bits, for how unlikely it is that a file of another format parses this far. The table scores features
-   * common to all formats. A reader adds its own, such as a length that fits exactly.
+   * A heuristic score, in bits, for how unlikely it is that a file of another format parses this
+   * far. The table scores features common to all formats. A reader adds its own, such as a length
+   * that fits exactly.
    */
   evidence = 0;
   private readonly maxNodes: number;
@@ -60,12 +64,16 @@ export class NodeTable {
     const row = this.size;
     this.nextName = IS_KEY;
     readKey(input, this);
-    // Only one random byte in eight begins a text, but nearly all real keys are texts.
+    // A string key is evidence: nearly all real keys are strings, but only 1 random byte in 8
+    // starts one.
     if (this.type(row).isText) this.evidence += 3;
     this.nextName = row;
   }
 
-  /** Extends the node that `read` adds back to `start`. The extra bytes only affect its style, to which `phrase` is appended. */
+  /**
+   * Extends the node that `read` adds back to `start`. The extra bytes only affect its style, to
+   * which `phrase` is appended.
+   */
   prefix(start: number, phrase: string, read: () => void): void {
     const row = this.size;
     read();
@@ -74,7 +82,7 @@ export class NodeTable {
     this.rows.set(row, START, start);
   }
 
-  /** Adds a value. Equal values with different bytes in their spans count as a spelling difference. */
+  /** Adds a value. Equal values with different bytes count as a spelling difference. */
   value(type: NodeType, start: number, end: number, value: Value): void {
     if (value instanceof Uint8Array) {
       const from = value.byteOffset - this.bytes.byteOffset;
@@ -90,7 +98,10 @@ export class NodeTable {
     else this.add(type, start, end, OTHER_VALUE, this.values.push(value) - 1);
   }
 
-  /** Adds a value that refers to the file's bytes from `from` to `end`. An array per text would take more memory than the file. */
+  /**
+   * Adds a value that refers to the file's bytes `from`..`end`. An array per string would take more
+   * memory than the file.
+   */
   valueInPlace(type: NodeType, start: number, from: number, end: number): void {
     if (type.isText) this.evidence += evidenceOfText(this.bytes, from, end);
     this.add(type, start, end, IN_PLACE, from);
@@ -104,7 +115,10 @@ export class NodeTable {
     this.opened.push(this.add(type, start, start, HAS_PARTS, this.size + 1));
   }
 
-  /** Ends a record or list. Pass `type` to replace the one given to {@link open}, if the style is only known at the end. */
+  /**
+   * Ends a record or list. Pass `type` to replace the one given to {@link open}, if the style is
+   * only known at the end.
+   */
   close(end: number, type?: NodeType): void {
     const row = this.opened.pop() as number;
     this.rows.set(row, END, end);
@@ -120,7 +134,7 @@ export class NodeTable {
     this.evidence = evidence;
   }
 
-  /** Returns a function that rolls back all nodes added after this call, for speculative parsing. */
+  /** For speculative parsing: returns a function that removes all nodes added from now on. */
   mark(): () => void {
     const { size, evidence, nextName, opened } = this;
     const depth = opened.length;
@@ -147,14 +161,14 @@ export class NodeTable {
     return this.rows.get(row, END);
   }
 
-  /** A name, or the row of a key. */
+  /** A member's name, or the row of its key node. */
   nameOf(row: number): string | number {
     const name = this.rows.get(row, NAME);
     if (name === NO_NAME) return "";
     return name > FIRST_NAME ? name : this.names.get(FIRST_NAME - name);
   }
 
-  /** null for a record or list. */
+  /** The node's value; null for a record or list. */
   valueOf(row: number): Value | null {
     const content = this.rows.get(row, CONTENT);
     switch (this.storageOf(row)) {
@@ -206,10 +220,13 @@ export class NodeTable {
   }
 }
 
-/** Only the start of a text counts as evidence, because any format could read a long text that another format wrote. */
+/**
+ * Only this many leading bytes of a string count as evidence, because any format could misread a
+ * long string that another wrote.
+ */
 const COUNTED_CHARACTERS = 8;
 
-/** Only three in eight random bytes are printable. Control characters count against a text. */
+/** Scores a string, rewarding printable bytes (3 in 8 at random) and penalising others. */
 function evidenceOfText(bytes: Uint8Array, start: number, end: number): number {
   const size = Math.min(end - start, COUNTED_CHARACTERS);
   let evidence = 0;

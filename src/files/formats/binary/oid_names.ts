@@ -1,4 +1,4 @@
-/** The object identifiers that certificates and keys usually have, by the names that OpenSSL takes. */
+/** OpenSSL's names for the object identifiers that are common in certificates and keys. */
 export const OID_NAMES: Readonly<Record<string, string>> = {
   "1.2.840.113549.1.1.1": "rsaEncryption",
   "1.2.840.113549.1.1.7": "rsaesOaep",

@@ -19,7 +19,7 @@ const USUAL_WIDTH = 64;
 /** PEM (RFC 7468): blocks of base64, mostly of DER, in any text. */
 export const PEM: BinaryFormat = {
   read({ bytes }, out) {
-    // One character for each byte.
+    // Decode as Latin-1, so that string indexes are byte offsets.
     const text = new TextDecoder("latin1").decode(bytes);
     let [at, begin] = [0, find(BEGIN, text, 0)];
     if (begin === null) throw new DecodeError(0, "no line begins with -----BEGIN");
@@ -40,14 +40,17 @@ function find(pattern: RegExp, text: string, from: number): RegExpExecArray | nu
   return pattern.exec(text);
 }
 
-/** Converts CRLF to LF, so that line ends are only a spelling difference. */
+/**
+ * Adds text as a member, with CRLF converted to LF so that line ends are only a spelling
+ * difference.
+ */
 function addText(out: NodeTable, name: string, start: number, end: number): void {
   const bytes = out.bytes.subarray(start, end);
   const text = bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
   if (start < end) out.member(name).value(METADATA_TEXT, start, end, text);
 }
 
-/** Returns where the block's last line ends. */
+/** Reads one block, and returns the offset after its last line. */
 function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number {
   const [line, label = ""] = begin;
   const after = begin.index + line.length;

@@ -15,7 +15,10 @@ import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./proto
 
 type PreparedSchema = GuessedSchema & { readonly maxNodes: number };
 
-/** The wire format of Protocol Buffers. Without a `declared` schema, one is guessed and fields are named by their numbers. */
+/**
+ * The wire format of Protocol Buffers. Without a `declared` schema, one is guessed and fields are
+ * named by their numbers.
+ */
 export function protobufFormat(declared?: Message): BinaryFormat<PreparedSchema> {
   return {
     prepare(files, maxNodes) {
@@ -37,7 +40,10 @@ export const PROTOBUF = protobufFormat();
 
 const UNPACKED: NodeType = { shape: "list", style: "an unpacked list", isImplicit: true };
 
-/** An "element" belongs to a list. An "explicit" record is one of several for the same field, so even a zero has an effect. */
+/**
+ * A record's role. An "element" belongs to a list. An "explicit" record is one of several for the
+ * same field, so even a zero has an effect.
+ */
 type Role = "member" | "element" | "explicit";
 
 class Reader {
@@ -104,7 +110,7 @@ class Reader {
     out.close(end, {
       ...UNPACKED,
       ...(packs.length > 0 && { style: packed }),
-      // Without a schema, the packed numbers may as well be a text or bytes.
+      // Without a schema, the packed numbers may as well be a string or bytes.
       ...(isDoubtful && {
         alternativeValue: payloads,
         ...(packs.length > 0 && { variant: packed }),
@@ -115,7 +121,7 @@ class Reader {
     });
   }
 
-  /** Returns the number of elements. */
+  /** Reads a packed list, and returns the number of elements. */
   private readPacked(field: ProtoField, { from: first, until: limit }: WireRecord): number {
     let count = 0;
     for (let from = first; from < limit; count++) {
@@ -143,14 +149,15 @@ class Reader {
     const value = field.words?.get(number as number) ?? number ?? wire.bytes.subarray(from, until);
     // An absent float is only known to be zero if there is a schema.
     const isImplicit = type.float && role === "member" && !field.isGuessed && field.isImplicit;
-    // Without its tag, a number has the same bytes in a packed list and in an unpacked one.
+    // Exclude a list element's tag from its span, so that packed and unpacked numbers have equal
+    // bytes.
     out.value(
       isImplicit ? { ...type, isImplicit } : type,
       role === "element" && number !== undefined ? from : start,
       end,
       value,
     );
-    // A run of equal bytes also parses as a list, so elements don't count as evidence.
+    // Take back the element's evidence, because any run of equal bytes also parses as a list.
     if (role === "element" && !type.isText && end - from > 1) out.evidence--;
   }
 
@@ -180,7 +187,8 @@ class Reader {
     const { kind, showsKind, doubt } = field;
     const padding = this.paddingOf(record);
     const isDefault = isEmpty && field.isImplicit;
-    // The standard extends the sign to 64 bits, but some encoders stop at 32.
+    // Note the size of a negative int32: the standard sign-extends it to 64 bits, but some encoders
+    // stop at 32.
     const isNegative = kind === PROTO_TYPES.int32 && (number as number) < 0;
     if (padding === "" && !isDefault && !isNegative && !showsKind && !doubt) return kind.type;
     const noun = isNegative ? `a negative int32 in ${record.until - record.from} bytes` : kind.noun;
@@ -198,7 +206,10 @@ class Reader {
     return hex(this.wire.bytes.subarray(from, until));
   }
 
-  /** Names the varints of a record that are longer than they need to be: " with its length padded to 4 bytes". */
+  /**
+   * Names the varints of a record that are longer than they need to be: " with its length padded to
+   * 4 bytes".
+   */
   private paddingOf({ tag, start, tagEnd, from, until, end }: WireRecord): string {
     const padded = (name: string, first: number, last: number) =>
       this.wire.isPadded(first, last) ? ` and its ${name} padded to ${last - first} bytes` : "";

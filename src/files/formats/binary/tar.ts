@@ -25,7 +25,10 @@ import { HardLinkTargets } from "./tar_links.ts";
 /** Most writers pad the file to a multiple of this size. */
 const RECORD = 20 * BLOCK;
 
-/** tar: V7, ustar, GNU and PAX. If all files are padded to whole records, the amount of padding isn't compared. */
+/**
+ * tar: V7, ustar, GNU and PAX. If all files are padded to whole records, the amount of padding
+ * isn't compared.
+ */
 export const TAR: BinaryFormat<boolean> = {
   prepare: (files) => files.every(({ length }) => length % RECORD === 0),
   *read(input, out, arePadded) {
@@ -116,7 +119,10 @@ function readEntry(
 const STORED = { style: "stored" };
 const LINKED = { style: "a hard link" };
 
-/** Each member has its own style, so that ignoring the member also ignores its encoding. */
+/**
+ * A member's value and style. Styles are per member, so that ignoring one also ignores its
+ * encoding.
+ */
 type StyledValue = readonly [value: string, style?: string];
 
 /** The name of each member, where the header has it, and how to read it. */
@@ -196,7 +202,10 @@ function ownerText(header: TarHeader, paxValues: readonly (string | undefined)[]
   return `${uid}:${gid}${user || group ? ` (${user}:${group})` : ""}`;
 }
 
-/** Before 1970, the fraction would count backwards, so such a time stays a number. */
+/**
+ * Formats a PAX time. A fractional time before 1970 stays raw, because its fraction counts
+ * backwards.
+ */
 function paxTime(text: string): string {
   const [, seconds, digits] = /^(\d{1,20}|-\d{1,20}$)(?:\.(\d{1,20}))?$/.exec(text) ?? [];
   return seconds === undefined ? `"${text}"` : timeText(BigInt(seconds), digits);

@@ -3,7 +3,10 @@ import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
 import { BLOCK, isAtEnd, readData, readTarHeader, type TarHeader } from "./tar_header.ts";
 
-/** The header types that extend the next header. GNU's long names are read as the equivalent PAX records. */
+/**
+ * The header types that extend the next header. GNU's long names are read as the equivalent PAX
+ * records.
+ */
 const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
   x: { kind: "a PAX header" },
   g: { kind: "a global PAX header" },
@@ -27,11 +30,9 @@ interface Extension {
   readonly style: string;
 }
 
-/** The header of an entry, with the extensions before it. */
 export class ExtendedHeader {
   readonly start: number;
   readonly header: TarHeader;
-  /** The keys of all records, in their order. */
   readonly keys: readonly string[];
   /** Whether the entry inherits a global header from an earlier entry. */
   readonly inherits: boolean;
@@ -39,7 +40,10 @@ export class ExtendedHeader {
   records: readonly PaxRecord[];
   private readonly extensions: Extension[];
 
-  /** A global header applies to all later entries, so each entry inherits the global headers of `previous`. */
+  /**
+   * A global header applies to all later entries, so each entry inherits the global headers of
+   * `previous`.
+   */
   constructor(input: Cursor, previous?: ExtendedHeader) {
     this.start = input.at;
     this.extensions = previous?.globals() ?? [];
@@ -61,7 +65,10 @@ export class ExtendedHeader {
     this.keys = this.records.map(({ key }) => key);
   }
 
-  /** The global headers to pass on. Large ones are only compared at their first entry: repeating them would take quadratic time. */
+  /**
+   * The global headers that the next entry inherits. Large ones aren't passed on, because repeating
+   * them would take quadratic time.
+   */
   private globals(): Extension[] {
     const globals = this.extensions.filter(({ header }) => header.type === "g");
     const size = globals.reduce((sum, { header }) => sum + BLOCK + Number(header.size), 0);
@@ -86,7 +93,10 @@ export class ExtendedHeader {
     return times;
   }
 
-  /** Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values that match `usual` aren't listed. */
+  /**
+   * Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values
+   * that match `usual` aren't listed.
+   */
   styleOf(isExtended: boolean, textOf: (header: TarHeader) => string, usual: RegExp): string {
     const texts = this.extensions.map(({ header }) => textOf(header));
     return joinPhrases([
@@ -95,7 +105,10 @@ export class ExtendedHeader {
     ]);
   }
 
-  /** An extension that holds only times belongs to the style of `time`, so that `--ignore time` covers it. */
+  /**
+   * Lists the extensions' styles for `owner`. Extensions that hold only times belong to `time`, so
+   * that `--ignore time` covers them.
+   */
   stylesOf(owner: "time" | "entry"): string[] {
     const hasOnlyTimes = ({ records }: Extension) =>
       records.length > 0 && records.every(({ key }) => IS_TIME.test(key));
@@ -126,7 +139,7 @@ function readExtension(input: Cursor, header: TarHeader): Extension {
     key === undefined ? keys.length > 0 && `the records ${keys.join(" ")}` : !hasEnd && "no NUL",
     padding,
   ]);
-  // One phrase, which a report shows whole or not at all.
+  // Replace the commas so that the style is one phrase, which a report shows or omits as a whole.
   return {
     header,
     records,
@@ -136,7 +149,10 @@ function readExtension(input: Cursor, header: TarHeader): Extension {
 
 const [EQUALS, LINE_FEED] = [0x3d, 0x0a];
 
-/** Each record is `LENGTH KEY=VALUE\n`, and its length counts all of it. `start` is where the data begins in the file. */
+/**
+ * Parses records of the form `LENGTH KEY=VALUE\n`, where LENGTH covers the whole record. `start` is
+ * the data's offset in the file.
+ */
 function paxRecords(data: Uint8Array, start: number, scope: string): PaxRecord[] {
   const records: PaxRecord[] = [];
   for (let at = 0; at < data.length; ) {

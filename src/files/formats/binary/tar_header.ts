@@ -4,7 +4,10 @@ import { joinPhrases } from "./archive.ts";
 import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
 
-/** Parses the blocks of a tar file (POSIX's pax, "ustar Interchange Format") into numbers and texts. tar.ts interprets them. */
+/**
+ * Parses the blocks of a tar file (POSIX's pax, "ustar Interchange Format") into numbers and
+ * strings. tar.ts interprets them.
+ */
 
 export const BLOCK = 512;
 const [USTAR, GNU] = ["7573746172003030", "7573746172202000"];
@@ -14,12 +17,15 @@ const FORMATS: Readonly<Record<string, string>> = {
   "0000000000000000": "V7 tar",
 };
 const [CHECKSUM_AT, SPACE] = [148, 0x20];
-/** In GNU sparse files: the offsets of the flag that says the map continues, in the header and in each further block. */
+/**
+ * In GNU sparse files: the offsets of the flag that says the map continues, in the header and in
+ * each further block.
+ */
 const [IS_EXTENDED_AT, BLOCK_IS_EXTENDED_AT] = [482, 504];
 
 export type TarHeader = ReturnType<typeof readTarHeader>;
 
-/** The result's `style` describes every detail of the block that the other members omit. */
+/** Parses a header block. `style` describes every detail that the other members omit. */
 export function readTarHeader(input: Cursor) {
   const start = input.at;
   const block = input.take(BLOCK);
@@ -42,7 +48,7 @@ export function readTarHeader(input: Cursor) {
   };
   const checksum = number("checksum", CHECKSUM_AT, 8, "0020");
   if (checksum !== sumOf(block)) {
-    // Old writers added signed bytes.
+    // Also accept a sum of signed bytes, which old writers used.
     if (checksum !== sumOf(new Int8Array(block)))
       throw new DecodeError(start, "the header's checksum is wrong");
     quirks.push("a signed checksum");
@@ -90,7 +96,7 @@ function readNumber(field: Uint8Array): { value: number | bigint; ending: string
   return { value: Number.parseInt(`0${digits}`, 8), ending: ending + padding };
 }
 
-/** The checksum counts its own bytes as spaces. */
+/** Computes the checksum, counting the checksum field itself as spaces. */
 function sumOf(block: Uint8Array | Int8Array): number {
   let sum = 0;
   for (let i = 0; i < BLOCK; i++) {

@@ -3,10 +3,16 @@ import { LIMITS } from "../../../base/limits.ts";
 import { DecodeLimitError } from "./decode_error.ts";
 import type { SharedContent } from "./node_type.ts";
 
-/** The contents of an archive's entries so far. A hard link has the content of the earlier entry that it names. */
+/**
+ * The contents of an archive's entries so far. A hard link has the content of the earlier entry
+ * that it names.
+ */
 export class HardLinkTargets {
   private readonly byName = new Map<string, SharedContent>();
-  /** A small archive may have thousands of links to one large file. */
+  /**
+   * Limits the bytes that links may repeat: a small archive may have thousands of links to one
+   * large file.
+   */
   private bytesLeft: number;
 
   constructor(archiveBytes: number) {
@@ -21,7 +27,7 @@ export class HardLinkTargets {
     return this.byName.get(name);
   }
 
-  /** Throws DecodeLimitError once the links have repeated too many bytes. */
+  /** Returns a link's content. Throws DecodeLimitError once `bytesLeft` runs out. */
   unpack({ bytes }: SharedContent): Uint8Array {
     this.bytesLeft -= bytes.length;
     if (this.bytesLeft < 0) throw new DecodeLimitError(0, "its hard links repeat too many bytes");

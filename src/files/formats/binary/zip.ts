@@ -27,7 +27,10 @@ import {
   type ZipHeader,
 } from "./zip_records.ts";
 
-/** zip, and with it jar, docx and the like. An entry has two headers: a local one before its content, and one in the central directory. */
+/**
+ * zip, and with it jar, docx and the like. An entry has two headers: a local one before its
+ * content, and one in the central directory.
+ */
 export const ZIP: BinaryFormat = {
   read(input, out) {
     const entries = new ArchiveBuilder(out);
@@ -54,7 +57,10 @@ const METHODS: Readonly<Record<number, string>> = {
 };
 const SYSTEMS: Readonly<Record<number, string>> = { 0: "FAT", 3: "Unix", 10: "NTFS", 19: "macOS" };
 
-/** Where the two headers of an entry are. Keeping all parsed headers takes too much memory, so each is read again when needed. */
+/**
+ * Where the two headers of an entry are. Keeping all parsed headers takes too much memory, so each
+ * is read again when needed.
+ */
 type HeaderOffsets = Pick<ZipHeader, "start" | "offset">;
 
 function* readByDirectory(
@@ -72,7 +78,7 @@ function* readByDirectory(
     listed.push({ start: header.start, offset: header.offset });
     if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
-  // Some writers let the count overflow.
+  // Also accept the count modulo 2^16, because some writers let it overflow.
   if (count !== listed.length && count !== listed.length % 0x10000) {
     throw new DecodeError(
       end,
@@ -84,7 +90,7 @@ function* readByDirectory(
     header === undefined ? start : shift + header.offset;
   for (const [i, place] of sorted.entries()) {
     const central = readZipHeader(new Cursor(bytes, place.start, end), CENTRAL);
-    // Entries that share their bytes could unpack to any size.
+    // Reject overlapping entries, which could unpack to any size.
     if (startOf(central) < input.at) throw new DecodeError(central.start, "two entries overlap");
     input.at = startOf(central);
     addEntry(input, out, entries, readZipHeader(input, LOCAL), central);
@@ -144,7 +150,10 @@ function findDescriptor({ bytes, at }: Cursor): Partial<ZipHeader> {
   throw new DecodeError(at, "can't find the end of an entry's data");
 }
 
-/** Leaves the entry open. Without a directory, `central` is the local header with the right sizes. */
+/**
+ * Adds an entry, which the caller must close. If there is no directory, `central` is the local
+ * header with corrected sizes.
+ */
 function addEntry(
   input: Cursor,
   out: NodeTable,
@@ -202,7 +211,7 @@ function addEntry(
   entries.addMetadata("comment", central.start + 32, central.comment, METADATA_TEXT);
 }
 
-/** With a data descriptor, a local header may have 0 for each of these. */
+/** The fields that a local header may leave as 0 if there is a data descriptor. */
 const DESCRIPTOR_FIELDS = ["checksum", "packedSize", "size"] as const;
 
 function describeLocalFields(local: ZipHeader): string {
@@ -215,7 +224,6 @@ function describeField(field: string): string {
   return field.replace("Size", " size");
 }
 
-/** Where the local header contradicts the directory. */
 function describeHeaderConflicts(local: ZipHeader, central: ZipHeader): string {
   const isLeftOut = (field: (typeof DESCRIPTOR_FIELDS)[number]) =>
     local.flags & HAS_DESCRIPTOR && !local[field];
@@ -232,7 +240,10 @@ function describeHeaderConflicts(local: ZipHeader, central: ZipHeader): string {
   ]);
 }
 
-/** Skips the data descriptor (checksum and sizes) after the content, and describes which of four forms it has. */
+/**
+ * Skips the data descriptor (checksum and sizes) after the content, and describes which of four
+ * forms it has.
+ */
 function readDescriptor(input: Cursor, { checksum, packedSize, size }: ZipHeader): string {
   const { bytes, at } = input;
   for (const skipped of hasNumbers(bytes, at, [DESCRIPTOR, 4]) ? [4, 0] : [0]) {

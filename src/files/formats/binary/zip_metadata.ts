@@ -3,14 +3,17 @@ import { joinPhrases, modeText, timeText, twoDigits } from "./archive.ts";
 import { Cursor } from "./cursor.ts";
 import { type ExtraField, ZIP64, type ZipHeader } from "./zip_records.ts";
 
-/** Describes a zip entry's metadata as text. Different bytes give different text. Info-ZIP's extrafld.txt defines the extra fields. */
+/**
+ * Describes a zip entry's metadata as text. Different bytes give different text. Info-ZIP's
+ * extrafld.txt defines the extra fields.
+ */
 
 const [NTFS, PKWARE_UNIX, TIMES, OLD_UNIX, UNIX_2, OWNER] = [
   0x000a, 0x000d, 0x5455, 0x5855, 0x7855, 0x7875,
 ];
 const ANDROID_PADDING = 0xd935;
 
-/** The member that an extra field belongs to. */
+/** Classifies an extra field by the entry member that reports it. */
 function topicOf({ id, data }: ExtraField): "time" | "owner" | "style" | "extra" {
   if (id === NTFS || id === TIMES || id === OLD_UNIX || id === PKWARE_UNIX) return "time";
   if (id === OWNER || id === UNIX_2) return "owner";
@@ -21,7 +24,10 @@ function topicOf({ id, data }: ExtraField): "time" | "owner" | "style" | "extra"
 /** The old Unix fields have two times, and then the owner. */
 const OLD_TIMES_BYTES = 8;
 
-/** Describes a header's metadata. `isShortened` limits a local header to the parts that the central directory usually repeats. */
+/**
+ * Describes a header's metadata. `isShortened` limits a local header to the parts that the central
+ * directory usually repeats.
+ */
 export function metadataOf(header: ZipHeader, isShortened = false) {
   const phrases = { time: [dosTime(header.time)], owner: [], extra: [], style: [] } as Record<
     ReturnType<typeof topicOf>,
@@ -65,7 +71,7 @@ function describeRawField({ id, data }: ExtraField): string {
   return `field ${idText(id)}${data.length > 0 ? ` = 0x${hex(data)}` : ""}`;
 }
 
-/** Local time, in steps of two seconds. */
+/** Formats a DOS timestamp, which is local time with a resolution of two seconds. */
 function dosTime(bits: number): string {
   const part = (from: number, size: number, factor = 1) =>
     twoDigits(factor * ((bits >>> from) & (2 ** size - 1)));
@@ -75,7 +81,10 @@ function dosTime(bits: number): string {
 
 const TIME_LABELS = ["modified", "accessed", "created"];
 
-/** Flags say which times follow. The directory has the same flags, but only the first time. */
+/**
+ * Formats an extended timestamp field. Its flags say which times follow, but the directory's copy
+ * has only the first.
+ */
 function unixTimes(data: Uint8Array): string {
   const [flags = 0] = data;
   const events = TIME_LABELS.filter((_, bit) => flags & (1 << bit));
@@ -103,7 +112,7 @@ function ntfsTimes(data: Uint8Array): string | null {
   return `NTFS ${joinPhrases(times)}`;
 }
 
-/** `1000:100`, if the field has its usual version and sizes. */
+/** Formats an owner field as `uid:gid`; null unless it has the usual version and sizes. */
 function ownerIds(data: Uint8Array): string | null {
   if (data.length !== 11 || data[0] !== 1 || data[1] !== 4 || data[6] !== 4) return null;
   return [2, 7].map((at) => new Cursor(data, at).uint(4, true)).join(":");
@@ -112,7 +121,10 @@ function ownerIds(data: Uint8Array): string | null {
 const FILE_TYPES: Readonly<Record<number, string>> = { 4: "directory", 8: "file", 10: "symlink" };
 const [READ_ONLY, IS_DIRECTORY, MAY_WRITE] = [0x01, 0x10, 0o200];
 
-/** Describes the external attributes. DOS attributes are omitted if the name and Unix mode imply them. */
+/**
+ * Describes the external attributes. DOS attributes are omitted if the name and Unix mode imply
+ * them.
+ */
 export function attributesOf({ mode, attributes, name }: ZipHeader) {
   const isDirectory = name.at(-1) === 0x2f;
   const bits = mode >> 12;

@@ -15,7 +15,10 @@ export interface ExtraField {
   readonly data: Uint8Array;
 }
 
-/** A local header, or an entry of the central directory. The members from `madeBy` on are 0 or empty in a local one. */
+/**
+ * A local header, or an entry of the central directory. The members from `madeBy` on are 0 or empty
+ * in a local one.
+ */
 export type ZipHeader = ReturnType<typeof readZipHeader>;
 
 export function readZipHeader(input: Cursor, signature: number) {
@@ -97,7 +100,6 @@ export function hasNumbers(
   });
 }
 
-/** The position of the central directory, and the contents of the end records. */
 export interface Directory {
   readonly start: number;
   readonly end: number;
@@ -109,7 +111,10 @@ export interface Directory {
   readonly style: string;
 }
 
-/** null if the file has no end record that fits. A comment or a stored archive may look like one. */
+/**
+ * Finds the central directory from the last valid end record, or returns null. A comment or a
+ * stored archive may contain false ones.
+ */
 export function findDirectory(bytes: Uint8Array): Directory | null {
   const last = bytes.length - END_BYTES;
   for (let at = last; at >= Math.max(0, last - 0xffff); at--) {
@@ -119,7 +124,10 @@ export function findDirectory(bytes: Uint8Array): Directory | null {
   return null;
 }
 
-/** The sizes of: this disk, the directory's disk, the entries on this disk, all entries, the directory's size, its offset. */
+/**
+ * The byte sizes of the end record's fields: this disk, the directory's disk, entries on this disk,
+ * total entries, directory size and directory offset.
+ */
 const END_FIELDS = [2, 2, 2, 2, 4, 4];
 
 function readEnd(bytes: Uint8Array, at: number): Directory | null {
@@ -140,7 +148,7 @@ function readEnd(bytes: Uint8Array, at: number): Directory | null {
     [disk, firstDisk].every((number) => number === 0) &&
     here === count &&
     (size === 0 || hasNumbers(bytes, start, [CENTRAL, 4])) &&
-    // Otherwise it is the end of an archive that is stored in this one.
+    // Reject a shifted record in a file that starts with an entry: it belongs to a nested archive.
     (shift === 0 || (shift > 0 && !hasNumbers(bytes, 0, [LOCAL, 4]))) &&
     numbers.every((value, i) => isAllOnes[i] || value === narrow[i]) &&
     (!isWide ||

@@ -4,7 +4,10 @@ import { BACKSLASH, CLOSE_ARRAY, CLOSE_OBJECT, isOpening, isSpace, QUOTE } from 
 const SPACE = 0x20;
 const isClosing = (byte = 0): boolean => byte === CLOSE_ARRAY || byte === CLOSE_OBJECT;
 
-/** Removes line breaks and indentation outside strings. A long value is truncated after the bytes that an excerpt at `from` needs. */
+/**
+ * Removes line breaks and indentation outside strings. A long value is truncated after the bytes
+ * that an excerpt at `from` needs.
+ */
 export function collapseJson(value: Uint8Array, from = 0): Uint8Array {
   if (!isOpening(value[0])) return value;
   const line = new Uint8Array(Math.min(value.length, from + 2 * MAX_EXCERPT_BYTES));

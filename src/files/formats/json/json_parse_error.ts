@@ -2,10 +2,9 @@ import { countLines, utf16Length } from "../../../base/text/input_text.ts";
 import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
 import { firstToken, type JsonScan } from "./json_scan.ts";
 
-/** The place at which a text stops being JSON. */
 export interface JsonParseError {
   readonly offset: number;
-  /** Where its line begins. */
+  /** The offset of the start of the error's line. */
   readonly start: number;
   /** Line and column count from 1. */
   readonly line: number;
@@ -14,7 +13,10 @@ export interface JsonParseError {
   readonly found: string | null;
   /** The previous token; null if there is none nearby. */
   readonly before: string | null;
-  /** `isBegun`: the file begins with `{` or `[`. `isLines`: a complete JSON document comes before the error. */
+  /**
+   * `isBegun`: the file begins with `{` or `[`. `isLines`: a complete JSON document comes before
+   * the error.
+   */
   readonly isBegun: boolean;
   readonly isLines: boolean;
 }
@@ -29,7 +31,6 @@ const CONTEXT_BYTES = 40;
 const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
 const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
 
-/** Describes the first parse error of a scanned file. */
 export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError {
   const first = firstToken(bytes);
   const { token: offset, text } = firstError ?? { token: first, text: first };

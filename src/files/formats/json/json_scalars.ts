@@ -33,14 +33,14 @@ export function isOpening(byte: number | undefined): boolean {
 }
 
 export function afterSpace(bytes: Uint8Array, from: number): number {
-  // Fast path: there is usually no white space, and entering a loop has a cost in V8.
+  // Fast path: there is usually no whitespace, and entering a loop has a cost in V8.
   if ((bytes[from] as number) > 0x20) return from;
   let at = from;
   while (at < bytes.length && isSpace(bytes[at] as number)) at++;
   return at;
 }
 
-/** The end of the string whose quote is at `start`; -1 if it has none. */
+/** The offset after the string that opens at `start`; -1 if it is unterminated. */
 export function afterString(bytes: Uint8Array, start: number): number {
   for (let at = start + 1; at < bytes.length; at++) {
     const byte = bytes[at];
@@ -50,7 +50,9 @@ export function afterString(bytes: Uint8Array, start: number): number {
   return -1;
 }
 
-/** The end of a number, `true`, `false`, `null`, `NaN` or `±Infinity`; -1 if none begins at `start`. */
+/**
+ * The end of a number, `true`, `false`, `null`, `NaN` or `±Infinity`; -1 if none begins at `start`.
+ */
 export function afterWord(bytes: Uint8Array, start: number): number {
   let at = start;
   while (at < bytes.length && KINDS[bytes[at] as number] === NUMERIC) at++;
@@ -67,7 +69,7 @@ function endsWord(bytes: Uint8Array, at: number): boolean {
   return at >= bytes.length || (KINDS[bytes[at] as number] as number) >= SPACE;
 }
 
-/** Writes the UTF-8 of a string without its escapes. `from` and `until` are inside its quotes. */
+/** Writes a string as UTF-8, with its escapes decoded. `from` and `until` exclude the quotes. */
 export function writeString(bytes: Uint8Array, from: number, until: number, into: ValueSink): void {
   let plain = from;
   for (let at = from; at < until; ) {
@@ -81,7 +83,7 @@ export function writeString(bytes: Uint8Array, from: number, until: number, into
   into.addBytes(bytes, plain, until);
 }
 
-/** Returns the end of the escape. */
+/** Writes one escaped character, and returns the offset after the escape. */
 function writeEscape(bytes: Uint8Array, start: number, into: ValueSink): number {
   const unit = unitAt(bytes, start);
   if (unit < 0) {
@@ -97,7 +99,7 @@ function writeEscape(bytes: Uint8Array, start: number, into: ValueSink): number 
   return start + (isPair ? 12 : 6);
 }
 
-/** The unit of UTF-16 that an escape such as `\u00e9` stands for; -1 if there is none. */
+/** Decodes an escape such as `\u00e9` to a UTF-16 code unit; -1 if there is none at `start`. */
 function unitAt(bytes: Uint8Array, start: number): number {
   if (bytes[start] !== BACKSLASH || bytes[start + 1] !== U) return -1;
   let unit = 0;
@@ -108,7 +110,8 @@ function unitAt(bytes: Uint8Array, start: number): number {
 }
 
 function writeCharacter(code: number, into: ValueSink): void {
-  // JSON allows control characters and unpaired surrogates only as escapes, so they must not equal any raw byte.
+  // JSON allows control characters and unpaired surrogates only as escapes, so they must not equal
+  // any raw byte.
   if (code < 0x20 || code >> 11 === 0x1b) into.add(0x100 + code);
   else if (code < 0x80) into.add(code);
   else {

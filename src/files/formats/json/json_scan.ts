@@ -17,13 +17,16 @@ import {
   QUOTE,
 } from "./json_scalars.ts";
 
-/** Values are nested at most this deep. */
+/** The scan fails if values are nested deeper than this. */
 const MAX_LEVELS = 10_000;
 /** Anything nested deeper is treated as a single value. */
 const TREE_LEVELS = LIMITS.nested_values;
 /** An object or array is cached if finding its parts again would scan at least this many bytes. */
 export const MIN_CACHED_BYTES = 2048;
-/** In this many top levels, every long object or array is cached, so that the other file's scan can resume there. */
+/**
+ * In this many top levels, every long object or array is cached, so that the other file's scan can
+ * resume there.
+ */
 const TOP_LEVELS = 8;
 /** How many bytes are scanned between two chances to pause. */
 const CHUNK_BYTES = 16 * 1024;
@@ -33,24 +36,28 @@ const VALID_WORD = /^(true|false|null|NaN|-?Infinity|-?\d+(\.\d+)?([eE][-+]?\d+)
 const LINE_FEED = 0x0a;
 const [INVALID_JSON, PAUSED] = [-1, -2] as const;
 
-/** How many of a file's documents may be scalars: half, all but one, or all. "most" allows a lone string too. */
+/**
+ * How many of a file's documents may be scalars: half, all but one, or all. "most" also allows a
+ * lone string.
+ */
 export type AllowedScalars = "half" | "most" | "all";
 
-/** A long object or array. */
 export interface CachedValue {
   readonly end: number;
-  /** Where its values begin. */
+  /** The start offsets of its children. */
   readonly parts: Int32Array;
 }
 
 /**
- * One pass over a file of JSON, which builds no values: a file may have millions. It checks the structure: one or more
- * documents, without comments or trailing commas. Malformed scalars are compared as they are written. Beyond the standard, it accepts:
- * - a byte order mark, and a form feed or vertical tab as white space;
+ * One pass over a file of JSON, which builds no values: a file may have millions. It checks the
+ * structure: one or more documents, without comments or trailing commas. Malformed scalars are
+ * compared as they are written. Beyond the standard, it accepts:
+ * - a byte order mark, and a form feed or vertical tab as whitespace;
  * - a name that occurs twice;
  * - in strings, any escape, raw control characters, and bytes that aren't UTF-8;
  * - as a number, up to 4096 digits and `+ - . e E` in any order; `NaN`, `Infinity` and `-Infinity`;
- * - lines of text among lines of JSON, such as a banner or a last line that was cut off, if they aren't the majority.
+ * - lines of text among lines of JSON, such as a banner or a last line that was cut off, if they
+ *   aren't the majority.
  */
 export class JsonScan {
   readonly bytes: Uint8Array;
@@ -58,18 +65,23 @@ export class JsonScan {
   texts: Int32Array = new Int32Array(0);
   /** Maps the start of each plain text line to its end. */
   readonly textLines = new Map<number, number>();
-  /** How many documents are scalars. */
   scalars = 0;
   readonly cache = new Map<number, CachedValue>();
-  /** The starts of objects and arrays that are nested so deeply that they count as single values. */
+  /** The starts of objects and arrays nested so deeply that they count as single values. */
   readonly deep = new Set<number>();
-  /** The offsets of the first invalid token and of the document that contains it; null if the whole file is JSON. */
+  /**
+   * The offsets of the first invalid token and of the document that contains it; null if the whole
+   * file is JSON.
+   */
   firstError: { readonly token: number; readonly text: number } | null = null;
   isTooDeep = false;
   /** A stack of offsets: the documents so far, then the parts of each open value. */
   private starts = new Int32Array(64);
   private count = 0;
-  /** For each open value: its start, the index of its first part in `starts`, and how many of its bytes are in cached values. */
+  /**
+   * For each open value: its start, the index of its first part in `starts`, and how many of its
+   * bytes are in cached values.
+   */
   private open = new Int32Array(3 * 16);
   private depth = 0;
   /** The offset at which to resume, or that of the invalid token. */
@@ -79,7 +91,7 @@ export class JsonScan {
     this.bytes = bytes;
   }
 
-  /** Scans a file. The prefix that it shares with `twin`, the other file's scan, isn't read again. */
+  /** Scans a file, skipping the prefix that it shares with `twin`, the other file's scan. */
   static *of(
     bytes: Uint8Array,
     allowed: AllowedScalars,
@@ -95,7 +107,10 @@ export class JsonScan {
     return scan;
   }
 
-  /** Copies the results of `twin` for the files' common prefix. Returns the start of the value at which to resume. */
+  /**
+   * Copies the results of `twin` for the files' common prefix. Returns the start of the value at
+   * which to resume.
+   */
   private reusePrefix(twin: JsonScan): number {
     const equal = firstDifference(this.bytes, twin.bytes);
     let [parts, start] = [twin.texts, firstToken(this.bytes)];
@@ -125,7 +140,10 @@ export class JsonScan {
     return start === undefined ? null : { token: start, text: start };
   }
 
-  /** How far the lines of text outnumber the documents. Scalars count as text, unless nothing speaks against JSON. */
+  /**
+   * By how many the text lines outnumber the JSON documents. Scalars count as text if there are
+   * other text lines, or if `allowed` is "half".
+   */
   private excessOfText(allowed: AllowedScalars): number {
     const { size } = this.textLines;
     return 2 * (size === 0 && allowed !== "half" ? 0 : size + this.scalars) - this.count;
@@ -137,7 +155,8 @@ export class JsonScan {
       // After reusing the other file's scan, the first document may already be open.
       const start = this.depth === 0 ? at : (this.open[0] as number);
       const texts = this.depth === 0 ? this.count : (this.open[1] as number) - 1;
-      // After the first error, limit each document to one line. Otherwise the same bytes would be scanned repeatedly.
+      // After the first error, limit each document to one line. Otherwise the same bytes would be
+      // scanned repeatedly.
       const read = this.firstError === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
       this.at = at;
       const isScalar = !isOpening(bytes[start]);
@@ -162,7 +181,7 @@ export class JsonScan {
     return isEvident && this.excessOfText(allowed) <= 0;
   }
 
-  /** Scans until the document ends, or until byte `until`. Iterative, because nesting may be deep. */
+  /** Scans to the document's end or to byte `until`. Iterative, because nesting may be deep. */
   private run(bytes: Uint8Array, until: number): number {
     for (let { at } = this; ; ) {
       this.at = at;
@@ -196,7 +215,7 @@ export class JsonScan {
     }
   }
 
-  /** Returns where the member's value begins. */
+  /** Skips a member's name and colon. Returns the offset of its value, or INVALID_JSON. */
   private afterName(bytes: Uint8Array, start: number): number {
     this.at = start;
     const end = bytes[start] === QUOTE ? afterString(bytes, start) : INVALID_JSON;
@@ -211,8 +230,8 @@ export class JsonScan {
   }
 
   /**
-   * The starts from index `from` on, for a value of `size` bytes. If the value is most of the file, hands over the array to avoid a
-   * large copy.
+   * Returns `starts` from index `from` on, for a value of `size` bytes. If the value is most of the
+   * file, hands over the array to avoid a large copy.
    */
   private takeStarts(from: number, size: number): Int32Array {
     const { starts, count } = this;
@@ -256,7 +275,7 @@ export function firstToken(bytes: Uint8Array): number {
   return afterSpace(bytes, hasUtf8Bom(bytes) ? 3 : 0);
 }
 
-/** Whether a scalar is a document of its own. It may also begin a line of text, such as `200 OK` or `-----`. */
+/** Whether a scalar is a whole document, rather than the start of a text line such as `200 OK`. */
 function isDocument(
   bytes: Uint8Array,
   start: number,

@@ -32,19 +32,22 @@ import {
 } from "./json_scalars.ts";
 import { type JsonScan, MIN_CACHED_BYTES } from "./json_scan.ts";
 
-/** JSON lines are a record with one list of this name. */
+/** A JSON Lines file is modelled as a record with one list of this name. */
 export const LINE = "line";
 const [FILE, LINES] = [-2, -3];
 /** A type tag, so that a plain text line never equals a JSON literal. */
 const TEXT = -3;
-/** Caches recent member names by a hash of their bytes. All trees share it, because long JSON lines files have a tree per line. */
+/**
+ * Caches recent member names by a hash of their bytes. All trees share it, because long JSON lines
+ * files have a tree per line.
+ */
 const NAME_CACHE: (Name | undefined)[] = new Array(256).fill(undefined);
 const CACHED_NAME_BYTES = 256;
 const LINES_INFO: NodeInfo = { isNumbered: true };
 const VALUE_INFO: NodeInfo = {};
 const NO_FORMS: readonly string[] = [];
 
-/** A file of JSON, read in place. A node is the offset of a value. */
+/** A JSON file, read in place. A node is the offset of a value. */
 export class JsonTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
@@ -53,11 +56,14 @@ export class JsonTree implements Tree {
   private readonly scan: JsonScan;
   private readonly linesBefore: number;
   private lineNumbers: Int32Array | null = null;
-  /** The ends of plain text lines. A colon there must not be mistaken for the colon after a member's name. */
+  /**
+   * The ends of plain text lines. A colon there must not be mistaken for the colon after a member's
+   * name.
+   */
   private readonly textEnds: ReadonlySet<number> | null;
   /**
-   * Caches the start and end of recently scanned values, so that each level doesn't rescan the levels below it. It is large enough
-   * for all values inside one that the scan didn't cache.
+   * Caches the start and end of recently scanned values, so that each level doesn't rescan those
+   * below it. Sized for the contents of any value too short for the scan's own cache.
    */
   private readonly endCache: Int32Array;
   private readonly opened: number[] = [];
@@ -176,7 +182,7 @@ export class JsonTree implements Tree {
       into.add(QUOTE);
       writeString(bytes, node + 1, end - 1, into);
     } else if (!writeDecimal(bytes, node, end, into)) {
-      // A literal, or a value that is nested too deeply: write everything except white space.
+      // A literal, or a value that is nested too deeply: write everything except whitespace.
       for (let at = node; at < end; ) {
         const until = bytes[at] === QUOTE ? afterString(bytes, at) : at + 1;
         into.addBytes(bytes, at, until);
@@ -190,7 +196,10 @@ export class JsonTree implements Tree {
     return excerpt(this.isText(node) ? bytes : collapseJson(bytes, from), from);
   }
 
-  /** White space doesn't count, whether after a name or inside a value that is nested too deeply. */
+  /**
+   * Reports a spelling difference unless it is only whitespace, after a name or inside a too deeply
+   * nested value.
+   */
   spelling(region: Region, expected: NodeSpan, actual: NodeSpan): readonly string[] {
     if (isOpening(this.bytes[expected.start])) return NO_FORMS;
     const nameOf = ({ tree: { bytes }, start }: NodeSpan) =>
@@ -229,7 +238,6 @@ export class JsonTree implements Tree {
     return end;
   }
 
-  /** Finds the end of an object or array. */
   private scanToEnd(node: number): number {
     const { bytes, opened } = this;
     opened.push(node);
@@ -260,7 +268,7 @@ export class JsonTree implements Tree {
     return at + 1;
   }
 
-  /** Each quote inside a string follows a backslash, and the opening one doesn't. */
+  /** Scans back to a name's opening quote: the first one that doesn't follow a backslash. */
   private nameStart(end: number): number {
     const { bytes } = this;
     let at = end - 2;
@@ -287,7 +295,7 @@ function isAt(bytes: Uint8Array, name: string, start: number, end: number): bool
   return true;
 }
 
-/** A string with an escape that JSON doesn't know stays as it is written. */
+/** Decodes a name's escapes. A name with an invalid escape is left as written. */
 function unescaped(bytes: Uint8Array): string {
   const text = losslessText(bytes);
   if (!text.includes("\\")) return text;

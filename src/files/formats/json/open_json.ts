@@ -31,7 +31,7 @@ export const JSON_FORMAT: Format = {
     const scans = [expected, actual];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
     const rules = [...selection.ignored, ...selection.only];
-    // If rules filter lines by key, an empty file may match.
+    // Treat an empty file as JSON Lines if a rule selects lines by key, since it may then match.
     const mayBeEmpty = rules.some((rule) => "key" in (lineOf(rule) ?? {}));
     const lacksJson = ({ texts, bytes }: JsonScan) =>
       texts.length === 0 && !(mayBeEmpty && bytes.length === 0);
@@ -42,7 +42,8 @@ export const JSON_FORMAT: Format = {
         : { file: invalid === expected ? "expected" : "actual", ...jsonParseError(invalid) };
     const hasScalarLines = scans.some((scan) => scan.scalars > 0 && scan.texts.length > 1);
     const hasText = invalid !== undefined || hasScalarLines;
-    // Masks such as timestamps only apply to text, so a log with some JSON lines is compared as text.
+    // Masks such as timestamps only apply to text, so a log with some JSON lines is compared as
+    // text.
     const isLog = hasText && masks.length > 0 && !isNamed;
     if (isLog || scans.some(lacksJson)) {
       return { trees: null, selection, broken, isTooDeep, isLog };
@@ -65,7 +66,10 @@ export const JSON_FORMAT: Format = {
   },
 };
 
-/** A bare 1.10 may be a version, so scalars need a sign that the files are JSON. */
+/**
+ * Decides how many documents may be scalars. A bare 1.10 may be a version, so allow more only if
+ * the options or file names suggest JSON.
+ */
 function allowedScalars({ selection, isNamed, fileNames = [] }: ParseOptions): AllowedScalars {
   const hasExtension = fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name));
   const ignoresSpelling = selection.ignoresForm(VALUE_SPELLING);
@@ -73,7 +77,9 @@ function allowedScalars({ selection, isNamed, fileNames = [] }: ParseOptions): A
   return hasExtension || ignoresSpelling || selection.ignoresForm(MEMBER_ORDER) ? "most" : "half";
 }
 
-/** If the documents have a member `line`, that name means the member, not the list of all lines. */
+/**
+ * Rewrites rules that start with `line` to mean the documents' own `line` member, if they have one.
+ */
 function* preferLineMember(
   trees: readonly JsonTree[],
   { selection, linesBefore, counter }: ParseOptions,
@@ -86,14 +92,17 @@ function* preferLineMember(
     ...rule,
     path: [ALL_LINES, ANY, ...(rule.path ?? [])],
   });
-  // An excerpt can't show that the rest of its file lacks the member.
+  // For an excerpt, assume that the member exists: it may be elsewhere in the file.
   const hasMember =
     linesBefore !== undefined ||
     (yield* matchesAnyTree(trees, inEachLine(parseSelectionRule(LINE)), null, counter));
   return selection.mapRules((rule) => (hasMember && isAmbiguous(rule) ? inEachLine(rule) : rule));
 }
 
-/** JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to `x`. */
+/**
+ * JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to
+ * `x`.
+ */
 function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Selection {
   const fitsIn = (rule: SelectionRule) =>
     trees.filter((tree) => matchesSingleLine(rule, tree)).length;
@@ -105,7 +114,7 @@ function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Select
   return selection.withRules(selection.ignored.map(inFile), selection.only.map(chosen));
 }
 
-/** The step after `line`. */
+/** The rule's step after a leading `line`, if it has one. */
 function lineOf({ path }: SelectionRule): PathStep | undefined {
   const [list, line] = path ?? [];
   return list !== undefined && "name" in list && list.name === LINE ? line : undefined;

@@ -11,19 +11,21 @@ import type { FieldRange, ParsedDump } from "./walk/parsed_dump.ts";
 import type { PlainType } from "./walk/parsed_field.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
 
-/** Converts the row of a list's first element to the list's node, and back. Nodes from 0 up are rows, and -1 is NONE. */
+/**
+ * Converts the row of a list's first element to the list's node, and back. Nodes from 0 up are
+ * rows, and -1 is NO_NODE.
+ */
 const flipListId = (number: number) => -2 - number;
 
 /** Added to single bits in a value, so that they never equal a byte. */
 const BIT_TAG = 256;
 /** Limits `changedParts`, whose result the differ compares without pausing. */
 const MAX_FAST_PATH_ROWS = 128;
-/** The elements of longer lists are cached. */
 const LONG_LIST = 256;
 
 /**
- * The fields of a dump as a tree. Unreadable bytes become one more value, so the tree never has a parse error. Lists omit skipped
- * elements, which are identical in the other dump.
+ * A parsed dump as a tree. Unreadable bytes become one more value, so the tree has no parse error.
+ * Lists omit skipped elements, which are identical in the other dump.
  */
 export class LayoutTree implements Tree {
   readonly fields: ParsedDump;
@@ -37,11 +39,9 @@ export class LayoutTree implements Tree {
   /** Indexed by `FieldKind.id`. */
   private readonly infoByKind: NodeInfo[] = [];
   private readonly view: DataView;
-  /** Caches the elements of long lists until `release`. */
   private readonly longLists = new Map<number, Uint32Array>();
   private readonly hidden: ReadonlySet<number>;
 
-  /** Lists omit the elements whose rows are in `hidden`. */
   constructor(fields: ParsedDump, hidden: ReadonlySet<number> = new Set()) {
     const { dump } = fields;
     this.hidden = hidden;
@@ -56,7 +56,6 @@ export class LayoutTree implements Tree {
     for (const elements of this.longLists.values()) releaseLarge(elements);
   }
 
-  /** The rows of a node. */
   rows(node: number): FieldRange {
     return [this.firstRow(node), this.rowAfter(node)];
   }
@@ -101,7 +100,7 @@ export class LayoutTree implements Tree {
     return NO_NODE;
   }
 
-  /** Only for records with single values and structures, of the same kinds in both dumps. */
+  /** Applies only to small records without lists, with the same field kinds in both dumps. */
   changedParts(record: number, other: LayoutTree, otherRecord: number): number[] | null {
     const { fields } = this;
     const others = other.fields;
@@ -113,7 +112,8 @@ export class LayoutTree implements Tree {
       const kind = fields.kind(row);
       if (kind !== others.kind(row + shift) || kind.isList || kind.field === null) return null;
       const isStruct = kind.leaf === null;
-      // The bit order in a shared byte depends on the structure's fields, so they must be compared one by one.
+      // Give up on a structure that shares a byte: its bit order depends on its fields, so they
+      // must be compared one by one.
       if (isStruct && !(this.isByteAligned(row) && other.isByteAligned(row + shift))) return null;
       if (isStruct && fields.next(row) + shift !== others.next(row + shift)) return null;
       const isSame =
@@ -136,7 +136,8 @@ export class LayoutTree implements Tree {
     if ((end & 7) !== 0 || type.kind === "bits") {
       for (let bit = start; bit < end; bit++) into.add(fields.bit(node, bit));
     } else if ((start & 7) !== 0) {
-      // The unreadable rest may begin inside a byte and be megabytes long, so only its first byte is written bit by bit.
+      // The unreadable rest may begin inside a byte and be megabytes long, so only its first byte
+      // is written bit by bit.
       for (let bit = start; (bit & 7) !== 0; bit++) into.add(BIT_TAG + fields.bit(node, bit));
       into.addBytes(this.bytes, Math.ceil(start / 8), end / 8);
     } else if (type.kind !== "integer" && type.kind !== "float") {
@@ -152,7 +153,10 @@ export class LayoutTree implements Tree {
     return this.fields.formatTruncated(this.rows(node));
   }
 
-  /** Disregards rules for specific elements, so that elements are paired as in the report from which the user took those paths. */
+  /**
+   * Describes a node by its original kind, ignoring rules for specific elements. That keeps the
+   * pairing the same as in the report from which the user copied those paths.
+   */
   about(node: number): NodeInfo {
     const kind = this.fields.kind(this.firstRow(node)).origin;
     if (node < 0) return listInfo(kind);
@@ -206,7 +210,7 @@ function kindInfo({ leaf, field, ignored, isUnused }: FieldKind): NodeInfo {
   };
 }
 
-/** An ignored key isn't used to pair elements. */
+/** Returns a list's key, unless the key field is ignored. */
 function listInfo({ field, inner }: FieldKind): NodeInfo {
   const key = field?.key ?? null;
   if (key === null) return {};

@@ -6,7 +6,6 @@ import { LayoutTree } from "./layout_tree.ts";
 import type { EqualRanges } from "./walk/list_fast_path.ts";
 import { ParsedDump } from "./walk/parsed_dump.ts";
 
-/** Reads a whole dump without pausing. */
 export function readKaitaiDump(
   layout: LayoutFile,
   dump: Uint8Array,
@@ -15,7 +14,10 @@ export function readKaitaiDump(
   return finished(readDumpInSlices(new FieldKinds(layout, selection), dump));
 }
 
-/** Reads a dump with {@link ParsedDump.of}, then applies the rules that name elements by index or key. */
+/**
+ * Reads a dump with {@link ParsedDump.of}, then applies the rules that name elements by index or
+ * key.
+ */
 export function* readDumpInSlices(
   kinds: FieldKinds,
   dump: Uint8Array,
@@ -30,10 +32,10 @@ export function* readDumpInSlices(
   return fields;
 }
 
-/** The cost of matching one part, which may format its key, in units of work. */
+/** The cost of matching one part, which may format its key, in work units. */
 const UNITS_PER_PART = 8;
 
-/** Marks the descendants of a node that its scope excludes as ignored. */
+/** Marks as ignored the descendants of `node` that `scope` excludes. */
 function* select(
   tree: LayoutTree,
   node: number,
@@ -47,7 +49,8 @@ function* select(
     const part = parts[i] as number;
     const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
     const option = excludingOption(inner);
-    // Elements that --only selects by index must keep that index, so the other elements aren't optional.
+    // Elements that --only selects by index must keep that index, so the other elements aren't
+    // optional.
     if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
     else if (inner !== FULL_SCOPE && tree.shape(part) !== "value") {
       yield* select(tree, part, inner, counter);

@@ -6,11 +6,10 @@ const [LINE_FEED, RETURN, COMMA, SEMICOLON] = [0x0a, 0x0d, 0x2c, 0x3b];
 /** Limits on the sample from which the dialect is detected. */
 const [SAMPLE_ROWS, SAMPLE_BYTES] = [20, 1 << 16];
 
-/** How a table is written. */
 export interface Dialect extends RowSyntax {
   /** All separators that fit equally well. With more than one, the columns are ambiguous. */
   readonly fittingSeparators: readonly string[];
-  /** The names in the header; `column1` and so on where there are none. */
+  /** The column names from the header; `column1` and so on for unnamed columns. */
   readonly columns: readonly string[];
   /** The number of the line with the header, which may follow a title. */
   readonly headerLine: number;
@@ -22,18 +21,23 @@ export interface Dialect extends RowSyntax {
 
 type Row = readonly string[];
 
-/** The first rows that a separator splits into the same number of cells. The cells still have their quotes. */
+/**
+ * The first rows that a separator splits into the same number of cells. The cells still have their
+ * quotes.
+ */
 interface Sample {
   readonly separator: number;
   readonly rows: readonly Row[];
-  /** The offset of each row. */
   readonly starts: readonly number[];
   readonly isAll: boolean;
 }
 
 /** A plausible column name, as opposed to a number or a log line. */
 const PLAIN_NAME = /^\p{L}[\p{L}\d_ .()/%-]{0,39}$/u;
-/** Matches cells that can't be column names: they begin like a number or date, or contain a time or a pair such as pid=7. */
+/**
+ * Matches cells that can't be column names: they begin like a number or date, or contain a time or
+ * a pair such as pid=7.
+ */
 const NOT_A_NAME = /^\s*[-+.]?\d|=|\d:\d/;
 /** A year, or a quarter, month or day of it. */
 const PERIOD = /^\s*(18|19|20|21)\d\d([-/ ]?[A-Z]\d\d?|([-/]\d\d){1,2})?\s*$/;
@@ -41,8 +45,8 @@ const PERIOD = /^\s*(18|19|20|21)\d\d([-/ ]?[A-Z]\d\d?|([-/]\d\d){1,2})?\s*$/;
 const ONLY_DECIMAL_COMMA = /^[^,]*((?<=\d),\d[^,]*)?$/;
 
 /**
- * Detects a table's dialect. A `.tsv` has tabs; otherwise the best separator splits the most sample rows into the same number of
- * cells. If no separator fits, the table has one column.
+ * Detects a table's dialect. A `.tsv` has tabs; otherwise the best separator splits the most sample
+ * rows into the same number of cells. If no separator fits, the table has one column.
  */
 export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
   const head = bytes.subarray(0, SAMPLE_BYTES);
@@ -72,7 +76,7 @@ export function numberedColumn(index: number): string {
   return `column${index + 1}`;
 }
 
-/** The first line decides, because a cell may hold line ends of another kind. */
+/** Detects the line ending from the first line only, because a cell may contain a different one. */
 function lineEndOf(head: Uint8Array): number {
   const end = head.findIndex((byte) => byte === RETURN || byte === LINE_FEED);
   const next = head.subarray(end).find((byte) => byte !== RETURN);
@@ -103,7 +107,10 @@ function sampleOf(head: Uint8Array, separator: number, lineEnd: number): Sample 
   };
 }
 
-/** The samples with the most rows. Ties go to samples in which other separators occur only in quotes or as decimal commas. */
+/**
+ * The samples with the most rows. Ties go to samples in which other separators occur only in quotes
+ * or as decimal commas.
+ */
 function bestSamples(samples: readonly Sample[]): readonly Sample[] {
   const maxRows = Math.max(1, ...samples.map(({ rows }) => rows.length));
   const tied = samples.filter(({ rows }) => rows.length === maxRows);
@@ -113,13 +120,16 @@ function bestSamples(samples: readonly Sample[]): readonly Sample[] {
   return clean.length > 0 ? clean : tied;
 }
 
-/** The first row after any titles, if it has names. A header with many empty cells looks like a title. */
+/**
+ * Finds the header: the first row after any titles, or else the very first, since a header with
+ * many empty cells looks like a title.
+ */
 function headerOf(rows: readonly Row[]): Row | undefined {
   const afterTitles = rows.findIndex((row) => !isTitle(row));
   return [rows.slice(Math.max(0, afterTitles)), rows].find(beginsWithHeader)?.[0];
 }
 
-/** Spreadsheets fill a title's row with empty cells. */
+/** Whether the row's second half is empty, as in a spreadsheet's title row. */
 function isTitle(row: Row): boolean {
   return row.slice(row.length >> 1).every((cell) => cell === "");
 }

@@ -5,7 +5,7 @@ import { AFTER_COLOUR, TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
 const WORD = String.raw`[A-Za-z_][\w.-]{0,63}=`;
 /** Keeps `pid=` from covering `ppid=` and `parent.pid=`. */
 const WORD_START = String.raw`(?:(?<![\w.\x80-\uffff-])|${AFTER_COLOUR})`;
-/** A value ends at any other punctuation, which may begin the next pair. */
+/** A value ends at punctuation other than `_.+-`, which may begin the next pair. */
 const VALUE = String.raw`(?:${TIMESTAMP}|[\w.+-]+)`;
 const IS_WORD = new RegExp(`^${WORD}$`);
 const WORDS = new RegExp(`${WORD_START}(${WORD})${VALUE}`, "g");
@@ -18,15 +18,16 @@ export function isMaskName(name: string): boolean {
   return name === TIMESTAMPS || IS_WORD.test(name);
 }
 
-/** The `name=value` pairs of a line, by name. */
 export function keyValuePairsIn(line: string): Map<string, string> {
   return new Map(Array.from(line.matchAll(WORDS), ([word, name = ""]) => [name, word]));
 }
 
-/** A masked part takes three numbers in a table: its start, its end, and a number for {@link LineMask.nameOf}. */
+/**
+ * The table entries per masked part: its start, its end, and a number for {@link LineMask.nameOf}.
+ */
 export const PART_SIZE = 3;
 
-/** The masked parts of one text, from index `from` of a table. Other texts may share the table. */
+/** The masked parts of one line or cell: entries `from`..`until` of a table that may be shared. */
 export interface MaskedParts {
   readonly table: Int32Array;
   readonly from: number;
@@ -35,7 +36,10 @@ export interface MaskedParts {
 
 export const NO_PARTS: MaskedParts = { table: new Int32Array(0), from: 0, until: 0 };
 
-/** Masks the parts of lines that vary from run to run: timestamps, and the values of keys such as `pid=`. */
+/**
+ * Masks the parts of lines that vary from run to run: timestamps, and the values of keys such as
+ * `pid=`.
+ */
 export class LineMask {
   readonly names: readonly string[];
   private readonly words: readonly string[];
@@ -58,7 +62,7 @@ export class LineMask {
     this.pattern = new RegExp(parts.join("|"), "g");
   }
 
-  /** A masked part never spans lines, so many lines can be searched at once. */
+  /** Finds the masked parts in a byte range, which may cover many lines. */
   search(bytes: Uint8Array, start: number, end: number): MaskedParts {
     const { pattern, words } = this;
     const text = byteString(bytes, start, end);
@@ -104,7 +108,10 @@ export class LineMask {
     return at;
   }
 
-  /** Compares the masked parts of two lines in order. Returns the first differing pair for each mask name. */
+  /**
+   * Compares the masked parts of two lines in order. Returns the first differing pair for each mask
+   * name.
+   */
   differing(expected: Uint8Array, actual: Uint8Array): Map<string, readonly [string, string]> {
     const pairsByMask = new Map<string, readonly [string, string]>();
     const actualParts = this.partsIn(actual);

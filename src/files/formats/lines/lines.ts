@@ -11,10 +11,12 @@ import { LINE_ENDS, LINE_FEED, type MaskedText, TextValues, textEnd } from "./te
 
 const [ROOT, LIST] = [-2, -3];
 const LINE_INFO: NodeInfo = { mustBeThere: true, areDistinctive: true };
-/** The search for line ends may pause after this many bytes. */
 const CHUNK_BYTES = 1 << 16;
 
-/** Any text, as the list `line`. `--ignore` only takes paths such as `line[3]`, and `--only` doesn't apply. */
+/**
+ * Plain text, as a list named `line`. The only paths that `--ignore` takes are like `line[3]`, and
+ * `--only` doesn't apply.
+ */
 export const LINES: Format = {
   *open([expectedBytes, actualBytes], options) {
     const { selection } = options;
@@ -29,7 +31,10 @@ export const LINES: Format = {
   },
 };
 
-/** Counts first, because a file may have as many lines as bytes, and a growing array would take twice the memory. */
+/**
+ * Indexes the lines. Counts them first, because there may be one per byte, and a growing array
+ * would take twice the memory.
+ */
 function* treeOf(bytes: Uint8Array, options: ParseOptions): Work<Tree> {
   const last = bytes.length - 1;
   let count = bytes.length === 0 ? 0 : 1;
@@ -67,7 +72,7 @@ class LineTree implements Tree {
   private readonly values: TextValues;
   private readonly linesBefore: number;
   private readonly masked: MaskedLines | null;
-  /** The differ mostly asks about the same line as before, or about the next. */
+  /** The index of the last line looked up. The differ usually asks for that line or the next. */
   private line = 0;
   private lastText: MaskedText | null = null;
 
@@ -131,7 +136,7 @@ class LineTree implements Tree {
     const { parts: otherParts } = other.textOf(otherLine);
     if (parts.until - parts.from !== otherParts.until - otherParts.from) return null;
     const forms = this.forms(line, other, otherLine);
-    // That is the name for any difference outside the masked parts.
+    // VALUE_SPELLING means that the lines differ outside the masks, so they may not be equal.
     return forms.includes(VALUE_SPELLING) ? null : forms;
   }
 

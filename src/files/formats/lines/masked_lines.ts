@@ -5,14 +5,14 @@ import { LINE_FEED } from "./text_value.ts";
 const BLOCK_BYTES = 4096;
 
 /**
- * The masked parts of a file's lines. The differ reads a line several times, and searching takes longer than all the rest. So the lines
- * that begin in one block are searched together, once, when the first of them is needed.
+ * Caches the masked parts of a file's lines, because the differ reads a line several times and the
+ * search dominates its time. All lines that start in a block are searched together, on first use.
  */
 export class MaskedLines {
   private readonly bytes: Uint8Array;
   private readonly mask: LineMask;
   private readonly blocks: (Int32Array | undefined)[];
-  /** Where the last line's parts end in their table. The next line's usually begin there. */
+  /** The table index after the previous line's parts, where the next line's usually begin. */
   private next = 0;
 
   constructor(bytes: Uint8Array, mask: LineMask) {
@@ -21,7 +21,6 @@ export class MaskedLines {
     this.blocks = Array.from({ length: Math.ceil(bytes.length / BLOCK_BYTES) });
   }
 
-  /** The parts of the line from `start` to `end`. */
   partsIn(start: number, end: number): MaskedParts {
     const block = Math.floor(start / BLOCK_BYTES);
     const table = this.blocks[block] ?? this.search(block);

@@ -13,8 +13,8 @@ export interface RowSyntax {
 }
 
 /**
- * Reads the row that begins at `start`, as RFC 4180 has it, and returns where the next one begins. `edges` gets the start and the end of
- * each cell. A quote that doesn't enclose a whole cell is an ordinary character.
+ * Reads the RFC 4180 row at `start`, and returns the next row's offset. Fills `edges` with each
+ * cell's start and end. A quote that doesn't enclose a whole cell is literal.
  */
 export function readRow(bytes: Uint8Array, start: number, syntax: RowSyntax, edges: number[]) {
   const { length } = bytes;
@@ -26,7 +26,8 @@ export function readRow(bytes: Uint8Array, start: number, syntax: RowSyntax, edg
     edges[count++] = at;
     const after = bytes[at] === QUOTE ? closingQuote(bytes, at) + 1 : 0;
     if (after > 0 && (bytes[after] === separator || isLineEnd(bytes, after, lineEnd))) {
-      // Plain TSV has no quoting, so quotes are literal if their lines already have the right number of cells.
+      // Plain TSV has no quoting, so quotes are literal if their lines already have the right
+      // number of cells.
       plainEnd ??= separator === TAB ? endOfPlainRow(bytes, start, syntax) : -1;
       const isPlain =
         at < plainEnd && (after <= plainEnd || endOfPlainRow(bytes, after, syntax) >= 0);
@@ -51,7 +52,10 @@ function isLineEnd(bytes: Uint8Array, at: number, lineEnd: number): boolean {
   return byte === LINE_FEED || byte === lineEnd || (byte === RETURN && bytes[at + 1] === LINE_FEED);
 }
 
-/** The end of the line around `offset`, if splitting at every separator gives `width` cells; otherwise -1. */
+/**
+ * The end of the line around `offset`, if splitting at every separator gives `width` cells;
+ * otherwise -1.
+ */
 function endOfPlainRow(bytes: Uint8Array, offset: number, syntax: RowSyntax): number {
   const { separator, lineEnd, width } = syntax;
   let [at, cells] = [offset, 1];
@@ -60,7 +64,7 @@ function endOfPlainRow(bytes: Uint8Array, offset: number, syntax: RowSyntax): nu
   return cells === width ? at : -1;
 }
 
-/** The quote that closes the one at `start`; -1 if there is none. Two quotes in a row stand for one in the text. */
+/** Finds the quote that closes the one at `start`, skipping doubled quotes; -1 if there is none. */
 export function closingQuote(bytes: Uint8Array, start: number): number {
   let at = bytes.indexOf(QUOTE, start + 1);
   while (at >= 0 && bytes[at + 1] === QUOTE) at = bytes.indexOf(QUOTE, at + 2);

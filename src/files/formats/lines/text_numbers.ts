@@ -6,18 +6,27 @@ const SPACE = 0x20;
 
 const INTEGER = String.raw`-?(?:0|[1-9]\d{0,400})`;
 const DECIMAL = String.raw`${INTEGER}(?:\.\d{1,400})?(?:[eE][-+]?\d{1,4})?`;
-/** Fortran writes `0.1D+20`, and has no room for the letter in `0.1000+120`. */
+/** Fortran's exponents: `0.1D+20`, or `0.1000+120` when there is no room for the letter. */
 const FORTRAN = String.raw`(${INTEGER}\.\d{1,400})(?:[dDQ]|(?<=\d{4})(?=[-+][1-3]\d\d\b))([-+]\d{1,4})`;
-/** Powers that aren't read, as in `1.5 E+20`, `1.5*^20` and `1.5 × 10²⁰`. A tolerance on the digits before them would allow too much. */
+/**
+ * Unsupported exponents, as in `1.5 E+20`, `1.5*^20` and `1.5 × 10²⁰`. Such numbers stay text,
+ * because a tolerance on the mantissa alone would allow too much.
+ */
 const OTHER_POWER = String.raw` ?[eEdDqQpP][-+]\d|\*\^| ?(?:[x*]|[\x80-\uffff]{2,3}) ?10[\^*\x80-\uffff]`;
 const NOT_FINITE = String.raw`[-+]?(?:(nan|NaN|NAN)|([iI]nf(?:inity)?|INF))\b`;
-/** A number in text, possibly followed by a unit. Doesn't match in versions, addresses, times of day, hex or codes such as 007. */
+/**
+ * A number in text, possibly followed by a unit. Doesn't match in versions, addresses, times of
+ * day, hex or codes such as 007.
+ */
 const NUMBER = new RegExp(
   String.raw`(?<![\w.]|\d:)(?:(?:${FORTRAN}|${DECIMAL})(?![\w.]{0,64}\d|${OTHER_POWER})|${NOT_FINITE})`,
   "g",
 );
 
-/** Writes a text. If the sink wants numbers, it gets them, and the spaces beside them, apart from the other bytes. */
+/**
+ * Writes text to a sink. If the sink wants numbers, they and the spaces around them are passed
+ * separately.
+ */
 export function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
   if (!into.wantsNumbers) {
     into.addBytes(bytes, start, end);
@@ -26,7 +35,7 @@ export function writeText(bytes: Uint8Array, start: number, end: number, into: V
   const text = byteString(bytes, start, end);
   let done = start;
   let lastWidth = 0;
-  // matchAll would copy the expression for each line, which takes longer than searching a short one.
+  // Use `exec`, because `matchAll` copies the regex, which costs more than searching a short line.
   NUMBER.lastIndex = 0;
   for (let match = NUMBER.exec(text); match !== null; match = NUMBER.exec(text)) {
     const from = start + match.index;
@@ -40,7 +49,7 @@ export function writeText(bytes: Uint8Array, start: number, end: number, into: V
   writeBetween(bytes, done, end, lastWidth, 0, into);
 }
 
-/** Writes the padding that {@link writeText} gives a text of one number. */
+/** Writes the zero padding that {@link writeText} would write for a lone number. */
 export function writeNoPadding(width: number, into: ValueSink): void {
   into.padding?.(0, 0, width);
   into.padding?.(0, width, 0);
@@ -56,7 +65,10 @@ function specialValue(match: RegExpExecArray): number | null {
   return Number.isFinite(value) ? value : null;
 }
 
-/** Writes the text between two numbers of the widths `before` and `after`. A width is 0 at either end of the text. */
+/**
+ * Writes the text between two numbers of the widths `before` and `after`. A width is 0 at either
+ * end of the text.
+ */
 function writeBetween(
   bytes: Uint8Array,
   start: number,

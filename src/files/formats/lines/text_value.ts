@@ -17,16 +17,18 @@ export function textEnd(bytes: Uint8Array, start: number, end: number): number {
   return end - 2 >= start && bytes[end - 2] === RETURN ? end - 2 : end - 1;
 }
 
-/** Outside the range of bytes, so that it never equals any text. */
+/** Stands in for a masked part. It is outside the byte range, so it never equals any text. */
 const MASKED_PART_TAG = -4;
 
-/** A line or a cell, with its masked parts. */
 export interface MaskedText extends Span {
   readonly bytes: Uint8Array;
   readonly parts: MaskedParts;
 }
 
-/** Gives the canonical value of a line or cell: masked parts are left out, and numbers are parsed if the sink wants them. */
+/**
+ * Gives the canonical value of a line or cell: masked parts are left out, and numbers are parsed if
+ * the sink wants them.
+ */
 export class TextValues {
   readonly mask: LineMask | null;
 
@@ -34,7 +36,6 @@ export class TextValues {
     this.mask = LineMask.of(masks);
   }
 
-  /** Finds the masked parts of a text. */
   read(bytes: Uint8Array, start = 0, end = bytes.length): MaskedText {
     return { bytes, start, end, parts: this.mask?.search(bytes, start, end) ?? NO_PARTS };
   }
@@ -75,7 +76,10 @@ export class TextValues {
     return forms;
   }
 
-  /** Quotes a text, with `<time>` for a masked timestamp. A long text is truncated with `…`. */
+  /**
+   * Quotes a line or cell for display, with `<time>` for a masked timestamp, and truncates it if
+   * long.
+   */
   show(text: Uint8Array, from: number): string {
     const shown = excerpt(from === 0 ? this.masked(text) : text, from);
     const whole = quoted((from === 0 && this.mask?.shown(shown)) || shown);
@@ -87,7 +91,10 @@ export class TextValues {
   }
 }
 
-/** Shows just the parts of two texts that have this formatting difference; null if the whole texts should be shown. */
+/**
+ * Shows just the parts of two texts that have this formatting difference; null if the whole texts
+ * should be shown.
+ */
 export function showFormattingDifference(
   { form, region }: { readonly form: string | null; readonly region: string | null },
   ...both: [Uint8Array, Uint8Array]

@@ -49,7 +49,7 @@ class SchemaBuilder {
       for (const declared of [...type.fieldsArray, ...(this.extensions.get(type) ?? [])]) {
         const field = this.fieldOf(declared);
         fields.set(tagOf(declared.id, field.kind.wireType), field);
-        // Parsers take a repeated number packed or not, whatever is declared.
+        // Register the packed tag too: parsers accept both encodings, whichever is declared.
         if (field.isRepeated && field.kind.read) fields.set(tagOf(declared.id, LEN), field);
       }
     }
@@ -63,7 +63,7 @@ class SchemaBuilder {
 
   private fieldOf(declared: FieldBase): ProtoField {
     const isExtension = declared.extend !== undefined;
-    // The library's own files have their names in camel case.
+    // Prefer `protoName`, because protobufjs's bundled files have camel-case names.
     const name = isExtension ? `(${fullNameOf(declared)})` : (declared.protoName ?? declared.name);
     const type = this.typeOf(declared.type, declared);
     if (declared instanceof protobuf.MapField) {

@@ -1,3 +1,12 @@
+/**
+ * Guesses a protobuf schema from the data, since the wire format doesn't say whether a payload is a
+ * string, bytes or a nested message.
+ *
+ * It pools the payloads of each field number across all files, picks the type that fits most of
+ * them, and recurses into those that look like messages. Along the way it scores how much the data
+ * looks like protobuf, which format detection uses.
+ */
+
 import { LIMITS } from "../../../../base/limits.ts";
 import { DecodeLimitError } from "../decode_error.ts";
 import { type Message, PROTO_TYPES, type ProtoField, type ProtoType } from "./schema.ts";
@@ -36,7 +45,7 @@ class Payloads {
     return this.places.length / 3;
   }
 
-  /** Relies on payloads being added in file order. */
+  /** Whether the first and last file both have a payload. Payloads must be added in file order. */
   get isInAllFiles(): boolean {
     return this.places[0] === 0 && this.places.at(-3) === this.wires.length - 1;
   }
@@ -66,18 +75,20 @@ class Payloads {
   }
 }
 
-/** All occurrences of one field number in the files. */
 interface FieldOccurrences {
   readonly byWireType: Map<number, Payloads>;
   isRepeated: boolean;
-  /** The number of the last message that had this field, from 1. */
+  /** The 1-based index of the last message with this field, to detect repeats. */
   lastIn: number;
 }
 
-/** Deeper payloads stay bytes. Each level may be a list and a record. */
+/** Deeper payloads stay bytes. Halved, because each level may add a list and a record. */
 const MAX_DEPTH = LIMITS.nested_values / 2 - 2;
 
-/** Evidence scores in bits. A random byte is the tag of one of two given fields with probability 1/32, and a given length with 1/256. */
+/**
+ * Evidence scores in bits. A random byte is the tag of one of two given fields with probability
+ * 1/32, and a given length with 1/256.
+ */
 const EVIDENCE_BITS = {
   nextNumber: 4,
   smallNumber: 1,
@@ -101,7 +112,8 @@ class Guesser {
     for (const [number, occurrences] of [...this.fieldsIn(payloads)].sort(([a], [b]) => a - b)) {
       const { byWireType } = occurrences;
       const packable = packedWireType(occurrences);
-      // A text of one letter is likelier than a packed list of one number.
+      // Assume packing only if the field repeats: a one-letter string is likelier than a packed
+      // list of one number.
       const packed = occurrences.isRepeated ? packable : null;
       if (packed !== null) byWireType.delete(LEN);
       const isMixed = byWireType.size > 1;
@@ -124,7 +136,8 @@ class Guesser {
         const fits = isRecord || (kind === PROTO_TYPES.string && tagPayloads.count(isLongText) > 0);
         const bits =
           fieldNumberEvidence(number, previous) + (fits ? EVIDENCE_BITS.fittingLength : 0);
-        // A field that only one file has counts half, or the chance matches of two unrelated files would add up.
+        // A field that only one file has counts half, or the chance matches of two unrelated files
+        // would add up.
         const share = tagPayloads.isInAllFiles || packed !== null ? 1 : 1 / 2;
         this.evidence += isMixed && packable === null ? EVIDENCE_BITS.otherWireType : bits * share;
       }
@@ -155,7 +168,7 @@ class Guesser {
         });
       });
     } catch (error) {
-      // The reader reports the limit when it reaches a field that the schema lacks.
+      // Stop quietly. The reader reports the limit when it reaches a field that the schema lacks.
       if (error !== RECORD_LIMIT_REACHED) throw error;
     }
     return fields;
@@ -169,7 +182,10 @@ function fieldNumberEvidence(number: number, previous: number): number {
   return number < 16 ? EVIDENCE_BITS.smallNumber : EVIDENCE_BITS.largeNumber;
 }
 
-/** The wire type of the numbers that may be packed in some places and not in others; null if there are none. */
+/**
+ * If a field looks like numbers that are packed only in some places, returns their wire type;
+ * otherwise null.
+ */
 function packedWireType({ byWireType, isRepeated }: FieldOccurrences): number | null {
   const wireType = [VARINT, I32, I64].find((candidate) => byWireType.has(candidate));
   if (wireType === undefined || byWireType.size !== 2) return null;
@@ -195,14 +211,18 @@ function kindOf(wireType: number, payloads: Payloads, depth: number): ProtoType 
     (wire, from, until) => from < until && isPlainText(wire, from, until),
   );
   if (texts < filled && depth < MAX_DEPTH) {
-    // A few broken messages must not hide the others, but a hash that parses by chance must not turn all hashes into messages.
+    // Require all payloads to parse, or half to look like typical messages. That tolerates a few
+    // broken messages, but not one hash that parses by chance.
     if (payloads.every(isMessage) || 2 * payloads.count(isUsualMessage) >= filled)
       return PROTO_TYPES.message;
   }
   return 2 * texts >= filled ? PROTO_TYPES.string : PROTO_TYPES.bytes;
 }
 
-/** Whether all values fit 32 bits, and at least one is a negative 10-byte varint. If so, 5-byte varints may be negative too. */
+/**
+ * Whether all values fit 32 bits, and at least one is a negative 10-byte varint. If so, 5-byte
+ * varints may be negative too.
+ */
 function areInt32(payloads: Payloads): boolean {
   const isNegative: PayloadPredicate = (wire, from, until) =>
     until - from === 10 && wire.varint(from, until) >= 2n ** 64n - 2n ** 31n;
@@ -211,7 +231,10 @@ function areInt32(payloads: Payloads): boolean {
   return negative > 0 && negative + payloads.count(isSmall) === payloads.size;
 }
 
-/** Guesses by magnitude: counters, times and most hashes are absurdly large or small when read as floats. */
+/**
+ * Guesses whether the payloads are floats. Read as floats, counters, times and most hashes are
+ * absurdly large or small.
+ */
 function areFloats(payloads: Payloads, { read }: ProtoType, largest: number): boolean {
   let lead = 0;
   const nans = new Set<string>();
@@ -221,7 +244,7 @@ function areFloats(payloads: Payloads, { read }: ProtoType, largest: number): bo
     const size = Math.max(value, -value);
     if (size > 0 && size < Infinity) lead += size < largest && size > 1 / largest ? 1 : -1;
   });
-  // All NaNs are one value, but as integers they are -1, -2 and so on.
+  // Two different NaNs suggest small negative integers, whose difference a float would hide.
   return lead > 0 && nans.size < 2;
 }
 
@@ -231,13 +254,16 @@ const isMessage: PayloadPredicate = (wire, from, until) =>
   wire.each(from, until, () => {}) === null;
 
 /**
- * Many short texts also parse as messages, and count as texts. The exception is a leading line feed: few texts have one, and it is
- * the tag of a string in field 1.
+ * Treats a payload as a string even if it also parses as a message, as many short strings do. The
+ * exception is a message that starts with a line feed, which is the tag of a string in field 1.
  */
 const isPlainText: PayloadPredicate = (wire, from, until) =>
   wire.isText(from, until) && !(wire.bytes[from] === tagOf(1, LEN) && isMessage(wire, from, until));
 
-/** Whether the payload is a message that begins with a field below 8, and has no tag of three or more bytes. */
+/**
+ * Whether the payload is a message that begins with a field below 8, and has no tag of three or
+ * more bytes.
+ */
 const isUsualMessage: PayloadPredicate = (wire, from, until) => {
   let isUsual = from < until && (wire.bytes[from] as number) < tagOf(8, 0);
   const error = wire.each(from, until, ({ start, tagEnd }) => {

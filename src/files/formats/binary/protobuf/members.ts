@@ -13,13 +13,19 @@ import {
 /** A record of a message, or all records of a repeated field. */
 export interface MessageMember {
   readonly field: ProtoField;
-  /** Where its records begin. */
+  /** The offsets of the member's records. */
   readonly starts: number[];
   /** How many records with this field name were read so far, including this member's. */
   records: number;
-  /** Other fields may interrupt a list. This maps the start of each record that resumes it to the field before that record. */
+  /**
+   * Other fields may interrupt a list. This maps the start of each record that resumes it to the
+   * field before that record.
+   */
   after: Map<number, string> | null;
-  /** How parsers combine this record with others for the same field or oneof; null if there are no others. */
+  /**
+   * How parsers combine this record with others for the same field or oneof; null if there are no
+   * others.
+   */
   fate: "overwritten" | "merged" | "overwrites" | null;
 }
 
@@ -57,7 +63,10 @@ export function readMessageMembers(
   return { members, parseError };
 }
 
-/** The last value of a field or oneof wins, except that messages of the same field are merged. */
+/**
+ * Sets each member's `fate`. The last value of a field or oneof wins, but messages in the same
+ * field are merged.
+ */
 function resolveDuplicates(members: readonly MessageMember[]): void {
   const nextIn = new Map<string, MessageMember>();
   for (let i = members.length - 1; i >= 0; i--) {
@@ -76,7 +85,10 @@ function resolveDuplicates(members: readonly MessageMember[]): void {
 
 const NO_FIELDS: Message = new Map();
 
-/** Looks up a record's field. A tag that the schema lacks becomes an unknown field, named by its number. */
+/**
+ * Looks up a record's field. A tag that the schema lacks becomes an unknown field, named by its
+ * number.
+ */
 export function fieldOf(
   wire: Wire,
   message: Message,
@@ -92,7 +104,7 @@ export function fieldOf(
   return { name, kind: wire.isText(from, until) ? PROTO_TYPES.string : PROTO_TYPES.bytes };
 }
 
-/** Whether two entries of a map have the same key. The last one counts then, so their order matters. */
+/** Whether two map entries have the same key. If so, the last one wins, so their order matters. */
 export function hasKeyTwice(wire: Wire, { field, starts }: MessageMember): boolean {
   const keys = new Set<string>();
   for (const start of starts) {
@@ -100,7 +112,7 @@ export function hasKeyTwice(wire: Wire, { field, starts }: MessageMember): boole
     let key = "";
     wire.each(entry.from, entry.until, ({ tag, from, until }) => {
       const kind = tag >>> 3 === 1 ? field.message?.get(tag)?.kind : undefined;
-      // Zero gives the same as an absent key.
+      // A zero key is the same as an absent one.
       if (kind)
         key = String((kind.read?.(wire, from, until) ?? wire.bytes.subarray(from, until)) || "");
     });

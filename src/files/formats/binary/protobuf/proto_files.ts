@@ -5,23 +5,28 @@ import type from "protobufjs/google/protobuf/type.json" with { type: "json" };
 import { LIMITS } from "../../../../base/limits.ts";
 import type { Work } from "../../../../base/work.ts";
 
-/** Parses .proto files with protobufjs. Only its encoders and decoders generate code, and they are never used. */
+/**
+ * Parses .proto files with protobufjs. Its encoders and decoders, which generate code, are never
+ * used.
+ */
 
 export interface ProtoFile {
   readonly name: string;
   readonly text: string;
 }
 
-/** An invalid .proto file. The message names the file. */
 export class ProtoError extends Error {}
 
 export interface Definitions {
   readonly root: Root;
-  /** The imports that weren't found. Many only declare options, so this is an error only once a type is missing. */
+  /**
+   * The imports that weren't found. Many only declare options, so this is an error only once a type
+   * is missing.
+   */
   readonly lacking: readonly string[];
 }
 
-/** The well-known types that the library keeps in files of their own. */
+/** The well-known types that `protobuf.common` lacks. */
 const EXTRA_WELL_KNOWN_TYPES = new Map<string, INamespace[]>([
   ["api", [api, type]],
   ["source_context", [sourceContext]],
@@ -38,7 +43,10 @@ function wellKnown(path: string): [name: string, json: AnyNestedObject][] {
   );
 }
 
-/** The library would search the whole tree for each extension, again after each message. declared_schema.ts resolves names instead. */
+/**
+ * A root that doesn't resolve extensions. protobufjs would search the whole tree for each one after
+ * every message, so declared_schema.ts resolves them instead.
+ */
 class PlainRoot extends protobuf.Root {
   _handleAdd(): void {}
 }
@@ -62,7 +70,7 @@ export function* parseWithImports(
       if (isKnown) continue;
       const imported = open(path, file);
       if (imported === null) lacking.push(path);
-      // Two paths may lead to the same file.
+      // Skip a file that was already imported under another path.
       else if (files.every(({ text }) => text !== imported.text)) files.push(imported);
       if (files.length > LIMITS.proto_files) {
         throw new ProtoError(`${main.name} and its imports exceed ${LIMITS.proto_files} files`);
@@ -70,12 +78,13 @@ export function* parseWithImports(
     }
   }
   withProtoErrors(main.name, () => {
-    // Some of the library's files have copies of others' types.
+    // Add each type once, because some of protobufjs's files repeat types from others.
     for (const [name, json] of [...paths].flatMap(wellKnown)) {
       const scope = root.define("google.protobuf");
       if (scope.get(name) === null) scope.addJSON({ [name]: json });
     }
-    // Passes the syntax or edition on to each field. The public `resolveAll` would also demand every type.
+    // Propagate the syntax or edition to each field. The public `resolveAll` would fail on any
+    // missing type.
     (root as unknown as WithFeatures)._resolveFeaturesRecursive();
   });
   return { root, lacking };
@@ -92,7 +101,7 @@ export function listProtoImports(file: ProtoFile): string[] {
 
 function parseInto(root: Root, { name, text }: ProtoFile): string[] {
   return withProtoErrors(name, () => {
-    // Each definition remembers this name.
+    // protobufjs stores this file name in each definition that it parses.
     Object.assign(protobuf.parse, { filename: name });
     const { imports = [], weakImports = [] } = withGroupsInOneofs(() =>
       protobuf.parse(text, root, { keepCase: true }),
@@ -102,8 +111,8 @@ function parseInto(root: Root, { name, text }: ProtoFile): string[] {
 }
 
 /**
- * Works around protobufjs, which adds a group's type to the enclosing oneof and then rejects it. The type belongs to the oneof's
- * message.
+ * Works around protobufjs, which adds a group's type to the enclosing oneof and then rejects it.
+ * The type belongs to the oneof's message.
  */
 function withGroupsInOneofs<Result>(parse: () => Result): Result {
   const { prototype } = protobuf.OneOf;
@@ -123,7 +132,10 @@ function withGroupsInOneofs<Result>(parse: () => Result): Result {
   }
 }
 
-/** The library compares each field of a message with all fields and reserved numbers before it. Throws a ProtoError if that would take long. */
+/**
+ * Throws a ProtoError if the file has too many fields. protobufjs takes quadratic time, because it
+ * checks each field against all earlier ones in its message.
+ */
 export function checkSize({ name, text }: ProtoFile, maxFields: number): void {
   const tokens = protobuf.tokenize(text, false);
   const next = () => withProtoErrors(name, () => tokens.next());
@@ -144,7 +156,7 @@ export function checkSize({ name, text }: ProtoFile, maxFields: number): void {
   }
 }
 
-/** Turns the library's "illegal token 'x' (a.proto, line 3)" into "a.proto:3: illegal token 'x'". */
+/** Turns protobufjs's "illegal token 'x' (a.proto, line 3)" into "a.proto:3: illegal token 'x'". */
 function withProtoErrors<Result>(name: string, work: () => Result): Result {
   try {
     return work();

@@ -5,34 +5,39 @@ import { GROUP, I32, I64, LEN, VARINT, type Wire } from "./wire.ts";
 /** The fields of a message by their tags. A repeated number has two tags: packed and unpacked. */
 export type Message = ReadonlyMap<number, ProtoField>;
 
-/** A field that a .proto file declares, or that was guessed. */
 export interface ProtoField {
   readonly name: string;
   readonly kind: ProtoType;
   readonly isRepeated?: boolean;
-  /** An absent field is the same as one with zero or nothing in it. */
+  /** Omitting the field is the same as writing zero or an empty value. */
   readonly isImplicit?: boolean;
-  /** Its oneof, or else its own name: a later field with the same slot overwrites it. Only declared fields have one. */
+  /**
+   * The field's oneof, or else its own name. A later field with the same slot overwrites this one.
+   * Unset for guessed fields.
+   */
   readonly slot?: string;
-  /** The fields of a message or group. */
   readonly message?: Message;
-  /** Its messages are the entries of a map. */
   readonly isMap?: boolean;
   /** The names of an enum's or a bool's values. */
   readonly words?: ReadonlyMap<number, string>;
-  /** Whether values are labelled with their type, because the same field may have another wire type elsewhere. */
+  /**
+   * Whether values are labelled with their type, because the same field may have another wire type
+   * elsewhere.
+   */
   readonly showsKind?: boolean;
-  /** Why different values of a guessed field may be equal: a negative int32 in 5 or 10 bytes, or numbers that are packed or unpacked. */
+  /**
+   * Why different values of a guessed field may be equal: a negative int32 in 5 or 10 bytes, or
+   * numbers that are packed or unpacked.
+   */
   readonly doubt?: "int32" | "packed" | undefined;
-  /** The type is only a guess, so a payload that isn't a valid message doesn't cause a parse error. */
+  /** The type is a guess, so a payload that isn't a valid message is not a parse error. */
   readonly isGuessed?: boolean;
 }
 
-/** How the payloads of a type are read. */
 export interface ProtoType {
   readonly name: string;
   readonly wireType: number;
-  /** For styles: "a varint". */
+  /** The type's name in styles, such as "a varint". */
   readonly noun: string;
   readonly type: NodeType;
   /** Set only for numeric types. */
@@ -51,7 +56,7 @@ function decoding(
   return { wireType, noun, type: { ...type, style }, ...(read && { read }) };
 }
 
-/** Drops the bits that exceed the type's width, as every parser does. */
+/** Builds a varint decoder that drops bits beyond the type's width, as every parser does. */
 function varint(
   bits: 32 | 64,
   convert: (unsigned: bigint) => bigint,

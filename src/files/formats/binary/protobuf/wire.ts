@@ -31,11 +31,17 @@ export function tagOf(number: number, wireType: number): number {
   return 8 * number + wireType;
 }
 
-/** Splits a file into records. Errors are returned, because guessing a schema causes millions of them and throwing is slow. */
+/**
+ * Splits a file into records. Errors are returned, because guessing a schema causes millions of
+ * them and throwing is slow.
+ */
 export class Wire {
   readonly bytes: Uint8Array;
   readonly view: DataView;
-  /** Caches the end tag of each long group by its start. Otherwise it would be rescanned for each enclosing group. */
+  /**
+   * Caches the end tag of each long group by its start. Otherwise it would be rescanned for each
+   * enclosing group.
+   */
   private readonly endTags = new Map<number, WireRecord>();
 
   constructor(bytes: Uint8Array) {
@@ -63,7 +69,7 @@ export class Wire {
       return { offset: start, message: "invalid tag" };
     }
     if (wireType === GROUP) return this.groupAt(tag, start, tagEnd, limit, depth);
-    // A LEN begins with a varint too.
+    // For LEN, this finds the end of the length varint.
     let end = wireType === END_GROUP ? tagEnd : this.scalarEnd(wireType, tagEnd, limit);
     if (end < 0)
       return { offset: start, message: `field ${tag >>> 3} has a truncated or overlong number` };
@@ -95,7 +101,7 @@ export class Wire {
     return -1;
   }
 
-  /** Unsigned. It is a bigint only if a number can't hold it. */
+  /** Decodes an unsigned varint. Returns a bigint only beyond 2^53. */
   varint(from: number, until: number): number | bigint {
     const { bytes } = this;
     if (until - from <= 7) {

@@ -2,7 +2,7 @@ import { compareBytes } from "../../../../base/bytes.ts";
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
 import { EnumValue, FloatValue, type LayoutValue } from "./layout_value.ts";
 
-/** Bounds on the values that expressions build: instances that use each other could double them without end. */
+/** Limits on computed values, because a chain of instances could keep doubling them. */
 const MAX_MAGNITUDE = 1n << 256n;
 const MAX_SHIFT = 256;
 const MAX_TEXT_LENGTH = 1 << 24;

@@ -20,9 +20,8 @@ import {
 import type { Expression } from "./parse_expression.ts";
 import { isStackOverflow } from "./parse_expression.ts";
 
-/** The dump can't be read any further. */
 export class DumpParseError extends Error {
-  /** The field that can't be read; null if there is none. */
+  /** The field that can't be read, or null. */
   readonly place: ParseErrorLocation | null;
 
   constructor(message: string, place: ParseErrorLocation | null = null) {
@@ -52,7 +51,10 @@ export function parseErrorAt(
   return new DumpParseError(message, { holder: struct, field, index });
 }
 
-/** An expression needs an instance that has a position and isn't read yet. Read it, then evaluate the expression again. */
+/**
+ * Thrown when an expression needs an instance with a `pos` that isn't read yet. The catcher reads
+ * it, then evaluates the expression again.
+ */
 export class UnreadInstance {
   readonly of: ParsedStruct;
   readonly field: LayoutField;
@@ -68,10 +70,9 @@ export class UnreadInstance {
 /** A placeholder for an instance that is being evaluated, to detect cycles. */
 const IN_PROGRESS: LayoutValue = [];
 
-/** The base cost of an expression in units of work, on top of its operators. */
+/** The base cost of an expression in work units, on top of its operators. */
 const UNITS_PER_EXPRESSION = 4;
 
-/** Evaluates a layout's expressions with the values of one dump. */
 export class DumpExpressions implements ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
   readonly budget: ParseBudget;
@@ -84,7 +85,10 @@ export class DumpExpressions implements ExpressionHost {
     this.budget = budget;
   }
 
-  /** Runs `work` in the scope of a structure. Adds the field's path and offset to errors from expressions. */
+  /**
+   * Runs `work` in the scope of a structure. Adds the field's path and offset to errors from
+   * expressions.
+   */
   with<Result>(
     struct: ParsedStruct,
     field: LayoutField,
@@ -115,7 +119,6 @@ export class DumpExpressions implements ExpressionHost {
     return this.with(struct, field, index, item, (scope) => requireBoolean(evaluate(rule, scope)));
   }
 
-  /** Evaluates a count or a size. */
   number(rule: Expression, struct: ParsedStruct, field: LayoutField, index = -1): number {
     const known = rule.kind === "name" ? struct.values.get(rule.name) : null;
     if (typeof known === "number") return known;
@@ -184,7 +187,7 @@ export class DumpExpressions implements ExpressionHost {
     return this.once(of, name, () => this.instance(of, name));
   }
 
-  /** A value of a structure that is calculated when it is first needed. */
+  /** Computes a structure's value on first use and caches it. Throws on a cycle. */
   private once(of: ParsedStruct, name: string, calculate: () => LayoutValue): LayoutValue {
     const { values } = of;
     const known = values.get(name);

@@ -23,17 +23,14 @@ import {
 import type { Expression } from "./parse_expression.ts";
 import { memberOfText } from "./text_members.ts";
 
-/** The services that the dump's reader provides to expressions. */
 export interface ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
   readonly budget: ParseBudget;
-  /** A field, parameter or instance of a structure. */
   member(of: ParsedStruct, name: string): LayoutValue;
-  /** Whether the structure's numbers are little-endian, if that is computed. */
+  /** Evaluates the structure's computed byte order. */
   isLittleEndian(of: ParsedStruct): boolean;
 }
 
-/** The values and names that an expression may use. */
 export interface ExpressionScope {
   readonly self: ParsedStruct;
   /** The element that `repeat-until` or `valid` checks, and its index. */
@@ -154,7 +151,10 @@ function memberOfStruct(
   }
 }
 
-/** `hp._sizeof`: the bytes of a field, from its type alone. Returns null for other expressions, and for structures that were read. */
+/**
+ * Evaluates `hp._sizeof` from the field's type alone. Returns null if `of` isn't a field, or is a
+ * structure that was already read.
+ */
 function sizeOfField(of: Expression, scope: ExpressionScope): number | null {
   if (of.kind !== "name" && of.kind !== "member") return null;
   const holder = of.kind === "name" ? { struct: scope.self } : evaluate(of.of, scope);

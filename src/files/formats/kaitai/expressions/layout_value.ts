@@ -1,6 +1,6 @@
 import type { LayoutEnum, LayoutField, LayoutType } from "../layout/field_type.ts";
 
-/** A float of 4 or 8 bytes. It is wrapped to distinguish it from integers, which divide differently. */
+/** A float of 4 or 8 bytes, wrapped to tell it from integers, which divide differently. */
 export class FloatValue {
   readonly value: number;
   readonly bytes: 4 | 8;
@@ -25,12 +25,12 @@ export class EnumValue {
   }
 }
 
-/** A part of the dump and the position of the reader in it: `_io`. Offsets count from the start of the dump. */
+/** A Kaitai stream (`_io`): a byte range and a read position, as offsets in the whole dump. */
 export class ByteRange {
   readonly start: number;
   readonly end: number;
   at: number;
-  /** The unread bits of a byte that a bit field began, their number, and whether low bits come first. */
+  /** For a partly read byte: its unread bits, their number, and whether low bits come first. */
   bits = 0;
   bitsLeft = 0;
   lowFirst = false;
@@ -46,25 +46,28 @@ export class ByteRange {
   }
 }
 
-/** A structure read from the dump by one of the layout's own types. */
+/** A parsed value of a type that the layout defines. */
 export interface ParsedStruct {
   readonly type: LayoutType;
   readonly parent: ParsedStruct | null;
-  /** null for the main type of a file, which is its own root. */
+  /** The structure's `_root`; null for a file's main type, which is its own root. */
   readonly root: ParsedStruct | null;
   readonly io: ByteRange;
-  /** The enclosing structure, its field that holds this structure, and the index in that field's list, or -1. */
+  /**
+   * The enclosing structure, its field that holds this structure, and the index in that field's
+   * list, or -1.
+   */
   readonly holder: ParsedStruct | null;
   readonly field: LayoutField | null;
   readonly index: number;
   readonly depth: number;
-  /** Its size in bytes; null while it is being read. */
+  /** The size in bytes; null while the structure is being read. */
   size: number | null;
   /** The values that expressions may use. */
   readonly values: Map<string, LayoutValue>;
 }
 
-/** Whole numbers beyond 2^53 are bigints; all others are numbers. */
+/** Integers beyond 2^53 are bigints; all others are numbers. */
 export type LayoutValue =
   | number
   | bigint

@@ -3,12 +3,13 @@ import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
 import { parseStringLiteral, type Token, tokenize, unescaped } from "./tokenize.ts";
 
-/** How deep brackets and operators may nest in an expression. */
 const MAX_DEPTH = 100;
 /** How long an expression may be. This also bounds the depth of a sum: each term adds a level. */
 const MAX_EXPRESSION_LENGTH = 4096;
 
-/** Binary operators, the loosest first. `not` binds tighter than `and`, and looser than comparisons. */
+/**
+ * Binary operators, the loosest first. `not` binds tighter than `and`, and looser than comparisons.
+ */
 const OPERATORS: readonly (readonly string[])[] = [
   ["or"],
   ["and"],
@@ -29,14 +30,18 @@ export function parseExpression(source: string, place: SourceLocation): Expressi
   try {
     return new Parser(source).parse();
   } catch (error) {
-    // Instances are parsed lazily during evaluation, so a stack overflow may have nothing to do with this expression.
+    // Instances are parsed lazily during evaluation, so a stack overflow may have nothing to do
+    // with this expression.
     if (isStackOverflow(error as Error)) throw error;
     const { message } = error as Error;
     return refuse(place, `invalid expression ${JSON.stringify(source)}: ${message}`);
   }
 }
 
-/** Whether the engine has run out of stack. The error's class isn't checked: in a regular expression it may be a SyntaxError. */
+/**
+ * Whether the engine has run out of stack. The error's class isn't checked: in a regular expression
+ * it may be a SyntaxError.
+ */
 export function isStackOverflow({ name, message }: Error): boolean {
   return name !== "Error" && /call stack|stack overflow/i.test(message);
 }
@@ -171,7 +176,7 @@ class Parser {
     throw new Error(text === "" ? "it ends too early" : `unexpected ${text}`);
   }
 
-  /** Joins adjacent texts, as C does. */
+  /** Joins adjacent strings, as C does. */
   private joinedText(first: string): string {
     let text = first;
     for (; this.token.kind === "text"; this.at++) text += parseStringLiteral(this.token.text);
@@ -189,7 +194,7 @@ class Parser {
   }
 }
 
-/** `f"unit {id}"`: text with expressions in it. */
+/** Parses an f-string such as `f"unit {id}"`. */
 function parseInterpolation(text: string): Expression {
   const parts = text.slice(2, -1).split(/\{([^{}]*)\}/);
   return {
@@ -200,7 +205,6 @@ function parseInterpolation(text: string): Expression {
   };
 }
 
-/** A parsed expression. */
 export type Expression =
   | { readonly kind: "value"; readonly value: number | bigint | string | boolean }
   | { readonly kind: "float"; readonly value: number }

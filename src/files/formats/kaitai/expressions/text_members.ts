@@ -2,7 +2,7 @@ import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
 import type { LayoutValue } from "./layout_value.ts";
 
-/** A method of a text in an expression; undefined if there is none of this name. */
+/** Evaluates a string method such as `length`; undefined if the name is unknown. */
 export function memberOfText(
   text: string,
   name: string,
@@ -46,7 +46,7 @@ function isSecondUnit(text: string, at: number): boolean {
 }
 
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz";
-/** More than any number of 256 bits has, with a sign and some zeros before it. */
+/** Enough for any 256-bit number, even in binary with a sign and some leading zeros. */
 const MAX_DIGITS = 300;
 
 function parseInteger(text: string, base: number): LayoutValue {

@@ -1,4 +1,4 @@
-/** The units in which a program may count a text's length by mistake. Layouts count bytes. */
+/** The units in which a program may count a string's length by mistake. Layouts count bytes. */
 export type CountedUnit = "characters" | "UTF-16 units";
 
 export const COUNTED_UNITS: readonly CountedUnit[] = ["characters", "UTF-16 units"];
@@ -7,7 +7,9 @@ export function unitsIn(text: string, unit: CountedUnit): number {
   return unit === "characters" ? [...text].length : text.length;
 }
 
-/** The bytes that `count` units of a text take, from byte `from` on. `encoding` is a name that `encodingNamed` gave. */
+/**
+ * The byte size of `count` units of text starting at `from`. `encoding` comes from `encodingNamed`.
+ */
 export function bytesOfUnits(
   dump: Uint8Array,
   from: number,

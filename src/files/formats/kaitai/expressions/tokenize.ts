@@ -12,7 +12,7 @@ const TOKEN_PATTERNS = [
   ["sign", /::|<<|>>|<=|>=|==|!=|[-+*/%|^&~<>?:.,()[\]]/y],
 ] as const;
 
-/** Throws an Error that names the first unexpected character. */
+/** Splits an expression into tokens. Throws on an unexpected character. */
 export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;

@@ -5,10 +5,10 @@ import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
 import { refuse, type SourceLocation } from "./layout_error.ts";
 import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 
-/** The cost of reading or checking one type or field of a layout, in units of work. */
+/** The cost of reading or checking one type or field of a layout, in work units. */
 export const UNITS_PER_PART = 20;
 
-/** Refuses a layout that uses undefined names, so that the error comes before any dump is read. */
+/** Rejects a layout that uses undefined names, before any dump is read. */
 export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<void> {
   const { files } = names;
   const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
@@ -42,7 +42,6 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
   for (const type of new Set(files.values())) yield* check(type);
 }
 
-/** An -assay-key must name a number, a text or a structure in the list's elements. */
 function checkKey(key: string, field: LayoutField, from: LayoutType, names: LayoutNames): void {
   const { type, repeat } = field;
   if (type.kind !== "own" || repeat === null) {
@@ -50,7 +49,7 @@ function checkKey(key: string, field: LayoutField, from: LayoutType, names: Layo
   }
   const element = names.typeOf(type.path, from, field);
   const keyField = element.fields.find(({ id }) => id === key);
-  // A computed byte order is a switch between two numbers.
+  // Allow "switch", because a number with a computed byte order is modelled as one.
   const isKey =
     keyField?.repeat === null && /^(integer|float|text|bits|switch|own)$/.test(keyField.type.kind);
   if (!isKey)
@@ -60,7 +59,7 @@ function checkKey(key: string, field: LayoutField, from: LayoutType, names: Layo
     );
 }
 
-/** Fields with the same name can't be told apart in expressions and reports. */
+/** Rejects duplicate names, which expressions and reports couldn't tell apart. */
 function checkUniqueNames({ fields, params, instances }: LayoutType): void {
   const seen = new Set(params.map(({ id }) => id));
   for (const field of fields) {
@@ -71,7 +70,10 @@ function checkUniqueNames({ fields, params, instances }: LayoutType): void {
   }
 }
 
-/** Checks the names in a field's expression. Instances aren't followed: they are parsed only when needed. */
+/**
+ * Checks the names in a field's expression. Instances aren't followed: they are parsed only when
+ * needed.
+ */
 function checkExpression(
   expression: Expression,
   type: LayoutType,
@@ -97,7 +99,10 @@ function checkExpression(
   for (const part of partsOf(expression)) checkExpression(part, type, place, files);
 }
 
-/** The names that expressions may use in each type, cached: a layout may have thousands, each used often. */
+/**
+ * The names that expressions may use in each type, cached: a layout may have thousands, each used
+ * often.
+ */
 const members = new WeakMap<LayoutType, ReadonlySet<string>>();
 
 function hasMember(type: LayoutType, name: string): boolean {

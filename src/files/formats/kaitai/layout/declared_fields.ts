@@ -4,7 +4,7 @@ import { LayoutError } from "./layout_error.ts";
 import { findType } from "./layout_names.ts";
 import type { LayoutFile } from "./read_layout.ts";
 
-/** A field that a dump may have. A switch gives one for each of its types. */
+/** A field that a dump may have. A switch yields one per possible type. */
 export interface DeclaredField {
   /** The path without indexes: `units[].hp`. */
   readonly path: string;
@@ -14,7 +14,10 @@ export interface DeclaredField {
   readonly culprit: string | null;
 }
 
-/** Lists a layout's fields without reading a dump, which would miss empty lists, false conditions and other cases of a switch. */
+/**
+ * Lists a layout's fields without reading a dump, which would miss empty lists, false conditions
+ * and other cases of a switch.
+ */
 export function listDeclaredFields({ main, files }: LayoutFile): DeclaredField[] {
   const declared: DeclaredField[] = [];
   const enclosing = new Set<LayoutType>();
@@ -41,7 +44,7 @@ export function listDeclaredFields({ main, files }: LayoutFile): DeclaredField[]
     const isValue = inner?.shown != null;
     if (inner !== null && !skipped.has(inner))
       addStructure(inner, `${field.path}.`, isValue ? null : field.culprit);
-    // A structure's fields replace it in the list, unless that would lose its row.
+    // List a structure's fields instead of the structure, unless its runbook row would be lost.
     const isReplaced = declared
       .slice(start)
       .some(({ culprit }) => field.culprit === null || culprit === field.culprit);
@@ -52,7 +55,7 @@ export function listDeclaredFields({ main, files }: LayoutFile): DeclaredField[]
   return declared;
 }
 
-/** The instances that have a position. An invalid one is skipped, as it is when a dump is read. */
+/** Reads the instances that have a `pos`. Skips invalid ones, as reading a dump does. */
 function readPlacedFields({ placed, instances }: LayoutType): LayoutField[] {
   return placed.flatMap((name) => {
     try {

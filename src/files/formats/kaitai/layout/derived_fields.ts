@@ -7,7 +7,10 @@ import { type LayoutFile, typesIn } from "./read_layout.ts";
 /** Kaitai Struct can't declare a checksum, so checksums are recognised by name. */
 const CHECKSUM = /(^|_)(checksum|crc\d*c?|adler\d*)(_|$)/;
 
-/** Returns a test for fields that are derived from others: sizes, counts, offsets and checksums. It only affects the order of a report. */
+/**
+ * Returns a test for fields that are derived from others: sizes, counts, offsets and checksums. It
+ * only affects the order of a report.
+ */
 export function derivedFieldTest({ files }: LayoutFile): (kind: FieldKind) => boolean {
   const names = new Set<string>();
   for (const type of [...files.values()].flatMap(typesIn)) {
@@ -21,7 +24,7 @@ export function derivedFieldTest({ files }: LayoutFile): (kind: FieldKind) => bo
     for (const rule of rules) {
       const name = rule && onlyName(rule);
       if (name === null) continue;
-      // `len_body` may be calculated from a field.
+      // If the name is an instance computed from one field, that field is the derived one.
       const value = instanceOf(type, name)?.value ?? null;
       names.add((value && onlyName(value)) ?? name);
     }
@@ -38,7 +41,7 @@ function sizesOf(type: FieldType): (Expression | null)[] {
   return "extent" in type ? [type.extent?.size ?? null] : [];
 }
 
-/** null if the instance is missing or invalid. Unused instances are allowed to be invalid. */
+/** Looks up an instance; null if it is missing or invalid. Unused instances may be invalid. */
 function instanceOf({ instances }: LayoutType, name: string): LayoutInstance | null {
   try {
     return instances.get(name)?.() ?? null;
@@ -48,7 +51,10 @@ function instanceOf({ instances }: LayoutType, name: string): LayoutInstance | n
   }
 }
 
-/** The only field that an expression uses, as in `head - 0x80`. null for `width * height`, whose fields are inputs rather than derived. */
+/**
+ * The single field that an expression uses, as in `head - 0x80`. Returns null for `width * height`,
+ * whose fields are inputs rather than derived.
+ */
 function onlyName(rule: Expression): string | null {
   if (rule.kind === "name") return rule.name;
   // `length.value` is the value of a varint.

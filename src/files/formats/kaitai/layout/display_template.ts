@@ -4,8 +4,9 @@ import { LayoutError } from "./layout_error.ts";
 import { readYamlMap, type YamlNode } from "./yaml_node.ts";
 
 /**
- * Parses `-webide-representation: "{value:dec}"`, the template with which Kaitai's tools show a structure. Returns null unless the
- * template covers every field, either directly or by using only instances calculated from them.
+ * Parses `-webide-representation: "{value:dec}"`, the template with which Kaitai's tools show a
+ * structure. Returns null unless the template covers every field, either directly or by using only
+ * instances calculated from them.
  */
 export function parseDisplayTemplate(
   node: YamlNode | undefined,
@@ -31,7 +32,10 @@ export function parseDisplayTemplate(
   return fields.every(({ id }) => used.has(id)) ? parts.filter(({ text }) => text !== "") : null;
 }
 
-/** null if braces hold an invalid expression, which Kaitai's tools tolerate. */
+/**
+ * Splits a template into text and expressions. Returns null for an invalid expression, which
+ * Kaitai's tools tolerate.
+ */
 function partsOf(caption: string, node: YamlNode): TemplatePart[] | null {
   try {
     return caption.split(/\{([^{}]*)\}/).map((part, i): TemplatePart => {

@@ -16,7 +16,6 @@ import type { ParsedField, PlainType } from "../walk/parsed_field.ts";
 import type { LayoutField, LayoutType } from "./field_type.ts";
 import type { LayoutFile } from "./read_layout.ts";
 
-/** A leaf with the layout's documentation and hint, and a decoder. */
 export interface LayoutLeaf extends Leaf {
   readonly doc: string | null;
   /** A hint at the cause of a mismatch. */
@@ -25,7 +24,7 @@ export interface LayoutLeaf extends Leaf {
   readonly read: (bytes: Uint8Array, firstBit: number) => ParsedField | null;
 }
 
-/** The leaf of a field that begins at bit `firstBit` of its first byte. */
+/** Adapts a leaf to a field that starts at bit `firstBit` of its first byte. */
 export function leafAtBit(leaf: LayoutLeaf, firstBit: number): LayoutLeaf {
   if (firstBit === 0) return leaf;
   return { ...leaf, shown: (bytes) => formatOrHex(bytes, leaf.read(bytes, firstBit)) };
@@ -35,34 +34,45 @@ function formatOrHex(bytes: Uint8Array, parsedField: ParsedField | null): string
   return parsedField === null ? hex(bytes) : formatParsedField(parsedField);
 }
 
-/** The properties shared by all fields or structures at one path without indexes, such as `units[].hp`. */
+/**
+ * The properties shared by all fields or structures at one path without indexes, such as
+ * `units[].hp`.
+ */
 export class FieldKind {
   readonly id: number;
   /** The id of the first kind at this path: a switch may give a field several types. */
   readonly pathId: number;
-  /** The structure around it; null for the whole dump. */
+  /** The enclosing structure's kind; null for the root. */
   readonly outer: FieldKind | null;
-  /** null for the whole dump, and for bytes that belong to no field. */
+  /** The declared field; null for the whole dump, and for unnamed bytes. */
   readonly field: LayoutField | null;
   readonly type: PlainType | LayoutType;
   readonly path: string;
-  /** The paths of the enclosing lists, such as `units`. For an element, this includes its own list. */
+  /**
+   * The paths of the enclosing lists, such as `units`. For an element, this includes its own list.
+   */
   readonly repeats: readonly string[];
-  /** The sort order in its structure: twice the field's index, plus 1 for the unused bits after the field. Unread bytes come last. */
+  /**
+   * The sort order in its structure: twice the field's index, plus 1 for the unused bits after the
+   * field. Unread bytes come last.
+   */
   readonly place: number;
-  /** Whether it is the unused bits after a bit field. */
+  /** Whether this kind is the padding bits after a bit field. */
   readonly isUnused: boolean;
   /** Why the field, or an enclosing structure, is ignored; null if it is compared. */
   readonly ignored: string | null;
-  /** The layout's hint at the cause of a mismatch: its own, or that of the nearest structure around it. */
+  /** The field's `-assay-culprit` hint, or else the nearest enclosing structure's. */
   readonly culprit: string | null;
   /** The selection as it applies to all fields of this kind. */
   scope: SelectionScope = FULL_SCOPE;
-  /** If this kind is a copy for elements that a rule excludes by index or key: the original kind. Otherwise this kind. */
+  /**
+   * If this kind is a copy for elements that a rule excludes by index or key: the original kind.
+   * Otherwise this kind.
+   */
   origin: FieldKind = this;
   /** Whether these are excluded elements, which a dump may lack anywhere in their list. */
   isOptional = false;
-  /** null for structures. */
+  /** How to decode and show the field; null for structures. */
   leaf: LayoutLeaf | null = null;
   /** The kind that last came after this one in a dump, to speed up the next lookup. */
   following: FieldKind | null = null;
@@ -105,25 +115,24 @@ export class FieldKind {
     return this.type === SKIPPED;
   }
 
-  /** Whether fields of this kind are list elements. */
   get isList(): boolean {
     return this.field !== null && this.field.repeat !== null;
   }
 }
 
-/** The option that leaves out all of a scope; null if none does. */
+/** The option that excludes this whole scope; null if none does. */
 export function excludingOption({ leftOutBy }: SelectionScope): string | null {
   return leftOutBy === null ? null : leftOutBy === THE_REST ? "--only" : "--ignore";
 }
 
-/** Whether it is a field that must be equal. Unused bits don't count. */
+/** Whether fields of this kind are compared: leaves that are neither ignored nor unused bits. */
 export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean {
   return leaf !== null && ignored === null && !isUnused;
 }
 
 /**
- * Recursive types can give every node its own path. Beyond this limit, a field shares one kind across all positions, and that kind's
- * path begins with an ellipsis.
+ * Recursive types can give every node its own path. Beyond this many kinds, a field shares one kind
+ * across all positions, with a path that starts with ANYWHERE.
  */
 const MAX_KINDS = 4096;
 export const ANYWHERE = "…";
@@ -134,18 +143,20 @@ export const NO_MATCHING_CASE = "it has no type";
 const UNREAD: PlainType = { kind: "contents", label: "hex", expected: new Uint8Array(0) };
 const SKIPPED: PlainType = { ...UNREAD };
 
-/** The kinds of fields in some dumps of one layout. */
+/** The registry of field kinds, shared by the dumps being compared. */
 export class FieldKinds {
   readonly layout: LayoutFile;
   /** The user's selection. The layout may ignore further fields. */
   readonly selection: Selection;
-  /** Whether single-value structures, such as varints, are read as one field. False if a rule names a field inside one. */
+  /**
+   * Whether single-value structures, such as varints, are read as one field. False if a rule names
+   * a field inside one.
+   */
   readonly hasValues: boolean;
   readonly all: FieldKind[] = [];
   private readonly paths = new Map<string, number>();
   private last: FieldKind;
   readonly main: FieldKind;
-  /** Bytes that belong to no field. */
   readonly unnamed: FieldKind;
   /** The leaves of all kinds except structures, indexed by `Leaf.index`. */
   readonly leaves: [LayoutLeaf, ...LayoutLeaf[]] = [
@@ -161,7 +172,8 @@ export class FieldKinds {
     const { ignored, only } = this.selection;
     this.hasValues = ![...ignored, ...only].some((rule) => isInValue(layout, rule));
     this.main = this.add(null, null, layout.main, null, false);
-    // An element's key is only known after it was read. Until then, every element may be compared.
+    // Treat rules for specific elements as selecting all and ignoring none, because keys are known
+    // only after reading. read_dump.ts applies them then.
     this.main.scope = selection.withRules(
       ignored.filter(({ path }) => !path?.some(isSpecificElement)),
       only.map(({ text, path }) => ({ text, path: path && wildcardPath(path) })),
@@ -171,13 +183,12 @@ export class FieldKinds {
     this.last = this.main;
   }
 
-  /** Whether any field may differ. */
   get hasIgnored(): boolean {
     const { ignored, only } = this.selection;
     return this.layout.hasIgnored || ignored.length + only.length > 0;
   }
 
-  /** The kind of a field, or of one element, inside the structure `holder`, which is of the kind `outer`. */
+  /** Finds or creates the kind of a field or element in `holder`, a structure of kind `outer`. */
   of(
     outer: FieldKind,
     field: LayoutField,
@@ -231,12 +242,10 @@ export class FieldKinds {
     return kind;
   }
 
-  /** The first kind at the same path. */
   first({ pathId }: FieldKind): FieldKind {
     return this.all[pathId] as FieldKind;
   }
 
-  /** The kind of a field that can't be read. */
   unreadable(outer: FieldKind, field: LayoutField): FieldKind {
     const known = this.all.find(
       (kind) => kind.type === UNREAD && kind.field === field && kind.outer === outer,
@@ -307,7 +316,10 @@ export class FieldKinds {
   }
 }
 
-/** The type's name in the built-in labs: `u32le` for `u4le`. Widths and byte orders are compared by these names. */
+/**
+ * The type's name in the built-in labs: `u32le` for `u4le`. Widths and byte orders are compared by
+ * these names.
+ */
 function typeName(type: PlainType): string {
   if (type.kind === "text") return "utf8";
   if (type.kind !== "integer" && !(type.kind === "float" && type.bytes === 8)) return "hex";

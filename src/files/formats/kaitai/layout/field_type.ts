@@ -2,7 +2,7 @@ import type { Tolerance } from "../../../../trees/tolerance.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { SourceLocation } from "./layout_error.ts";
 
-/** Says where a text, a field of bytes or a structure ends. */
+/** Where a string, byte field or structure ends. */
 export interface FieldExtent {
   readonly size: Expression | null;
   readonly isToEnd: boolean;
@@ -14,7 +14,7 @@ export interface FieldExtent {
   readonly pad: number | null;
 }
 
-/** The key that lets the bytes after a terminator differ. */
+/** The layout key that lets the bytes after a terminator (the "leftover") differ. */
 export const IGNORE_LEFTOVER_KEY = "-assay-ignore-after-terminator";
 
 /** Whether a field of this type may have bytes after its terminator. */
@@ -58,7 +58,7 @@ export type FieldType =
       readonly path: readonly string[];
       readonly args: readonly Expression[];
       readonly extent: FieldExtent | null;
-      /** Gives the structure's `_parent`. null means the structure around the field; `parent: false` means none. */
+      /** The expression for the structure's `_parent`; null means the enclosing structure. */
       readonly parent: Expression | null;
     }
   | {
@@ -77,7 +77,6 @@ export function possibleTypes(type: FieldType): FieldType[] {
   return choices.flatMap((choice) => (choice === null ? [] : possibleTypes(choice)));
 }
 
-/** A rule under `valid`. */
 export type ValidRule =
   | { readonly kind: "equals" | "at-least" | "at-most" | "holds"; readonly rule: Expression }
   | { readonly kind: "one-of"; readonly rules: readonly Expression[] }
@@ -86,7 +85,6 @@ export type ValidRule =
 export type FieldRepeat =
   { readonly kind: "to-end" } | { readonly kind: "count" | "until"; readonly rule: Expression };
 
-/** A field of `seq`, or an instance. */
 export interface LayoutField extends SourceLocation {
   readonly id: string;
   readonly type: FieldType;
@@ -99,15 +97,18 @@ export interface LayoutField extends SourceLocation {
   readonly ignored: string | null;
   /** Whether a bit field is read in two's complement (-assay-signed). */
   readonly isSigned?: boolean;
-  /** Why the bytes after its terminator may differ (-assay-ignore-after-terminator); null if they may not. */
+  /**
+   * Why the bytes after its terminator may differ (-assay-ignore-after-terminator); null if they
+   * may not.
+   */
   readonly ignoredLeftover: string | null;
-  /** How far its floats may differ (-assay-tolerance); absent if `--tolerance` decides. */
+  /** The field's `-assay-tolerance`; if absent, `--tolerance` applies. */
   readonly tolerance?: Tolerance;
   /** The field that identifies the list's elements (-assay-key); null if the layout names none. */
   readonly key: string | null;
   /** The layout's hint at the cause of a first mismatch here (-assay-culprit). */
   readonly culprit: string | null;
-  /** Only for unused bits, which the layout doesn't list: the bit field before them. */
+  /** Set only on the synthetic field for unused bits: the bit field before them. */
   readonly after?: LayoutField;
 }
 
@@ -128,13 +129,13 @@ export interface LayoutEnum {
   readonly names: ReadonlyMap<number | bigint, string>;
 }
 
-/** The rule for a computed byte order. The first case whose value fits is chosen; null fits any. */
+/** A computed byte order. The first case whose value equals `on` wins; null is the default case. */
 export interface ComputedEndian {
   readonly on: Expression;
   readonly cases: readonly (readonly [value: Expression | null, isLittleEndian: boolean])[];
 }
 
-/** A parameter of a type. `value` is given only for the layout itself, with -assay-value. */
+/** A type's parameter. Only the root type's parameters use `value`, from `-assay-value`. */
 export interface LayoutParam extends SourceLocation {
   readonly id: string;
   readonly value: Expression | null;
@@ -144,7 +145,7 @@ export interface LayoutParam extends SourceLocation {
 export interface TemplatePart {
   readonly text: string;
   readonly value: Expression | null;
-  /** `hex` applies to whole numbers, `str` to bytes. */
+  /** `hex` applies to integers, `str` to bytes. */
   readonly format: "hex" | "str" | null;
 }
 
@@ -157,11 +158,11 @@ export interface LayoutType extends SourceLocation {
   readonly types: ReadonlyMap<string, LayoutType>;
   readonly enums: ReadonlyMap<string, LayoutEnum>;
   readonly encoding: string | null;
-  /** null if the byte order is fixed, or inherited from the enclosing structure. */
+  /** The computed byte order; null if it is fixed or inherited. */
   readonly endian: ComputedEndian | null;
-  /** How the structure is shown if it is a single value, such as a varint; else null. */
+  /** The display template if the structure represents one value, such as a varint; else null. */
   readonly shown: readonly TemplatePart[] | null;
-  /** The names of the instances that have a position. */
+  /** The names of the instances that have a `pos`. */
   readonly placed: readonly string[];
   /** Parsed only when an expression needs them, so errors in unused instances do no harm. */
   readonly instances: ReadonlyMap<string, () => LayoutInstance>;

@@ -1,4 +1,3 @@
-/** An error in a layout, with its file and line. */
 export class LayoutError extends Error {
   constructor(file: string, line: number, message: string) {
     super(`${file}:${line}: ${message}`);
@@ -6,7 +5,6 @@ export class LayoutError extends Error {
   }
 }
 
-/** The position of something in a layout, for messages. */
 export interface SourceLocation {
   readonly file: string;
   readonly line: number;

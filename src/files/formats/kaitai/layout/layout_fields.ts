@@ -8,8 +8,9 @@ import type { LayoutLeaf } from "./field_kinds.ts";
 type NamedLeaf = Omit<LayoutLeaf, "read">;
 
 /**
- * The fields of a dump under a user's layout, for code that works in whole bytes. Bit fields that share bytes are merged. The fields
- * cover the whole dump: unnamed and unreadable bytes are split into fixed-size rows.
+ * The fields of a dump under a user's layout, for code that works in whole bytes. Bit fields that
+ * share bytes are merged. The fields cover the whole dump: unnamed and unreadable bytes are split
+ * into fixed-size rows.
  */
 export class LayoutFields implements FieldSource {
   readonly leaves: readonly NamedLeaf[];
@@ -35,7 +36,7 @@ export class LayoutFields implements FieldSource {
     return new LayoutFieldIterator(this);
   }
 
-  /** The leaf of bit fields that share bytes. `ids` are their names. */
+  /** Creates or reuses one leaf for the bit fields `ids`, which share bytes. */
   sharedLeaf(first: NamedLeaf, ids: readonly string[]): NamedLeaf {
     const kind = first.kind.replace(/\w+(\[\])?$/, ids.join("+"));
     const known = this.shared.get(kind);

@@ -5,12 +5,14 @@ import { wholeNumberOf, type YamlNode } from "./yaml_node.ts";
 
 type Members = ReadonlyMap<string, YamlNode>;
 
-/** Takes a warning about a line of the layout. */
 export type Warn = (place: SourceLocation, message: string) => void;
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 
-/** The keys of each part of a layout, as Kaitai Struct defines them. Keys that begin with a dash are extensions. */
+/**
+ * The keys of each part of a layout, as Kaitai Struct defines them. Keys that begin with a dash are
+ * extensions.
+ */
 export const KEYS = {
   type: words("meta doc doc-ref params seq instances types enums to-string"),
   meta: words(
@@ -23,7 +25,6 @@ export const KEYS = {
   value: words("value doc doc-ref enum if"),
 } as const;
 
-/** Assay's extension keys. */
 const ASSAY_KEYS = [
   "-assay-ignore",
   IGNORE_LEFTOVER_KEY,
@@ -49,13 +50,14 @@ const KEYS_BY_TYPE: Readonly<Record<FieldType["kind"], ReadonlySet<string>>> = {
   bytes: BYTES_KEYS,
   contents: BYTES_KEYS,
   own: BYTES_KEYS,
-  // Its cases may be texts or numbers.
+  // A switch's cases may be strings or numbers, so allow the keys of both.
   switch: new Set([...BYTES_KEYS, "encoding", "enum"]),
 };
 
 /**
- * Rejects an unknown key that may be meant to affect parsing or comparing, and warns about others, such as `author`. Other programs'
- * extensions begin with a dash and are ignored; Assay's begin with -assay-.
+ * Rejects an unknown key that may be meant to affect parsing or comparing, and warns about others,
+ * such as `author`. Other programs' extensions begin with a dash and are ignored; Assay's begin
+ * with -assay-.
  */
 export function checkKeys(
   of: string,
@@ -78,14 +80,16 @@ export function checkKeys(
   }
 }
 
-/** The keys that affect parsing, by section. */
 const PARSING_KEYS = {
   meta: words("imports encoding endian bit-endian"),
   type: words("meta params seq instances types enums"),
 };
 const DOCUMENTATION_KEYS = words("id doc doc-ref");
 
-/** The keys that affect parsing and may have been misspelt or misplaced in a section that allows `keys`. */
+/**
+ * The keys that affect parsing and may have been misspelt or misplaced in a section that allows
+ * `keys`.
+ */
 function parsingKeysNear(keys: ReadonlySet<string>): string[] {
   if (keys === KEYS.member) return [];
   const typeKeys = [...PARSING_KEYS.meta, ...PARSING_KEYS.type];
@@ -125,7 +129,10 @@ export function checkFieldKeys(
   }
 }
 
-/** Refuses keys that have no effect on a field of this type, such as `size` on a number. Only warns if they agree with the type. */
+/**
+ * Rejects keys that don't apply to this type, such as `size` on a number. Only warns about
+ * `encoding`, or a `size` that equals the type's.
+ */
 export function checkKeysOfType(id: string, members: Members, type: FieldType, warn: Warn): void {
   const { kind, label } = type;
   for (const [key, node] of members) {

@@ -4,7 +4,7 @@ import { refuse, type SourceLocation } from "./layout_error.ts";
 
 const FOREIGN_NUMBER_TYPE = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
 
-/** A hint for names such as `uint16` or `u32`. Layouts name numbers by their bytes: `u2`. */
+/** Suggests Kaitai's name for a type such as `uint16`. Kaitai counts bytes, so that is `u2`. */
 function suggestNumberType(name: string): string | null {
   const [, kind = "", bits, order = ""] = FOREIGN_NUMBER_TYPE.exec(name) ?? [];
   if (bits === undefined) return null;
@@ -14,7 +14,6 @@ function suggestNumberType(name: string): string | null {
   return `did you mean ${letter}${bytes}${bytes === 1 ? "" : order}? Sizes are in bytes`;
 }
 
-/** Resolves types and enums by name, and caches the results. */
 export class LayoutNames {
   readonly files: ReadonlyMap<string, LayoutType>;
   private readonly types = new Map<readonly string[], LayoutType>();
@@ -25,8 +24,8 @@ export class LayoutNames {
   }
 
   /**
-   * `path` must be the field's own array: results are cached by the array, as a name may mean different types in different
-   * places.
+   * Resolves a type name. Pass the field's own `path` array: it is the cache key, because the same
+   * name may mean different types in different scopes.
    */
   typeOf(path: readonly string[], from: LayoutType, place: SourceLocation): LayoutType {
     const known = this.types.get(path) ?? findType(from, path, this.files);

@@ -1,6 +1,5 @@
 import { itemsOf, readYaml, readYamlMap, readYamlString, type YamlNode } from "./yaml_node.ts";
 
-/** The text of a layout, and its file name for messages. */
 export interface LayoutText {
   readonly file: string;
   readonly text: string;
@@ -11,7 +10,7 @@ export function importedFile(path: string): string {
   return `${path.replace(/^.*\//, "")}.ksy`;
 }
 
-/** The first layout that no other layout imports; the first of all if there is none. Throws a LayoutError. */
+/** Picks the first layout that no other imports, or else the first. Throws a LayoutError. */
 export function mainLayout(layouts: readonly LayoutText[]): LayoutText | undefined {
   if (layouts.length < 2) return layouts[0];
   const imported = new Set(layouts.flatMap(importsOf));

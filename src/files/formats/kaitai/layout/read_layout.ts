@@ -33,34 +33,36 @@ import {
   type YamlNode,
 } from "./yaml_node.ts";
 
-/** Reads the layout that an import names. `file` is its name in messages. Returns null if there is none. */
+/**
+ * Reads the layout that an import names. `file` is its name in messages. Returns null if there is
+ * none.
+ */
 export type ReadImport = (
   path: string,
   from: string,
 ) => { readonly file: string; readonly text: string } | null;
 
-/** A layout and its imports. */
 export interface LayoutFile {
   readonly main: LayoutType;
   /** The main types of all files, by their names. */
   readonly files: ReadonlyMap<string, LayoutType>;
-  /** Finds the types and enums of all files. */
   readonly names: LayoutNames;
-  /** Names that expressions may use. */
+  /** The names that occur in any expression. Only fields with these names keep their values. */
   readonly mentioned: ReadonlySet<string>;
-  /** Whether the layout lets any field differ. */
   readonly hasIgnored: boolean;
-  /** Whether any instance has a position. */
+  /** Whether any instance has a `pos`. */
   readonly hasPlaced: boolean;
-  /** Keys that have no effect, each with its file and line. */
+  /** Warnings about keys that have no effect. */
   readonly warnings: readonly string[];
-  /** The text of the main file. */
   readonly text: string;
-  /** The maximum number of fields to read from a dump. If missing, the limit depends on the size of the dump. */
+  /**
+   * The maximum number of fields to read from a dump. If missing, the limit depends on the size of
+   * the dump.
+   */
   readonly max_steps?: number;
 }
 
-/** Reads a layout. Throws a LayoutError that names the wrong line. */
+/** Parses a layout and its imports. Throws a LayoutError with the file and line. */
 export function readLayout(file: string, text: string, readImport: ReadImport): LayoutFile {
   return finished(readLayoutInSlices(file, text, readImport));
 }
@@ -126,14 +128,13 @@ export function* readLayoutInSlices(
   };
 }
 
-/** A type and all types inside it. */
 export function typesIn(type: LayoutType): LayoutType[] {
   return [type, ...[...type.types.values()].flatMap(typesIn)];
 }
 
 const ROOT_DEFAULTS = { endian: null, bitEndian: "be", encoding: null } as const;
 
-/** A layout may have a remark on every field; more warnings would bury the report. */
+/** Few warnings are kept, because a layout may have an unknown key on every field. */
 const MAX_WARNINGS = 3;
 
 /** The id of `formats/unit.ksy` is `unit`. */
@@ -203,7 +204,7 @@ function defaultsOf(meta: ReadonlyMap<string, YamlNode>, outside: FieldDefaults)
   };
 }
 
-/** `endian: {switch-on: …, cases: …}`; null for other byte orders. */
+/** Parses `endian: {switch-on: …, cases: …}`; null for a fixed byte order. */
 function computedEndian(node: YamlNode | undefined, warn: Warn): ComputedEndian | null {
   if (node?.kind !== "map") return null;
   checkKeys("endian", node.entries, KEYS.switch, warn);
@@ -229,7 +230,7 @@ function orderOf(node: YamlNode, key: string): "le" | "be" {
 
 const NAME = /^[A-Za-z]\w*$/;
 
-/** Names appear in paths and sentences, so most characters are refused. */
+/** Allows only word characters in a name, because names appear in paths and messages. */
 function nameOf(text: string, place: SourceLocation): string {
   return NAME.test(text)
     ? text
@@ -313,7 +314,7 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
     condition: at("if"),
     io: at("io"),
     pos: at("pos"),
-    // The condition is checked before the instance is read.
+    // Drop the field's condition, because the instance's is checked before it is read.
     field:
       value === null
         ? { ...readField(members, name, place, defaults, true), condition: null }
@@ -332,7 +333,10 @@ const NON_EXPRESSION_KEYS = new Set([
   "contents",
 ]);
 
-/** Collects the names that expressions may use. Values of other fields are dropped once read: a dump may have many millions. */
+/**
+ * Collects the names that expressions may use. Values of other fields are dropped once read: a dump
+ * may have many millions.
+ */
 function collectMentionedNames(node: YamlNode, into: Set<string>, inCases = false): void {
   if (node.kind === "text") namesIn(node.text, into);
   else if (node.kind === "list") for (const item of node.items) collectMentionedNames(item, into);

@@ -6,7 +6,10 @@ type Files = ReadonlyMap<string, LayoutType>;
 
 const NUMBER = /^(?:[us]([1248])|f([48]))(?:le|be)?$/;
 
-/** Caches each type's size in bits, or why it has none. Otherwise two fields of the same type would double the work at each level. */
+/**
+ * Caches each type's size in bits, or why it has none. Otherwise two fields of the same type would
+ * double the work at each level.
+ */
 const sizeCache = new WeakMap<LayoutType, number | string>();
 
 /** The size of a type in bits, for `sizeof<header>`. Throws an Error if the size isn't fixed. */
@@ -20,12 +23,10 @@ export function bitsOfType(name: string, from: LayoutType, files: Files): number
   return bitsOfStruct(type, files, 0);
 }
 
-/** The size in bytes of all fields of a type. */
 export function bytesOfStruct(type: LayoutType, files: Files): number {
   return Math.ceil(bitsOfStruct(type, files, 0) / 8);
 }
 
-/** The size in bytes of some consecutive fields of a type. */
 export function bytesOfFields(
   type: LayoutType,
   fields: readonly LayoutField[],
@@ -71,7 +72,7 @@ function bitsOfFields(
   return bits;
 }
 
-/** null if the size isn't fixed. */
+/** A type's size in bits; null if it isn't fixed. */
 function fieldBits(type: FieldType, from: LayoutType, files: Files, level: number): number | null {
   if (type.kind === "integer" || type.kind === "float") return 8 * type.bytes;
   if (type.kind === "bits") return type.bits;

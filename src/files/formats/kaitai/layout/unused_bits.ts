@@ -2,7 +2,9 @@ import type { FieldType, LayoutField } from "./field_type.ts";
 
 type BitsType = Extract<FieldType, { kind: "bits" }>;
 
-/** Shared objects, indexed by bit order and width, because `FieldKinds` compares types by identity. */
+/**
+ * Shared objects, indexed by bit order and width, because `FieldKinds` compares types by identity.
+ */
 const TYPES = [false, true].map((isLittleEndian) =>
   Array.from({ length: 8 }, (_, bits): BitsType => {
     return { kind: "bits", label: `b${bits}`, bits, isLittleEndian };
@@ -15,7 +17,9 @@ export function unusedBitsType(bits: number, isLittleEndian: boolean): BitsType 
 
 const FIELDS = new WeakMap<LayoutField, LayoutField>();
 
-/** The bits between a bit field and the next whole byte, as a field. Its width depends on the dump. */
+/**
+ * The bits between a bit field and the next whole byte, as a field. Its width depends on the dump.
+ */
 export function unusedBitsAfter(field: LayoutField): LayoutField {
   const unused = FIELDS.get(field) ?? {
     ...field,

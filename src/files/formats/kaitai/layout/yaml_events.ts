@@ -11,8 +11,9 @@ export interface YamlEvents {
 }
 
 /**
- * Replaces characters that trip the parser, without changing offsets. It rejects control characters, which a description in another
- * code page may contain, and mistakes tabs inside `{ }` for indentation.
+ * Replaces characters that trip the parser, without changing offsets. It rejects control
+ * characters, which a description in another code page may contain, and mistakes tabs inside `{ }`
+ * for indentation.
  */
 function sanitize(text: string): string {
   return text
@@ -28,7 +29,7 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
     const offset = error.mark?.position ?? 0;
-    // People put a closing bracket right below its key, although YAML wants it further to the right.
+    // Retry with closing brackets indented. People align them with their key, which YAML forbids.
     if (!isIndented && /[\]}]/.test(text.charAt(offset))) {
       return yamlEvents(file, text.replace(/^(?= *[\]}])/gm, " "), true);
     }
@@ -49,7 +50,7 @@ function explainYamlError(
   errorOffset: number,
 ): { at: number; words: string } {
   const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf("\n") + 1;
-  // A key without a colon goes on in the next line, where the parser stops.
+  // A key without a colon makes the parser fail on the next line, so blame the line above.
   const above = text.slice(0, lineStart(errorOffset)).trimEnd();
   const isKeyAbove =
     reason.includes("multiline key") ||
@@ -86,7 +87,7 @@ function explainYamlError(
     : errorHere(`${JSON.stringify(sign)} isn't allowed here; quote the whole value`);
 }
 
-/** The innermost bracket or quote that is still open at `end`; null if there is none. */
+/** The innermost bracket or quote that is still open at `end`, or null. */
 function openAt(text: string, end: number): number | null {
   const open: number[] = [];
   let quote: number | null = null;

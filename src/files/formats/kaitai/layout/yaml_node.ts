@@ -31,31 +31,33 @@ export interface YamlMap extends SourceLocation {
   readonly entries: ReadonlyMap<string, YamlNode>;
 }
 
-/** YAML with every scalar as text: an enum member may be called `true`, and constants may have 64 bits. */
+/**
+ * A YAML node. Scalars stay strings, because an enum member may be named `true` and a constant may
+ * need 64 bits.
+ */
 export type YamlNode = YamlText | YamlList | YamlMap;
 
 export function readYaml(file: string, text: string): YamlNode {
   return new Converter(file, yamlEvents(file, text)).node(1, 0);
 }
 
-/** A node that aliases may refer to, with the number of nodes in it. */
+/** A node with an anchor. `count` is the number of nodes in it. */
 interface AnchoredNode {
   readonly node: YamlNode;
   readonly count: number;
-  /** How many levels lie below it. */
+  /** The depth of its subtree. */
   readonly levels: number;
 }
 
-/** Matches the colon after a key. */
 const COLON = /['"]?\s*:/y;
 
 class Converter {
   private readonly file: string;
   private readonly text: string;
   private readonly events: readonly Event[];
-  /** null while the node is being read. */
+  /** The anchored nodes by name. An entry is null while its node is being read. */
   private readonly anchors = new Map<string, AnchoredNode | null>();
-  /** The first event begins the document. */
+  /** The index of the next event. Event 0 only opens the document. */
   private next = 1;
   private count = 0;
   private deepest = 0;
@@ -69,7 +71,7 @@ class Converter {
     this.lineEnd = text.indexOf("\n");
   }
 
-  /** Reads the next node. `line` is its line if it is empty. */
+  /** Reads the next node. An empty node has no position, so it gets `line`. */
   node(line: number, level: number): YamlNode {
     const event = this.events[this.next++];
     const { file } = this;
@@ -88,7 +90,10 @@ class Converter {
     return node;
   }
 
-  /** An alias shares its node, but counts as a copy: the readers of the layout visit it again. */
+  /**
+   * Resolves an alias. The node is shared but counts again toward the limits, because it will be
+   * visited again.
+   */
   private resolveAlias(name: string, place: SourceLocation, level: number): YamlNode {
     const anchored = this.anchors.get(name);
     if (anchored === undefined) refuse(place, `unknown anchor *${name}; define &${name} first`);
@@ -105,7 +110,8 @@ class Converter {
     const start = event.type === EVENT_ID.SCALAR ? event.valueStart : event.start;
     const place = { file: this.file, line: start < 0 ? line : this.lineAt(start) };
     this.add(1, level, place);
-    // Members that are spread into an object take more memory, and a layout may have 200,000 nodes.
+    // Copy the properties instead of spreading `place`, which takes more memory for each of up to
+    // 200,000 nodes.
     const { file, line: nodeLine } = place;
     if (event.type === EVENT_ID.SCALAR) {
       const isQuoted = event.style !== SCALAR_STYLE.PLAIN;
@@ -136,7 +142,9 @@ class Converter {
     return { kind: "map", entries, file, line: nodeLine };
   }
 
-  /** In `{doc: Trees, grown}`, the parser takes `grown` for a key without a value. */
+  /**
+   * Rejects a key without a colon in `{ }`. In `{doc: Trees, grown}`, YAML takes `grown` for a key.
+   */
   private checkValue(name: YamlText, { valueEnd }: ScalarEvent): void {
     const value = this.events[this.next];
     COLON.lastIndex = valueEnd;
@@ -162,7 +170,7 @@ class Converter {
     if (this.count > MAX_NODES) refuse(place, `the layout has more than ${MAX_NODES} values`);
   }
 
-  /** Offsets must come in rising order. */
+  /** The line number of an offset. Calls must pass ascending offsets. */
   private lineAt(offset: number): number {
     while (this.lineEnd >= 0 && this.lineEnd < offset) {
       this.line++;
@@ -174,7 +182,6 @@ class Converter {
 
 const NOTHING: ReadonlyMap<string, YamlNode> = new Map();
 
-/** The members of a map; none if the key is missing. */
 export function readYamlMap(
   node: YamlNode | undefined,
   what: string,
@@ -202,7 +209,7 @@ export function flagOf(node: YamlNode | undefined, what: string, fallback: boole
 
 const INTEGER_PATTERN = /^[-+]?(0x[0-9a-f_]+|0b[01_]+|0o[0-7_]+|\d[\d_]*)$/i;
 
-/** A whole number as YAML and expressions write it, `0x1f` or `1_000`; null for anything else. */
+/** Parses an integer literal such as `0x1f` or `1_000`; null for anything else. */
 export function wholeNumberOf(text: string): bigint | null {
   if (!INTEGER_PATTERN.test(text)) return null;
   const digits = text.replaceAll("_", "").replace(/^[-+]/, "");

@@ -33,12 +33,12 @@ export function* annotateAsText(
   yield lines.text.take();
 }
 
-/** Long byte fields are split into lines of this size, so that a diff marks only the changed line. */
+/** Long byte fields are split into lines of this size, so a diff marks only the changed line. */
 const PART_BYTES = 32;
 
 /**
- * A dump as one name and value per line. Offsets are omitted, because they shift when an earlier field grows. Different dumps must
- * give different text, or git would hide a change.
+ * A dump as one name and value per line. Offsets are omitted, because they shift when an earlier
+ * field grows. Different dumps must give different text, or git would hide a change.
  */
 export function* listNamesAndValues(
   layout: LayoutFile,
@@ -86,7 +86,7 @@ function formatValue(parsedField: ParsedField): string {
   const value = parsedField.value();
   if (kind === "value" && typeof value === "string") return `"${formatLayoutValue(value)}"`;
   if (kind !== "contents" || !(value instanceof Uint8Array)) return formatLayoutValue(value);
-  // Constants are mostly text.
+  // Show a constant as a string if it is printable, as most are.
   const text = Array.from(value, (byte) => String.fromCharCode(byte)).join("");
   return PRINTABLE.test(text) ? `"${text}"` : hex(value);
 }
@@ -121,11 +121,14 @@ export function* annotateAsJson(
   yield text.take();
 }
 
-/** Lists the bytes that belong to no field: in place, or after all fields if instances may still cover them. */
+/**
+ * Lists the bytes that belong to no field: in place, or after all fields if instances may still
+ * cover them.
+ */
 class UnnamedBytes {
   private readonly size: number;
   private readonly list: (start: number, end: number) => void;
-  /** null if no instance has a position. */
+  /** The bytes that fields cover; null if no instance has a `pos`. */
   private readonly named: NamedBytes | null;
   /** The end of the last field. */
   private done = 0;
@@ -140,14 +143,14 @@ class UnnamedBytes {
     this.list = list;
   }
 
-  /** Takes the next field, and lists the bytes before it. */
+  /** Records a field's range, and lists any unnamed bytes before it. */
   name(start: number, end: number): void {
     if (this.named === null && this.done < start) this.list(this.done, start);
     this.named?.add(start, end);
     this.done = Math.max(this.done, end);
   }
 
-  /** Lists the rest. */
+  /** Lists the remaining unnamed bytes. */
   end(): void {
     this.name(this.size, this.size);
     for (const [start, end] of this.named?.gaps() ?? []) this.list(start, end);

@@ -4,7 +4,7 @@ import { describeLayoutValue, isIntegerValue } from "../expressions/arithmetic.t
 import { EnumValue, FloatValue, type LayoutValue } from "../expressions/layout_value.ts";
 import type { ParsedField } from "../walk/parsed_field.ts";
 
-/** A field's value as JSON: whole numbers with all their digits, bytes as hex digits. */
+/** A field's value as JSON: integers with all their digits, bytes as hex digits. */
 export function jsonOf(value: LayoutValue): string {
   if (value instanceof Uint8Array) return JSON.stringify(hex(value));
   if (value instanceof EnumValue) return String(value.value);
@@ -17,7 +17,10 @@ export function jsonOf(value: LayoutValue): string {
 
 const ENCODER = new TextEncoder();
 
-/** A field's value for people to read. Text has no quotes, and invisible characters are shown as `\xNN`. */
+/**
+ * A field's value for people to read. Text has no quotes, and invisible characters are shown as
+ * `\xNN`.
+ */
 export function formatLayoutValue(value: LayoutValue): string {
   if (isIntegerValue(value)) return String(value);
   if (typeof value === "string") return utf8Text(ENCODER.encode(value));

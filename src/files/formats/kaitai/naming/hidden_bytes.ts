@@ -3,7 +3,10 @@ import { FloatValue } from "../expressions/layout_value.ts";
 import type { FieldExtent } from "../layout/field_type.ts";
 import type { ParsedField } from "../walk/parsed_field.ts";
 
-/** Whether different bytes could be shown as the same value. If so, output that has only values must add the bytes. */
+/**
+ * Whether different bytes could be shown as the same value. If so, output that has only values must
+ * add the bytes.
+ */
 export function hidesBytes(parsedField: ParsedField, dump: Uint8Array): boolean {
   const { type, valueStart, valueEnd, end } = parsedField;
   if (type.kind === "value") return true;
@@ -21,7 +24,10 @@ export function hidesBytes(parsedField: ParsedField, dump: Uint8Array): boolean 
   return /[\ufffd\p{Surrogate}]/u.test(text) || units * unit !== valueEnd - valueStart;
 }
 
-/** Whether the bytes after a value are its terminator, and padding up to a size that the layout gives. */
+/**
+ * Whether the bytes after a value are its terminator, and padding up to a size that the layout
+ * gives.
+ */
 function isUsualEnd(
   rest: Uint8Array,
   { terminator, include, consume, size, isToEnd, pad }: FieldExtent,
@@ -45,7 +51,7 @@ export class UnusedBitLines {
     this.list = list;
   }
 
-  /** Takes the next field, and lists the unused bits before it. */
+  /** Records the next field, and lists any unused bits before it. */
   take(parsedField: ParsedField): void {
     const { type, firstBit } = parsedField;
     if (type.kind !== "bits" || firstBit !== this.last?.endBit) this.end();

@@ -1,7 +1,10 @@
 import type { LayoutType } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 
-/** The fields that the layout lets differ, wholly or in part: `saved_at`, or `unit.x` for a field of the type `unit`. */
+/**
+ * The fields that the layout lets differ, wholly or in part: `saved_at`, or `unit.x` for a field of
+ * the type `unit`.
+ */
 export function ignoredNames({ main }: LayoutFile): string[] {
   const namesIn = ({ fields, types }: LayoutType, prefix: string): string[] => [
     ...fields

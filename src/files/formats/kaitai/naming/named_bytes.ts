@@ -20,7 +20,7 @@ export class NamedBytes {
     return this.next(start, end, false) === end;
   }
 
-  /** The parts that aren't marked. */
+  /** Yields the unmarked ranges. */
   *gaps(): Generator<readonly [start: number, end: number]> {
     for (let end = 0; end < this.size; ) {
       const start = this.next(end, this.size, false);

@@ -28,7 +28,10 @@ interface FieldOnPath {
   readonly within: LayoutType;
 }
 
-/** Checks a path such as `units[].hp` or `units[id=7]`. Returns an error message, or null if the layout has that field. */
+/**
+ * Checks a path such as `units[].hp` or `units[id=7]`. Returns an error message, or null if the
+ * layout has that field.
+ */
 export function describeUnknownField(layout: LayoutFile, name: string): string | null {
   const path = readPath(name) ?? [];
   const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
@@ -44,7 +47,7 @@ function keyPath(path: Path, i: number, key: string): Path {
   return [...path.slice(0, i + 1), { name: key }];
 }
 
-/** Extends `--only` with the keys of the enclosing elements, which are needed to pair those elements. */
+/** Adds the enclosing elements' keys to `--only`, because pairing the elements needs them. */
 export function withKeys(layout: LayoutFile, selection: Selection): Selection {
   const { ignored, only } = selection;
   const keys = only.flatMap(({ text, path }) =>
@@ -57,13 +60,16 @@ export function withKeys(layout: LayoutFile, selection: Selection): Selection {
   return selection.withRules(ignored, [...only, ...keys]);
 }
 
-/** Whether a rule names a field inside a structure that stands for one value: `length.groups[0].bits`. */
+/**
+ * Whether a rule names a field inside a structure that stands for one value:
+ * `length.groups[0].bits`.
+ */
 export function isInValue(layout: LayoutFile, { path }: SelectionRule): boolean {
   const passed = fieldsAlong(layout, path ?? []) ?? [];
   return passed.some(({ within }) => within !== layout.main && within.shown !== null);
 }
 
-/** null if the layout has no such field. */
+/** Lists the layout's fields along a path; null if the path doesn't exist. */
 function fieldsAlong({ main, names }: LayoutFile, path: Path): FieldOnPath[] | null {
   const passed: FieldOnPath[] = [];
   let types = [main];
@@ -82,7 +88,7 @@ function fieldsAlong({ main, names }: LayoutFile, path: Path): FieldOnPath[] | n
     );
     if (matches.length === 0) return null;
     passed.push(...matches);
-    // Many cases of a switch may have the same type, at each level.
+    // Deduplicate, or switch cases with the same type would multiply at each level.
     types = [
       ...new Set(matches.flatMap(({ field, within }) => typesOf(field.type, field, within, names))),
     ];

@@ -2,7 +2,7 @@
 const IBM437 =
   "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
 
-/** How people write the names of encodings, without `-`, `_` and spaces, and the name that we use. */
+/** Maps spellings of encoding names, without `-`, `_` and spaces, to their canonical names. */
 const NAMES: readonly (readonly [RegExp, string])[] = [
   [/^(?:us)?ascii7?$|^(?:ibm|cp)367$|^isoir6$/, "ASCII"],
   [/^utf8$|^cp65001$|^(?:iso10646\/|unicode[12]0?1?)utf8$/, "UTF-8"],
@@ -20,7 +20,10 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
   [/^big5$/, "Big5"],
 ];
 
-/** The usual name of an encoding, however it is written: `utf-16-le` is `UTF-16LE`. Throws an Error if it is unknown. */
+/**
+ * The usual name of an encoding, however it is written: `utf-16-le` is `UTF-16LE`. Throws an Error
+ * if it is unknown.
+ */
 export function encodingNamed(label: string): string {
   const plain = label
     .toLowerCase()
@@ -37,11 +40,11 @@ export function encodingNamed(label: string): string {
   return known;
 }
 
-/** Names come from users' layouts, and each encoding has countless spellings, because case and padding are ignored. */
+/** Bounds the decoder cache, whose keys come from users' layouts in countless spellings. */
 const MAX_DECODERS = 8;
 const decoders = new Map<string, TextDecoder | null>();
 
-/** null for the encodings that we decode ourselves. */
+/** Returns a cached decoder; null for IBM437 and UTF-32, which are decoded by hand. */
 function decoderOf(encoding: string): TextDecoder | null {
   const known = decoders.get(encoding);
   if (known !== undefined) return known;
@@ -58,7 +61,7 @@ function decoderOf(encoding: string): TextDecoder | null {
   return decoder;
 }
 
-/** Decodes text. `encoding` is a name that {@link encodingNamed} gave. */
+/** `encoding` must come from {@link encodingNamed}. */
 export function decodeText(bytes: Uint8Array, encoding: string): string {
   const decoder = decoderOf(encoding);
   if (decoder !== null) return decoder.decode(bytes);

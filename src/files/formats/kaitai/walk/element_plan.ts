@@ -15,51 +15,57 @@ export interface Amount {
   get(): number | undefined;
 }
 
-/** How to read a field as one of its types. All plans have all members, which keeps the reader's code monomorphic. */
+/**
+ * How to read a field as one of its possible types. Every plan has every property, which keeps the
+ * reader monomorphic.
+ */
 export interface TypePlan {
   readonly form: FieldFraming;
   readonly kind: FieldKind;
-  /** For "fixed", the size in bytes; for "bits", the size in bits; for "terminated", the terminator. */
+  /**
+   * For "fixed", the size in bytes; for "bits", the size in bits; for "terminated", the terminator.
+   */
   readonly number: number;
   readonly isLittleEndian: boolean;
   /** Set for "sized", and for a structure with an explicit size. */
   readonly size: Amount | null;
-  /** The fields of a "struct". */
   readonly parts: readonly FieldPlan[];
 }
 
 /** How to read a list's element, or a field nested in that element. */
 export class FieldPlan implements ExpressionInput {
   readonly field: LayoutField;
-  /** The kind of its structure. */
+  /** The kind of the enclosing structure. */
   readonly outer: FieldKind;
   readonly isBitField: boolean;
-  /** The plan of a field without condition, list, switch or rule, once it is known. */
+  /**
+   * A shortcut to the type plan, set once known if the field has no `if`, `repeat`, switch or
+   * `valid`.
+   */
   simple: TypePlan | null = null;
   condition: ExpressionCache<boolean> | null = null;
   count: Amount | null = null;
-  /** Gives the type that a switch chooses. */
+  /** Evaluates the field's switch. */
   choice: ExpressionCache<FieldType | null> | null = null;
   valid: ExpressionCache<boolean> | null = null;
-  /** null for a type that only the walk can read. */
+  /** The plans by type; null for a type that only `DumpWalk` can read. */
   readonly types = new Map<FieldType | null, TypePlan | null>();
   /** The plan of the enclosing structure; null for the element itself. */
   readonly around: FieldPlan | null;
-  /** The nesting depth within the element. */
   readonly level: number;
-  /** All fields of its structure, and how many come before it. */
+  /** The fields of the enclosing structure, and this field's index among them. */
   private readonly siblings: ReadonlyMap<string, FieldPlan>;
   private readonly place: number;
 
-  /** Whether an expression needs the field's value. If so, the reader stores it in the members below. */
+  /** Whether an expression needs the field. If so, the reader fills in the members below. */
   isNeeded = false;
-  /** The field's bits as a cache key; null if its condition is false, undefined if it is too long. */
+  /** The field's bits as a cache key; null if its `if` is false, undefined if it is too long. */
   key: number | null | undefined = null;
   kind: FieldKind | null = null;
   start = 0;
   end = 0;
 
-  /** `siblings` has the earlier fields so far. */
+  /** `siblings` must hold only the earlier fields at this point. */
   constructor(
     field: LayoutField,
     outer: FieldKind,
@@ -92,25 +98,26 @@ interface OuterValue {
 /** Deeper structures are left to `DumpWalk`, since a type may be recursive. */
 export const MAX_LEVELS = 8;
 
-/** Thrown while planning a field that only the walk can read. */
+/** Thrown while planning a field that only `DumpWalk` can read. */
 class CannotPlan {}
 
 /**
- * Plans how `ElementReader` scans the elements of one list, from the field kinds that `DumpWalk` has seen. An expression may use
- * earlier fields of its own structure, and scalar values from outside the list. All expressions go through the walk's evaluator.
+ * Plans how `ElementReader` scans the elements of one list, from the field kinds that `DumpWalk`
+ * has seen. An expression may use earlier fields of its own structure, and scalar values from
+ * outside the list. All expressions go through the walk's evaluator.
  */
 export class ElementPlans {
-  /** null if only the walk can read the elements. */
+  /** The plan for each element; null if only `DumpWalk` can read them. */
   readonly element: FieldPlan | null;
   readonly outerValues: OuterValue[] = [];
-  /** Whether a text may have bytes after its terminator that the layout lets differ. */
+  /** Whether any field has `-assay-ignore-after-terminator`. */
   hasLeftovers = false;
   private holder: ParsedStruct;
   private readonly dump: Uint8Array;
   private readonly expressions: DumpExpressions;
   private readonly typeOf: (type: FieldType, plan: FieldPlan) => LayoutType | null;
 
-  /** `typeOf` gives the structure that a type names; null if the walk reads it as one value. */
+  /** `typeOf` resolves a structure type, or returns null if it is read as one value. */
   constructor(
     dump: Uint8Array,
     expressions: DumpExpressions,
@@ -131,7 +138,10 @@ export class ElementPlans {
     for (const value of this.outerValues) value.key = keyAt(holder, value.names);
   }
 
-  /** null if only the walk can read this type, or if the walk hasn't seen it yet. */
+  /**
+   * Plans one of a field's types. Returns null if only `DumpWalk` can read it, or hasn't seen it
+   * yet.
+   */
   planForType(plan: FieldPlan, type: FieldType | null): TypePlan | null {
     const known = plan.types.get(type);
     if (known !== undefined) return known;
@@ -192,14 +202,15 @@ export class ElementPlans {
     });
   }
 
-  /** Adds the rules that hold for each element of a field. */
+  /** Plans the field's switch and `valid` checks, which apply to each of its elements. */
   private withRules(plan: FieldPlan): FieldPlan {
     const { expressions } = this;
     const { field } = plan;
     const { type, valid } = field;
     const types =
       type.kind === "switch" ? [type.other, ...type.cases.map(([, caseType]) => caseType)] : [type];
-    // Sizes are planned lazily with their types, after their inputs were scanned, so mark those inputs now.
+    // Sizes are planned lazily with their types, after their inputs were scanned, so mark those
+    // inputs now.
     const sizes = types.flatMap(
       (possibleType) =>
         (possibleType && "extent" in possibleType && possibleType.extent?.size) || [],
@@ -237,7 +248,10 @@ export class ElementPlans {
     return this.results(plan, [rule], (self) => this.expressions.number(rule, self, plan.field));
   }
 
-  /** Creates a cached evaluator for `rules`. `selfFields` holds the field itself if the rules may refer to it as `_`. */
+  /**
+   * Creates a cached evaluator for `rules`. `selfFields` holds the field itself if the rules may
+   * refer to it as `_`.
+   */
   private results<Result>(
     plan: FieldPlan,
     rules: readonly Expression[],
@@ -265,7 +279,8 @@ export class ElementPlans {
     const { level } = plan;
     const isParent = level === 1 && path[0] === "_parent";
     const names = isParent ? path.slice(1) : path;
-    // An imported type has another root.
+    // `_root` works only if all enclosing types are from the list's file: an imported type has its
+    // own root.
     let isRoot = path[0] === "_root";
     for (let at: FieldPlan | null = plan; at !== null; at = at.around) {
       isRoot &&= mainOf(at.outer.type as LayoutType) === mainOf(this.holder.type);

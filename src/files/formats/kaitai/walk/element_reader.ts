@@ -3,15 +3,17 @@ import { unusedBitsAfter, unusedBitsType } from "../layout/unused_bits.ts";
 import type { ElementPlans, FieldPlan, TypePlan } from "./element_plan.ts";
 import type { BatchRows } from "./field_rows.ts";
 
-/** Returned instead of a position if `DumpWalk` must read the element: it has something new or unusual, or it breaks a rule. */
+/**
+ * Returned instead of a position if `DumpWalk` must read the element, because it is new, unusual or
+ * invalid.
+ */
 const NEEDS_WALK = -1;
 
-/** A batch has at most this many rows. */
 const MAX_ROWS = 8192;
 /** The maximum width of a field that can serve as a cache key. */
 const KEY_BITS = 48;
 
-/** The rows of the last batch. They are used before the next one is read, so all readers share them. */
+/** The last batch's rows. All readers share this buffer, so consume it before the next batch. */
 export const BATCH: BatchRows = {
   ids: new Uint32Array(MAX_ROWS),
   indexes: new Int32Array(MAX_ROWS),
@@ -19,13 +21,16 @@ export const BATCH: BatchRows = {
   sizes: new Uint32Array(MAX_ROWS),
 };
 
-/** Counts the first `rows` rows of {@link BATCH} by kind. `counts` must have an entry for every kind. */
+/**
+ * Counts the first `rows` rows of {@link BATCH} by kind. `counts` must have an entry for every
+ * kind.
+ */
 export function countRows(rows: number, counts: number[]): void {
   const { ids } = BATCH;
   for (let row = 0; row < rows; row++) (counts[ids[row] as number] as number)++;
 }
 
-/** Elements in {@link BATCH}. */
+/** Describes the elements that are now in {@link BATCH}. */
 export interface Batch {
   readonly count: number;
   readonly rows: number;
@@ -34,19 +39,22 @@ export interface Batch {
 }
 
 /**
- * Reads list elements several times as fast as `DumpWalk`, because it builds no structures or values. It leaves invalid elements to
- * the walk, which explains the error. Positions are in bits.
+ * Reads list elements several times as fast as `DumpWalk`, because it builds no structures or
+ * values. It leaves invalid elements to the walk, which explains the error. Positions are in bits.
  */
 export class ElementReader {
   private readonly dump: Uint8Array;
   private readonly plans: ElementPlans;
   private readonly unnamed: FieldKind;
   private rows = 0;
-  /** The last bit field. */
+  /** The plan of the last bit field read. */
   private bits: TypePlan | null = null;
-  /** Whether a structure has ended inside a byte. Its rest counts as unused, which is wrong if a bit field follows. */
+  /**
+   * Whether the last structure ended inside a byte. The rest of that byte was recorded as unused,
+   * so a following bit field needs the walk.
+   */
   private isInByte = false;
-  /** Whether the current limit is the end of a structure with a size. */
+  /** Whether the current end is that of a structure with an explicit `size`. */
   private isSized = false;
 
   constructor(dump: Uint8Array, plans: ElementPlans, unnamed: FieldKind) {
@@ -56,8 +64,8 @@ export class ElementReader {
   }
 
   /**
-   * Reads at most `max` elements between the bytes `start` and `end`, numbered from `index`. The last one is left to the walk, so
-   * that the walk ends up in the same state as without batching.
+   * Reads at most `max` elements between the bytes `start` and `end`, numbered from `index`. The
+   * last one is left to the walk, so that the walk ends up in the same state as without batching.
    */
   read(start: number, end: number, index: number, max: number, isInByte: boolean): Batch {
     const { element } = this.plans;
@@ -120,7 +128,7 @@ export class ElementReader {
     if (type.form === "struct") {
       const next =
         type.size === null ? this.readParts(type, start, end) : this.readSized(type, start, end);
-      // A structure without fields has no row.
+      // Drop the row of a structure that has no fields.
       if (this.rows === row + 1) this.rows = row;
       BATCH.sizes[row] = this.rows - row;
       return next;

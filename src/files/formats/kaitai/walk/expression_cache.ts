@@ -2,16 +2,18 @@ import { DumpParseError } from "../expressions/dump_expressions.ts";
 import { EnumValue, type LayoutValue, type ParsedStruct } from "../expressions/layout_value.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 
-/** Something that an expression depends on. */
 export interface ExpressionInput {
-  /** Equal keys mean equal values. undefined if the value has no such key. */
+  /** A cache key that is equal only for equal values; undefined if the value can't be cached. */
   readonly key: unknown;
 }
 
 /** The cache size per expression. If there are more results, the inputs rarely repeat. */
 const MAX_RESULTS = 1024;
 
-/** Caches an expression's results by its inputs. Most expressions depend on a tag or a flag, which has few values. */
+/**
+ * Caches an expression's results by its inputs. Most expressions depend on a tag or a flag, which
+ * has few values.
+ */
 export class ExpressionCache<Result> {
   private readonly inputs: readonly ExpressionInput[];
   private readonly evaluate: () => Result;
@@ -24,7 +26,7 @@ export class ExpressionCache<Result> {
     this.evaluate = evaluate;
   }
 
-  /** undefined if the expression has an error. */
+  /** Returns the result for the current inputs; undefined if evaluating fails. */
   get(): Result | undefined {
     let level: Map<unknown, unknown> | undefined = this.known;
     for (const { key } of this.inputs) level = level?.get(key) as typeof level;
@@ -87,7 +89,10 @@ function isName(rule: Expression): boolean {
   return rule.kind === "name" || (rule.kind === "member" && isName(rule.of));
 }
 
-/** The cache key of an already read value, at the path `names` from `struct`; undefined unless the value is a scalar. */
+/**
+ * The cache key of an already read value, at the path `names` from `struct`; undefined unless the
+ * value is a scalar.
+ */
 export function keyAt(struct: ParsedStruct, names: readonly string[]): unknown {
   let value: LayoutValue | undefined = { struct };
   for (const name of names) {

@@ -8,7 +8,7 @@ import { readBits } from "./read_bits.ts";
 type Sample = Pick<ParsedField, "field" | "type" | "holder">;
 
 /**
- * Reads a field from its bytes alone, as if it had been found in a dump. A bit field begins at bit `firstBit` of the first byte.
+ * Parses a field from its bytes alone. A bit field starts at bit `firstBit` of the first byte.
  * Returns null if there are too few bytes.
  */
 export function parseFieldBytes(

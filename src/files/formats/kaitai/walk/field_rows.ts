@@ -11,13 +11,15 @@ const FAR = 0xffff;
 const LOW_BITS = 0x7f;
 const STRUCT = 0x80;
 
-/** The upper bits of one kind's indexes, run-length encoded: the rows at which they change, and the new values. */
+/**
+ * The upper bits of one kind's indexes, run-length encoded: the rows at which they change, and the
+ * new values.
+ */
 interface UpperBits {
   readonly rows: number[];
   readonly values: number[];
 }
 
-/** Rows in plain columns. */
 export interface BatchRows {
   /** The `FieldKind.id` of each row. */
   readonly ids: Uint32Array;
@@ -29,18 +31,22 @@ export interface BatchRows {
 }
 
 /**
- * The table of a dump's fields and structures: each row has a kind, an index and a position. A dump may have many millions, so a row
- * takes only four bytes, with numbers stored relative to a nearby base.
+ * The table of a dump's fields and structures: each row has a kind, an index and a position. A dump
+ * may have many millions, so a row takes only four bytes, with numbers stored relative to a nearby
+ * base.
  */
 export class FieldRows {
   size = 0;
   private readonly kinds: readonly FieldKind[];
   private ids: Uint8Array | Uint32Array = new Uint8Array(INITIAL_CAPACITY);
-  /** The low bits of the index plus 1, and STRUCT. */
+  /** Per row: the low 7 bits of (index + 1), and the STRUCT flag. */
   private indexes = new Uint8Array(INITIAL_CAPACITY);
   /** Indexed by `FieldKind.id`. */
   private readonly uppers: (UpperBits | undefined)[] = [];
-  /** A field stores how many bits after its block's base it begins. A structure stores its number of rows. */
+  /**
+   * A field stores how many bits after its block's base it begins. A structure stores its number of
+   * rows.
+   */
   private distances = new Uint16Array(INITIAL_CAPACITY);
   private bases = new Uint32Array(INITIAL_CAPACITY >> BLOCK_BITS);
   private readonly far = new Map<number, number>();
@@ -75,7 +81,7 @@ export class FieldRows {
     return this.endBit;
   }
 
-  /** Returns the number of the row. A structure must get its size by {@link close}. */
+  /** Adds a row and returns its number. For a structure, call {@link close} later. */
   add(kind: FieldKind, index: number, bit: number): number {
     this.ensureCapacity(1);
     const at = this.size++;
@@ -84,7 +90,6 @@ export class FieldRows {
     return at;
   }
 
-  /** Adds the first `count` rows of a batch. */
   addAll({ ids, indexes, starts, sizes }: BatchRows, count: number): void {
     this.ensureCapacity(count);
     const { size, kinds } = this;
@@ -96,7 +101,7 @@ export class FieldRows {
     this.size += count;
   }
 
-  /** Says that a structure ends before row `next`. */
+  /** Records that the structure at row `at` ends before row `next`. */
   close(at: number, next: number): void {
     this.setDistance(at, next - at);
   }

@@ -10,7 +10,10 @@ import type { WalkFrame } from "./walk_frame.ts";
 
 /** Consecutive list elements that were skipped. Together they take one row in the dump's table. */
 export interface SkippedRun {
-  /** The index of the equal range that contains the run. `start` and `end` are relative to that range. */
+  /**
+   * The index of the equal range that contains the run. `start` and `end` are relative to that
+   * range.
+   */
   readonly rangeIndex: number;
   readonly start: number;
   readonly end: number;
@@ -26,14 +29,20 @@ export interface SkippedRun {
 /** The byte ranges of a dump that are identical in the other dump. */
 export interface EqualRanges {
   readonly ranges: readonly Span[];
-  /** The runs that the other dump skipped, if it was read first. This dump may only skip the same runs. */
+  /**
+   * The runs that the other dump skipped, if it was read first. This dump may only skip the same
+   * runs.
+   */
   readonly runs?: readonly SkippedRun[];
 }
 
 interface ListState {
   readonly plans: ElementPlans;
   readonly reader: ElementReader;
-  /** Backoff: the reader's consecutive failures, and how many elements the walk reads before the next attempt. */
+  /**
+   * Backoff: the reader's consecutive failures, and how many elements the walk reads before the
+   * next attempt.
+   */
   failures: number;
   waiting: number;
 }
@@ -41,8 +50,13 @@ interface ListState {
 const MAX_BACKOFF = 64;
 
 /**
- * The fast path for lists: skips elements where the other dump has the same bytes, and reads them in batches elsewhere. One element
- * on each side of a skipped run is still read, as context for a difference.
+ * The fast path for lists. It skips elements whose bytes are the same in the other dump, and reads
+ * the rest in batches.
+ *
+ * While reading the expected dump, it scans the elements in each equal range and records them as
+ * one `SkippedRun`. The actual dump then jumps over the same runs unread, provided that the outside
+ * values they depend on are equal. One element on each side of a run is still read, as context.
+ * Anything unusual is left to `DumpWalk`.
  */
 export class ListFastPath {
   private readonly dump: Uint8Array;
@@ -67,7 +81,7 @@ export class ListFastPath {
     this.equal = equal;
   }
 
-  /** The next elements of a list, in a structure of the kind `outer`; null if the walk must read the next one. */
+  /** Skips or batch-reads the list's next elements; null if the walk must read the next one. */
   next(frame: WalkFrame, outer: FieldKind, field: LayoutField): SkippedRun | Batch | null {
     const { io, struct } = frame;
     const element = outer.inner.get(field)?.[0];
@@ -86,14 +100,14 @@ export class ListFastPath {
     const elements = isEqual
       ? this.skipRun(list, frame, element, end, max)
       : reader.read(io.at, end, frame.element, max, io.bitsLeft > 0);
-    // Only the walk records bytes after a terminator.
+    // Discard the batch if bytes after a terminator may differ, because only the walk records them.
     const isRead = elements.count > 0 && (isEqual || !plans.hasLeftovers);
     list.failures = isRead ? 0 : list.failures + 1;
     list.waiting = Math.min(list.failures >> 2, MAX_BACKOFF);
     return isRead ? elements : null;
   }
 
-  /** The bytes around or after `at` that may be skipped. */
+  /** The skippable byte range that contains or follows `at`. */
   private nextEqual(at: number): Span {
     const { ranges, runs } = this.equal;
     if (runs === undefined) {
@@ -107,7 +121,10 @@ export class ListFastPath {
     return NOWHERE;
   }
 
-  /** The other dump's run that begins here, if it would be read in the same way. */
+  /**
+   * Returns the other dump's skipped run that starts here, if it would parse the same way in this
+   * dump.
+   */
   private sameRun({ io, struct }: WalkFrame, element: FieldKind, max: number): SkippedRun | null {
     const run = this.equal.runs?.[this.run] as SkippedRun;
     const isSame =
@@ -128,7 +145,8 @@ export class ListFastPath {
     const isInByte = io.bitsLeft > 0;
     let [at, count] = [io.at, 0];
     for (;;) {
-      // A later batch begins with an element that the previous batch has already checked.
+      // Pass `isInByte` only to the first batch. Later ones start with an element that was already
+      // checked.
       const batch = reader.read(at, end, 0, max - count, isInByte && count === 0);
       if (batch.count === 0) break;
       countRows(batch.rows, counts);

@@ -5,7 +5,6 @@ import type { LayoutField } from "../layout/field_type.ts";
 import type { ParsedField } from "./parsed_field.ts";
 import type { DumpWalk } from "./walk_dump.ts";
 
-/** How reading a dump ended. */
 export interface DumpParseResult {
   /** Why the dump can't be read any further; null if all fields were read. */
   parseError: string | null;
@@ -13,17 +12,25 @@ export interface DumpParseResult {
   end: number;
   /** Values that break a rule of the layout, each as a sentence. */
   violations: readonly string[];
-  /** Instances that can't be read, each as a sentence. Layouts may describe some that only other files have. */
+  /**
+   * Errors for unreadable instances. They aren't fatal, since an instance may apply only to other
+   * files.
+   */
   unreadable?: readonly string[];
 }
 
-/** Writes one field. The path comes in segments, because joining them for millions of fields is slow. */
+/**
+ * Writes one field. The path comes in segments, because joining them for millions of fields is
+ * slow.
+ */
 type WriteField = (parsedField: ParsedField, ...path: readonly string[]) => void;
 
-/** Text is yielded in chunks of about this size. */
 const CHUNK_BYTES = 1 << 16;
 
-/** Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete when the generator ends. */
+/**
+ * Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete
+ * when the generator ends.
+ */
 export function* listFields(
   walk: DumpWalk,
   parsed: DumpParseResult,

@@ -8,7 +8,10 @@ export interface FieldBounds {
   readonly next: number;
 }
 
-/** Finds the end of the field at `at`. `size` is null if the layout gives none. Returns null if the terminator is missing. */
+/**
+ * Finds the end of the field at `at`. `size` is null if the layout gives none. Returns null if the
+ * terminator is missing.
+ */
 export function measure(
   dump: Uint8Array,
   { at, end: limit }: ByteRange,
@@ -34,11 +37,12 @@ export function measure(
   return { start: at, end, next };
 }
 
-/** Most texts end within this many bytes, for which a loop is faster than calling indexOf(). */
+/** Most strings end within this many bytes, for which a loop is faster than calling indexOf(). */
 const INLINE_SEARCH_BYTES = 32;
 
 /**
- * A longer terminator is only looked for at multiples of its length. In UTF-16, two zeros may also be halves of two characters.
+ * Finds a terminator, or returns -1. A multi-byte one must be aligned to its length, because in
+ * UTF-16 two zeros may belong to different characters.
  */
 function findTerminator(
   dump: Uint8Array,

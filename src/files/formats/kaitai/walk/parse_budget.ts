@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../base/limits.ts";
 
 /** Work is counted in units: reading a field takes 16, an operator of an expression takes one. */
 export const FIELD_UNITS = 16;
-/** More than one field a byte, because fields may be empty or smaller than a byte. */
+/** The fields allowed per byte of the dump. Fields may be empty or smaller than a byte. */
 const FIELDS_PER_BYTE = 16;
 /** Units between two pauses: a few milliseconds. */
 const UNITS_PER_SLICE = 160_000;
@@ -12,7 +12,7 @@ export class ParseBudget {
   /** Whether the limit comes from `layout.max_steps`, rather than from the size of the dump. */
   readonly isCapped: boolean;
   private left: number;
-  /** The work ends when `left` gets below this. */
+  /** `spend` throws once `left` drops below this. */
   private floor = 0;
   private sliceEnd: number;
   private readonly refuse: () => never;
@@ -34,7 +34,6 @@ export class ParseBudget {
     throw new Error(`its expression takes more than ${max} steps (layout_expression_steps)`);
   }
 
-  /** Whether the total budget has run out. */
   get isSpent(): boolean {
     return this.left < 0;
   }
@@ -48,7 +47,6 @@ export class ParseBudget {
     this.floor = 0;
   }
 
-  /** Whether it is time to pause. */
   isSliceOver(): boolean {
     if (this.left > this.sliceEnd) return false;
     this.sliceEnd = this.left - UNITS_PER_SLICE;

@@ -25,34 +25,36 @@ import type { WalkFrame } from "./walk_frame.ts";
 /** A range of rows; `until` is excluded. */
 export type FieldRange = readonly [from: number, until: number];
 
-/** A structure that is being read, with its row. */
 interface OpenStruct {
-  /** null for the whole dump. */
+  /** The parsed structure; null for the root. */
   readonly struct: ParsedStruct | null;
   readonly kind: FieldKind;
   readonly at: number;
 }
 
-/** Bytes after a text's terminator, which the layout ignores. `at` is the text's row. */
+/** Bytes after a string's terminator that the layout ignores. `at` is the string's row. */
 export interface Leftover {
   readonly at: number;
   readonly start: number;
   readonly end: number;
 }
 
-/** Further leftovers aren't reported. */
+/** The most fields for which to record leftovers. */
 const MAX_LEFTOVERS = 1000;
 
 const SHOWN_VALUES = 40;
 const SHOWN_CHARACTERS = 256;
 
 /**
- * The fields and structures of a dump, as rows in pre-order. They cover the dump up to byte `end`, because unused bits and unnamed
- * bytes are fields too. Positions are in bits.
+ * The fields and structures of a dump, as rows in pre-order. They cover the dump up to byte `end`,
+ * because unused bits and unnamed bytes are fields too. Positions are in bits.
  */
 export class ParsedDump {
   readonly dump: Uint8Array;
-  /** The original dump, including the bytes after terminators. If the layout doesn't fit, those bytes may be real data. */
+  /**
+   * The original dump, even if `dump` has its leftovers blanked. If the layout doesn't fit, they
+   * may be real data.
+   */
   readonly written: Uint8Array;
   readonly kinds: FieldKinds;
   private end = 0;
@@ -66,7 +68,7 @@ export class ParsedDump {
   unnamed_end = 0;
   /** The row of the unreadable bytes; -1 if there are none. */
   unread = -1;
-  /** The first leftovers that aren't padding. */
+  /** The first leftovers that contain more than padding. */
   readonly leftovers: Leftover[] = [];
   /** The elements that weren't read; none if the dump was read in full. */
   readonly skipped: { readonly row: number; readonly run: SkippedRun }[] = [];
@@ -75,10 +77,10 @@ export class ParsedDump {
 
   private readonly view: DataView;
   private readonly rows: FieldRows;
-  /** For {@link without}: how many elements are left out before each one in its list. */
+  /** Set by {@link without}: for each element, how many earlier ones in its list were removed. */
   private readonly gone: Int32Array | null = null;
   private endBit = 0;
-  /** The structure that has the last field. */
+  /** The structure that contains the last field read. */
   private holder: ParsedStruct | null = null;
   private readonly counts: number[] = [];
   private readonly open: OpenStruct[] = [];
@@ -94,8 +96,8 @@ export class ParsedDump {
   }
 
   /**
-   * Reads a dump, with pauses. Two dumps can only be compared if they have the same `kinds`. Elements of lists may be skipped in the
-   * `equal` parts.
+   * Reads a dump, with pauses. Dumps that will be compared must share `kinds`. List elements in the
+   * `equal` ranges may be skipped.
    */
   static *of(
     kinds: FieldKinds,
@@ -105,7 +107,7 @@ export class ParsedDump {
     const fields = new ParsedDump(kinds, dump);
     const walk = new DumpWalk(kinds.layout, dump);
     if (kinds.hasValues) walk.withValues();
-    // A server bounds its time by the steps of the walk.
+    // Don't use the fast path on a server, which limits its time by counting the walk's steps.
     if (kinds.layout.max_steps === undefined) {
       const fastPath = new ListFastPath(dump, kinds, walk.expressions, equal);
       walk.withSkipping((frame, list) => fields.takeElements(fastPath, frame, list));
@@ -134,13 +136,13 @@ export class ParsedDump {
     return this.rows.size;
   }
 
-  /** Frees the memory of these fields, and of those made from them by `in` or `withoutLeftovers`. */
+  /** Frees these rows, which views from `in` and `withoutLeftovers` share. */
   release(): void {
     this.rows.release();
     if (this.padded !== null) releaseLarge(this.padded);
   }
 
-  /** The same fields in another dump of the same size. */
+  /** Returns a view that applies these rows to another dump of the same size. */
   in(dump: Uint8Array): ParsedDump {
     return Object.assign(Object.create(ParsedDump.prototype), {
       ...this,
@@ -149,7 +151,7 @@ export class ParsedDump {
     });
   }
 
-  /** The same fields, with the indexes that they would have if their lists lacked these elements. */
+  /** Returns a view whose list indexes are renumbered as if `elements` were removed. */
   without(elements: ReadonlySet<number>): ParsedDump {
     if (elements.size === 0) return this;
     const gone = new Int32Array(this.size);
@@ -173,7 +175,7 @@ export class ParsedDump {
     this.rows.setKind(at, kind);
   }
 
-  /** The same fields without leftovers, so that only values are compared. */
+  /** Returns a view with the bytes after terminators blanked, so that only values are compared. */
   withoutLeftovers(): ParsedDump {
     return this.padded === null ? this : this.in(this.padded);
   }
@@ -206,7 +208,7 @@ export class ParsedDump {
     return this.rows.next(at);
   }
 
-  /** The first field from `from` on that must be equal; `until` if there is none before that. */
+  /** The row of the first compared leaf in `from`..`until`, or `until` if there is none. */
   firstCompared(from: number, until = this.size): number {
     let at = from;
     while (at < until && !isComparedLeaf(this.kind(at))) {
@@ -220,12 +222,11 @@ export class ParsedDump {
     return this.rows.start(at);
   }
 
-  /** The bytes from the field `from` up to the field `until`; a bit field's first byte may belong to others too. */
+  /** The bytes of rows `from`..`until`. A bit field is rounded out to whole bytes. */
   bytes(from: number, until = this.next(from)): Uint8Array {
     return this.dump.subarray(this.start(from) >>> 3, (this.start(until) + 7) >>> 3);
   }
 
-  /** How many fields or structures were read as this kind. */
   count({ id }: FieldKind): number {
     return this.counts[id] ?? 0;
   }
@@ -234,10 +235,9 @@ export class ParsedDump {
     return leafAtBit(this.kind(at).leaf ?? this.kinds.leaves[0], this.start(at) & 7);
   }
 
-  /** The value of a field; null if it has none. */
   value(at: number): LayoutValue {
     const { type, field } = this.kind(at);
-    // Most keys are plain numbers, and all keys of a list are read to find its order.
+    // Fast path for integers: finding a list's order reads every key, and most keys are integers.
     if ("bytes" in type && type.kind === "integer" && field?.enum === null) {
       return readLayoutInteger(type, this.view, this.start(at) >>> 3);
     }
@@ -248,13 +248,13 @@ export class ParsedDump {
     );
   }
 
-  /** The value of a field for people to read. */
+  /** Formats a field's value for display. */
   shown(at: number): string {
     const bytes = this.bytes(at);
     return String(decodeValue(this.leaf(at), bytes, bytes.length));
   }
 
-  /** The first values in some fields or structures: `7,1`. */
+  /** Formats the first values in a range of rows, separated by commas: `7,1`. */
   formatValues([from, until]: FieldRange): string {
     const values: string[] = [];
     for (let at = from; at < until && values.length < SHOWN_VALUES; at++) {
@@ -283,7 +283,7 @@ export class ParsedDump {
     return count;
   }
 
-  /** `units[3]`, the name of a field or structure in the structure around it. */
+  /** A row's name within its parent, such as `units[3]`. */
   name(at: number): string {
     const index = this.index(at);
     const id = this.kind(at).field?.id ?? unnamedPath(this.start(at) >>> 3);
@@ -297,7 +297,6 @@ export class ParsedDump {
     return [...around.slice(1), at].map((row) => this.name(row)).join(".");
   }
 
-  /** The structures around a field, the outermost first. */
   structuresAround(at: number): number[] {
     const around: number[] = [];
     for (let i = 0; i < at; ) {
@@ -358,7 +357,10 @@ export class ParsedDump {
     this.endBit = type.kind === "bits" ? start + type.bits : 8 * parsedField.end;
   }
 
-  /** Adds the next elements of a list without the walk, and moves the frame past them. Returns the number of their rows. */
+  /**
+   * Adds the next elements of a list without the walk, and moves the frame past them. Returns the
+   * number of their rows.
+   */
   private takeElements(fastPath: ListFastPath, frame: WalkFrame, list: LayoutField): number {
     const { struct, io } = frame;
     const holder = this.open[struct.depth];
@@ -417,7 +419,10 @@ export class ParsedDump {
     }
   }
 
-  /** Adds the trailing bytes of open, sized structures that don't enclose `holder`, so that they don't count as unreadable. */
+  /**
+   * Adds the trailing bytes of open, sized structures that don't enclose `holder`, so that they
+   * don't count as unreadable.
+   */
   private endParts(holder: ParsedStruct): void {
     const around = new Set<ParsedStruct | null>([null]);
     for (let at: ParsedStruct | null = holder; at !== null; at = at.holder) around.add(at);
@@ -427,7 +432,7 @@ export class ParsedDump {
     if (part !== null) this.skipTo(part.io.end);
   }
 
-  /** Also initialises the counts of all lower ids. */
+  /** Adds to a kind's count, first filling `counts` with zeros up to `id`. */
   private addCount(id: number, count: number): void {
     while (this.counts.length <= id) this.counts.push(0);
     (this.counts[id] as number) += count;
@@ -464,7 +469,10 @@ export class ParsedDump {
     if (struct !== undefined) this.rows.close(struct.at, this.size);
   }
 
-  /** Adds the bits and bytes before byte `offset` that no field has. They belong to the structure whose size includes them. */
+  /**
+   * Adds rows for the unused bits and unnamed bytes before `offset`. Unnamed bytes go in the
+   * innermost structure whose size covers them.
+   */
   private skipTo(offset: number): void {
     if (8 * offset < this.endBit) return;
     if ((this.endBit & 7) !== 0) this.addUnused();

@@ -19,18 +19,18 @@ export interface ValueType {
   readonly valueIn: (bytes: Uint8Array) => LayoutValue;
 }
 
-/** Types of fields that aren't structures. */
+/** The declared types that are neither structures nor switches. */
 export type ElementaryType = Exclude<FieldType, { kind: "own" | "switch" }>;
 
-/** Types that hold bytes themselves, rather than fields of a structure. */
+/** The types of leaf fields. */
 export type PlainType = ElementaryType | ValueType;
 
 /** The type of an empty field: no case of its switch matches, and it has no size. */
 const NOTHING: PlainType = { kind: "contents", label: "nothing", expected: new Uint8Array(0) };
 
 /**
- * The field that a walk has reached. Its bytes are `start` .. `end`. `valueStart` .. `valueEnd` leaves out a terminator and
- * padding.
+ * The field that a walk has reached. Its bytes are `start` .. `end`. `valueStart` .. `valueEnd`
+ * leaves out a terminator and padding.
  */
 export class ParsedField {
   field: LayoutField | null = null;
@@ -43,7 +43,6 @@ export class ParsedField {
   valueEnd = 0;
   /** The value of a structure that was read as a whole, if it is known. */
   whole: LayoutValue = null;
-  /** The value of a bit field. */
   bits: number | bigint = 0;
   /** Where a bit field begins, as a count of bits from the start of the dump, in reading order. */
   firstBit = 0;
@@ -81,7 +80,7 @@ export class ParsedField {
     return pathIn(this.holder as ParsedStruct, (this.field as LayoutField).id, this.index);
   }
 
-  /** The raw bytes of a UTF-8 text, which may be invalid; null for other fields. */
+  /** The raw bytes of a UTF-8 string, which may be invalid; null for other fields. */
   utf8(): Uint8Array | null {
     const { type, dump, valueStart, valueEnd } = this;
     const isUtf8 = type.kind === "text" && /^(UTF-8|ASCII)$/.test(type.encoding);

@@ -23,14 +23,17 @@ const MAX_PARSE_ERRORS = 10;
 /** Iterates over the instances with a `pos`, in all structures read so far. */
 export class PlacedInstances {
   private readonly structs: ParsedStruct[] = [];
-  /** The next structure, and its next instance. */
+  /** The indexes of the next structure and of its next instance. */
   private at = 0;
   private instance = 0;
-  /** Where each instance was read. Directories may contain themselves, and many entries may share a text. */
+  /**
+   * The offsets at which each instance was read, to avoid rereading: a directory may contain
+   * itself, and many entries may share a string.
+   */
   private readonly seen = new Map<LayoutField, Set<number>>();
 
   private readonly named: NamedBytes;
-  /** Whether the last field has read only bytes that others had read. */
+  /** Whether all bytes of the last field had been read before. */
   private isRepeated = false;
   private readonly unreadable: string[] = [];
   isBegun = false;
@@ -48,9 +51,12 @@ export class PlacedInstances {
     if (this.unreadable.length < MAX_PARSE_ERRORS) this.unreadable.push(message);
   }
 
-  /** Marks a field's bytes as read. Returns false if the field is in an instance and all its bytes were read before. */
+  /**
+   * Marks a field's bytes as read. Returns false if the field is in an instance and all its bytes
+   * were read before.
+   */
   isNew({ start, end, firstBit, type }: ParsedField): boolean {
-    // Bit fields share bytes and empty fields have none, so they inherit the previous field's result.
+    // Bit fields share bytes and empty fields have none, so both reuse the previous result.
     const isLikeLast = start === end || (type.kind === "bits" && firstBit % 8 !== 0);
     if (!isLikeLast) this.isRepeated = this.isBegun && this.named.has(start, end);
     this.named.add(start, end);

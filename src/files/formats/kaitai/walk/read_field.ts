@@ -47,7 +47,7 @@ export function nameOfEnum(members: Members): readonly string[] | null {
   return node === undefined ? null : readYamlString(node, "enum").split("::");
 }
 
-/** Reads a field of `seq`, or an instance that has a position. */
+/** Reads a field of `seq`, or an instance with a `pos`. */
 export function readField(
   members: Members,
   id: string,
@@ -309,7 +309,7 @@ export function readEncoding(node: YamlNode): string {
   }
 }
 
-/** Bytes of a code unit in an encoding, and of the zero that ends a text. */
+/** The byte size of an encoding's code unit, and so of its NUL terminator. */
 function unitOf(encoding: string): number {
   const [, bits = "8"] = /^utf-?(16|32)/i.exec(encoding) ?? [];
   return Number(bits) / 8;
@@ -317,7 +317,10 @@ function unitOf(encoding: string): number {
 
 const ENCODER = new TextEncoder();
 
-/** `PACK`, `[0x50, 65, CK]` or `0x0a`: numbers are bytes, and the rest is text. */
+/**
+ * Converts a constant such as `PACK`, `[0x50, 65, CK]` or `0x0a` to bytes. Unquoted numbers are
+ * single bytes, and the rest is UTF-8.
+ */
 function bytesOf(node: YamlNode): Uint8Array {
   if (node.kind === "list") {
     return Uint8Array.from(node.items.flatMap((item) => [...bytesOf(item)]));

@@ -13,7 +13,6 @@ import { readBits } from "./read_bits.ts";
 /** Maps types in the layout to the types that a program wrote instead. */
 export type TypeOverrides = ReadonlyMap<PlainType, ElementaryType>;
 
-/** Reads fields that aren't structures. */
 export class PlainReader {
   private readonly dump: Uint8Array;
   private readonly expressions: DumpExpressions;
@@ -21,7 +20,7 @@ export class PlainReader {
   private readonly unit: CountedUnit | null;
   private readonly written: TypeOverrides;
 
-  /** `unit` is the unit of text lengths; null for bytes, as in Kaitai Struct. */
+  /** `unit` is the unit of string lengths; null for bytes, as in Kaitai Struct. */
   constructor(
     dump: Uint8Array,
     expressions: DumpExpressions,
@@ -35,7 +34,10 @@ export class PlainReader {
     this.written = written;
   }
 
-  /** Reads a field into `parsedField`. Returns an error message if a constant has the wrong bytes, else null. */
+  /**
+   * Reads a field into `parsedField`. Returns an error message if a constant has the wrong bytes,
+   * else null.
+   */
   read(
     parsedField: ParsedField,
     struct: ParsedStruct,
@@ -80,7 +82,10 @@ export class PlainReader {
     return type.kind === "contents" ? this.wrongConstant(parsedField, type.expected) : null;
   }
 
-  /** Finds the end of a field or structure. `counted` is a text whose length may count characters. */
+  /**
+   * Finds the end of a field or structure. Pass `counted` for a string whose length may be in
+   * characters.
+   */
   measure(
     struct: ParsedStruct,
     field: LayoutField,

@@ -17,7 +17,6 @@ type UserType = Extract<FieldType, { kind: "own" }>;
 /** Shared by all structures whose values no expression uses. */
 const NO_VALUES = new Map<string, LayoutValue>();
 
-/** The structure that is the whole dump. */
 export function rootStruct(type: LayoutType, dump: Uint8Array): ParsedStruct {
   return {
     type,
@@ -33,12 +32,15 @@ export function rootStruct(type: LayoutType, dump: Uint8Array): ParsedStruct {
   };
 }
 
-/** Begins structures: fields whose types the layout defines. */
+/**
+ * Creates a `ParsedStruct` for a field whose type the layout defines. The walk then reads its
+ * fields.
+ */
 export class StructReader {
   private readonly layout: LayoutFile;
   private readonly expressions: DumpExpressions;
   private readonly plain: PlainReader;
-  /** Whether expressions may use a value of the type. */
+  /** Caches, per type, whether expressions may need any of its values. */
   private readonly keepsValues = new Map<LayoutType, boolean>();
 
   constructor(layout: LayoutFile, expressions: DumpExpressions, plain: PlainReader) {

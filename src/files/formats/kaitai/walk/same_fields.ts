@@ -2,7 +2,10 @@ import { areEqual } from "../../../../base/bytes.ts";
 import { type FieldKind, isComparedLeaf } from "../layout/field_kinds.ts";
 import type { ParsedDump } from "./parsed_dump.ts";
 
-/** Whether two fields or structures are of one kind. Unused bits must have the same width; otherwise the fields before them differ. */
+/**
+ * Whether two rows have the same path and are both leaves or both structures. Unused bits must also
+ * have the same width.
+ */
 export function areFieldsComparable(
   expected: ParsedDump,
   i: number,
@@ -29,7 +32,7 @@ function differByByteOrder(
   return type.isLittleEndian !== other.isLittleEndian && expected.shown(i) !== actual.shown(j);
 }
 
-/** Whether two fields have the same bytes, or the same bits, and these mean the same. */
+/** Whether two fields have the same bytes or bits, and no byte order makes their values differ. */
 export function haveSameBytes(
   expected: ParsedDump,
   i: number,
@@ -72,13 +75,13 @@ export function differingBytes(
 }
 
 /**
- * Whether the unreadable parts of two dumps are equal. Ignored fields just before them are compared too, because those may have
- * consumed the bytes of later fields.
+ * Whether the unreadable parts of two dumps are equal. Ignored fields just before them are compared
+ * too, because those may have consumed the bytes of later fields.
  */
 export function haveSameUnread(expected: ParsedDump, actual: ParsedDump): boolean {
   const [expectedRest, actualRest] = [expected, actual].map((fields) => {
     let at = fields.unread;
-    // Bytes without a name may be inside an ignored structure.
+    // Back up over unnamed bytes too, because they may be inside an ignored structure.
     const isSure = (kind: FieldKind) => kind.field !== null && isComparedLeaf(kind);
     while (at > 1 && !isSure(fields.kind(at - 1))) at--;
     return at < 0 ? null : fields.written.subarray(fields.start(at) >>> 3);

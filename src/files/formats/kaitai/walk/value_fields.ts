@@ -8,13 +8,11 @@ import { decodeText } from "./decode_text.ts";
 import type { ValueType } from "./parsed_field.ts";
 import { rootStruct } from "./read_struct.ts";
 
-/** The methods of `DumpWalk` that this module needs. */
 interface Walk {
   readAlone(struct: ParsedStruct): ParsedStruct;
   valueOfStruct(struct: ParsedStruct): LayoutValue;
 }
 
-/** A structure that was read as a whole. */
 interface ValueField {
   readonly type: ValueType;
   readonly struct: ParsedStruct;
@@ -22,7 +20,7 @@ interface ValueField {
   readonly size: number;
 }
 
-/** Reads structures that stand for one value, each from its own bytes alone. */
+/** Reads single-value structures, such as varints, as one field each. */
 export class ValueFields {
   private readonly walkOf: (dump: Uint8Array) => Walk;
   private walk: Walk | null = null;
@@ -32,12 +30,12 @@ export class ValueFields {
     this.walkOf = walkOf;
   }
 
-  /** Reads a structure that begins here; null if its fields must be read instead. */
+  /** Reads a structure as one value. Returns null if its fields must be read separately. */
   read(unreadStruct: ParsedStruct, dump: Uint8Array): ValueField | null {
     const { type, io } = unreadStruct;
     if (type.shown === null || type.params.length > 0 || io.bitsLeft > 0) return null;
     this.walk ??= this.walkOf(dump);
-    // One byte more shows that the structure is too large.
+    // Allow one byte over the limit, to detect a structure that is too large.
     const part = new ByteRange(io.at, Math.min(io.end, io.at + MAX_BYTES + 1));
     const struct = tryReadValue(this.walk, { ...unreadStruct, io: part, values: new Map() });
     if (struct === null || struct.size === 0) return null;
@@ -59,7 +57,7 @@ export class ValueFields {
   }
 }
 
-/** null if the structure can't be read, or has no single value. */
+/** Reads a structure; null if that fails or it doesn't represent a single value. */
 function tryReadValue(walk: Walk, unreadStruct: ParsedStruct): ParsedStruct | null {
   try {
     const struct = walk.readAlone(unreadStruct);
@@ -73,7 +71,10 @@ function tryReadValue(walk: Walk, unreadStruct: ParsedStruct): ParsedStruct | nu
 /** A larger structure is never treated as a single value, whatever its layout says. */
 export const MAX_BYTES = 32;
 
-/** The value that a structure stands for, such as the number of a varint; null if it is more than one value. */
+/**
+ * The value that a structure stands for, such as the number of a varint; null if it is more than
+ * one value.
+ */
 export function valueOfStruct(struct: ParsedStruct, host: ExpressionHost): LayoutValue {
   const { shown } = struct.type;
   if (shown === null || struct.size === null || struct.size > MAX_BYTES) return null;

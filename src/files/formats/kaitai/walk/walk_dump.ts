@@ -1,3 +1,13 @@
+/**
+ * An interpreter for Kaitai layouts, which yields a dump's leaf fields one at a time.
+ *
+ * It keeps an explicit stack with a frame per open structure, so that it can pause after any step.
+ * A step enters a field, reads one element, or stores and checks that element. If an expression
+ * needs an instance with a `pos` that isn't read yet, it throws `UnreadInstance`; the walk reads
+ * that instance on top of the stack (an "aside") and repeats the step. Bytes that the layout
+ * doesn't describe are skipped.
+ */
+
 import {
   DumpExpressions,
   DumpLimitError,
@@ -19,35 +29,35 @@ import { rootStruct, StructReader } from "./read_struct.ts";
 import { ValueFields, valueOfStruct } from "./value_fields.ts";
 import { WalkFrame } from "./walk_frame.ts";
 
-/** A value that breaks a rule of the layout. */
 export interface LayoutViolation {
   readonly path: string;
   readonly offset: number;
   readonly rule: string;
 }
 
-/** May advance a frame past the next elements of its list. Returns the number of rows added; 0 if the frame didn't move. */
+/**
+ * May advance a frame past the next elements of its list. Returns the number of rows added; 0 if
+ * the frame didn't move.
+ */
 type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
 const MAX_VIOLATIONS = 10;
-/** The cost of entering a field in units of work, even if its condition is false or its list empty. */
+/** The cost of entering a field in work units, even if its condition is false or its list empty. */
 const UNITS_PER_ENTERED_FIELD = 4;
-/** The cost of a field that is read in a batch, in units of work. */
+/** The cost of a field that is read in a batch, in work units. */
 const UNITS_PER_BATCHED_FIELD = 4;
 
-/** Reads a dump field by field. Bytes that the layout doesn't describe are skipped. */
 export class DumpWalk {
-  /** The current field. */
   parsedField: ParsedField;
   readonly violations: LayoutViolation[] = [];
   /** The first constant with wrong bytes, such as a magic number, unless the layout ignores it. */
   wrongConstant: LayoutViolation | null = null;
   readonly expressions: DumpExpressions;
 
-  /** The structures around the current field, the innermost at `depth`. Frames beyond it are reused. */
+  /** The stack of open structures, the innermost at `depth`. Deeper frames are kept for reuse. */
   private readonly frames: WalkFrame[];
   private depth = 0;
-  /** How many of these frames read an instance that an expression needed. Their fields aren't returned. */
+  /** How many open frames are asides. Their fields aren't returned to the caller. */
   private asides = 0;
   private error: unknown = null;
 
@@ -56,14 +66,17 @@ export class DumpWalk {
   private readonly plain: PlainReader;
   private readonly budget: ParseBudget;
   private readonly structs: StructReader;
-  /** The instances that are read after all other fields; null if only those that expressions need are read. */
+  /**
+   * The instances with a `pos` to read after all other fields; null unless {@link withInstances}
+   * was called.
+   */
   private placed: PlacedInstances | null = null;
   private values: ValueFields | null = null;
   private skip: Skip | null = null;
 
   /**
-   * `unit` is the unit of text lengths; null for bytes, as in Kaitai Struct. `written` overrides number types with those that the
-   * program really wrote.
+   * `unit` is the unit of string lengths; null for bytes, as in Kaitai Struct. `written` overrides
+   * number types with those that the program really wrote.
    */
   constructor(
     layout: LayoutFile,
@@ -82,7 +95,10 @@ export class DumpWalk {
     this.frames = [new WalkFrame(root, root.type.fields, root.io, null)];
   }
 
-  /** Reads a structure that stands for one value, such as a varint, as one field. Call this before the first step. */
+  /**
+   * Reads a structure that stands for one value, such as a varint, as one field. Call this before
+   * the first step.
+   */
   withValues(): this {
     this.values = new ValueFields((dump) => new DumpWalk(this.layout, dump));
     return this;
@@ -95,8 +111,8 @@ export class DumpWalk {
   }
 
   /**
-   * Also reads all instances that have a position, after the other fields. They may lie anywhere. Their fields
-   * are left out if others have read the same bytes. Call this before the first step.
+   * Also reads every instance that has a `pos`, after the other fields, omitting fields whose bytes
+   * were already read. Call this before the first step.
    */
   withInstances(): this {
     if (!this.layout.hasPlaced) return this;
@@ -110,7 +126,10 @@ export class DumpWalk {
     return this.placed?.isBegun === true;
   }
 
-  /** The instances that can't be read. Layouts may describe some that only other files have. */
+  /**
+   * Errors for unreadable instances. They aren't fatal, since an instance may apply only to other
+   * files.
+   */
   get unreadable(): readonly string[] {
     return this.placed?.parseErrors ?? [];
   }
@@ -122,18 +141,24 @@ export class DumpWalk {
     this.asides = 0;
     this.error = null;
     while (this.next()) {
-      // Reading stores the values.
+      // `next` stores the values as a side effect.
     }
     struct.size = struct.io.at - struct.io.start;
     return struct;
   }
 
-  /** The value of a structure that was read, if it stands for a single one, such as a varint; else null. */
+  /**
+   * The value of a structure that was read, if it stands for a single one, such as a varint; else
+   * null.
+   */
   valueOfStruct(struct: ParsedStruct): LayoutValue {
     return valueOfStruct(struct, this.expressions);
   }
 
-  /** Moves to the next field; false after the last one. Throws a DumpParseError if the dump can't be read any further. */
+  /**
+   * Moves to the next field; false after the last one. Throws a DumpParseError if the dump can't be
+   * read any further.
+   */
   next(): boolean {
     for (;;) {
       const reached = this.step();
@@ -160,7 +185,7 @@ export class DumpWalk {
     }
   }
 
-  /** Begins the next instance that has a position; false after the last one. */
+  /** Begins the next instance with a `pos`; false after the last one. */
   private beginInstance(): boolean {
     const next = this.placed?.next(this.expressions) ?? null;
     if (next === null) return false;
@@ -169,7 +194,10 @@ export class DumpWalk {
     return true;
   }
 
-  /** If the error affects only the current instance, records it, abandons the instance and returns true. */
+  /**
+   * If the error affects only the current instance, records it, abandons the instance and returns
+   * true.
+   */
   private recoverFromInstanceError(error: unknown): boolean {
     if (!(error instanceof DumpParseError) || !this.isInInstance || this.budget.isSpent)
       return false;
@@ -180,7 +208,7 @@ export class DumpWalk {
     return true;
   }
 
-  /** Does one step; true if that read a field which isn't a structure. */
+  /** Does one step. Returns true if it reached a leaf field. */
   private tryAdvance(): boolean {
     try {
       return this.advance();
@@ -235,7 +263,10 @@ export class DumpWalk {
     return true;
   }
 
-  /** Reads a field, or one element of a list; false for a structure, whose fields are read next. */
+  /**
+   * Reads a field or one list element. Returns true for a leaf to yield; for a structure, pushes a
+   * frame and returns false.
+   */
   private readElement(frame: WalkFrame, field: LayoutField): boolean {
     this.budget.spend(FIELD_UNITS);
     const { struct, io } = frame;
@@ -300,7 +331,7 @@ export class DumpWalk {
     if (frame.isStored || valid.length > 0 || repeat?.kind === "until") {
       const index = repeat === null ? -1 : element;
       const value = child === null ? this.valueOf(struct, field, index) : { struct: child };
-      // Rules may use the field's own name.
+      // Store the value first, because `valid` and `repeat-until` may refer to the field by name.
       if (storedValues !== null) storedValues[element] = value;
       else if (frame.isStored) struct.values.set(id, value);
       const isValid = valid.length === 0 || this.expressions.isValid(struct, field, index, value);
@@ -324,7 +355,9 @@ export class DumpWalk {
     return this.expressions.with(struct, field, index, null, () => parsedField.value());
   }
 
-  /** Starts reading an instance that an expression needs. The current field is restored afterwards. */
+  /**
+   * Starts reading an instance that an expression needs. The current field is restored afterwards.
+   */
   private readAside({ of, field, range }: UnreadInstance): void {
     const readsSameInstance = ({ aside, struct, fields }: WalkFrame) =>
       aside !== null && struct === of && fields[0]?.id === field.id;

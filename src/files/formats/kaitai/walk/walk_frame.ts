@@ -2,17 +2,21 @@ import type { ByteRange, LayoutValue, ParsedStruct } from "../expressions/layout
 import type { LayoutField } from "../layout/field_type.ts";
 import type { ParsedField } from "./parsed_field.ts";
 
-/** The position of a walk in one structure. Frames are reused, because a dump may have millions of structures. */
+/**
+ * The position of a walk in one structure. Frames are reused, because a dump may have millions of
+ * structures.
+ */
 export class WalkFrame {
   struct: ParsedStruct;
   fields: readonly LayoutField[];
   io: ByteRange;
-  /** If this frame reads an instance for an expression: the field to restore afterwards. Otherwise null. */
+  /**
+   * If this frame reads an instance for an expression: the field to restore afterwards. Otherwise
+   * null.
+   */
   aside: ParsedField | null;
 
-  /**
-   * The index of the current field in `fields`, the index of its current element, and the number of elements if a count gives it.
-   */
+  /** `at` indexes `fields`, and `element` the current list, whose length is `count` if known. */
   at = 0;
   element = 0;
   count = 0;
@@ -41,7 +45,6 @@ export class WalkFrame {
     this.aside = aside;
   }
 
-  /** Resets the frame for another structure. */
   reuse(
     struct: ParsedStruct,
     fields: readonly LayoutField[],
