@@ -16,7 +16,7 @@ import type {
 import { isUnappliedName, LimitReached, NothingCompared, selectionOf } from "./format_diff.ts";
 import type { IgnoredField } from "./layout/layout_differences.ts";
 
-/** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
+/** Compares two arbitrary files, using the layout if there is one. Takes linear time. */
 export async function compareFiles(
   files: TwoFiles,
   layout: LayoutFile | null,
@@ -27,7 +27,8 @@ export async function compareFiles(
   const ignoresParts = layout?.hasIgnored || !selectionOf(settings).isEmpty;
   if (findings.comparison.verdict === "match" || settings.spans.length === 0 || !ignoresParts)
     return findings;
-  // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
+  // Retry without the byte ranges. An ignored field of a different size shifts later bytes, so
+  // masking a range may have overwritten the wrong ones.
   const whole = await compareOnce(files, layout, { ...settings, spans: [] }, runContext).catch(
     (error) => {
       if (error instanceof NothingCompared || error instanceof LimitReached) return findings;
@@ -51,10 +52,11 @@ async function compareOnce(
   const before = settings.start?.offset ?? 0;
   const spans = maskIgnoredSpans(files, settings.spans, before);
   const compared = [expected, spans.actual] as const;
-  // Equal files need no names of fields, and have no ignored differences.
+  // Skip the layout for equal files, which have no differences to name.
   if (layout === null || areEqual(...compared)) {
     let findings = await compareRaw(compared, settings, runContext);
-    // Overwriting the ignored ranges with the expected bytes may have broken the JSON, or moved its parse error.
+    // Overwriting the ignored ranges with the expected bytes may have broken the JSON, or moved its
+    // parse error.
     if (spans.differing.length > 0 && looksLikeInvalidJson(findings)) {
       const whole = await compareFiles(files, null, { ...settings, spans: [] }, runContext);
       const { text } = whole;
@@ -115,7 +117,10 @@ function looksLikeInvalidJson({ text }: RawFindings): boolean {
   return text.broken?.file === "actual" || text.notes.some(isUnappliedName);
 }
 
-/** Restores the actual file's bytes in the hex context. The comparison saw the expected bytes in all ignored ranges. */
+/**
+ * Restores the actual file's bytes in the hex context. The comparison saw the expected bytes in all
+ * ignored ranges.
+ */
 export function withOriginalBytes(
   comparison: Comparison,
   base: number,
@@ -130,7 +135,10 @@ export function withOriginalBytes(
   return { ...comparison, first: { ...first, context } };
 }
 
-/** Overwrites the ignored `spans` in a copy of `actual` with the expected bytes. `before` is the file offset at which both arrays start. */
+/**
+ * Overwrites the ignored `spans` in a copy of `actual` with the expected bytes. `before` is the
+ * file offset at which both arrays start.
+ */
 export function maskIgnoredSpans(
   [expected, actual]: TwoFiles,
   spans: readonly ByteSpan[],

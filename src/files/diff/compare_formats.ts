@@ -44,8 +44,8 @@ interface ParsedFiles extends OpenResult {
 }
 
 /**
- * Compares two different files in the first format that parses both; null if none does. Throws {@link NothingCompared} and {@link
- * LimitReached}.
+ * Compares two different files in the first format that parses both; null if none does. Throws
+ * NothingCompared or LimitReached.
  */
 export async function compareFormats(
   files: TwoFiles,
@@ -98,13 +98,13 @@ export async function compareFormats(
     ),
     ...(pass.diff.isGivenUp ? [{ why: "given-up" } as const] : []),
   ];
-  // Without options, white space in JSON counts too.
+  // Without options, any byte difference is a mismatch, even whitespace in JSON.
   const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
   if (!isSame && refusals.some(({ isLog }) => isLog)) {
     const asJson = await matchAsJson(files, settings, runContext);
     if (asJson !== null) return asJson;
   }
-  // As text, JSON has no members or forms that the options could apply to.
+  // Give no verdict if deep JSON fell back to a text comparison, where the options can't apply.
   const isUnapplied = !isSame && !selection.isEmpty && refusals.some(({ isTooDeep }) => isTooDeep);
   if (isUnapplied || (pass.diff.isTooDeep && pass.diff.total === 0)) {
     throw new LimitReached(
@@ -127,7 +127,7 @@ export async function compareFormats(
     contents,
     masks,
     changes: lines?.diff.hasSkippedEvents ? null : (lines?.places?.changes ?? null),
-    // An excerpt of a valid JSON file need not be valid JSON.
+    // Don't report syntax errors in an excerpt, since the whole file may be valid JSON.
     broken:
       (start === undefined && [read, ...refusals].find((attempt) => attempt.broken)?.broken) ||
       null,
@@ -144,8 +144,8 @@ export async function compareFormats(
 }
 
 /**
- * Retries without line masks. With `--ignore timestamps`, JSON Lines with a banner are read as a text log, which must not undo a
- * match that the other options give.
+ * Compares again without line masks, and returns the result if it matches. `--ignore timestamps`
+ * makes JSON Lines with a banner parse as a text log, and that must not undo a match.
  */
 async function matchAsJson(
   files: TwoFiles,
@@ -166,7 +166,7 @@ async function matchAsJson(
   return formatDiff?.isSame ? formatDiff : null;
 }
 
-/** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
+/** Finds the `--only` names that a file or excerpt lacks. Plain text lacks all of them. */
 export async function findAbsentNames(
   bytes: Uint8Array,
   settings: FormatSettings,
@@ -188,7 +188,7 @@ export async function findAbsentNames(
   return absent.map(({ text }) => text);
 }
 
-/** Tries the formats in order. `refusals` has the results of the formats that didn't parse both files. */
+/** Tries the formats in order. `refusals` has the results of those that failed. */
 async function parseInFirstFormat(
   contents: Contents,
   rows: Iterable<FormatRow>,
@@ -221,7 +221,7 @@ function* runDiffPass(
     collect(event);
     places?.take(event);
   };
-  // The tracker gives up on more changes anyway.
+  // LineTracker stops collecting after MAX_CHANGES, so it needs no more events than that.
   const maxIgnoredEvents = row.hasLines ? MAX_CHANGES : Infinity;
   const group = isPlain ? "places" : "kinds";
   return {
@@ -238,8 +238,8 @@ function* runDiffPass(
 }
 
 /**
- * Diffs the files as plain lines, to get byte edits. Returns null unless they are UTF-8, and for large files, where the differing
- * values are enough.
+ * Diffs the files as plain lines, to get byte edits. Returns null unless they are UTF-8, and for
+ * large files, where the differing values are enough.
  */
 async function diffLines(
   files: TwoFiles,
@@ -257,7 +257,10 @@ async function diffLines(
   );
 }
 
-/** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
+/**
+ * Builds notes for `--ignore` and `--only` names that have no effect. Throws if `--only` selects
+ * nothing.
+ */
 function* noteUnappliedNames(
   { trees, selection, row }: ParsedFiles,
   baseOptions: ParseOptions,
@@ -282,7 +285,7 @@ function isPath({ text }: SelectionRule, hasLines: boolean): boolean {
   return !FORMS.includes(text) && !(hasLines && isMaskName(text));
 }
 
-/** Notes on the paths that neither tree has. Throws if that leaves `--only` nothing to compare. */
+/** Builds notes for paths that neither tree has. Throws if `--only` selects nothing. */
 export function* noteMissingPaths(
   trees: readonly Tree[],
   selection: Selection,
@@ -316,8 +319,8 @@ function describeMask(ignored: IgnoredDifference): IgnoredDifference {
 }
 
 /**
- * Prepares a diff for display: offsets in the original files, paths as users write them, and, where lines differ in form, only the
- * differing part.
+ * Prepares a diff for display: offsets in the original files, paths as users write them, and, where
+ * lines differ in form, only the differing part.
  */
 function prepareForDisplay(
   { diff: passDiff, places }: DiffPass,

@@ -5,23 +5,25 @@ import { TOLERANCE_FORMS } from "../../trees/tolerance.ts";
 import { FORMAT_NAMES } from "../formats/index.ts";
 
 /**
- * The options of a comparison. The flag and its help, the form part and its OpenAPI, the MCP argument, the library's option, the
- * web UI's control and link, and the rerun command all follow from a row. A new option is a row here, and the code that reads it.
+ * The table of comparison options. Each row generates the flag and its help, the form part and its
+ * OpenAPI schema, the MCP argument, the library option, the web UI's control and link, and the
+ * rerun command. To add an option, add a row and the code that reads it.
  */
 
-/** A file that an option names, such as a layout. */
 export interface OptionFile {
   readonly name: string;
   readonly text: string;
-  /** Opens a file that `from` imports; null if there is none. Without it, the imports are the option's other files. */
+  /**
+   * Opens a file that `from` imports; null if it isn't found. If this is unset, imports are looked
+   * up among the option's other files.
+   */
   readonly open?: (path: string, from: string) => OptionFile | null;
 }
 
-/** The value of an option, by its kind. */
 export interface OptionValues {
   readonly flag: boolean;
   readonly text: string;
-  /** Repeatable. A text may hold several items, with commas between them. */
+  /** A repeatable option. Each string may hold several comma-separated items. */
   readonly list: readonly string[];
   /** A file and its imports. */
   readonly file: readonly OptionFile[];
@@ -32,15 +34,18 @@ type Declaration = {
   readonly label: string;
   /** Describes a valid value, for the error about an empty one. */
   readonly expected: string;
-  /** Each form of its value, and what that does. */
+  /** The forms that the value can take, each with its help text. */
   readonly forms: readonly (readonly [value: string, meaning: string])[];
-  /** Values that a control offers. */
+  /** The choices in the web UI's control. */
   readonly choices?: readonly string[];
-  /** The option only sets how much of the result is listed, so rerun commands and the web UI leave it out. */
+  /**
+   * The option only sets how much of the result is listed, so rerun commands and the web UI leave
+   * it out.
+   */
   readonly isOfOutput?: true;
-  /** The option is part of the selection, so it needs files whose values have names and types. */
+  /** The option selects values, so it only applies to files with named, typed values. */
   readonly selects?: true;
-  /** The commands for recorded labs don't accept the option. */
+  /** The commands for custom labs don't accept the option. */
   readonly isOnlyForDiff?: true;
 } & (
   | { readonly kind: "flag" | "text" | "list" }
@@ -173,7 +178,7 @@ const OPTIONS = {
 
 export type CompareOptionName = keyof typeof OPTIONS;
 
-/** The options, with the type that `Values` has for each kind. */
+/** An options object in which each option has the type that `Values` assigns to its kind. */
 export type OptionsBy<Values extends Record<keyof OptionValues, unknown>> = {
   readonly [Name in CompareOptionName]?: Values[(typeof OPTIONS)[Name]["kind"]] | undefined;
 };
@@ -187,7 +192,10 @@ export const COMPARE_OPTIONS = Object.entries(OPTIONS).map(([name, row]) => ({
   name,
 })) as readonly CompareOption[];
 
-/** Collects the options from a front end. `read` returns a value of the option's kind, or undefined if it isn't given. */
+/**
+ * Collects the options from a front end. `read` returns a value of the option's kind, or undefined
+ * if it isn't given.
+ */
 export function optionsFrom(
   read: (option: CompareOption) => OptionValue | undefined,
 ): CompareOptions {
@@ -195,7 +203,7 @@ export function optionsFrom(
   return Object.fromEntries(optionValues.filter(([, value]) => value !== undefined));
 }
 
-/** Each given value, for a rerun command: a file by its name, a flag as 1. */
+/** Lists the options' values for a rerun command. A file becomes its name, and a flag "1". */
 export function givenValues(options: CompareOptions): (readonly [CompareOption, string])[] {
   return COMPARE_OPTIONS.flatMap((option) => {
     if (option.isOfOutput) return [];
@@ -208,7 +216,6 @@ export function givenValues(options: CompareOptions): (readonly [CompareOption, 
   });
 }
 
-/** The option's help text, as one paragraph. */
 export function describeOption({ forms }: CompareOption): string {
   return forms
     .map(([value, meaning]) => (forms.length > 1 ? `\`${value}\`: ${meaning}` : meaning))

@@ -28,7 +28,7 @@ const SHOWN_BYTES = 64;
 /** How far to look back for the beginning of a line. */
 const MAX_LOOKBACK_BYTES = 1024;
 
-/** Compares two files without a layout: in a format of the table, or as bytes. */
+/** Compares two files without a layout: in a detected format, or as bytes. */
 export async function compareRaw(
   [expected, originalActual]: TwoFiles,
   settings: CompareSettings,
@@ -41,7 +41,7 @@ export async function compareRaw(
   const text = isEqual
     ? null
     : await compareFormats([expected, originalActual], kind, settings, runContext);
-  // A part of a file has no binary format.
+  // Binary formats apply only to whole files, not to excerpts (`settings.start`).
   const isPlain =
     isEqual || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
   const { binary, doubts } = isPlain
@@ -59,7 +59,8 @@ export async function compareRaw(
     ? await findBytePattern([expected, actual], text, runContext)
     : null;
   const observed = observation !== null && "changes" in observation ? observation.changes : null;
-  // Changes of whole lines or prefixes may reach into the equal ends.
+  // Widen the compared window to cover known changes, which may reach into the equal prefix or
+  // suffix.
   const known = isSame ? null : (text?.changes ?? observed);
   const [earliest, latest] = [known?.[0], known?.at(-1)];
   const begin = Math.min(
@@ -69,7 +70,7 @@ export async function compareRaw(
   const after =
     latest === undefined ? suffix : Math.min(suffix, expected.length - alignedRangeEnd(latest));
   const from = begin - SHOWN_BYTES;
-  // Rows of bytes begin at multiples of 16.
+  // Align the window to a 16-byte row of the hex view.
   const base = Math.max(0, 16 * Math.floor(from / 16));
   const cut = Math.max(0, after - SHOWN_BYTES);
   const parts = [expected, actual].map((bytes) => bytes.subarray(base, bytes.length - cut));
@@ -90,7 +91,7 @@ export async function compareRaw(
     { map: fields, expected: expectedBytes, actual: actualBytes },
     runContext,
   );
-  // The zeros of reversed numbers would look like a shift.
+  // Don't align reversed numbers, whose zeros would look like a shift.
   const isInPlace = observation?.kind === "byte-order";
   const skipped = isSame ? "equal" : isInPlace ? "by-offset-is-as-good" : null;
   const mayBeMoved = text === null && first !== null && observation === null;
@@ -98,7 +99,7 @@ export async function compareRaw(
     read_as: areTexts ? "text" : "bytes",
     base: start.offset + base,
     left_out: start.offset + base + cut,
-    // The other line may be longer or shorter.
+    // Take the actual line in full, since its length may differ from the expected line's.
     comparison:
       areTexts && first !== null
         ? { ...comparison, first: { ...first, actual: lineAt(actualBytes, first.field_offset) } }
@@ -138,7 +139,10 @@ async function findBytePattern(
   return isLine ? findDigestLines(files, first.offsets) : null;
 }
 
-/** The comparator's count won't do, because it splits a run at each row of 16 bytes. */
+/**
+ * Counts runs of differing bytes. The comparator's count is too high, because it splits runs at
+ * each 16-byte row.
+ */
 function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
   const end = Math.min(expected.length, actual.length);
   let runs = 0;
@@ -148,10 +152,16 @@ function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
   return runs;
 }
 
-/** The whole search can take seconds, which is too long for files that a format has already explained. */
+/**
+ * A reduced search budget for files that a format has already explained. The full search can take
+ * seconds.
+ */
 const MAX_STEPS_WITH_FORMAT = LIMITS.align_steps / 64;
 
-/** Takes the `changes` if they are known. Otherwise it searches the bytes, unless the format has found another order. */
+/**
+ * Builds the byte alignment from `changes` if known, or else by searching. Skips the search if the
+ * format found a reordering.
+ */
 function* alignRaw(
   text: FormatDiff | null,
   changes: readonly Change[] | undefined,
@@ -164,7 +174,6 @@ function* alignRaw(
       ? alignFields(map, expected, actual, limits)
       : alignByChanges(changes, map, expected, actual);
   }
-  // The format has already explained the differences, so a long search would add little.
   const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
   const search = alignFields(map, expected, actual, { ...limits, steps });
   const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
@@ -173,7 +182,7 @@ function* alignRaw(
     return isShort && !isOrder ? yield* search : { skipped: "too-different" };
   }
   if (expected.length === 0) return { skipped: "too-different" };
-  // No line has moved, but bytes may have within their lines.
+  // If no line has shifted, check whether comparing by offset explains the changes just as well.
   if (isShort && changes.every((change) => change.expected_size === change.actual_size)) {
     const alignment = yield* search;
     if ("skipped" in alignment && alignment.skipped === "by-offset-is-as-good") return alignment;
@@ -181,7 +190,6 @@ function* alignRaw(
   return yield* alignByChanges(changes, map, expected, actual);
 }
 
-/** How many bytes are compared before checking whether to yield. */
 const CHUNK_BYTES = 64 * 1024;
 
 async function compareInChunks(

@@ -17,26 +17,31 @@ export interface ByteSpan {
   readonly until: number;
 }
 
-/** The options of a comparison, with the ignored byte ranges. They add to what a layout ignores. */
+/** The comparison options plus the ignored byte ranges, which add to what a layout ignores. */
 export interface CompareSettings extends FormatSettings {
   readonly spans: readonly ByteSpan[];
 }
 
-/** The findings about two files of any program. */
 export interface FilesFindings extends Partial<BinaryFindings> {
   readonly expected: HashedDump;
   readonly actual: HashedDump;
   /** How places are named: by the layout's fields, by lines, or by offsets. */
   readonly read_as: "layout" | "text" | "bytes";
-  /** Offsets of `comparison` and `alignment` count from here: equal beginnings of large files are left out. */
+  /** The origin of the offsets in `comparison` and `alignment`, which skip a long equal prefix. */
   readonly base: number;
-  /** Equal bytes that were left out, at both ends. */
+  /** The number of equal bytes skipped at both ends. */
   readonly left_out: number;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
-  /** All byte changes found by layout or by line, ignored ones too. Applied to the expected file, they give the actual one. */
+  /**
+   * All byte changes found by layout or by line, ignored ones too. Applied to the expected file,
+   * they give the actual one.
+   */
   readonly changes?: readonly Change[] | null;
-  /** The reordered elements or bytes at the first difference; null if that difference isn't a reordering. */
+  /**
+   * The reordered elements or bytes at the first difference; null if that difference isn't a
+   * reordering.
+   */
   readonly moved: ReorderedList | MovedBytes | null;
   /** Without a layout: the fixed distance at which bytes differ, if there is one. */
   readonly recurring?: RecurringBytes | null;
@@ -49,15 +54,16 @@ export interface FilesFindings extends Partial<BinaryFindings> {
   readonly ignored_total: number;
   /** Whether the files agree only because every value is ignored. */
   readonly isAllIgnored: boolean;
-  /** The diff in a text format; null if the files are equal, have no text format, or have a layout. */
+  /**
+   * The diff in a text format; null if the files are equal, have no text format, or have a layout.
+   */
   readonly text: FormatDiff | null;
-  /** Null without a layout, and for equal files. */
+  /** The layout's findings; null without a layout, and for equal files. */
   readonly layout: LayoutFindings | null;
 }
 
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
-/** The findings without the files and the ignored fields. */
 export type RawFindings = Omit<
   FilesFindings,
   "expected" | "actual" | "ignored" | "ignored_total" | "isAllIgnored"

@@ -17,26 +17,23 @@ import { LINE_ENDS } from "../formats/lines/text_value.ts";
 import type { LineTracker } from "./line_tracker.ts";
 import type { WrongValues } from "./wrong_values.ts";
 
-/** Forms are differences of representation, not of value. `--ignore` accepts their names for any file. */
+/** The "forms": differences of formatting, not value. `--ignore` accepts them for any file. */
 export const FORMS = [MEMBER_ORDER, VALUE_SPELLING, KEY_TYPES, LINE_ENDS, TEXT_ENCODING];
 
-/** How to parse and compare two files. */
 export interface FormatSettings {
   /** The names from `--ignore`: paths, {@link FORMS} and line masks. */
   readonly ignoredPaths: readonly string[];
   /** The paths from `--only`. If empty, everything is compared. */
   readonly only?: readonly string[];
-  /** How far floats may be apart. */
   readonly tolerance?: Tolerance;
-  /** The format that the user has named. */
+  /** The format from `--as`. */
   readonly as?: string | undefined;
-  /** A reader that knows the user's schema. It replaces the usual reader of that format. */
+  /** A reader built from the user's schema, which replaces the format's default reader. */
   readonly reader?: BinaryFormat;
-  /** The extensions may identify the format. */
+  /** Used to detect the format by extension. */
   readonly fileNames?: readonly [expected: string, actual: string];
-  /** The maximum number of differences to list; LIMITS.listed_elements by default. */
   readonly listed?: number;
-  /** For excerpts: the number of matching lines and bytes that precede them. Absent for whole files. */
+  /** For excerpts, the number of lines and bytes before them; absent for whole files. */
   readonly start?: { readonly line: number; readonly offset: number };
 }
 
@@ -49,8 +46,8 @@ export function selectionOf({ ignoredPaths, only = [], tolerance }: FormatSettin
 }
 
 /**
- * Whether two texts already match, or the options name lines. Lines would mean nothing if the texts were decoded as a binary format,
- * such as PEM.
+ * Whether two texts already match, or the options name lines. Lines would mean nothing if the texts
+ * were decoded as a binary format, such as PEM.
  */
 export function mustCompareAsText(
   text: FormatDiff | null,
@@ -64,17 +61,23 @@ export function mustCompareAsText(
 export type FormatNote =
   /** The files aren't both of the format that the user has named. */
   | { readonly why: "other-format"; readonly name: string }
-  /** The magic number or file name indicates a format in which neither file parses. The error is from the expected file. */
+  /**
+   * The magic number or file name indicates a format in which neither file parses. The error is
+   * from the expected file.
+   */
   | { readonly why: "unread"; readonly name: string; readonly parseError: ParseError }
   /** Both files parse in these formats, but that may be chance. */
   | { readonly why: "possible"; readonly names: readonly string[] }
-  /** A name could not be applied, because plain text has none. */
+  /** An `--ignore` name had no effect, because plain text has no named values. */
   | { readonly why: "no-names"; readonly name: string }
-  /** Everything was compared, because no part of plain text can be chosen. */
+  /** `--only` had no effect, because plain text has no named values. */
   | { readonly why: "all-lines"; readonly name: string }
   /** Assay replaced the ignored bytes with the expected ones before it read the actual text. */
   | { readonly why: "spans" }
-  /** The ignored bytes were compared after all, because overwriting them with the expected bytes breaks the actual JSON. */
+  /**
+   * The ignored bytes were compared after all, because overwriting them with the expected bytes
+   * breaks the actual JSON.
+   */
   | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. `near` is the path that was probably meant. */
   | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
@@ -90,17 +93,16 @@ export function isUnappliedName({ why }: FormatNote): boolean {
   return why === "no-names" || why === "all-lines";
 }
 
-/** One run of the differ. */
 export interface DiffPass {
   readonly diff: Diff;
   readonly values: WrongValues;
-  /** null unless the format has lines. */
+  /** Where the lines differ; null unless the format is line-based. */
   readonly places: LineTracker | null;
 }
 
 /**
- * How two files differ in their format. A difference's `offsets` refer to the original files; all other offsets to the decoded
- * `contents`.
+ * How two files differ in their format. A difference's `offsets` refer to the original files; all
+ * other offsets to the decoded `contents`.
  */
 export interface FormatDiff extends DiffPass {
   /** The name in the table of formats. */
@@ -108,12 +110,11 @@ export interface FormatDiff extends DiffPass {
   readonly contents: Contents;
   /** The ignored parts of lines. */
   readonly masks: readonly string[];
-  /** The bytes of the files that differ, line by line; null if there are too many, or if lines are in another order. */
+  /** The byte changes from a line diff; null if there are too many, or if lines are reordered. */
   readonly changes: readonly Change[] | null;
   readonly broken: BrokenJson | null;
   /** Whether plain text lines or scalars are mixed in with JSON lines. */
   readonly hasText: boolean;
-  /** Whether all compared values agree. */
   readonly isSame: boolean;
   /** Whether the files agree only because every value is ignored. */
   readonly isAllIgnored: boolean;
@@ -122,11 +123,17 @@ export interface FormatDiff extends DiffPass {
   /** The ignored names whose values differ. */
   readonly ignored: readonly Pick<IgnoredDifference, "name" | "reason">[];
   readonly notes: readonly FormatNote[];
-  /** For excerpts: the lines and bytes that precede them; null for whole files. Counts then cover only the excerpts. */
+  /**
+   * For excerpts: the lines and bytes that precede them; null for whole files. Counts then cover
+   * only the excerpts.
+   */
   readonly start: NonNullable<FormatSettings["start"]> | null;
 }
 
-/** A limit ended a comparison before it saw a difference. The bytes differ, but the options may allow that, so there is no verdict. */
+/**
+ * Thrown if a comparison hits a limit before finding a difference. The bytes differ, but the
+ * options may allow that, so there is no verdict.
+ */
 export class LimitReached extends Problem {
   readonly limit: string;
 
@@ -137,7 +144,6 @@ export class LimitReached extends Problem {
   }
 }
 
-/** Thrown if `--only` leaves nothing to compare. */
 export class NothingCompared extends Error {
   constructor(names: readonly string[], why = `neither file has ${names.join(" or ")}`) {
     super(why);

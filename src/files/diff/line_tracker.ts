@@ -3,7 +3,7 @@ import { type Change, ChangeList } from "../../trees/edit_script.ts";
 import { NO_NODE, type Tree } from "../../trees/tree.ts";
 import type { TreePair } from "../formats/format.ts";
 
-/** A report shows no more changes than this, and each takes some hundred bytes. */
+/** Limits memory: each change takes a few hundred bytes, and no report shows more than this. */
 export const MAX_CHANGES = 1000;
 
 /** The position of a difference. Offsets refer to the trees' bytes. */
@@ -12,7 +12,7 @@ export interface LineDifference extends Pick<DiffEvent, "what" | "offsets"> {
   readonly isCell?: boolean;
 }
 
-/** Lines in another order, from the first that has moved to the last. */
+/** The range from the first moved line to the last. */
 export interface MovedLines {
   /** The number and offset of the first moved line in the actual file. */
   readonly line: number;
@@ -20,13 +20,16 @@ export interface MovedLines {
   readonly count: number;
 }
 
-/** Tracks where two line-based files differ. The differ ranks its results by importance, which loses the file order. */
+/**
+ * Tracks where two line-based files differ. The differ ranks its results by importance, which loses
+ * the file order.
+ */
 export class LineTracker {
   /** The earliest difference that isn't ignored, and the earliest outside the `grouped` parts. */
   first: LineDifference | null = null;
   firstOther: LineDifference | null = null;
   moved: MovedLines | null = null;
-  /** Parts of lines, such as timestamps, whose differences are reported as one group but not ignored. */
+  /** Parts of lines, such as timestamps, whose differences are grouped but not ignored. */
   readonly grouped: readonly string[];
   /** How often each grouped part differs. `varying` counts the nodes in which any of them does. */
   readonly counts = new Map<string, number>();
@@ -44,7 +47,7 @@ export class LineTracker {
     this.list = areLines ? new ChangeList(0, 0) : null;
   }
 
-  /** The bytes that differ, in order; null if lines are in another order, or if there are too many. */
+  /** The byte changes, in order; null if lines are reordered, or if there are too many. */
   get changes(): readonly Change[] | null {
     return this.list?.list ?? null;
   }
@@ -52,7 +55,7 @@ export class LineTracker {
   take(event: DiffEvent): void {
     const { what, form, actual, ignoredBy } = event;
     if (what === "moved" && form === null) this.takeOrder(event);
-    // Ignored lines shift the bytes after them too.
+    // Record ignored lines too, because they shift the bytes after them.
     else if (this.list !== null) this.change(this.list, event);
     if (ignoredBy !== null) return;
     const start = what === "moved" && form === null ? this.moved?.start : undefined;
@@ -81,7 +84,7 @@ export class LineTracker {
   }
 
   private change(list: ChangeList, { expected, actual, offsets: [, start] }: DiffEvent): void {
-    // A line may differ in several forms.
+    // Skip a line that was already recorded; it gets one event per form.
     if (start < this.done) return;
     const [inExpected, inActual] = [
       bytesOf(this.trees[0], expected),

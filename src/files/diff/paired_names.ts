@@ -1,4 +1,3 @@
-/** The file names of two groups, matched up. */
 export interface PairedNames {
   /** In natural order: 9.bin before 10.bin. */
   readonly pairs: readonly (readonly [a: string, b: string])[];
@@ -8,7 +7,10 @@ export interface PairedNames {
   readonly notes: readonly string[];
 }
 
-/** Pairs equal names. If there are none, it pairs names that differ in one word. */
+/**
+ * Pairs file names that are equal, or differ only in case or Unicode form. If none do, pairs names
+ * that differ in one word.
+ */
 export function pairNames(a: readonly string[], b: readonly string[]): PairedNames {
   const [left, right] = [new Set(a), new Set(b)];
   const pairs: (readonly [string, string])[] = [];
@@ -28,7 +30,8 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
     notes.push(`${expectedName} and ${actualName} differ in ${how}`);
     pair(expectedName, actualName);
   }
-  // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming pattern.
+  // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming
+  // pattern.
   const words = pairs.length === 0 ? pairByWordSubstitution(a, b) : null;
   if (words !== null) {
     for (const [expectedName, actualName] of words.pairs) pair(expectedName, actualName);
@@ -39,12 +42,17 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
   return { pairs, only: [[...left], [...right]], notes };
 }
 
-/** Folds case and Unicode composition (é as one or two code points), which some file systems ignore. */
+/**
+ * Folds case and Unicode composition (é as one or two code points), which some file systems ignore.
+ */
 function normaliseName(name: string): string {
   return name.normalize("NFC").toLowerCase();
 }
 
-/** Pairs names that are the same but for one word, such as the name of a project, which only one side may have. */
+/**
+ * Pairs names by the one-word substitution that fits the most files, such as a project's name. One
+ * side may lack the word.
+ */
 function pairByWordSubstitution(expected: readonly string[], actual: readonly string[]) {
   const [expectedNames, actualNames] = [namesByRest(expected), namesByRest(actual)];
   /** For each substitution of a word, the file names that it pairs. */
@@ -64,17 +72,20 @@ function pairByWordSubstitution(expected: readonly string[], actual: readonly st
     pairsBySubstitution.set(how, pairs.set(inExpected.name, inActual.name));
   }
   const [best, next] = [...pairsBySubstitution].sort(([, a], [, b]) => b.size - a.size);
-  // One pair shows no pattern: accepted.txt and rejected.txt differ in one word too.
+  // Require two pairs and a clear winner: accepted.txt and rejected.txt also differ in one word.
   if (best === undefined || best[1].size < 2 || best[1].size === next?.[1].size) return null;
   return { how: best[0], pairs: best[1] };
 }
 
-/** step1 and step2 are two steps, not two projects. */
+/** Detects words like step1 and step2, which name different steps and must not be paired. */
 function differOnlyInDigits(word: string, otherWord: string): boolean {
   return word.replaceAll(/\d+/g, "") === otherWord.replaceAll(/\d+/g, "");
 }
 
-/** Indexes each name by what remains when one word is removed. A key that several names share maps to null. */
+/**
+ * Indexes each name by what remains when one word is removed. A key that several names share maps
+ * to null.
+ */
 function namesByRest(names: readonly string[]) {
   const byRest = new Map<string, { readonly name: string; readonly word: string } | null>();
   for (const name of names) {

@@ -4,8 +4,9 @@ import type { TwoFiles } from "./files_findings.ts";
 import type { FormatSettings } from "./format_diff.ts";
 
 /**
- * The kind of two files. Small binary files often have no control bytes and look like text, so their magic or name comes first. If
- * that format reads neither file, they are text after all, like a `.pb` in protobuf's text format.
+ * Detects the possible formats of two files. Small binary files often look like text, so a magic
+ * number or file name takes priority. If that format parses neither file, they are treated as text,
+ * like a `.pb` in protobuf's text format.
  */
 export async function recogniseFiles(
   files: TwoFiles,

@@ -6,14 +6,18 @@ import { keyValuePairsIn, LineMask } from "../formats/lines/line_mask.ts";
 import { TIMESTAMPS } from "../formats/lines/timestamps.ts";
 import type { DiffPass } from "./format_diff.ts";
 
-/** A word counts as varying if it differs in this share of the lines, and in at least MIN_LINES. */
+/**
+ * A key such as `pid=` counts as varying if its value differs in this share of the lines, and in at
+ * least MIN_LINES.
+ */
 const MIN_VARYING_SHARE = 0.8;
 const MIN_LINES = 5;
 const MAX_WORDS = 4;
 
 /**
- * Compares the lines unchanged first. If timestamps differ, or one word does in nearly every line, compares again with those parts
- * grouped, and uses that result unless it has more differences.
+ * Diffs the lines, and detects parts that vary between runs: timestamps, or a key whose value
+ * differs in nearly every line. If it finds any, it diffs again with those parts grouped, and uses
+ * that result unless it has more differences.
  */
 export function* groupVaryingParts(
   compare: (grouped: readonly string[]) => Work<DiffPass>,
@@ -21,14 +25,14 @@ export function* groupVaryingParts(
   lineCount: () => number,
 ): Work<DiffPass> {
   const plain = yield* compare([]);
-  // Each round compares all lines again, and a word can't vary in nearly all of them if few differ.
+  // Consider a key only if most lines differ, because each round is another full diff.
   const mayVary = (name: string) =>
     name === TIMESTAMPS ||
     (plain.diff.wrong >= MIN_LINES && plain.diff.wrong >= MIN_VARYING_SHARE * lineCount());
   let names = guessVaryingParts(plain.diff).filter(
     (name) => !ignored.includes(name) && mayVary(name),
   );
-  // The second round is without the suspects that proved wrong.
+  // A second round drops the candidates that the first didn't confirm.
   for (let round = 0; round < 2 && names.length > 0; round++) {
     const grouped = yield* compare(names);
     const { varying = 0, counts } = grouped.places ?? {};
@@ -37,10 +41,11 @@ export function* groupVaryingParts(
       (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : min),
     );
     if (confirmed.length === names.length) {
-      // Among lines that are all alike, a lost one would look like other timestamps in all that follow.
+      // Reject the grouping if it adds differences. Among similar lines, one lost line would look
+      // like changed timestamps in all later ones.
       const isFewer = varying + grouped.diff.wrong <= plain.diff.wrong;
       if (!isFewer) return plain;
-      // If nothing else is wrong, a hint may be about the words that vary.
+      // If only the varying parts differ, keep their values, so that a hint can describe them.
       return grouped.values.list.length > 0 ? grouped : { ...grouped, values: plain.values };
     }
     names = confirmed;
@@ -60,7 +65,8 @@ function guessVaryingParts({ differences }: Diff): string[] {
   // Mask timestamps first, so that `time=10:00:00` doesn't also count as a varying word.
   const read = (line: string) =>
     keyValuePairsIn(new TextDecoder().decode(times.apply(utf8Bytes(line))));
-  // After a lost line, a counter differs in every line too, but both files have its values.
+  // Count only values that the expected lines lack. A lost line shifts a counter in every later
+  // line, but both files have the same values.
   const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));
   const newValueCounts = new Map<string, number>();
   for (const [, line] of pairs) {

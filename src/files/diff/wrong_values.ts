@@ -2,9 +2,12 @@ import type { DiffEvent } from "../../trees/difference.ts";
 import { pathText, wildcardPath } from "../../trees/path.ts";
 import { NO_NODE, type Tree } from "../../trees/tree.ts";
 
-/** A value in both files, as it is written. Its text is empty if a file lacks it, or if it can't be a number. */
+/** A differing value, as each file writes it; empty if absent or if it can't be a number. */
 export interface WrongValue {
-  /** The name shared by all values of this kind, such as `units[].hp` or `hp=`; empty if they have none. */
+  /**
+   * The name shared by all values of this kind, such as `units[].hp` or `hp=`; empty if they have
+   * none.
+   */
   readonly name: string;
   readonly expected: string;
   readonly actual: string;
@@ -13,18 +16,17 @@ export interface WrongValue {
 /** Placeholder for a difference that isn't a pair of values. */
 const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
 
-/** The maximum number of values collected for hints. */
 const MAX_VALUES = 1000;
 /** Longer lines aren't searched for wrong numbers. */
 const MAX_LINE_LENGTH = 1024;
 
-/** The first wrong values of two texts, for hints about numbers. */
+/** Collects the first differing values, for hints about numbers. */
 export class WrongValues {
   readonly list: WrongValue[] = [];
   /** Whether `list` has every wrong value. */
   isAll = true;
 
-  /** `read` isn't called once the list is full. */
+  /** Adds the values that `read` returns, without calling it if the list is full. */
   add(read: () => readonly WrongValue[]): void {
     const capacity = MAX_VALUES - this.list.length;
     const values = capacity === 0 ? [NO_VALUE] : read();
@@ -32,7 +34,10 @@ export class WrongValues {
     this.isAll &&= values.length <= capacity;
   }
 
-  /** Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong words in them. */
+  /**
+   * Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong
+   * words in them.
+   */
   collector(inExpected: Tree, inActual: Tree, areLines = false): (event: DiffEvent) => void {
     const textOf = (tree: Tree, node: number) =>
       node !== NO_NODE && tree.shape(node) === "value" ? tree.show(node) : "";
@@ -52,11 +57,17 @@ export class WrongValues {
   }
 }
 
-/** A word, or a number with its sign. Fractions, exponents, dates, times and groups of thousands stay one token. */
+/**
+ * A word, or a number with its sign. Fractions, exponents, dates, times and groups of thousands
+ * stay one token.
+ */
 const WORD =
   /((?:(?<![\w)\]])-)?(?:(?<![,\d])\d{1,3}(?:,\d{3})+(?![,\d])|\.?\w+)(?:(?<=\d[eE]?)[-+.:/]\d\w*)*)/;
 
-/** The words that differ in two lines. Gives {@link NO_VALUE} if anything but words and surrounding spaces differs. */
+/**
+ * The words that differ in two lines. Gives {@link NO_VALUE} if anything but words and surrounding
+ * spaces differs.
+ */
 export function wrongWords(expected: string, actual: string): WrongValue[] {
   const [inExpected, inActual] = [expected.split(WORD), actual.split(WORD)];
   const isAlike = (part: string, i: number) => i % 2 === 1 || part.trim() === inActual[i]?.trim();

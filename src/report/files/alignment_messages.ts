@@ -17,12 +17,12 @@ import type { Report } from "../schema.ts";
 
 type AlignmentDocument = NonNullable<Report["alignment"]>;
 
-/** The maximum numbers of bytes, characters and elements in a sentence. */
+/** How many bytes, characters and elements a sentence shows. */
 const SHOWN_BYTES = 8;
 const SHOWN_CHARACTERS = 40;
 const SHOWN_ELEMENTS = 4;
 
-/** The alignment for a report, with a sentence for each thing found; null if there is none. */
+/** Converts an alignment, if any, to its report form, with a sentence per finding. */
 export function alignmentDocument(
   alignment: Alignment | NoAlignment | NotBuffered | null,
 ): AlignmentDocument | null {
@@ -48,7 +48,6 @@ export function alignmentDocument(
   };
 }
 
-/** Why there is no alignment; null if there is one, or if there was nothing to align. */
 export function skippedDocument(
   alignment: Alignment | NoAlignment | NotBuffered | null,
 ): Report["alignment_skipped"] {
@@ -56,7 +55,6 @@ export function skippedDocument(
   return alignment.skipped === "equal" ? null : alignment.skipped;
 }
 
-/** Why there is no alignment, as a sentence; null if there is nothing to say. */
 export function describeSkipped(skipped: Report["alignment_skipped"]): string | null {
   switch (skipped) {
     case "not-kept":
@@ -70,7 +68,7 @@ export function describeSkipped(skipped: Report["alignment_skipped"]): string | 
   }
 }
 
-/** With more sentences than this, the dumps merely have little in common: nothing was inserted or lost. */
+/** If an alignment needs more sentences than this, the dumps just have little in common. */
 export const MAX_REPORTED = 8;
 
 /** Describes an alignment, reorderings first. A recurring edit is reported once. */
@@ -89,7 +87,6 @@ export function alignmentSentences({
   const isCount = alone.length === 2 && first?.kind === "replaced" && isMove;
   const sorted = isCount ? alone.toReversed() : alone;
   const reported = [...reordered, ...swapped, ...patterns, ...sorted];
-  // Edits beyond the limit are only counted.
   const more = edits_total > edits.length ? edits_total - inPatterns - alone.length : 0;
   return [
     ...reported.map(({ description }) => description),
@@ -128,7 +125,10 @@ function patternDocument({ edit, count }: EditPattern): AlignmentDocument["patte
   return { kind, edit: edit.root.kind, description, count, total };
 }
 
-/** What happened to `subject`: to `one` field or element, to `each` of a kind, or to `some` of them. */
+/**
+ * Describes an edit to `subject`, which is `one` field or element, `each` of a kind, or `some` of
+ * them.
+ */
 function describeEdit(
   { root, detail, expected, actual }: Edit,
   subject: string,
@@ -203,7 +203,7 @@ export function printedText(bytes: Uint8Array): string {
   return `${JSON.stringify(start)}${bytes.length > SHOWN_CHARACTERS ? "…" : ""}`;
 }
 
-/** `4 instead of 5`. Texts of different lengths come with their lengths. */
+/** Describes a replaced value: `4 instead of 5`. Adds the sizes if they differ. */
 function replacement(leaf: Leaf, expected: Uint8Array, actual: Uint8Array): string {
   const isSameSize = expected.length === actual.length;
   if (!isSameSize && !isTextType(leaf.type)) {
@@ -226,7 +226,7 @@ function reorderingDocument(reordering: Reordering): AlignmentDocument["reordere
   const count = order.length;
   const others = places > 1 ? ` (also in ${places - 1} more ${kind})` : "";
   const isReverse = order.every((index, i) => index === count - 1 - i);
-  // Begin two elements before the first in the wrong place.
+  // Start two elements before the first misplaced one.
   const first = order.findIndex((index, i) => index !== i);
   const from = Math.max(0, Math.min(first - 2, count - SHOWN_ELEMENTS));
   const until = from + SHOWN_ELEMENTS;
@@ -244,7 +244,7 @@ function reorderingDocument(reordering: Reordering): AlignmentDocument["reordere
   };
 }
 
-/** Names an element by a text in it, by a number with its field's name, or by its index. */
+/** Labels an element by one of its strings, by a numeric field such as `id 7`, or by its index. */
 function nameOf(names: ElementNames | null, index: number): string {
   const bytes = names?.values[index];
   if (names === null || bytes === undefined) return `[${index}]`;
@@ -268,18 +268,17 @@ function swapDocument(swap: Swap): AlignmentDocument["swapped"][number] {
   };
 }
 
-/** The value of one field, or of several in brackets. */
+/** Formats one field's value, or several in parentheses. */
 function valuesText(samples: readonly FieldSample[]): string {
   const values = samples.map(valueText).join(", ");
   return samples.length === 1 ? values : `(${values})`;
 }
 
-/** A field's value, with text in quotes. */
 function valueText(sample: FieldSample): string {
   return isTextType(sample.leaf.type) ? `"${shortValue(sample)}"` : shortValue(sample);
 }
 
-/** A field's value. Long ones are cut. */
+/** Formats a field's value, truncating a long one. */
 function shortValue({ leaf, bytes }: FieldSample): string {
   if (isNumberType(leaf.type)) return String(decodeValue(leaf, bytes, bytes.length));
   const isText = isTextType(leaf.type);

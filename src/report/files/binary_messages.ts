@@ -7,8 +7,6 @@ import { diffDocument } from "./diff_document.ts";
 import { describeDiff, describeDifference, floatNotes, formNotes } from "./difference_messages.ts";
 import { describeNote } from "./format_messages.ts";
 
-/** Builds a report's findings and notes for two files of a binary format. */
-
 type Files = NonNullable<Report["files"]>;
 
 export function binaryDocument(binaryDiff: BinaryDiff): Partial<Files> {
@@ -26,16 +24,16 @@ export function binaryDocument(binaryDiff: BinaryDiff): Partial<Files> {
   };
 }
 
-/** The parse errors that indicate a damaged file. An exceeded limit only gets a note. */
+/** The parse errors that indicate a damaged file. Hitting a limit only gets a note. */
 function damageIn({ parseErrors }: BinaryDiff): FileParseError[] {
   return parseErrors.filter(({ isLimit }) => !isLimit);
 }
 
-/** A sentence for each damaged file and each difference. */
 export function describeBinary(binaryDiff: BinaryDiff): string[] {
   const { diff, parseErrors, sameContent, hasSameEntries, format } = binaryDiff;
   const damage = damageIn(binaryDiff);
-  // Omit the offset if the verdict line already has it, or if the difference is in an embedded file and so has no outer offset.
+  // Omit the offset if the verdict line already has it, or if the difference is in an embedded file
+  // and so has no outer offset.
   const describe = (difference: Difference) => {
     const isPlaced =
       (difference === diff.differences[0] && damage.length === 0) ||

@@ -5,8 +5,8 @@ import { isDamaged } from "./custom_lab.ts";
 import { orderDocument } from "./order_messages.ts";
 
 /**
- * Adapts the report on two files to a custom lab. The team knows its program better than Assay does, so its runbook row replaces
- * Assay's generic advice. Only damage in transit hides the row.
+ * Adapts a file comparison's report to a custom lab. The lab's runbook row replaces Assay's generic
+ * advice, unless the dump was damaged in transit.
  */
 export function withRunbookAndDamage(
   report: Report,
@@ -20,7 +20,7 @@ export function withRunbookAndDamage(
     ...report.files,
     ...(damage && { damage: { bug: damage.id, title: damage.title, fix: damage.fix } }),
     order: orderDocument(findings, { givesAdvice: runbookRow === null }),
-    // Assay's hint about the field's bytes must not pass for a row that the team wrote.
+    // Show Assay's own hint as a note, so that it isn't mistaken for the lab's runbook row.
     notes:
       hint === null || hint === runbookRow ? report.files.notes : [hint, ...report.files.notes],
   };

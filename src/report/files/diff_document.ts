@@ -6,7 +6,7 @@ import { describeDiff, describePlace, isAllLines, textsOf } from "./difference_m
 type Files = NonNullable<Report["files"]>;
 
 /**
- * The report members that describe a diff, as text and as data. `before` is the number of bytes that precede the compared range.
+ * Builds the report fields for a diff. `before` is the number of bytes before the compared range.
  * `more` counts the `reported` sentences that aren't about the diff.
  */
 export function diffDocument(

@@ -12,8 +12,6 @@ import { shorten } from "../text_parts/visible.ts";
 import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
 import { explainLineDifference, explainNumberDifference } from "./number_hints.ts";
 
-/** The sentences for the differences of every format. */
-
 const SHOWN_CHARACTERS = 60;
 const MOVED_CHARACTERS = 30;
 const STYLE_CHARACTERS = 90;
@@ -23,7 +21,10 @@ export const HASH_MAP_ADVICE = "; if they come from a hash map, sort them in bot
 export const SORT_RULE_ADVICE =
   "; both look sorted, so check that both programs sort by the same rule and locale";
 
-/** A sentence for each difference. Only the first reordering gets advice. `describe` may add to a sentence. */
+/**
+ * A sentence for each difference. Only the first reordering gets advice. `describe` may add to a
+ * sentence.
+ */
 export function describeDiff(
   { differences }: Pick<Diff, "differences">,
   describe = describeDifference,
@@ -54,11 +55,14 @@ export function describeDiff(
 
 function adviceOn({ areSorted, moved, count }: OrderDifference): string {
   if (areSorted) return SORT_RULE_ADVICE;
-  // A hash map moves most parts. In any order, one part counts as staying.
+  // Suggest a hash map only if most parts moved. Add 1, because one part never counts as moved.
   return 2 * (moved.count + 1) > count ? HASH_MAP_ADVICE : "";
 }
 
-/** Shows the code points if a missing name prints like one that isn't expected; otherwise null. */
+/**
+ * If a missing name looks like an unexpected one, shows both with their code points; otherwise
+ * null.
+ */
 export function describeLookAlike(missing: Difference, all: readonly Difference[]): string | null {
   if (missing.what !== "missing") return null;
   const namesIn = ({ path, others }: Difference) => [path, ...others].map(pathText);
@@ -66,7 +70,7 @@ export function describeLookAlike(missing: Difference, all: readonly Difference[
   return describeAlikeNames(namesIn(missing), added);
 }
 
-/** A recurring difference is reported once: `hp is missing in all 62 lines`. */
+/** Describes a difference in one sentence, even if it recurs: `hp is missing in all 62 lines`. */
 export function describeDifference(difference: Difference): string {
   const { path, form, isMetadata } = difference;
   if (isMetadata && form === null && isEntry(path.at(-2))) return describeMetadata(difference);
@@ -90,7 +94,7 @@ export function describeDifference(difference: Difference): string {
 /** Suggests --ignore options if only the formatting differs. */
 export function formNotes({ differences }: Pick<Diff, "differences">): string[] {
   const forms = differences[0]?.form == null ? [] : differences.map(({ form }) => form);
-  // Varying parts of lines, such as timestamps, have their own hint.
+  // Skip line masks such as timestamps, which have their own hint.
   return [...new Set(forms)]
     .filter((form) => !isMaskName(form ?? ""))
     .map((form) => `${ADVICE[form ?? ""] ?? "to ignore this,"} pass --ignore '${form}'`);
@@ -102,7 +106,10 @@ const ADVICE: Readonly<Record<string, string>> = {
   [VALUE_SPELLING]: "write values the same way in both programs, or",
 };
 
-/** How many floats differ, and by how much at most. A single wrong float gets no note, since it has its own sentence. */
+/**
+ * How many floats differ, and by how much at most. A single wrong float gets no note, since it has
+ * its own sentence.
+ */
 export function floatNotes({
   floats,
   tolerated,
@@ -128,7 +135,7 @@ export function floatNotes({
 /** Above this many ulp, the relative distance is more informative. */
 const MAX_SHOWN_ULP = 1e6;
 
-/** In the form that `--tolerance` takes. */
+/** Describes the largest float distance, in the syntax of `--tolerance`. */
 function describeDistance({ max, path }: FloatSummary): string {
   const steps = max.ulp > MAX_SHOWN_ULP ? "" : `, ulp=${max.ulp}`;
   return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; largest at ${describePlace(path)}`;
@@ -142,7 +149,7 @@ function roundedUp(value: number): string {
   return bound < 0.001 ? bound.toExponential() : String(bound);
 }
 
-/** A path that begins with a bare number would read like a value. */
+/** Formats a path, with "field " before a leading number so that it doesn't read as a value. */
 function describePath(path: Path): string {
   return ("isFieldNumber" in (path[0] ?? {}) ? "field " : "") + pathText(path);
 }
@@ -152,7 +159,6 @@ export function describePlace(path: Path): string {
   return describePath(path) || "the file";
 }
 
-/** Whether a path refers to the list of a file's lines. */
 export function isAllLines(path: Path): boolean {
   return path.length === 1 && path[0] === ALL_LINES;
 }
@@ -199,7 +205,7 @@ function describeMetadata(difference: Difference): string {
   const { path, count } = difference;
   const [member, among] = describeLocation(difference);
   const entry = pathText(path.slice(0, -1));
-  // Options take a plain name in place of its path.
+  // Show an entry by its plain name, which `--ignore` and `--only` accept too.
   const name = /^\[name="([\w./@+-]+)"\]$/.exec(entry)?.[1] ?? entry;
   const [expected, actual] = firstPhrases(textsOf(difference));
   const [actualText, expectedText] = disambiguate(
@@ -211,7 +217,10 @@ function describeMetadata(difference: Difference): string {
   return `${name} has ${has}, expected ${expected === "" ? "none" : expectedText}${more}`;
 }
 
-/** Shortens comma-separated values, such as three timestamps, to their first item and the first item that differs. */
+/**
+ * Shortens comma-separated values, such as three timestamps, to their first item and the first item
+ * that differs.
+ */
 function firstPhrases(texts: readonly [string, string]): [string, string] {
   const [partsA = [], partsB = []] = texts.map((text) =>
     /^["…]/.test(text) ? [text] : text.split(", "),
@@ -232,7 +241,10 @@ export function explainDifference(difference: Difference): string {
   return (isLine ? explainLineDifference : explainNumberDifference)(...textsOf(difference));
 }
 
-/** Names the differing part of a line, such as `the end of`, to go before its path; null for other differences. */
+/**
+ * Names the differing part of a line, such as `the end of`, to go before its path; null for other
+ * differences.
+ */
 export function partOfLine({ form }: Difference): string | null {
   if (form === LINE_ENDS) return "the end of";
   if (form === null || !isMaskName(form)) return null;
@@ -255,14 +267,14 @@ function describePresence(difference: Difference): string {
     const [member, among] = describeLocation(difference);
     return `${member} is ${presence}${isMissing ? "" : ","} in ${among}`;
   }
-  // If a key names the element, that says enough.
+  // Omit the value if a key already identifies the element.
   const value = "key" in last ? "" : `: ${shorten(textsOf(difference).join(""), SHOWN_CHARACTERS)}`;
   if (count === 1) return `${describePath(path)} is ${presence}${value}`;
   const elements = elementsOf(path, count);
   return `${elements} are ${presence}; the first is ${describePath(path)}${value}`;
 }
 
-/** A member that one file leaves out, because it has its default value. */
+/** Describes a member that one file omits because it has its default value. */
 function describeDefault(difference: Difference): string {
   const { what, path, count } = difference;
   const presence = what === "missing" ? "expected, but not written" : "written, but not expected";
@@ -270,7 +282,7 @@ function describeDefault(difference: Difference): string {
   return `${describePath(path)} = ${textsOf(difference).join("")} (a default value) is ${presence}${more}`;
 }
 
-/** Names the elements after the first that only one file has; null if there are none. */
+/** Lists the missing or added elements after the first, if any. */
 export function describeOthers({ what, others, count }: Difference): [string] | null {
   if (others.length === 0) return null;
   const more = count - 1 - others.length;
@@ -278,7 +290,9 @@ export function describeOthers({ what, others, count }: Difference): [string] | 
   return [`also ${what === "missing" ? "missing" : "not expected"}: ${paths}`];
 }
 
-/** `subject` is unused for a style such as "float64", which is worded as "is written as". */
+/**
+ * Describes a spelling difference. A style such as "float64" uses "is written as", not `subject`.
+ */
 function describeSpelling(difference: Difference, subject: string): string {
   const [, among] = describeLocation(difference);
   const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;
@@ -312,13 +326,16 @@ function describeMoved(path: Path, { moved: { count, first } }: OrderDifference)
   return `; ${count} ${count === 1 ? "has" : "have"} moved: ${lines.join(", ")}${more}`;
 }
 
-/** Says that the `parts` of a list, such as "elements", are reordered. `count` is their number if nothing else differs. */
+/**
+ * Says that the `parts` of a list, such as "elements", are reordered. `count` is their number if
+ * nothing else differs.
+ */
 export function describeOrder(list: string, parts: string, count: number | null): string {
   if (count === null) return `the ${parts} of ${list} are ${IN_ANOTHER_ORDER}`;
   return `${list} has the same ${plural(count, parts.slice(0, -1), parts)} ${IN_ANOTHER_ORDER}`;
 }
 
-/** The first two members that are out of order, as the actual file has them. They often show how each program sorts. */
+/** Names the first two members that are out of order. They often show how each program sorts. */
 function describeFirstKeys({ order, path, count }: Difference): string {
   if (order?.of !== "fields") return "";
   const [expected = "", actual = ""] = order.divergence.map(({ text }) =>
@@ -330,8 +347,8 @@ function describeFirstKeys({ order, path, count }: Difference): string {
 }
 
 /**
- * The member's path within its element, and how many elements are affected: `hp`, `all 62 lines`. The path is empty for the element
- * itself.
+ * The member's path within its element, and how many elements are affected: `hp`, `all 62 lines`.
+ * The path is empty for the element itself.
  */
 export function describeLocation({
   path,

@@ -25,11 +25,10 @@ interface DifferenceRow {
   readonly remark: string;
 }
 
-/** The listed differences, and how many more there are. */
 export interface DifferenceRows {
   readonly rows: readonly DifferenceRow[];
   readonly more: number;
-  /** How many of the report's sentences say the same as the rows. */
+  /** How many of the report's sentences the rows replace. */
   readonly sentences: number;
 }
 
@@ -52,7 +51,7 @@ export function ignorableNames({ differences, total }: Diff): (string | null)[] 
       (isElement && difference.what !== "changed")
     )
       return null;
-    // In a list, a name covers many places, and these may have differences that are only counted.
+    // In a list, the name covers every element, so it might also hide unlisted differences.
     if (kind.some((step) => "any" in step) && total > differences.length) return null;
     const isHidden = ({ path }: Difference) =>
       path.length >= member.length &&
@@ -63,10 +62,9 @@ export function ignorableNames({ differences, total }: Diff): (string | null)[] 
   });
 }
 
-/** The maximum length of a value in a table cell. */
 const CELL_CHARACTERS = 200;
 
-/** For a reordering, the row shows the first pair of elements that don't match. */
+/** Builds a difference's row. A reordering shows the first two elements that don't match. */
 function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRow {
   const { what, path, count, order, isUniform } = difference;
   const [expected = "", actual = ""] =

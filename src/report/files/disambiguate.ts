@@ -4,7 +4,7 @@ import { visible } from "../text_parts/visible.ts";
 const HOMOGLYPHS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";
 const LATIN = "aeiopcyxABEKMHOPCTXoABEZHIKMNOPTYX";
 
-/** Reduces a text to what a reader can see. */
+/** Normalises a string so that strings that look alike become equal. */
 function appearanceOf(text: string): string {
   return visible(text)
     .replace(/\p{Default_Ignorable_Code_Point}/gu, "")
@@ -13,12 +13,15 @@ function appearanceOf(text: string): string {
     .replace(/[^ -~]/g, (letter) => LATIN[HOMOGLYPHS.indexOf(letter)] ?? letter);
 }
 
-/** Shows the code points of an expected name that only prints like an actual one; null if none does. */
+/**
+ * Finds an expected name that looks like a different actual name, and shows both with code points.
+ * Returns null if there is none.
+ */
 export function describeAlikeNames(
   expected: readonly string[],
   actual: readonly string[],
 ): string | null {
-  // A path quotes a name that isn't plain ASCII, and that alone doesn't show what differs.
+  // Strip the `["…"]` that paths put around non-ASCII names, so that `a["é"]` compares as `a.é`.
   const keyOf = (name: string) =>
     appearanceOf(name.replace(/\p{Cf}/gu, ""))
       .replace(/\["(.*?)"\]/g, ".$1")
@@ -32,7 +35,10 @@ export function describeAlikeNames(
   return null;
 }
 
-/** Prepares two texts for printing side by side. If they look alike, differing non-ASCII characters are shown as code points. */
+/**
+ * Prepares two strings for printing side by side. If they look alike, differing non-ASCII
+ * characters are shown as code points.
+ */
 export function disambiguate([a = "", b = ""]: readonly string[]): [string, string] {
   return appearanceOf(a) === appearanceOf(b) ? withCodePoints(a, b) : [a, b];
 }

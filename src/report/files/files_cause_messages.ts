@@ -19,14 +19,15 @@ const ORDERS: Readonly<Record<OrderName, string>> = {
   length: "by length",
 };
 
-/** The cause in a report. Older saved reports know only byte orders. */
+/**
+ * Describes a report's cause, if any. Older saved reports have only `other_order`, for byte orders.
+ */
 export function causeOfFiles({ files }: Pick<Report, "files">): string | null {
   const { cause, other_order: fields } = files ?? {};
   if (cause) return cause.description;
   return fields ? describeFilesCause({ kind: "byte-order", fields }) : null;
 }
 
-/** The maximum number of fields named in a sentence. The report's `fields` has all of them. */
 const SHOWN_FIELDS = 4;
 
 /** Describes a single mistake that reproduces the actual file exactly. */
@@ -72,7 +73,10 @@ export function describeLengthUnits({ unit, counts }: MiscountedLengths): string
   });
 }
 
-/** Describes numbers written with another width, and all other differences, in the order of the expected dump. */
+/**
+ * Describes numbers written with another width, and all other differences, in the order of the
+ * expected dump.
+ */
 export function widthsDocument({
   layout,
   comparison,
@@ -94,7 +98,8 @@ export function widthsDocument({
   ].sort((a, b) => a.offset - b.offset);
   const [first, ...besides] = reported.map(({ description }) => description);
   const rest = { besides, besides_total: comparison.differing_fields };
-  // If another value differs before them, the report begins with that value, as usual.
+  // Set `finding` only if the width is the first difference. Otherwise the report leads with the
+  // earlier value.
   return first === written ? { finding: written, ...rest } : rest;
 }
 

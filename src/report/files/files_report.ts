@@ -30,7 +30,7 @@ export interface FileNames {
 
 const NO_LAYOUT = { name: "files", sha256: "0".repeat(64) };
 
-/** Two files have no lab, so their layout provides these members of a report. */
+/** Derives a report's `lab` and `versions` from the layout, since a file comparison has no lab. */
 export function labOfFiles(layout: FileNames["layout"]): Pick<Report, "lab" | "versions"> {
   const { name, sha256 } = layout ?? NO_LAYOUT;
   return {
@@ -39,7 +39,7 @@ export function labOfFiles(layout: FileNames["layout"]): Pick<Report, "lab" | "v
   };
 }
 
-/** The report on one file against another, of any program. `command` is the command line that compares them. */
+/** Builds the report for two arbitrary files. `command` is the command line that compares them. */
 export function reportOfFiles(
   findings: FilesFindings,
   { expected, actual, layout }: FileNames,
@@ -112,8 +112,9 @@ export function reportOfFiles(
 }
 
 /**
- * Whether the first difference may be misnamed because the layout doesn't fit the expected file. Fields before `unread` are trusted,
- * unless they are in the same element or hold text with control characters.
+ * Whether the first difference may be misnamed because the layout stops fitting the expected file
+ * at `unread`. Earlier fields are trusted, unless they are unnamed, in the same element, or hold
+ * control characters.
  */
 function isMisread(unread: string | null, first: Report["first_divergence"]): boolean {
   if (unread === null || first === null) return false;
@@ -138,7 +139,7 @@ function extraDocument({ comparison, layout }: FilesFindings): { finding?: strin
   };
 }
 
-/** Says that bytes differ at a fixed distance, unless they were only moved. */
+/** Notes that the differences recur at a fixed stride, unless the bytes were only moved. */
 function recurringNotes({ recurring, moved, ignored }: FilesFindings): string[] {
   if (recurring == null || moved !== null) return [];
   const { offset, size, distance, places, isUnbroken } = recurring;
@@ -177,7 +178,7 @@ function firstKeyedPath(
   { differences }: KeyedDifferences,
   { offset, field }: NonNullable<Report["first_divergence"]>,
 ): string | null {
-  // A part of a large block of bytes belongs to the block.
+  // Strip the offset from a slice of a large byte field, to get the field's path.
   const block = field.replace(/\[0x[0-9a-f]+\]$/, "");
   const whole = differences.filter(
     ({ bytes }) => bytes !== null && bytes.start <= offset && offset < bytes.end,
@@ -217,7 +218,7 @@ function firstDivergence({
   const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
   const isSame = first.type !== null && first.expected_value === first.actual_value;
-  // Only bytes outside the value differ, such as those after a terminator.
+  // Show hex if only bytes outside the value differ, such as those after a terminator.
   return isSame && first.expected_bytes !== first.actual_bytes
     ? {
         ...moved,

@@ -4,12 +4,11 @@ import type { Report } from "../schema.ts";
 import { columnLines, indented } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
 
-/** Rows of the table, and names in a row. */
+/** How many table rows, names per row and notes are shown. */
 const SHOWN_ROWS = 20;
 const SHOWN_NAMES = 3;
 const SHOWN_NOTES = 5;
 
-/** A file with its first difference, or the reason why it can't be compared. */
 export interface WrongFile {
   readonly name: string;
   readonly finding: string;
@@ -43,7 +42,7 @@ export function describeAgreeing(count: number): string {
   return `${plural(count, "file")} ${count === 1 ? "agrees" : "agree"}`;
 }
 
-/** The first line for two folders in which all `count` compared files match. It has the first caveat of any file. */
+/** The first line for two folders whose `count` compared files all match, with the first caveat. */
 export function describeMatchingFolders(count: number, partly: readonly PartlyEqual[]): string {
   const [first, ...others] = partly.filter(({ caveat }) => caveat !== undefined);
   if (first === undefined) return describeAgreeing(count);
@@ -51,7 +50,6 @@ export function describeMatchingFolders(count: number, partly: readonly PartlyEq
   return `${describeAgreeing(count)}, but in ${first.name} ${first.finding}${more}`;
 }
 
-/** Names the files that `--ignore` or `--only` leaves out, if there are any. */
 export function describeExcludedFiles(names: readonly string[]): string[] {
   return names.length === 0 ? [] : [`ignored: ${listNames(names)}`];
 }
@@ -61,7 +59,10 @@ function listNames(names: readonly string[]): string {
   return names.slice(0, SHOWN_NAMES).join(", ") + more;
 }
 
-/** Summarizes the notes on files that match despite differing bytes. Each note names only its first file. */
+/**
+ * Summarizes the notes on files that match despite differing bytes. Each note names only its first
+ * file.
+ */
 export function describePartlyEqual(files: readonly PartlyEqual[]): string[] {
   if (files.length === 0) return [];
   const all = files.flatMap(({ name, notes }) => notes.map((note) => ({ name, note })));

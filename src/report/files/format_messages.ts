@@ -9,11 +9,9 @@ import { diffDocument, orderOfDiff } from "./diff_document.ts";
 import { describeDiff, floatNotes, formNotes } from "./difference_messages.ts";
 import { leadingParseError, lineNumberAt } from "./format_place.ts";
 
-/** Builds a report's findings and notes for two files of a text format. */
-
 type Files = NonNullable<Report["files"]>;
 
-/** The report members for the first difference and the remaining ones. */
+/** Builds the report fields for the differences between two text files. */
 export function formatDocument(
   formatDiff: FormatDiff | null,
   verdict: Report["verdict"],
@@ -46,8 +44,8 @@ export function formatDocument(
 }
 
 /**
- * Simplifies the differences for printing: consecutive lines aren't listed, and counts are dropped if only part of the file was
- * compared.
+ * Simplifies the differences for printing: consecutive lines aren't listed, and counts are dropped
+ * if only part of the file was compared.
  */
 export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
   const areRuns = format === "text" && diff.differences.every(({ order }) => order === null);
@@ -104,7 +102,6 @@ export function formatOrder({ diff, places }: FormatDiff): NonNullable<Files["or
   return order && places.moved && { ...order, count: places.moved.count };
 }
 
-/** Notes and caveats on how the files were compared. */
 export function formatNotes(formatDiff: FormatDiff | null): string[] {
   if (formatDiff === null) return [];
   const { format, diff, notes, broken } = formatDiff;

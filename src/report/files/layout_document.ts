@@ -14,7 +14,10 @@ type ReportedMembers = Pick<
   "finding" | "besides" | "besides_total" | "differences" | "floats"
 >;
 
-/** The differences of a layout's fields as data. They are put in words here only if the first wrong field would mislead. */
+/**
+ * Lists the differing fields as data. Adds sentences only if the first wrong field alone would
+ * mislead.
+ */
 export function layoutDocument({ reported, resized, distances }: LayoutFindings): ReportedMembers {
   if (resized) return resizedDocument(resized);
   if (!reported) return {};
@@ -46,7 +49,10 @@ function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField
   };
 }
 
-/** The report's notes on how the layout fits, and on what wasn't compared. `expected` and `actual` are the files' names. */
+/**
+ * The report's notes on how the layout fits, and on what wasn't compared. `expected` and `actual`
+ * are the files' names.
+ */
 export function layoutNotes(findings: LayoutFindings, expected: string, actual: string): string[] {
   const { distances, parseResults, cause, counted } = findings;
   return [
@@ -66,7 +72,7 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
     ...parseResults[0].warnings,
     ...parseResults.flatMap(({ parseError, violations, shortness }, i) => {
       const file = i === 0 ? expected : actual;
-      // The cause explains why the layout doesn't fit.
+      // Omit the actual file's parse errors if a cause already explains them.
       if (i === 1 && cause !== null) return [];
       if (i === 1 && counted !== null) return describeLengthUnits(counted);
       const all =

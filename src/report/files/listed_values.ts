@@ -13,7 +13,7 @@ import { memberOf } from "../../trees/selection.ts";
 import { NO_NODE } from "../../trees/tree.ts";
 import { visible } from "../text_parts/visible.ts";
 
-/** The values of one file in a binary format, for `assay annotate`. Paths are those that `--ignore` takes. */
+/** One line of `assay annotate` for a binary format. Its path is valid for `--ignore`. */
 
 interface Row {
   /** The outer or unpacked file that `start` and `end` refer to. */
@@ -23,13 +23,15 @@ interface Row {
   readonly start: number;
   readonly end: number;
   readonly path: Path;
-  /** `line` and `bytes` are for files without a binary format, and for the data after a parse error. */
+  /**
+   * `line` and `bytes` are for files without a binary format, and for the data after a parse error.
+   */
   readonly kind: "value" | "line" | "bytes" | "fault";
   readonly value: string;
   readonly style?: string | undefined;
 }
 
-/** Bytes without a name are listed in parts of this size, so that a change marks only its own part. */
+/** Unnamed bytes are listed in rows of this size, so that a diff marks only the changed row. */
 const PART_BYTES = 32;
 
 function* rowsOf(file: OpenedFile, inside: Path | null = null): Generator<Row> {
@@ -105,7 +107,7 @@ function stepToMember(name: string, nameCounts: Map<string, number>): PathStep {
   return { name, repeat };
 }
 
-/** A row without its offset and bytes. Lines have no numbers, which would all change after an inserted one. */
+/** Formats a row without its offset, bytes or line number, which an insertion would shift. */
 function describeRow({ path, kind, value, style, start }: Row): string {
   const name = pathText(path);
   if (kind === "line") return visible(`${name} | ${value}`.trimStart());
@@ -114,10 +116,12 @@ function describeRow({ path, kind, value, style, start }: Row): string {
   return visible(`${name || "the file"} = ${value}${style ? ` (${style})` : ""}`);
 }
 
-/** Output is yielded in chunks of about this size. */
 const CHUNK_CHARACTERS = 1 << 16;
 
-/** A line for each value with its offset, bytes, path and value. Offsets in a packed file count its unpacked bytes. */
+/**
+ * A line for each value with its offset, bytes, path and value. Offsets in a packed file count its
+ * unpacked bytes.
+ */
 export function* valuesAsText(file: OpenedFile): Generator<string> {
   let [listed, lines] = [file, new FieldLines(file.bytes)];
   for (const row of rowsOf(file)) {
@@ -129,7 +133,10 @@ export function* valuesAsText(file: OpenedFile): Generator<string> {
   yield lines.text.take();
 }
 
-/** Names and values, a line each. The last line has the hash, or git would hide a change that no value shows. */
+/**
+ * Lists one name and value per line. Ends with the file's hash, so that git also shows changes that
+ * affect no value.
+ */
 export function* valuesByName(file: OpenedFile, sha256: string): Generator<string> {
   yield* joinInChunks(rowsOf(file), (row) => `${describeRow(row)}\n`);
   yield `SHA-256 of the file: ${sha256}\n`;
@@ -154,7 +161,6 @@ export function* valuesAsJson(file: OpenedFile): Generator<string> {
   yield `\n],"fault":${JSON.stringify(listParseErrors(file)[0] ?? null)}}\n`;
 }
 
-/** The parse errors of the file and of the files embedded in it. */
 export function listParseErrors(file: OpenedFile): string[] {
   const hasParseError = ({ read, packed }: OpenedFile): boolean =>
     read?.tree.parseError != null ||

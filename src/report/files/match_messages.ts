@@ -4,7 +4,7 @@ import type { Report } from "../schema.ts";
 
 const NAMED_GUESSES = 3;
 
-/** The first line of a match that says less than it seems to. Empty for any other match. */
+/** Builds the caveat for a match that ignored everything or relied on protobuf guesses. */
 export function caveatDocument(
   isAllIgnored: boolean,
   guesses: readonly ProtobufGuess[] = [],

@@ -12,7 +12,10 @@ function describeUlp(expected: number, actual: number, type: NumberType): string
   return ulp === 0 || ulp > MAX_ROUNDING_ULP ? "" : ` (${ulp} ulp)`;
 }
 
-/** Suggests why two numeric fields, given as hex, differ: rounding, a conversion or an overflow. Empty if none fits. */
+/**
+ * Suggests why two numeric fields, given as hex, differ: rounding, a conversion or an overflow.
+ * Empty if none fits.
+ */
 export function explainFieldDifference(
   type: string | null,
   expected: string,
@@ -32,7 +35,10 @@ export function explainFieldDifference(
 const INTEGER = /^-?\d+$/;
 const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
 
-/** Suggests why two numbers in text or JSON differ: an integer conversion, an overflow or float64 rounding. Empty if none fits. */
+/**
+ * Suggests why two numbers in text or JSON differ: an integer conversion, an overflow or float64
+ * rounding. Empty if none fits.
+ */
 export function explainNumberDifference(...texts: [expected: string, actual: string]): string {
   if (!texts.every((text) => NUMBER.test(text) && Number.isFinite(Number(text)))) return "";
   const [right, wrong] = texts.map(wholeNumberOf);
@@ -51,7 +57,7 @@ export function explainLineDifference(expected: string, actual: string): string 
   return word === undefined || other ? "" : explainNumberDifference(word.expected, word.actual);
 }
 
-/** The exact value of a number of JSON, such as `12`, `12.0` or `1.2e1`; null if it isn't whole. */
+/** The exact value of a JSON number such as `12`, `12.0` or `1.2e1`; null for a fraction. */
 function wholeNumberOf(text: string): bigint | null {
   const [, whole, fraction = "", exponent = "0"] =
     /^(-?\d+)(?:\.(\d+))?(?:e\+?(\d{1,3}))?$/i.exec(text) ?? [];
@@ -61,17 +67,23 @@ function wholeNumberOf(text: string): bigint | null {
   return scaled % unit === 0n ? scaled / unit : null;
 }
 
-/** Whether no double holds `exact`, and `rounded` is the nearest one: its value, or the shortest digits that programs print for it. */
+/**
+ * Whether `rounded` is what `exact` becomes as a double: either that double's exact value, or the
+ * shortest digits that programs print for it.
+ */
 function isRounded(exact: bigint, rounded: bigint): boolean {
   const double = Number(exact);
   if (!Number.isFinite(double) || BigInt(double) === exact || exact === rounded) return false;
   return rounded === BigInt(double) || rounded === wholeNumberOf(String(double));
 }
 
-/** Names the conversion that turns the expected integer into the actual one; empty if none does. `bits` is their width. */
+/**
+ * Names the conversion that turns the expected integer into the actual one; empty if none does.
+ * `bits` is their width.
+ */
 function describeConversion(expected: bigint, actual: bigint, bits = 64): string {
   if (isRounded(expected, actual)) return " (as if rounded to a double, above 2^53)";
-  // An unsigned field may hold a negative number too.
+  // Reinterpret as signed, because an unsigned field may hold a negative number.
   const signed = expected < 1n << BigInt(bits) ? BigInt.asIntN(bits, expected) : expected;
   const narrow = [8, 16, 32].find(
     (size) =>
@@ -83,7 +95,10 @@ function describeConversion(expected: bigint, actual: bigint, bits = 64): string
   return narrow === undefined ? "" : ` (not sign-extended from ${narrow} bits)`;
 }
 
-/** Suggests why two integer fields differ: a conversion, or an overflow at half their width. Empty if neither fits. */
+/**
+ * Suggests why two integer fields differ: a conversion, or an overflow at half their width. Empty
+ * if neither fits.
+ */
 function describeLostBits(type: string | null, expected: string, actual: string): string {
   const [, sign, size, order] = /^([us])([248])([lb]e)$/.exec(type ?? "") ?? [];
   const digits = 2 * Number(size);
@@ -103,7 +118,8 @@ function describeLostBits(type: string | null, expected: string, actual: string)
 /** Describes two integers whose low `bits` agree, which suggests an overflow at that width. */
 function describeOverflow(expected: bigint, actual: bigint, bits: number): string {
   const [unsigned, signed] = [BigInt.asUintN(bits, expected), BigInt.asIntN(bits, expected)];
-  // Whole fixed-point numbers also agree in their low bits, so skip values in which those are zero.
+  // Skip values whose low bits are zero: fixed-point integers agree there without any
+  // overflow.
   if (expected === actual || unsigned === 0n || unsigned !== BigInt.asUintN(bits, actual))
     return "";
   const fits = (value: bigint) => value === unsigned || value === signed;
@@ -113,7 +129,10 @@ function describeOverflow(expected: bigint, actual: bigint, bits: number): strin
   return ` (only the low ${bits} bits${actual < 0n ? ", read as signed" : ""})`;
 }
 
-/** The wrong values to base a hint on, and whether the list is complete. Null if expected and actual values can't be paired. */
+/**
+ * The wrong values to base a hint on, and whether the list is complete. Null if expected and actual
+ * values can't be paired.
+ */
 function evidenceOf(
   { files, first_divergence: first, differences, alignment }: Report,
   text: FormatDiff | null,
@@ -123,7 +142,7 @@ function evidenceOf(
     const { diff, values, start } = text;
     return diff.isGivenUp ? null : { list: values.list, isAll: values.isAll && start === null };
   }
-  // After inserted or lost bytes, values mean nothing.
+  // Give up if bytes were inserted or lost, because the values are then misread.
   if (alignment !== null || !/^[usi]\d/.test(first.type ?? "")) return null;
   const list = differences.groups.flatMap(({ kind, fields }) =>
     fields.map((field) => ({
@@ -141,7 +160,10 @@ function isOffByOne({ expected, actual }: WrongValue): boolean {
   return (right - wrong) ** 2n === 1n && !isRounded(right, wrong);
 }
 
-/** A hint if all wrong values, or all that share the first one's name, are integers that are off by one; otherwise null. */
+/**
+ * A hint if all wrong values, or all that share the first one's name, are integers that are off by
+ * one; otherwise null.
+ */
 export function describeOffByOne(report: Report, text: FormatDiff | null): string | null {
   const { list = [], isAll = false } = evidenceOf(report, text) ?? {};
   const name = list.every(isOffByOne) ? null : list[0]?.name;
@@ -160,7 +182,7 @@ export function describeOffByOne(report: Report, text: FormatDiff | null): strin
       ? `The ${isAll ? "only" : "first"} wrong number is`
       : `${isAll ? "The" : "At least"} ${count} wrong numbers${where} are`;
   const sign = pairs.some(({ right }) => right === -1n) ? "negative or 0, and" : "negative and";
-  // Only below zero do the two ways to round a quotient differ.
+  // Flooring and truncating division differ only for negative quotients.
   if (pairs.every(({ right, more }) => right < 0n && more > 0n)) {
     return `${numbers} ${sign} 1 too high. A division may round toward zero, as in C, Java, Go and Rust, instead of down, as in Python.`;
   }

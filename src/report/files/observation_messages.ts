@@ -4,7 +4,7 @@ import type { FilesFindings } from "../../files/diff/files_findings.ts";
 
 type RunOutput = NonNullable<FilesFindings["observation"]>;
 
-/** An observation is a hint: what it says of the bytes is certain, but the reason isn't. */
+/** Reports a byte pattern as a hint, because the pattern is certain but its cause isn't. */
 export function observationDocument({ observation, ignored }: FilesFindings) {
   if (observation == null) return {};
   const isPartial = ignored.length > 0 && observation.kind !== "digests";

@@ -20,7 +20,7 @@ export function orderDocument(
   const { cause = null, keyed } = layout ?? {};
   switch (moved?.of) {
     case undefined: {
-      // Very long lists are only compared as a whole.
+      // No moved list was recorded, as for a very long one, so rely on the cause alone.
       if (cause?.kind !== "element-order") return null;
       const { key, expected } = cause;
       const [list = ""] = cause.fields;

@@ -4,20 +4,20 @@ import { describeFilesDivergence } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
 import { reportedOffset } from "./files_summary.ts";
 
-/** Describes bytes that were pasted as text, and transport corruption. */
-
 export function describeDamage({ title, description, cause, fix }: Bug): string {
   return `${title}. ${description} Usual cause: ${cause.charAt(0).toLowerCase()}${cause.slice(1)} ${fix}`;
 }
 
-/** The result of comparing the decoded bytes. */
 export type DecodedComparison =
   | { readonly kind: "same"; readonly size: number }
   | { readonly kind: "damage"; readonly damage: Bug }
   | { readonly kind: "format"; readonly format: string; readonly report: Report }
   | { readonly kind: "nothing"; readonly possible: readonly string[] };
 
-/** The hint for files that were compared undecoded, although they look like the encodings in `forms`. */
+/**
+ * The hint for files that were compared undecoded, although they look like the encodings in
+ * `forms`.
+ */
 export function describePastedHint(
   forms: readonly string[],
   as: string,

@@ -4,7 +4,10 @@ import type { BinaryParseError } from "../../formats/binary/binary_tree.ts";
 import type { DetectedBy } from "../../formats/index.ts";
 import type { FormatNote } from "../format_diff.ts";
 
-/** A parse error in either file. For an error inside a packed file, `offset` is the start of that packed file. */
+/**
+ * A parse error in either file. For an error inside a packed file, `offset` is the start of that
+ * packed file.
+ */
 export interface FileParseError extends BinaryParseError {
   readonly file: "expected" | "actual";
   readonly format: string;
@@ -12,13 +15,15 @@ export interface FileParseError extends BinaryParseError {
   readonly path: Path | null;
 }
 
-/** Bytes that were taken for protobuf, or for a message, a float or a default value in it, without a schema. */
+/**
+ * An assumption made without a schema: that bytes are protobuf, a message, a float or a default
+ * value.
+ */
 export interface ProtobufGuess {
   readonly is: "protobuf" | "message" | "float" | "default";
   readonly path: Path;
 }
 
-/** How two files differ in a binary format. */
 export interface BinaryDiff {
   /** The name in the table of formats. */
   readonly format: string;
@@ -27,20 +32,22 @@ export interface BinaryDiff {
   readonly inner: readonly string[];
   readonly diff: Diff;
   readonly parseErrors: readonly FileParseError[];
-  /** Whether all compared values agree. Always false with an empty selection, because the bytes differ. */
+  /**
+   * Whether all compared values agree. Always false with an empty selection, because the bytes
+   * differ.
+   */
   readonly isSame: boolean;
   /** Whether the files agree only because every value is ignored. */
   readonly isAllIgnored: boolean;
-  /** The first guesses that excuse a difference. */
+  /** The first protobuf guesses that an ignored difference relies on. */
   readonly guesses: readonly ProtobufGuess[];
   /** The size of the content, if both files wrap the same content; otherwise null. */
   readonly sameContent: number | null;
-  /** Whether the files are archives, compressed or not, whose entries have the same names and contents. */
+  /** Whether the files are archives whose entries have the same names and contents. */
   readonly hasSameEntries: boolean;
   readonly notes: readonly FormatNote[];
 }
 
-/** The result of trying to compare two files in a binary format. */
 export interface BinaryFindings {
   readonly binary: BinaryDiff | null;
   /** If `binary` is null: notes on formats that failed to parse, or that might fit. */

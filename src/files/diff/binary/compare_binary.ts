@@ -1,3 +1,12 @@
+/**
+ * Compares two files of a binary format, including the files packed inside them.
+ *
+ * Both are parsed into trees for the differ. When the differ reaches two packed files, it pauses
+ * while they are unpacked and compared recursively in their own format, with the rest of each
+ * `--ignore` and `--only` path. Their differences, parse errors and notes are merged into the outer
+ * result.
+ */
+
 import { areEqual, firstDifference } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../../base/run_context.ts";
@@ -65,7 +74,7 @@ interface NestingContext {
   readonly depth: number;
   /** Entry members, such as `time`, that an enclosing archive ignores. */
   readonly ignoredEntryMembers: readonly string[];
-  /** A file is compared with itself, only to learn which names it has. */
+  /** Set when a file is compared with itself, just to find out which names it has. */
   readonly isLookup?: true;
 }
 
@@ -77,7 +86,10 @@ const EXCLUDED_BY_ONLY: Diff = {
 };
 const SIDES = ["expected", "actual"] as const;
 
-/** Compares two different files in a binary format, if they have one. Throws NothingCompared and LimitReached. */
+/**
+ * Compares two different files in a binary format, if they have one. Throws NothingCompared and
+ * LimitReached.
+ */
 export async function compareBinary(
   files: TwoFiles,
   candidates: readonly FormatCandidate[],
@@ -97,7 +109,8 @@ export async function compareBinary(
     runContext,
   );
   const binary = read && (await new BinaryComparison(read, settings, shared).run());
-  // Only the outermost file throws, because it may have a difference outside the packed file that hit a limit.
+  // Throw only at the top level, because an outer file may differ outside the packed file that hit
+  // the limit.
   if (binary !== null && shared.depth === 0 && !selectionOf(settings).isEmpty)
     throwIfLimitReached(binary);
   // If neither content unpacks, the magic number may have matched by chance.
@@ -139,7 +152,10 @@ async function compareContents(files: TwoFiles, settings: FormatSettings, shared
   return { comparison: binary ?? text, text, binary, doubts };
 }
 
-/** Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no note: they may apply to the wrapper. */
+/**
+ * Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no
+ * note: they may apply to the wrapper.
+ */
 function unappliedNotes({ ignoredPaths, only = [] }: FormatSettings): FormatNote[] {
   const names = [...ignoredPaths, ...only].filter((name) => !FORMS.includes(name));
   return names.map((name) => ({ why: "no-names", name }));
@@ -230,7 +246,7 @@ class BinaryComparison {
     }
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
     const mappedDiff = mapPaths(named, (path) => this.shown(path));
-    // After a parse error, a name that wasn't found may be in the unread rest.
+    // Don't report missing names after a parse error, since they may be in the unread rest.
     const uncompared =
       parseErrors.length > 0 ? [] : await this.findUncompared(mappedDiff.isSame, counter);
     const notFound =
@@ -240,7 +256,8 @@ class BinaryComparison {
             noteMissingPaths(trees, selection, uncompared, this.wrapped !== null, counter),
             runContext,
           );
-    // A nested archive may have the name. And the content's own note may suggest the intended one.
+    // Omit the "not found" note if a nested archive has the name, or the content has its own note,
+    // which may suggest a better name.
     const isSettledInside = (name: string) =>
       mappedDiff.ignored.some((difference) => difference.name === name) ||
       hasNotFoundNote([...this.notes.values()], name);
@@ -264,7 +281,10 @@ class BinaryComparison {
     };
   }
 
-  /** A wrapper's own members, such as its header, only count if `--only` may have chosen them. */
+  /**
+   * Whether every value is ignored. A wrapper's own members, such as its header, count only with
+   * `--only`.
+   */
   private *isAllIgnored(counter: YieldCounter): Work<boolean> {
     const {
       trees,
@@ -277,7 +297,10 @@ class BinaryComparison {
     );
   }
 
-  /** The `--only` rules that select nothing. Before a match is reported, this also opens the packed files that the differ skipped. */
+  /**
+   * The `--only` rules that select nothing. Before a match is reported, this also opens the packed
+   * files that the differ skipped.
+   */
   private async findUncompared(isSame: boolean, counter: YieldCounter): Promise<SelectionRule[]> {
     const { trees, selection, comparedInside, shared } = this;
     const isAllEqual = this.wrapped === "file" && !this.hasOtherContent && !shared.isLookup;
@@ -340,7 +363,7 @@ class BinaryComparison {
     return this.wrapped === null ? path : withoutContentStep(path);
   }
 
-  /** null if both unpack to the same bytes. */
+  /** Unpacks and compares two packed files. Returns null if their contents are equal. */
   private async comparePacked({ nodes, scope, path }: PackedPair): Promise<Diff | null> {
     const { trees } = this;
     const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as PackedFile);
@@ -348,7 +371,7 @@ class BinaryComparison {
     const addParseError = (parseError: Omit<FileParseError, "offset">) => {
       const offset = starts[SIDES.indexOf(parseError.file)] as number;
       const whole = [...this.shown(path), ...(parseError.path ?? [])];
-      // Once a limit is reached, every later file would repeat it.
+      // Report each limit once, although every later file hits it too.
       const isRepeat =
         parseError.isLimit &&
         this.parseErrors.some(({ message }) => message === parseError.message);
@@ -390,7 +413,7 @@ class BinaryComparison {
         })),
       };
     } catch (error) {
-      // Another packed file may have the chosen names, or a difference.
+      // Neither error is fatal: another packed file may have the `--only` names, or a difference.
       if (error instanceof NothingCompared) return EXCLUDED_BY_ONLY;
       if (!(error instanceof LimitReached)) throw error;
       addParseError({
@@ -417,7 +440,7 @@ class BinaryComparison {
       settings,
       this.shared,
     );
-    // In an archive, a name that one entry lacks may be meant for another.
+    // Drop the notes of archive entries, because a name that one lacks may be meant for another.
     const notes =
       this.wrapped === "file"
         ? [...doubts, ...(comparison?.notes ?? unappliedNotes(settings))]
@@ -444,10 +467,9 @@ class BinaryComparison {
   }
 }
 
-/** Bytes of each file that a sentence shows. */
 const SHOWN_BYTES = 12;
 
-/** Adds the first different byte to a diff that has found nothing. */
+/** Adds the first differing byte to a diff that found no difference. */
 function withByteDifference([expected, actual]: TwoFiles, unpackedDiff: Diff): Diff {
   const at = firstDifference(expected, actual);
   const sideOf = (bytes: Uint8Array) => {

@@ -1,7 +1,9 @@
 import { type Diff, mapPaths } from "../../../trees/difference.ts";
 import type { PathStep } from "../../../trees/path.ts";
 
-/** Marks the names in a diff of protobuf that are only numbers, so that sentences don't read like "2 is 7". */
+/**
+ * Marks numeric names in a protobuf diff, so that reports say "field 2 is 7" rather than "2 is 7".
+ */
 export function withFieldNumbers(diff: Diff): Diff {
   const mark = (step: PathStep): PathStep =>
     "name" in step && /^\d+$/.test(step.name) ? { ...step, isFieldNumber: true } : step;

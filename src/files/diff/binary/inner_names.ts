@@ -20,9 +20,12 @@ import { CONTENT, type PackedFile } from "../../formats/binary/node_type.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { FORMS, type FormatSettings, selectionOf } from "../format_diff.ts";
 
-/** Maps the names of `--ignore` and `--only` to the nodes of binary trees, and into packed files. */
+/** Maps `--ignore` and `--only` names to the nodes of binary trees, and into packed files. */
 
-/** Whether the files wrap one file, as gzip does, or the entries of an archive. Shown paths omit the step into that content. */
+/**
+ * Whether the files wrap one file, as gzip does, or the entries of an archive. Shown paths omit the
+ * step into that content.
+ */
 export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entries" | null {
   const allHave = (fits: (tree: BinaryTree, content: number) => unknown) =>
     trees.every((tree) => {
@@ -34,8 +37,9 @@ export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entr
 }
 
 /**
- * Resolves the user's names in these trees. A name that a wrapper lacks refers to its content; in a list, to that member of every
- * element. `inherited` are the members of entries that an enclosing archive ignores.
+ * Resolves `--ignore` and `--only` names in these trees. A name that a wrapper lacks refers to its
+ * content, and in a list to that member of every element. `inherited` lists the entry members that
+ * an enclosing archive ignores.
  */
 export function resolveSelection(
   trees: readonly BinaryTree[],
@@ -65,7 +69,10 @@ export function resolveSelection(
   return selectionOf(settings).mapRules((rule) => placed(withoutMagicTag(rule, trees)));
 }
 
-/** CBOR's magic tag has no node, but paths that users have saved may begin with it. */
+/**
+ * Strips a leading `tag55799` from a path. CBOR's magic tag has no node, but users' saved paths may
+ * include it.
+ */
 function withoutMagicTag(rule: SelectionRule, trees: readonly BinaryTree[]): SelectionRule {
   const isAlias =
     /^tag55799[.[]/.test(rule.text) &&
@@ -73,7 +80,10 @@ function withoutMagicTag(rule: SelectionRule, trees: readonly BinaryTree[]): Sel
   return isAlias ? { ...rule, path: rule.path?.slice(1) ?? null } : rule;
 }
 
-/** The entries that a plain name selects. An entry named `time` wins over that member of all entries, which is also `[].time`. */
+/**
+ * Finds the archive entries that a plain name selects. An entry named `time` takes priority over
+ * the `time` member, which is still available as `[].time`.
+ */
 function entriesNamed(trees: readonly BinaryTree[], text: string): PathStep[] {
   return entrySteps(text).filter((step) =>
     trees.some((tree) =>
@@ -90,7 +100,10 @@ function isEntryMember(trees: readonly BinaryTree[], name: string): boolean {
   );
 }
 
-/** The ignored members of archive entries, such as `time`. They also apply to nested archives, but not to other packed files. */
+/**
+ * The ignored members of archive entries, such as `time`. They also apply to nested archives, but
+ * not to other packed files.
+ */
 export function ignoredEntryMembers({ ignored }: Selection): string[] {
   return ignored
     .filter(
@@ -105,8 +118,8 @@ export function withoutContentStep(path: Path): Path {
 }
 
 /**
- * The names that apply inside a packed file: the rest of each path that leads into it, and all forms. `givenAs` maps a name back to
- * what the user wrote.
+ * The names that apply inside a packed file: the rest of each path that leads into it, and all
+ * forms. `givenAs` maps a name back to what the user wrote.
  */
 export function innerNames(scope: SelectionScope, { ignoredPaths }: FormatSettings) {
   const originalNames = new Map<string, string>();
@@ -123,7 +136,10 @@ export function innerNames(scope: SelectionScope, { ignoredPaths }: FormatSettin
   };
 }
 
-/** The options that determine the format of two packed files. An unnamed file takes the outer file's name, minus its extension. */
+/**
+ * The options that determine the format of two packed files. An unnamed file takes the outer file's
+ * name, minus its extension.
+ */
 export function innerParseOptions(
   packed: readonly PackedFile[],
   outerFormat: string,

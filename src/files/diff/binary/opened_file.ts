@@ -11,7 +11,7 @@ import { recogniseBinaryFormat } from "./recognise.ts";
 /** A parsed file with its packed files unpacked recursively, for listing its values. */
 export interface OpenedFile {
   readonly bytes: Uint8Array;
-  /** null if it has no binary format. */
+  /** The parsed file; null if it has no binary format. */
   readonly read: { readonly format: string; readonly tree: BinaryTree } | null;
   /** Each packed file by its node, or why it doesn't unpack. */
   readonly packed: ReadonlyMap<number, OpenedFile | DecodeError>;

@@ -10,13 +10,13 @@ import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
 import { LEN } from "../../formats/binary/protobuf/wire.ts";
 import type { ProtobufGuess } from "./binary_diff.ts";
 
-/** One more than a report names, so that it can say that there are others. */
+/** One more than a report lists, so that it can add "among other guesses". */
 const MAX_GUESSES = 4;
 
-/** Collects the first guesses without which an ignored difference in protobuf would count. */
+/** Collects the first schema guesses that ignored protobuf differences rely on. */
 export class ProtobufGuesses {
   private readonly guessesByKey = new Map<string, ProtobufGuess>();
-  /** Saves building the path for each element of a list. */
+  /** The path patterns already handled, to avoid building a path for each list element. */
   private readonly seen = new Set<PathPattern>();
 
   get list(): ProtobufGuess[] {
@@ -34,7 +34,7 @@ export class ProtobufGuesses {
     else if (form !== null && (what === "missing" || what === "added"))
       this.addAt(place, "default");
     else {
-      // A group's tag says what it is, but a message looks like any other bytes.
+      // Only a LEN message is a guess, since it could be any bytes. A group's tag identifies it.
       const isMessage = (node: number) =>
         node !== NO_NODE &&
         expected.shape(node) === "record" &&

@@ -5,7 +5,10 @@ import { type ParsedBinary, parseBinary } from "../../formats/binary/binary_tree
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { DetectedBy, FormatCandidate } from "../../formats/index.ts";
 
-/** The bits of evidence that a format needs without a magic number or file name. scripts/measure/wrong_guesses.ts measures the error rate. */
+/**
+ * The bits of evidence that a format needs without a magic number or file name.
+ * scripts/measure/wrong_guesses.ts measures the error rate.
+ */
 const MIN_BITS_TO_RECOGNISE = 20;
 /** With fewer bits, the format isn't even suggested. */
 const MIN_BITS_TO_SUGGEST = 8;
@@ -17,7 +20,7 @@ export interface RecognisedFormat {
 }
 
 export interface FormatRecognition {
-  /** null if no format fits, or if the evidence is too weak or ambiguous. */
+  /** The parsed files; null if no format fits, or the evidence is weak or ambiguous. */
   readonly read: RecognisedFormat | null;
   /** If `read` is null: the formats that parse all files completely, as suggestions. */
   readonly possible: readonly string[];
@@ -26,8 +29,9 @@ export interface FormatRecognition {
 }
 
 /**
- * Parses one or two files in the first format that an option, magic number or file name indicates, or else in the only one that
- * fits. `explicitFormat` replaces the reader of the format that the option names.
+ * Parses one or two files in the first format that an option, magic number or file name indicates,
+ * or else in the only one that fits. `explicitFormat` replaces the reader of the format that the
+ * option names.
  */
 export async function recogniseBinaryFormat(
   files: readonly Uint8Array[],
@@ -69,8 +73,8 @@ export async function recogniseBinaryFormat(
 }
 
 /**
- * Almost any bytes parse as a sequence of scalars, so every top-level value must be a container. Hitting a limit doesn't disqualify
- * a format.
+ * Whether a trial parse reached the end or a limit, with only containers at the top level. Almost
+ * any bytes parse as a sequence of scalars.
  */
 function isPlausibleParse({ table, parseError }: ParsedBinary): boolean {
   return (
@@ -79,7 +83,10 @@ function isPlausibleParse({ table, parseError }: ParsedBinary): boolean {
   );
 }
 
-/** The minimum, not the sum: two compared files are mostly alike, so the second adds no evidence. */
+/**
+ * The lowest of the files' scores. They aren't summed, because a similar second file adds no
+ * evidence.
+ */
 function evidenceOf({ files }: RecognisedFormat): number {
   return Math.min(...files.map(({ table }) => table.evidence));
 }

@@ -22,11 +22,14 @@ export function* findUncomparedNames(both: BothDumps, selection: Selection): Wor
 
 function isComparedBy(rule: SelectionRule, { leaf, ignored, path }: FieldKind): boolean {
   if (leaf === null || ignored !== null) return false;
-  // The paths of a very large tree are cut short.
+  // A path that starts with ANYWHERE is incomplete, so assume that the rule covers it.
   return path.startsWith(ANYWHERE) || covers(wildcardPath(rule.path ?? []), readPath(path) ?? []);
 }
 
-/** Throws {@link NothingCompared} if the dumps only agree in the chosen fields because those weren't found. */
+/**
+ * Throws {@link NothingCompared} if the `--only` fields match just because they weren't found, or
+ * if a wrong constant shows that the layout doesn't fit.
+ */
 export function throwIfNothingCompared(
   both: BothDumps,
   selection: Selection,

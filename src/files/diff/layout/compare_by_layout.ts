@@ -1,3 +1,13 @@
+/**
+ * Compares two dumps with a Kaitai layout.
+ *
+ * read_and_compare.ts parses both and diffs their fields. explain_files.ts then looks for one
+ * encoding mistake that explains all differences. If the layout fits both dumps, inserted and
+ * missing bytes follow from the field differences; if not, the fields are misread, so the bytes are
+ * aligned instead. If the dumps differ only where the layout can't read them, the comparison is
+ * repeated with nothing ignored.
+ */
+
 import { areEqual, countDifferences } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { isText } from "../../../base/pasted/contents.ts";
@@ -28,14 +38,13 @@ import { findResizedField } from "./resized_field.ts";
 import { describeWrongField } from "./wrong_field.ts";
 import { findWrongInstance } from "./wrong_instance.ts";
 
-/** The findings without the files themselves. */
 type LayoutComparison = Omit<FilesFindings, "expected" | "actual"> & {
   readonly layout: LayoutFindings;
 };
 
 /**
- * Compares two dumps field by field, as their layout reads them. `originalActual` is the actual dump as the user gave it.
- * Equal blocks of `blockBytes` aren't read, if that changes no finding.
+ * `originalActual` is the actual dump before ignored byte ranges were masked. Equal blocks of
+ * `blockBytes` are skipped if that changes no finding.
  */
 export function* compareByLayout(
   [expected, actual]: TwoFiles,
@@ -108,7 +117,7 @@ export function* compareByLayout(
     moved,
     text: null,
     layout: {
-      // The hint is for a wrong field, not for one that was moved or lost.
+      // Drop the field's hint if the field was shifted or lost rather than wrong.
       wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
       ...explained,
       extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
@@ -118,7 +127,7 @@ export function* compareByLayout(
         ? reportedFields(differences, settings.listed ?? LIMITS.listed_elements)
         : null,
       resized,
-      // Floats that were misread have no distance.
+      // Report float distances only if the floats were read correctly.
       ...(isFit && !isGuessed && { distances: differences.distances }),
       by_index: [...differences.byIndex],
       parseResults: [parseResultOf(expectedFields), parseResultOf(actualFields)],
@@ -140,7 +149,10 @@ export function* compareByLayout(
   return comparison;
 }
 
-/** Throws if the dumps differ only beyond a parse limit, where the bytes might belong to ignored fields. */
+/**
+ * Throws if the dumps differ only beyond a parse limit, where the bytes might belong to ignored
+ * fields.
+ */
 function throwIfLimitReached(
   { expected, actual }: LayoutDifferences,
   first: FirstDifference | null,
@@ -154,7 +166,10 @@ function throwIfLimitReached(
   throw new LimitReached(cut.parseError as string);
 }
 
-/** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
+/**
+ * Moves the start of an extra or missing tail back over its leading ignored fields, so that their
+ * bytes count too.
+ */
 function includeIgnoredTail(
   first: FirstDifference,
   { expected, actual, stored: [end] }: LayoutDifferences,
@@ -174,15 +189,16 @@ function extraFields({ actual, stored: [end] }: LayoutDifferences): LayoutFindin
   if (end?.what !== "added") return null;
   const { field } = actual.kind(end.actual[0]);
   const bytes = actual.bytes(...end.actual);
-  // A list without a count also reads a printed line as elements.
+  // A list with `repeat: eos` also parses a stray printed line as elements, so don't name those.
   const isPrinted = field?.repeat?.kind === "to-end" && bytes.at(-1) === 0x0a && isText(bytes);
   if (field === null || isPrinted) return null;
   return { path: actual.path(end.actual[0]), count: actual.neighbourCount(end.actual) };
 }
 
 /**
- * Recomputes the differences of a dump that the layout doesn't fit. If the cause moves no field, a wrong count or length only makes
- * the layout misread correct fields, so the dump is read at the expected dump's offsets.
+ * Recomputes the differences of a dump that the layout doesn't fit. If the cause moves no field, a
+ * wrong count or length only makes the layout misread correct fields, so the dump is read at the
+ * expected dump's offsets.
  */
 function* recompareAtExpectedOffsets(
   differences: LayoutDifferences,
@@ -194,7 +210,10 @@ function* recompareAtExpectedOffsets(
   return yield* compareFields(expected, expected.in(actual.written));
 }
 
-/** With `widths`, `differences` refer to the corrected dump, while `first` and `actualSize` refer to the original. */
+/**
+ * With `widths`, `differences` refer to the corrected dump, while `first` and `actualSize` refer to
+ * the original.
+ */
 function comparisonOf(
   differences: LayoutDifferences,
   first: FirstDifference | null,
@@ -208,7 +227,7 @@ function comparisonOf(
   return {
     verdict,
     actual_size_bytes: otherSize,
-    // Nothing differs before the end of the shorter dump.
+    // If one dump is a prefix of the other, no field counts as differing.
     differing_fields: isCut ? 0 : fields,
     differing_bytes: isCut
       ? 0
@@ -239,7 +258,7 @@ function parseResultOf(fields: ParsedDump): LayoutParseResult {
   };
 }
 
-/** Whether something was inserted before the first field that differs, or the field itself is missing. */
+/** Whether the first differing field is missing, or has bytes inserted before it. */
 function isShifted(alignment: Alignment | NoAlignment): boolean {
   if ("skipped" in alignment || alignment.reordered.length > 0) return false;
   const what = alignment.edits[0]?.detail.what ?? "";
@@ -248,7 +267,7 @@ function isShifted(alignment: Alignment | NoAlignment): boolean {
 
 type FieldsAndDump = readonly [fields: ParsedDump, dump: Uint8Array];
 
-/** The first fields whose bytes differ after the terminator, where the layout ignores those bytes. */
+/** Lists the first fields whose ignored bytes after the terminator differ. */
 function differingLeftovers(
   expectedSide: FieldsAndDump,
   actualSide: FieldsAndDump,

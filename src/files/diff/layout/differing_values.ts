@@ -16,8 +16,8 @@ import { formatLayoutPath } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
 /**
- * The differing fields by kind, as reports list them. `doubles` are the paths of floats that the actual dump has in 8 bytes and the
- * layout in 4: they need more digits.
+ * The differing fields by kind, as reports list them. `doubles` are the paths of floats that the
+ * actual dump has in 8 bytes and the layout in 4: they need more digits.
  */
 export function groupDifferences(
   differences: LayoutDifferences,

@@ -2,12 +2,12 @@ import { areEqual } from "../../../base/bytes.ts";
 import type { Span } from "../../../trees/tree.ts";
 import type { TwoFiles } from "../files_findings.ts";
 
-/** Files are compared in blocks of this size. Shorter equal parts save too little. */
+/** Files are compared in blocks of this size. Skipping shorter equal ranges saves too little. */
 export const BLOCK_BYTES = 1 << 14;
 
 /**
- * The long ranges that two files share, as spans of each: equal blocks at the same offsets, and the common suffix. Equal bytes
- * between an insertion and the next difference aren't found.
+ * The long ranges that two files share, as spans of each: equal blocks at the same offsets, and the
+ * common suffix. Equal bytes between an insertion and the next difference aren't found.
  */
 export function findEqualRanges([expected, actual]: TwoFiles, block: number): [Span[], Span[]] {
   const shorter = Math.min(expected.length, actual.length);

@@ -20,13 +20,15 @@ import { explainReorderings, type ReorderedList } from "./layout_orders.ts";
 export interface FilesExplanation {
   /** A single mistake that explains all compared bytes of the actual file. */
   readonly cause: FilesCause | null;
-  /** The differing elements of keyed lists; null if there are none, or if a cause other than their order explains them. */
+  /**
+   * The differing elements of keyed lists; null if there are none, or if a cause other than their
+   * order explains them.
+   */
   readonly keyed: KeyedDifferences | null;
-  /** The list at the first difference if its elements are in another order. */
   readonly moved: ReorderedList | null;
-  /** Lengths in the actual file that don't count bytes, if other fields also differ; otherwise null. */
+  /** Lengths in the actual file that don't count bytes; null unless other fields differ too. */
   readonly counted: MiscountedLengths | null;
-  /** Numbers of another width in the actual file, with the fields that differ apart from that; null if there are none. */
+  /** Numbers that the actual file writes in a different width, and the remaining differences. */
   readonly widths: DifferentWidths | null;
 }
 
@@ -42,7 +44,10 @@ const NO_EXPLANATION: FilesExplanation = {
   widths: null,
 };
 
-/** The number width that leaves the fewest differing fields. A width is rejected if fields are still missing, added or moved. */
+/**
+ * Finds the number width that leaves the fewest differing fields. Rejects a width if fields are
+ * still missing, added or moved.
+ */
 function* findWidths({
   expected,
   actual,
@@ -65,7 +70,10 @@ function* findWidths({
   return best;
 }
 
-/** Whether all numbers of that path and type have the other width. The cases of a switch may share a path, and only one may have it. */
+/**
+ * Whether the new width applies to every number with that path and type. Switch cases may share a
+ * path while only one of them changed.
+ */
 function appliesToAllNumbers(
   { fields, expected, actual, corrected }: WidthCorrection,
   size: number,
@@ -78,8 +86,8 @@ function appliesToAllNumbers(
 }
 
 /**
- * Whether a padded struct is inside a structure with a declared size. The guess leaves that size as it is, but a program would
- * change it.
+ * Whether a padded struct is inside a structure with a declared size. Such a guess is unrealistic:
+ * it keeps that size, which a real program would change.
  */
 function isPaddingInSubstream({ kind, fields }: FilesCause, { kinds }: ParsedDump): boolean {
   const isInSubstream = (at: FieldKind | null): boolean =>
@@ -96,7 +104,10 @@ function isPaddingInSubstream({ kind, fields }: FilesCause, { kinds }: ParsedDum
   );
 }
 
-/** Whether the differences suggest a cause that can only be confirmed by reading the skipped fields too. */
+/**
+ * Whether the differences suggest a cause that can only be confirmed by reading the skipped fields
+ * too.
+ */
 export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
   const { expected, actual, moved } = differences;
   const more = actual.dump.length - expected.dump.length;
@@ -109,7 +120,10 @@ export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
   );
 }
 
-/** Looks for the mistake behind the differences: byte order, text lengths, NULs, padding, number widths or element order. */
+/**
+ * Looks for the mistake behind the differences: byte order, string lengths, NULs, padding, number
+ * widths or element order.
+ */
 export function* explainFiles(
   differences: LayoutDifferences,
   isFit: boolean,
@@ -126,13 +140,14 @@ export function* explainFiles(
       ? mayBeCounted
         ? yield* findCharacterCountCause(expectedFields, actual)
         : null
-      : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
+      : // Use the original bytes: if fields are shifted, blanked leftovers may be real data.
         yield* findEncodingMistake(expectedFields, actualFields.written);
   if (cause !== null && !isPaddingInSubstream(cause, expectedFields))
     return { ...NO_EXPLANATION, cause };
   const widths = yield* findWidths(differences);
   if (widths !== null) return { ...NO_EXPLANATION, widths };
-  // A NUL-terminated text can hide a wrong length prefix, so even a file that parses may have miscounted lengths.
+  // A NUL-terminated string can hide a wrong length prefix, so even a file that parses may have
+  // miscounted lengths.
   const counted =
     mayBeCounted && expectedFields.parseError === null
       ? yield* readByCharacters(expectedFields, actualFields)

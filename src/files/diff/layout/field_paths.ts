@@ -1,7 +1,10 @@
 import { type Path, pathText } from "../../../trees/path.ts";
 import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 
-/** A structure that encloses a field, by its row in each dump. `key` is the field that identifies it in a keyed list. */
+/**
+ * A structure that encloses a field, by its row in each dump. `key` is the field that identifies it
+ * in a keyed list.
+ */
 export interface Ancestor {
   readonly expected: number;
   readonly actual: number;
@@ -18,7 +21,10 @@ export function formatLayoutPath(
   return expected.path(at, around);
 }
 
-/** The path with keys instead of indexes: `docks[0].ships[name=b]`. `key` is the field that names the last part. */
+/**
+ * Formats a path with keys instead of indexes: `docks[0].ships[name=b]`. `key` is for the last
+ * step.
+ */
 export function pathByKeys(
   fields: ParsedDump,
   ancestors: readonly Ancestor[],
@@ -38,7 +44,7 @@ function nameByKey(fields: ParsedDump, at: number, key: string | null): string {
   return text === null ? fields.name(at) : `${fields.kind(at).field?.id}[${text}]`;
 }
 
-/** `name=b`; null if the element has no such field. */
+/** Formats an element's key as `name=b`; null if it has no such field. */
 export function keyInPath(fields: ParsedDump, at: number, key: string | null): string | null {
   const step = keyStep(fields, at, key);
   return step && pathText([step]).slice(1, -1);
@@ -51,7 +57,7 @@ export function keyStep(fields: ParsedDump, at: number, key: string | null): Pat
   return { key, value: fields.formatTruncated([part, fields.next(part)]) };
 }
 
-/** The elements of keyed lists inside some structures, each with the structures around it and its key. */
+/** Yields the keyed elements nested in a range, each with its enclosing structures and key. */
 export function* keyedElementsIn(
   fields: ParsedDump,
   [from, until]: FieldRange,
@@ -68,7 +74,7 @@ export function* keyedElementsIn(
   }
 }
 
-/** The number of a field directly inside an element; -1 if it has none. */
+/** The row of an element's direct child `id`; -1 if there is none. */
 export function findChildField(fields: ParsedDump, element: number, id: string): number {
   for (let part = element + 1; part < fields.next(element); part = fields.next(part)) {
     if (fields.kind(part).field?.id === id) return part;

@@ -4,7 +4,6 @@ import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { collectUnmatchedRows, type LayoutDifferences } from "./layout_differences.ts";
 
-/** A field's row in each dump. */
 interface FieldPair {
   readonly expected: number;
   readonly actual: number;
@@ -14,10 +13,10 @@ type BothDumps = Pick<LayoutDifferences, "expected" | "actual">;
 
 /** The first place where two dumps differ, in the order of their layout. */
 export interface FirstDifference {
-  /** The field's number in each dump; null where the dump lacks it, or where the layout can't name it. */
+  /** The field's row in each dump; null if the dump lacks it, or the layout can't name it. */
   readonly expected: number | null;
   readonly actual: number | null;
-  /** truncated, or trailing-bytes, if one dump ends here and all before is equal. */
+  /** "truncated" or "trailing-bytes" if one dump ends here and everything before is equal. */
   readonly verdict: Exclude<Verdict, "match">;
   /** The first byte that differs, in each dump. */
   readonly expected_offset: number;
@@ -25,8 +24,8 @@ export interface FirstDifference {
 }
 
 /**
- * The first difference of two dumps whose elements were compared by index; null if there is none. A dump that parses to its end
- * always differs from one that doesn't.
+ * Finds the first difference of two dumps that were compared by index; null if they match. A dump
+ * that parses to its end always differs from one that doesn't.
  */
 export function findFirstDifference(differences: LayoutDifferences): FirstDifference | null {
   const { first, excused } = differences;
@@ -44,14 +43,17 @@ export function findFirstDifference(differences: LayoutDifferences): FirstDiffer
   }
   const [[i], [j]] = [first.expected, first.actual];
   if (first.what === "different") return locateDifference(both, { expected: i, actual: j });
-  // A dump that lacks a field has a later one there.
+  // A field is missing or added, so compare from the next compared field of each dump.
   return locateDifference(both, {
     expected: nextCompared(expected, i),
     actual: nextCompared(actual, j),
   });
 }
 
-/** The first compared field at or after `from`, or its outermost enclosing structure that starts at or after `from`. */
+/**
+ * The first compared field at or after `from`, or its outermost enclosing structure that starts at
+ * or after `from`.
+ */
 function nextCompared(fields: ParsedDump, from: number): number {
   const leaf = fields.firstCompared(from);
   let at = from;
@@ -73,7 +75,8 @@ function locateDifference(values: BothDumps, pair: FieldPair): FirstDifference {
   const isOnlyInOne = isBefore && isLayoutField(expected, i) && isLayoutField(actual, j);
   if ((isExpectedUnread || isActualUnread) && !isOnlyInOne) return unreadDifference(values, pair);
   const expectedLeaf = order <= 0 ? firstLeaf(expected, i) : null;
-  // If the dumps have different types here, the fields of one aren't in the other.
+  // Use the actual dump's field only if it comes first or corresponds to the expected one.
+  // Different types have no fields in common.
   const isField =
     order > 0 ||
     (order === 0 &&
@@ -95,7 +98,8 @@ function locateDifference(values: BothDumps, pair: FieldPair): FirstDifference {
       (actual.start(actualLeaf ?? insertionRow(actual, j, expected, expectedLeaf ?? i)) >>> 3) +
       equal,
   };
-  // An ignored length lets the last field be longer or shorter.
+  // With an ignored length, the last field may have a different size. That is a mismatch, not
+  // truncation.
   const isResized =
     expected.kinds.hasIgnored &&
     expectedLeaf !== null &&
@@ -110,8 +114,8 @@ function hasSize(fields: ParsedDump, at: number): boolean {
 }
 
 /**
- * The row at which `fields` would have the other dump's field `lacking`. That may be before `next`, the next compared field, because
- * ignored fields before `next` may also follow `lacking` in the layout.
+ * Finds the row at which `fields` would have the other dump's field `lacking`. That may be before
+ * `next`, the next compared field, if ignored fields lie between.
  */
 function insertionRow(
   fields: ParsedDump,
@@ -147,17 +151,17 @@ function verdictOf(
   const [size, otherSize] = [expected.dump.length, actual.dump.length];
   const isEnd = expected_offset === size;
   if (isEnd === (actual_offset === otherSize)) return "mismatch";
-  // Ignored fields of another size may hide that the other dump is the longer one.
+  // Check the sizes too, because ignored fields may make the dump that ended the longer one.
   if (isEnd ? otherSize <= size : size <= otherSize) return "mismatch";
   return isEnd ? "trailing-bytes" : "truncated";
 }
 
-/** Where a dump can't be read, only bytes are compared. */
+/** Finds the first differing byte, starting at the field where a dump stops parsing. */
 function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): FirstDifference {
   const isExpectedUnread = expected.isUnread(at.expected);
   const i = isExpectedUnread ? expected.unread : expected.correspondingRow(actual, actual.unread);
   const j = isExpectedUnread ? actual.correspondingRow(expected, expected.unread) : actual.unread;
-  // If the other dump lacks the field, its next one takes the place.
+  // If the other dump lacks that field, use its next field instead.
   const start = expected.start(i < 0 ? at.expected : i) >>> 3;
   const other = actual.start(j < 0 ? at.actual : j) >>> 3;
   const equal =
@@ -176,7 +180,10 @@ function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): First
   return { ...pair, verdict: isField ? "mismatch" : verdict };
 }
 
-/** The leaf inside field `from` that holds byte `offset`, or else its last leaf; null if no case of its switch matches. */
+/**
+ * The leaf inside field `from` that holds byte `offset`, or else its last leaf; null if no case of
+ * its switch matches.
+ */
 function leafAt(fields: ParsedDump, from: number, offset: number): number | null {
   let at = from;
   while (fields.kind(at).leaf === null) at++;
@@ -184,7 +191,10 @@ function leafAt(fields: ParsedDump, from: number, offset: number): number | null
   return fields.kind(at).leaf?.label === "nothing" ? null : at;
 }
 
-/** Which field comes first in the layout: negative if the expected one does, 0 if both are at the same place. */
+/**
+ * Which field comes first in the layout: negative if the expected one does, 0 if both are at the
+ * same place.
+ */
 function compareLayoutOrder(
   expected: ParsedDump,
   i: number,
@@ -227,7 +237,7 @@ function equalBytes(expected: ParsedDump, i: number, actual: ParsedDump, j: numb
   const [end, otherEnd] = [expected.start(i + 1), actual.start(j + 1)];
   if (((start | other | end | otherEnd) & 7) === 0) {
     const [expectedBytes, actualBytes] = [expected.bytes(i), actual.bytes(j)];
-    // Equal bytes in opposite byte orders are wrong from the start.
+    // If the bytes are equal, the byte orders differ, so the field is wrong from its first byte.
     return areEqual(expectedBytes, actualBytes) ? 0 : firstDifference(expectedBytes, actualBytes);
   }
   const size = Math.min(end - start, otherEnd - other);

@@ -23,11 +23,10 @@ export interface KeyedDifferences {
   readonly differences: readonly KeyedDifference[];
   /** How many elements differ in all. */
   readonly total: number;
-  /** Lists whose elements are in another order. */
   readonly reordered: readonly string[];
 }
 
-/** The differences in lists with keys, wherever their elements are; null if there are none. */
+/** Collects the differences in keyed lists; null if reporting by key wouldn't help. */
 export function keyedDifferences(differences: LayoutDifferences): KeyedDifferences | null {
   const { expected, stored, keyedTotal, moved } = differences;
   const reordered = new Set(
@@ -105,7 +104,10 @@ function element(what: LayoutDifference["what"], fields: ParsedDump, at: number)
   return { what, bytes, expected: null, actual: null };
 }
 
-/** Values of up to WHOLE_BYTES are shown whole; of longer ones, PART_BYTES from the first mismatch on. */
+/**
+ * Values of up to WHOLE_BYTES are shown in full. Longer ones show PART_BYTES from the first
+ * mismatch.
+ */
 const WHOLE_BYTES = 64;
 const PART_BYTES = 8;
 

@@ -18,7 +18,10 @@ import { byteChanges, byteRangeOf, countChangedBytes } from "./layout_changes.ts
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 import { reorderingsIn } from "./layout_orders.ts";
 
-/** Builds an alignment from a field-by-field comparison. There is none if only values differ, or if the dumps have too little in common. */
+/**
+ * Builds an alignment from a field-by-field comparison. Skips it if only values differ, or if the
+ * dumps have too little in common.
+ */
 export function* alignByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
   const { expected: expectedFields, actual: actualFields, stored, total, moved } = differences;
   if (total + moved.length === 0) return { skipped: "equal" };
@@ -36,7 +39,7 @@ export function* alignByLayout(differences: LayoutDifferences): Work<Alignment |
   const changes = moved.length === 0 ? byteChanges(differences) : null;
   if (changes === null && moved.length === 0) return { skipped: "too-different" };
   const counter = new YieldCounter();
-  // Each step may look at all fields.
+  // Offer to pause between passes, because each may visit every field.
   if (counter.shouldYieldAfter(expectedFields.size >>> 2)) yield;
   const { expected, actual } = countChangedBytes(edits);
   const isSameSize = expectedFields.dump.length === actualFields.dump.length;
@@ -61,7 +64,7 @@ export function* alignByLayout(differences: LayoutDifferences): Work<Alignment |
   };
 }
 
-/** How many expected fields differ, and how many others are at another offset. */
+/** Counts the expected fields that changed (root), and those that only shifted (knock-on). */
 function countFields(
   { expected }: LayoutDifferences,
   changes: readonly Change[],
@@ -90,7 +93,8 @@ function countFields(
 }
 
 /**
- * Looks for inserted and lost bytes in a dump that the layout doesn't fit. Before that place, ignored fields count as equal.
+ * Searches for inserted and lost bytes in a dump that the layout doesn't fit. Differing ignored
+ * fields are first patched with the expected bytes, so that they don't show up as edits.
  */
 export function* alignMisread(
   { expected: expectedFields, actual: actualFields, ignoredSpans }: LayoutDifferences,
@@ -119,7 +123,7 @@ export function* alignMisread(
   const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
   return {
     ...alignment,
-    // The changes refer to the patched dump, so they omit the ignored fields.
+    // Drop the changes: they describe the patched dump, not the actual one.
     changes: null,
     edits: alignment.edits.map((edit) => {
       const { actual_offset } = edit.root;
@@ -131,7 +135,6 @@ export function* alignMisread(
 
 const KINDS = { different: "replaced", missing: "removed", added: "inserted" } as const;
 
-/** A difference as an edit of the expected dump. */
 function editOf(differences: LayoutDifferences, difference: LayoutDifference): Edit {
   const { expected, actual } = differences;
   const isUnmatched = difference.what !== "different";
@@ -170,7 +173,10 @@ function describeDifference(
   };
 }
 
-/** Locates an insertion relative to the next element of the same list, or else to its previous sibling. */
+/**
+ * Locates an insertion relative to the next element of the same list, or else to its previous
+ * sibling.
+ */
 function describeInsertion(
   expected: ParsedDump,
   actual: ParsedDump,

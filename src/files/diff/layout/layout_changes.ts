@@ -8,8 +8,8 @@ import type { LayoutDifferences } from "./layout_differences.ts";
 type Range = readonly [from: number, until: number];
 
 /**
- * The bytes of some fields. A bit field's first and last byte may belong to its neighbours too: if only one dump has the field
- * (`isUnmatched`), the first byte belongs to the field before it.
+ * The byte range of some rows. A bit field may share its first byte with the previous field; with
+ * `isUnmatched` (only one dump has the rows), that byte is excluded.
  */
 export function byteRangeOf(
   fields: ParsedDump,
@@ -21,8 +21,9 @@ export function byteRangeOf(
 }
 
 /**
- * The byte changes that turn the expected dump into the actual one; null if the differences don't reproduce it, or are too many. If
- * many ignored fields differ, those of unchanged size are left out.
+ * The byte changes that turn the expected dump into the actual one; null if the differences don't
+ * reproduce it, or are too many. If many ignored fields differ, those of unchanged size are left
+ * out.
  */
 export function byteChanges(differences: LayoutDifferences): Change[] | null {
   const { expected, actual, stored, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
@@ -52,7 +53,10 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
   return between.skipTo(expected.dump.length, actual.dump.length) ? changes : null;
 }
 
-/** Goes through two dumps from change to change, and checks that they are equal in between. */
+/**
+ * Steps through two dumps from change to change, checking that the compared fields between are
+ * equal.
+ */
 class EqualRangeChecker {
   at = 0;
   other = 0;
@@ -61,7 +65,10 @@ class EqualRangeChecker {
   private readonly changes: Change[] | null;
   private field = 0;
 
-  /** `changes` takes the bytes that differ in between: one dump may have a bit field where the other has unused bits. */
+  /**
+   * `changes` collects bytes that still differ between changes, as where one dump has a bit field
+   * and the other unused bits.
+   */
   constructor(expected: ParsedDump, actual: ParsedDump, changes: Change[] | null) {
     this.changes = changes;
     this.expected = expected;
@@ -92,7 +99,7 @@ class EqualRangeChecker {
       const { ignored, leaf, type } = expected.kind(this.field);
       const [start, end] = [expected.start(this.field) >>> 3, expected.start(this.field + 1) >>> 3];
       if (start >= until) break;
-      // Bits were compared before. Their bytes may belong to ignored ones too.
+      // Skip bit fields: the differ has compared them, and they may share bytes with ignored ones.
       const isCompared =
         ignored === null && leaf !== null && "kind" in type && type.kind !== "bits";
       for (let i = start; isCompared && i < end; i++) {

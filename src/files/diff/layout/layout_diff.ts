@@ -17,14 +17,13 @@ import {
   type MovedList,
 } from "./layout_differences.ts";
 
-/** Compares two dumps of one layout. */
 export function* compareFields(expected: ParsedDump, actual: ParsedDump): Work<LayoutDifferences> {
   return yield* new LayoutDiff(expected, actual, []).run(false);
 }
 
 /**
- * Finds the ignored elements whose removal makes the lists of two dumps agree. Only this pass gives the selection's rules to the
- * differ.
+ * Finds the "excused" elements: ignored ones whose removal makes the dumps' lists agree. Only this
+ * pass gives the selection's rules to the differ.
  */
 export function* findExcusedElements(
   expected: ParsedDump,
@@ -34,8 +33,8 @@ export function* findExcusedElements(
 }
 
 /**
- * Compares with elements paired by index, skipping the `excused` ones. It stops soon after the first difference, so the result is
- * only complete for matching dumps.
+ * Compares with elements paired by index, skipping the `excused` ones. It stops soon after the
+ * first difference, so the result is only complete for matching dumps.
  */
 export function* compareByIndex(
   expected: ParsedDump,
@@ -45,10 +44,10 @@ export function* compareByIndex(
   return yield* new LayoutDiff(expected, actual, excused).run(true);
 }
 
-/** Fields that only one dump has. */
+/** A run of fields that only one dump has. */
 type UnmatchedRun = LayoutDifference & { readonly list: TreePosition | null };
 
-/** Runs the differ on two dumps, and translates its nodes into their fields. */
+/** Runs the differ on two dumps, and translates its events into ranges of rows. */
 class LayoutDiff {
   private readonly expected: LayoutTree;
   private readonly actual: LayoutTree;
@@ -56,9 +55,9 @@ class LayoutDiff {
   private readonly differences: LayoutDifferences;
   /** The pending run of missing or added elements, which the next difference may extend. */
   private unmatched: UnmatchedRun | null = null;
-  /** The lists in another order, by their places. */
+  /** The reordered lists, by position. */
   private readonly moved = new Map<TreePosition, MovedList>();
-  /** The last structure that differs or is ignored as a whole. Differences inside it aren't reported. */
+  /** The last structure reported or ignored as a whole. Differences inside it are skipped. */
   private replaced: TreePosition | null = null;
 
   constructor(expected: ParsedDump, actual: ParsedDump, excused: readonly LayoutDifference[]) {
@@ -74,14 +73,14 @@ class LayoutDiff {
     const { expected, actual, differences } = this;
     // A server lacks the memory to search long lists for inserted or moved elements.
     const isServed = expected.fields.kinds.layout.max_steps !== undefined;
-    // The kinds of the fields already say what the selection leaves out.
+    // The differ normally needs no rules, because the field kinds already mark what is excluded.
     const { selection } = expected.fields.kinds;
     const work = diffTrees(expected, actual, hasRules ? selection : selection.withRules([], []), {
       listed: 0,
       each: (event) => this.take(event),
       isByIndex:
         isInOrder || selection.only.some(({ path }) => path?.some((step) => "index" in step)),
-      // Each structure may be in a list.
+      // Each layout level may add two tree levels: a list and a structure.
       maxDepth: 2 * LIMITS.layout_levels + 3,
       ...(isServed && { maxPaired: LIMITS.waiting_elements }),
     });
@@ -113,13 +112,17 @@ class LayoutDiff {
     } else if (isUnmatched) this.takeUnmatched(event);
     else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(event);
     else if (what === "moved") {
-      // The cases of a switch have the same names in another order.
+      // A record's members are reordered only if a switch chose different types, so treat it as
+      // replaced.
       this.replaced = place;
       this.replace(place);
     } else this.takePair(place, ignoredBy);
   }
 
-  /** The outermost position, at or above `place`, that a rule for specific elements excludes in both dumps; null if there is none. */
+  /**
+   * Finds the outermost position at or above `place` that an index or key rule excludes in both
+   * dumps. Returns null if there is none.
+   */
   private leftOutAround(place: TreePosition): TreePosition | null {
     const { expected, actual } = this.differences;
     let outermost: TreePosition | null = null;
@@ -161,7 +164,7 @@ class LayoutDiff {
         this.differences.ignore(ancestors, expectedRows, actualRows, ignoredBy);
       return;
     }
-    // A field whose index is ignored in only one of the dumps is still compared.
+    // Still compare a field that an index rule ignores in only one of the dumps.
     const isNothing = kind.ignored === NO_MATCHING_CASE || otherKind.ignored === NO_MATCHING_CASE;
     const areCompared =
       (kind.field === otherKind.field && !isNothing) ||
@@ -183,7 +186,7 @@ class LayoutDiff {
     }
   }
 
-  /** Nodes of different types are different fields: one is missing, and the other was added. */
+  /** Reports two nodes of different types as one missing field and one added field. */
   private replace(place: TreePosition): void {
     const [expected, actual] = [
       this.expected.rows(place.expectedNode),
@@ -204,7 +207,7 @@ class LayoutDiff {
     const at = after === NO_NODE ? lacking.rows(around)[1] : lacking.rows(after)[0];
     const side = isMissing ? "expected" : "actual";
     const key = node < 0 ? uniqueKey(tree, node) : place.key;
-    // A rule may leave out some elements of a list that one dump lacks.
+    // Take an unmatched list element by element, because a rule may exclude only some of them.
     const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
     for (const unmatchedNode of nodes) {
       const rows = tree.rows(unmatchedNode);
@@ -265,7 +268,7 @@ class LayoutDiff {
     this.differences.moved.push(list);
   }
 
-  /** Notes that more than the order differs in the lists around a place. */
+  /** Marks the reordered lists that enclose `place` as also having changed contents. */
   private markChanged(place: TreePosition | null): void {
     for (let at = place; at !== null && this.moved.size > 0; at = at.above) {
       const list = this.moved.get(at);
@@ -316,7 +319,10 @@ class LayoutDiff {
     return ancestors.reverse();
   }
 
-  /** The key that identifies an element in both dumps. A guessed key only counts if its values agree: it may itself be the wrong field. */
+  /**
+   * The key that identifies an element in both dumps. A guessed key only counts if its values
+   * agree: it may itself be the wrong field.
+   */
   private keyOf({ key, expectedNode, actualNode }: TreePosition): string | null {
     const { expected, actual } = this.differences;
     if (key === null || key === expected.kind(expectedNode).field?.key) return key;
@@ -327,7 +333,10 @@ class LayoutDiff {
     return i >= 0 && j >= 0 && haveSameBytes(expected, i, actual, j) ? key : null;
   }
 
-  /** The row of an expected field, or of a list's last element; -1 for NONE. Unused bits map to the bit field before them. */
+  /**
+   * The row of an expected field, or of a list's last element; -1 for NO_NODE. Unused bits map to
+   * the bit field before them.
+   */
   private lastField(node: number): number {
     if (node === NO_NODE) return -1;
     if (node >= 0) return this.differences.expected.kind(node).isUnused ? node - 1 : node;
@@ -347,20 +356,20 @@ function hasComparedField(fields: ParsedDump, [from, until]: FieldRange): boolea
   return fields.firstCompared(from, until) < until;
 }
 
-/** Whether there are only unused bits, or a field without bytes: no case of its switch matches. */
+/** Whether the range is a single row of unused bits, or of a switch with no matching case. */
 function isNothing(fields: ParsedDump, [from, until]: FieldRange): boolean {
   if (from + 1 !== until) return false;
   const { ignored, isUnused } = fields.kind(from);
   return isUnused || ignored === NO_MATCHING_CASE;
 }
 
-/** The layout's key for a list that only one dump has; null if it doesn't tell the elements apart. */
+/** The declared key of a list that only one dump has; null if its values aren't unique. */
 function uniqueKey(tree: LayoutTree, list: number): string | null {
   const { key } = tree.about(list);
   if (key === undefined) return null;
   const elements = tree.parts(list);
   const seen = new Set<string>();
-  // Only the first elements are named, so a sample is enough.
+  // Check only the first elements, because a report names only those.
   for (let i = 0; i < Math.min(elements.length, LIMITS.waiting_elements); i++) {
     const part = findChildField(tree.fields, elements[i] as number, key);
     if (part < 0 || seen.add(hex(tree.fields.bytes(part))).size === i) return null;

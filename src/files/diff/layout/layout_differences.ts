@@ -8,7 +8,10 @@ import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_du
 import { differingBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { type Ancestor, keyedElementsIn } from "./field_paths.ts";
 
-/** One difference between two dumps of a layout. A dump that lacks the fields has an empty range where they belong. */
+/**
+ * One difference between two dumps of a layout. A dump that lacks the fields has an empty range
+ * where they belong.
+ */
 export interface LayoutDifference {
   readonly what: "different" | "missing" | "added";
   /** The enclosing structures, beginning with the whole dump. */
@@ -17,35 +20,38 @@ export interface LayoutDifference {
   readonly actual: FieldRange;
   /** The field that names these elements if they are in a keyed list. */
   readonly key: string | null;
-  /** For added fields: the previous sibling in the expected dump. Otherwise, or if there is none, -1. */
+  /** For added fields, the row of the previous sibling in the expected dump; otherwise -1. */
   readonly before: number;
 }
 
-/** A list whose elements are in another order. */
 export interface MovedList {
   readonly ancestors: readonly Ancestor[];
   readonly expected: FieldRange;
   readonly actual: FieldRange;
   /** The field by which the elements were paired; null if by their whole values. */
   readonly key: string | null;
-  /** The indexes of the expected elements in the actual dump's order, from index `from` on. Only valid if `isSame`. */
+  /**
+   * The indexes of the expected elements in the actual dump's order, from index `from` on. Only
+   * valid if `isSame`.
+   */
   readonly order: Uint32Array;
   readonly from: number;
   /** The number of differences found before this list, not counting reorderings. */
   readonly before: number;
   /** Whether the elements themselves are the same. */
   isSame: boolean;
-  /** Whether a field names the elements: the layout says so, or some of them differ. */
+  /**
+   * Whether to report elements by key: the layout declares it, or it was guessed and some elements
+   * changed.
+   */
   isKeyed: boolean;
 }
 
-/** An ignored field that differs. */
 export interface IgnoredField {
   readonly path: string;
   readonly reason: string;
 }
 
-/** How often fields of a kind differ. */
 export interface KindCount {
   count: number;
   readonly first_offset: number;
@@ -56,21 +62,19 @@ const MAX_STORED = LIMITS.align_cost;
 const MAX_IGNORED = 10_000;
 const MAX_SHIFTS = 100_000;
 
-/** The differences of two dumps, in the order of the layout. */
 export class LayoutDifferences {
   readonly expected: ParsedDump;
   readonly actual: ParsedDump;
   readonly stored: LayoutDifference[] = [];
   total = 0;
-  /** The first difference, even if it follows a place that can't be read. */
+  /** The first difference, even if it comes after a parse error. */
   first: LayoutDifference | null = null;
   distances: Pick<Diff, "floats" | "tolerated"> = { floats: null, tolerated: null };
-  /** Differing fields and bytes. A field that only one dump has differs. */
+  /** The numbers of differing fields and bytes, including missing and added ones. */
   fields = 0;
   bytes = 0;
   readonly kinds = new Map<FieldKind, KindCount>();
   readonly moved: MovedList[] = [];
-  /** The first ignored fields that differ. */
   readonly ignored: IgnoredField[] = [];
   ignoredTotal = 0;
   /** The ranges of the ignored fields that differ, up to MAX_IGNORED. */
@@ -78,15 +82,18 @@ export class LayoutDifferences {
   /** The ignored fields whose size differs, which shift later bytes. */
   readonly shifts: Pick<LayoutDifference, "expected" | "actual">[] = [];
   shiftsTotal = 0;
-  /** The elements that only one dump has, and that a rule leaves out by their index or key. */
+  /** The missing or added elements that a rule excludes by index or key. */
   readonly excused: LayoutDifference[] = [];
   /** Lists that are too long for a server to look for missing or moved elements. */
   readonly byIndex = new Set<string>();
-  /** Differing elements of keyed lists. */
+  /** The number of differing elements in keyed lists. */
   keyedTotal = 0;
-  /** Whether keys explain more than byte edits do: the layout declares a key, or an element with a guessed key has changed. */
+  /**
+   * Whether keys explain more than byte edits do: the layout declares a key, or an element with a
+   * guessed key has changed.
+   */
   areKeysUseful = false;
-  /** Whether a difference has elements that weren't read. */
+  /** Whether a difference includes elements that the fast path skipped. */
   hasSkipped = false;
   private lastKeyed = -1;
 

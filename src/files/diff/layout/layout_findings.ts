@@ -4,7 +4,6 @@ import type { ReportedFields } from "./reported_fields.ts";
 import type { ResizedField } from "./resized_field.ts";
 import type { WrongField } from "./wrong_field.ts";
 
-/** The result of reading a dump with a layout. */
 export interface LayoutParseResult {
   /** A message if the layout ends before the dump; otherwise null. */
   readonly shortness: string | null;
@@ -16,26 +15,33 @@ export interface LayoutParseResult {
   readonly violations: readonly string[];
 }
 
-/** The findings that need a layout. With `widths`, the comparison lists only what differs apart from them. */
+/**
+ * The findings that need a layout. If `widths` is set, the comparison lists only the other
+ * differences.
+ */
 export interface LayoutFindings extends Omit<FilesExplanation, "moved"> {
   /** The first wrong field as the layout reads it; null where no field has a name. */
   readonly wrong: WrongField | null;
-  /** The fields or elements that the layout reads after the expected end; null if those bytes may be other output. */
+  /**
+   * The fields or elements that the layout reads after the expected end; null if those bytes may be
+   * other output.
+   */
   readonly extra: { readonly path: string; readonly count: number } | null;
-  /** Whether ignored fields were compared anyway, because the dumps differ in bytes that the layout can't read. */
+  /**
+   * Whether ignored fields were compared anyway, because the dumps differ in bytes that the layout
+   * can't read.
+   */
   readonly ignores_nothing?: boolean;
-  /** Whether any fields or bytes are ignored. A cause says nothing about those. */
+  /** Whether any fields or bytes are ignored. If so, `cause` explains only the compared ones. */
   readonly has_ignored: boolean;
   /** The differing fields; null if the layout doesn't fit, or if a guess explains them. */
   readonly reported: ReportedFields | null;
-  /** A field of another size that shifts all later ones; then the comparison lists only that field. */
+  /** A resized field that shifts all later ones. If set, the comparison lists only that field. */
   readonly resized: ResizedField | null;
-  /** How far the floats differ. */
   readonly distances?: Pick<Diff, "floats" | "tolerated">;
   /** The `--only` names that neither file has, or that are ignored. */
   readonly uncompared: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index: readonly string[];
-  /** How the layout fits each file. */
   readonly parseResults: readonly [LayoutParseResult, LayoutParseResult];
 }

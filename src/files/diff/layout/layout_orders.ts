@@ -17,7 +17,7 @@ import {
 import { findChildField, formatLayoutPath } from "./field_paths.ts";
 import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
 
-/** The list at the first difference, if its elements are in another order. */
+/** The list at the first difference, if its elements are in a different order. */
 export interface ReorderedList {
   readonly of: "elements";
   /** `docks[0].ships` */
@@ -29,14 +29,20 @@ export interface ReorderedList {
   readonly isSame: boolean;
   /** Whether `key` sorts the elements of the expected dump. */
   readonly isSorted: boolean;
-  /** A wrong field by which both dumps are sorted, so that its values explain the order; null if there is none. */
+  /** A differing field by which both dumps are sorted, which explains the reordering; or null. */
   readonly sortedBy: string | null;
 }
 
-/** Shorter lists are sorted by almost any field by chance. This minimum doesn't apply if the layout declares the key. */
+/**
+ * Shorter lists are sorted by almost any field by chance. This minimum doesn't apply if the layout
+ * declares the key.
+ */
 const MIN_SORTED_ELEMENTS = 4;
 
-/** Explains reordered lists. `cause` is set if their order explains all differences, `moved` if it explains the first. */
+/**
+ * Explains reordered lists. `cause` is set if their order explains all differences, `moved` if it
+ * explains the first.
+ */
 export function* explainReorderings(
   differences: LayoutDifferences,
 ): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
@@ -53,7 +59,10 @@ export function* explainReorderings(
   return { cause, moved: yield* findReordered(differences, isOnlyList ? sorted : null) };
 }
 
-/** null unless the first difference is a reordering. `known` is the list's sort order, if already computed. */
+/**
+ * Describes the reordered list if it is the first difference. `known` is its sort order, if already
+ * computed.
+ */
 function* findReordered(
   differences: LayoutDifferences,
   known: SortInfo | null,
@@ -110,7 +119,7 @@ function* directionOf(fields: ParsedDump, [from, until]: FieldRange, id: string)
   return direction;
 }
 
-/** The order of one kind of list as the cause of all differences. */
+/** Builds the cause for dumps that differ only in the order of one kind of list. */
 function* findOrderCause(
   { actual: actualFields }: LayoutDifferences,
   field: LayoutField,
@@ -130,7 +139,7 @@ interface SortInfo {
   readonly longest: number;
 }
 
-/** The key that sorts the elements of lists; else the first that tells them apart. */
+/** Finds the key by which the lists are sorted, or else the first key that is unique. */
 function* findSortKey(
   fields: ParsedDump,
   list: LayoutField,
@@ -150,10 +159,8 @@ function* findSortKey(
   return other ?? { key: null, orders: [], longest: 0 };
 }
 
-/** How many fields of an element are tried as its key. */
 const MAX_KEYS = 4;
 
-/** Fields that may identify an element. */
 function candidateKeys(type: FieldKind["type"]): string[] {
   if (!("fields" in type)) return [];
   return type.fields
@@ -171,7 +178,9 @@ function firstElement(fields: ParsedDump, list: LayoutField, [from]: FieldRange)
   return at;
 }
 
-/** How `key` sorts the elements of all lists of a kind, or how they are sorted by their own values. */
+/**
+ * Detects the sort orders that all lists of field `list` follow, by `key` or else by their values.
+ */
 function* detectSortOrders(
   fields: ParsedDump,
   list: LayoutField,
@@ -195,7 +204,7 @@ function* detectSortOrders(
       seen.clear();
     }
     test.add(value);
-    // No key is repeated as long as an order holds.
+    // A strict order rules out duplicates, so check for them only once no order holds.
     if (test.isUnsorted && seen.has(value)) return { key, orders: [], longest, isUnique: false };
     if (seen.size < LIMITS.waiting_elements) seen.add(value);
     longest = Math.max(longest, index + 1);
@@ -226,7 +235,7 @@ export function reorderingsIn({ expected, moved }: LayoutDifferences): Reorderin
   });
 }
 
-/** The first field with a different value in each element. */
+/** Labels the elements by the first field whose values are unique; null if none is. */
 function namesOf(fields: ParsedDump, elements: readonly number[]): ElementNames | null {
   for (const key of candidateKeys(fields.kind(elements[0] as number).type)) {
     const parts = elements.map((element) => findChildField(fields, element, key));

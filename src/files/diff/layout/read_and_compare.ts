@@ -15,25 +15,25 @@ import { compareByIndex, compareFields, findExcusedElements } from "./layout_dif
 import type { LayoutDifferences } from "./layout_differences.ts";
 
 interface ComparisonPass {
-  /** null if the dumps agree. */
+  /** The first difference; null if the dumps match. */
   readonly difference: FirstDifference | null;
   readonly differences: LayoutDifferences;
-  /** Whether the layout names the fields of both dumps. */
+  /** Whether the layout fits both dumps; see {@link layoutFitsBoth}. */
   readonly isFit: boolean;
 }
 
 /**
- * Reads and compares two dumps. First it skips the elements in equal blocks of `blockBytes`. If the findings may depend on those, it
- * reads everything.
+ * Reads and compares two dumps. The first try skips list elements in equal blocks of `blockBytes`.
+ * If the findings may depend on those, it starts over and reads everything.
  */
 export function* readAndCompare(
   kinds: FieldKinds,
   files: TwoFiles,
   blockBytes: number,
 ): Work<ComparisonPass> {
-  // A server's step limit covers one parse, so it can't risk a second.
+  // Don't skip on a server, whose step limit doesn't allow for a second parse.
   const isServed = kinds.layout.max_steps !== undefined;
-  // The element that --only names must be found.
+  // Don't skip if `--only` names an element, which might be among the skipped ones.
   const isChosen = kinds.selection.only.some(({ path }) => path?.some(isSpecificElement));
   const none: [Span[], Span[]] = [[], []];
   for (
@@ -58,7 +58,7 @@ export function* readAndCompare(
           actual,
           yield* findExcusedElements(expected, actual),
         );
-        // A mismatch is reported by the likeliest pairing, so its first difference must be too.
+        // For a mismatch, find the first difference with the same pairing that the report uses.
         if (findFirstDifference(inOrder))
           inOrder = yield* compareByIndex(expected, actual, paired.excused);
         difference = findFirstDifference(inOrder);
@@ -75,7 +75,10 @@ export function* readAndCompare(
   }
 }
 
-/** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */
+/**
+ * Whether the runs skipped before the first difference are at the same rows and indexes in both
+ * dumps, and don't contain that difference.
+ */
 function areSkippedRunsAligned(
   { expected, actual, first }: LayoutDifferences,
   named: FirstDifference | null,
@@ -88,9 +91,9 @@ function areSkippedRunsAligned(
   });
 }
 
-/** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
+/** Whether the layout fits both dumps. If not, bytes may have been inserted or lost. */
 function layoutFitsBoth(expected: ParsedDump, actual: ParsedDump): boolean {
-  // Two unreadable parts of the same size hide no inserted or lost bytes.
+  // If both dumps have the same size and fail at the same row, assume that nothing shifted.
   const areCut = expected.parseError !== null && actual.parseError !== null;
   if (areCut)
     return expected.dump.length === actual.dump.length && expected.unread === actual.unread;

@@ -6,11 +6,11 @@ import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_du
 import { keyStep } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
-/** The differences of two dumps in the order in which a reader needs them. */
+/** The differences of two dumps, in report order. */
 export interface ReportedFields {
   readonly differences: readonly Difference[];
   readonly total: number;
-  /** Whether the list starts with the cause of the first wrong field, rather than with that field. */
+  /** Whether the list starts with the first wrong field's cause, rather than with that field. */
   readonly isReordered: boolean;
 }
 
@@ -27,11 +27,12 @@ export function reportedFields(layoutDifferences: LayoutDifferences, max: number
     stored.filter(follows),
     stored.filter((difference) => !follows(difference)),
   ];
-  // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
+  // If too much differs to align, and a missing or added element comes first, lead with it: nothing
+  // else would explain the shift.
   const isShifted = total > stored.length && stored[0]?.what !== "different";
   const isReordered =
     causes.length > 0 && moved.length === 0 && (causes[0] !== stored[0] || isShifted);
-  // The first wrong field stays in the list.
+  // Reserve a slot for the first wrong field.
   const maxCauses = isReordered && results.length > 0 ? max - 1 : max;
   const listed = [...causes.slice(0, maxCauses), ...results].slice(0, max);
   const differences = listed.map((difference) =>
@@ -77,13 +78,13 @@ function differenceOf(
   };
 }
 
-/** The first of some fields; null if there are none. */
+/** Describes the first field in a range; null if the range is empty. */
 function sideOf(fields: ParsedDump, [node, until]: FieldRange): DifferenceSide | null {
   if (node === until) return null;
   const { type, leaf } = fields.kind(node);
   const shown = fields.formatValues([node, fields.next(node)]);
   const kind = leaf !== null && "kind" in type ? type.kind : null;
-  // Bytes and texts must not be taken for numbers.
+  // Quote strings and prefix bytes with 0x, so that neither is mistaken for a number.
   const isBytes = (kind === "bytes" || kind === "contents") && shown !== "";
   const text = kind === "text" ? `"${shown}"` : isBytes ? `0x${shown}` : shown || "empty";
   return { node, start: fields.start(node) / 8, end: fields.start(fields.next(node)) / 8, text };

@@ -1,11 +1,11 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { LayoutDifferences } from "./layout_differences.ts";
 
-/** A field that has another size than the layout says. All fields after it are right, at other offsets. */
+/** A field whose size differs from the layout's. All later fields are correct, but shifted. */
 export interface ResizedField {
   readonly path: string;
   readonly sizes: readonly [expected: number, actual: number];
-  /** The next field, its offset in the expected dump, and whether others follow it. */
+  /** The next compared field, its offset in the expected dump, and whether it is the last. */
   readonly next: { readonly path: string; readonly offset: number; readonly isLast: boolean };
   /** The differences without the fields that only moved. */
   readonly differences: LayoutDifferences;
@@ -14,7 +14,10 @@ export interface ResizedField {
 /** A shorter common suffix, or one of only zeros, may match by chance. */
 const MIN_SUFFIX_BYTES = 4;
 
-/** Explains a dump that the layout doesn't fit by the size of its first wrong field; null unless all later bytes match. */
+/**
+ * Explains a dump that the layout doesn't fit by the size of its first wrong field; null unless all
+ * later bytes match.
+ */
 export function findResizedField({
   expected,
   actual,

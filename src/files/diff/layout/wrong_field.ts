@@ -35,12 +35,11 @@ export interface WrongField {
   readonly runbookRow: string | null;
 }
 
-/** How many bytes without a name are shown. */
 const SHOWN_BYTES = 16;
 
 type FieldDivergence = { readonly first: Divergence; readonly wrong: WrongField | null };
 
-/** Describes the first difference of two dumps. The field is null where none has a name. */
+/** Describes the first difference of two dumps. `wrong` is null if it isn't in a named field. */
 export function describeWrongField(
   {
     expected: expectedFields,
@@ -101,7 +100,7 @@ export function describeWrongField(
   if (run !== undefined) return describeWrongBlock(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
   const [expectedValue, actualValue] = [expectedSide.value(), actualSide.value()];
-  // Only bytes that are no part of the value differ, such as those after a terminator.
+  // Show hex if only bytes outside the value differ, such as those after a terminator.
   const isHidden = expectedValue !== null && expectedValue === actualValue;
   // Show an unexpected field in hex if it can't be decoded.
   const shown = expectedSide.leaf === null ? (actualValue ?? hex(actual)) : actualValue;
@@ -115,7 +114,7 @@ export function describeWrongField(
   };
 }
 
-/** The part of a block of bytes that differs first. */
+/** Describes the first differing run in a large byte field. */
 function describeWrongBlock(
   place: Omit<Divergence, "leaf" | "expected" | "actual"> & { readonly leaf: Leaf },
   run: DifferingRun,
@@ -138,7 +137,7 @@ function describeWrongBlock(
   return { first, wrong: { ...about, type: "hex", ...values } };
 }
 
-/** A field in one of the dumps. */
+/** Collects what is known about row `at` of one dump; `at` is null if the dump lacks the field. */
 function sideOf(fields: ParsedDump, at: number | null) {
   if (at === null) {
     const nothing = { leaf: null, value: () => null, bytes: new Uint8Array(0), isUnread: false };
@@ -149,7 +148,7 @@ function sideOf(fields: ParsedDump, at: number | null) {
   const bytes = isUnread ? fields.dump.subarray(start, start + SHOWN_BYTES) : fields.bytes(at);
   return {
     ...{ fields, at, start, leaf: fields.leaf(at), bytes, isUnread },
-    /** Calculated when it is needed: a block of bytes may be long. */
+    /** Lazy, because formatting a large byte field is slow. */
     value: () => (isUnread ? null : fields.shown(at)),
   };
 }

@@ -13,7 +13,10 @@ interface WrongInstance {
   readonly wrong: WrongField;
 }
 
-/** Names a difference in bytes that only a Kaitai instance describes; null if no instance covers them. */
+/**
+ * Names a difference in bytes that only a Kaitai instance describes; null if no instance covers
+ * them.
+ */
 export function* findWrongInstance(
   layout: LayoutFile,
   [expected, actual]: TwoFiles,
@@ -54,7 +57,7 @@ export function* findWrongInstance(
   };
 }
 
-/** The first field that satisfies `isWanted` in a Kaitai instance with a `pos`; null if there is none. */
+/** The first field that satisfies `isWanted` in a Kaitai instance with a `pos`, or null. */
 export function* findInstanceField(
   layout: LayoutFile,
   dump: Uint8Array,

@@ -2,7 +2,7 @@ import { lineAt } from "../../../dumps/compare/raw_fields.ts";
 import type { TwoFiles } from "../files_findings.ts";
 import type { DigestPair } from "./observation.ts";
 
-/** MD5, SHA-1, and the sizes of SHA-2. */
+/** The digest sizes of MD5, SHA-1 and SHA-2, in bytes. */
 export const DIGEST_BYTES = [16, 20, 28, 32, 48, 64];
 /** A digest alone, or as sha256sum, openssl and container tools print it. */
 const DIGEST_LINE = /^(?:[\w-]* ?\(.*\) ?= |(?:sha|md)\d+:|0x)?((?:[\da-f]{2})+)(?: [ *].+)?$/i;
@@ -21,7 +21,7 @@ export function findDigestLines(files: TwoFiles, offsets: readonly number[]): Di
   return findDigests([digestIn(0), digestIn(1)]);
 }
 
-/** Two digests look random, and so does their difference. Other data of the same size rarely does. */
+/** Detects two digests: both have a digest's size and look random, and so does their XOR. */
 export function findDigests([expected, actual]: TwoFiles): DigestPair | null {
   const { length } = expected;
   if (actual.length !== length || !DIGEST_BYTES.includes(length)) return null;

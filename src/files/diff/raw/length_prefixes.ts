@@ -4,11 +4,11 @@ import type { TwoFiles } from "../files_findings.ts";
 import { GapCounter } from "./gaps.ts";
 import type { LengthPrefixes, Prefix } from "./observation.ts";
 
-/** Beyond the end of the bytes, the length is NaN. */
+/** Reads a length prefix. The length is NaN if the prefix runs past the end. */
 type Reader = (bytes: Uint8Array, offset: number) => Prefix;
 
 const MAX_PREFIX_BYTES = 8;
-/** Smaller numbers are everywhere, so they fit by chance. */
+/** At least one length must reach this, because smaller numbers fit by chance. */
 const MIN_LENGTH = 3;
 
 function fixedWidth(size: number, isLittleEndian: boolean): Reader {
@@ -31,7 +31,7 @@ function readVarint(bytes: Uint8Array, offset: number): Prefix {
   return { offset, size: MAX_PREFIX_BYTES, length: Number.NaN };
 }
 
-/** The widest come first, because the zeros of a wide length also read as narrow lengths of empty parts. */
+/** Widest first, because a wide length's zero bytes would also parse as narrow lengths of 0. */
 const READERS: readonly (readonly [type: string, read: Reader])[] = [
   ...[8, 4, 2].flatMap((size) => [
     [`u${8 * size}le`, fixedWidth(size, true)] as const,
@@ -41,7 +41,10 @@ const READERS: readonly (readonly [type: string, read: Reader])[] = [
   ["varint", readVarint],
 ];
 
-/** Checks whether the longer file is the shorter one with length prefixes of one type. Both are equal before byte `from`. */
+/**
+ * Checks whether the longer file is the shorter one with length prefixes of one type. Both are
+ * equal before byte `from`.
+ */
 export function* findLengthPrefixes(
   files: TwoFiles,
   from: number,
@@ -56,8 +59,9 @@ export function* findLengthPrefixes(
 }
 
 /**
- * Any small number could pass for a length. So the bytes that it counts must end at the next prefix or the end of the file, or be a
- * whole text.
+ * Matches the files, assuming that the longer one has extra prefixes that `read` parses. Any small
+ * number could pass for a length, so the bytes that it counts must be a whole string, or end at the
+ * next prefix or the end of the file.
  */
 function* matchPrefixes(
   [expected, actual]: TwoFiles,
@@ -82,7 +86,8 @@ function* matchPrefixes(
       Math.min(max, long.length - at, short.length - shortAt),
     );
   const nextPrefix = (): Prefix | null => {
-    // A prefix may begin with the same bytes as its part, and so before the first wrong byte.
+    // Search backwards from the first wrong byte, because a prefix may start with the same bytes as
+    // its data.
     for (let at = wrong; at >= Math.max(partEnd, wrong - MAX_PREFIX_BYTES); at--) {
       const prefix = read(long, at);
       const { size, length } = prefix;

@@ -11,11 +11,17 @@ export interface MovedBytes {
 const MIN_SEGMENT_BYTES = 4;
 /** The maximum number of source offsets tried for a segment. */
 const MAX_TRIED = 64;
-/** Matched segments must cover this percentage of the bytes. Otherwise the cause is more likely byte order. */
+/**
+ * Matched segments must cover this percentage of the bytes. Otherwise the cause is more likely byte
+ * order.
+ */
 const MIN_MATCHED_PERCENT = 75;
 const HASH_BUCKETS = 1 << 16;
 
-/** Checks whether two files of equal size have the same segments in another order, between their common prefix and suffix. */
+/**
+ * Checks whether two files of equal size have the same segments in a different order, between their
+ * common prefix and suffix.
+ */
 export function findMovedBytes(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -32,7 +38,6 @@ export function findMovedBytes(
   return isMoved && isExplained ? { of: "bytes", from: prefix, until: end - 1 } : null;
 }
 
-/** Whether every byte value is equally frequent in both. */
 function haveSameHistogram(expected: Uint8Array, actual: Uint8Array): boolean {
   const counts = new Int32Array(256);
   for (let i = 0; i < expected.length; i++) {
@@ -42,7 +47,10 @@ function haveSameHistogram(expected: Uint8Array, actual: Uint8Array): boolean {
   return counts.every((count) => count === 0);
 }
 
-/** Matches segments of `actual` in `expected`. Returns how many bytes they cover, and whether any are out of order. */
+/**
+ * Matches segments of `actual` in `expected`. Returns how many bytes they cover, and whether any
+ * are out of order.
+ */
 function matchSegments(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -53,7 +61,10 @@ function matchSegments(
       hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x9e3779b1);
     return hash >>> 16;
   };
-  /** Hash chains: the last offset of each hash, and for each offset the previous one with the same hash. */
+  /**
+   * Hash chains: the last offset of each hash, and for each offset the previous one with the same
+   * hash.
+   */
   const last = new Int32Array(HASH_BUCKETS).fill(-1);
   const before = new Int32Array(expected.length);
   for (let at = 0; at + MIN_SEGMENT_BYTES <= expected.length; at++) {

@@ -1,8 +1,9 @@
 import type { Change } from "../../../trees/edit_script.ts";
 
 /**
- * A pattern that explains every differing byte of two files without a format. There are only three on purpose: value boundaries are
- * unknown, so further patterns would match by chance as often as correctly.
+ * A pattern that explains every differing byte of two files without a format. There are only three
+ * on purpose: value boundaries are unknown, so further patterns would match by chance as often as
+ * correctly.
  */
 export type RawObservation = ByteOrder | LengthPrefixes | ZeroGaps;
 
@@ -16,11 +17,11 @@ export interface ZeroGaps {
   readonly kind: "zeros";
   readonly added: number;
   readonly lost: number;
-  /** null if there are too many to keep. */
+  /** The gaps as byte changes; null if there are too many to keep. */
   readonly changes: readonly Change[] | null;
 }
 
-/** One file has lengths before some of its parts, and the other has only the parts. */
+/** One file has length prefixes that the other lacks. */
 export interface LengthPrefixes {
   readonly kind: "length-prefix";
   readonly isAdded: boolean;
@@ -28,7 +29,7 @@ export interface LengthPrefixes {
   readonly type: string;
   readonly count: number;
   readonly first: Prefix;
-  /** null if there are too many to keep. */
+  /** The prefixes as byte changes; null if there are too many to keep. */
   readonly changes: readonly Change[] | null;
 }
 
@@ -39,7 +40,7 @@ export interface Prefix {
   readonly length: number;
 }
 
-/** The differing data looks like two digests, so the offset of the first difference means nothing. */
+/** The data looks like two digests, so the first difference's offset means nothing. */
 export interface DigestPair {
   readonly kind: "digests";
   readonly bits: number;

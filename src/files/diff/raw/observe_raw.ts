@@ -6,10 +6,9 @@ import { findLengthPrefixes } from "./length_prefixes.ts";
 import type { ByteOrder, RawObservation, ZeroGaps } from "./observation.ts";
 
 const WIDTHS = [2, 4, 8, 16, 32];
-/** How many bytes a loop reads before checking whether to yield. */
 const CHUNK_BYTES = 4096;
 
-/** The files must differ. */
+/** Looks for a pattern that explains all differing bytes. The files must differ. */
 export function* observeRaw(files: TwoFiles, counter: YieldCounter): Work<RawObservation | null> {
   if (files.some(({ length }) => length === 0)) return null;
   const ends = equalEnds(...files);
@@ -37,7 +36,10 @@ function* findByteOrder(
   return null;
 }
 
-/** Whether the files split into equal bytes and reversed groups. A group may begin anywhere, because many formats don't align. */
+/**
+ * Whether the files split into equal bytes and reversed groups. A group may begin anywhere, because
+ * many formats don't align.
+ */
 function* fitsReversedGroups(
   [expected, actual]: TwoFiles,
   { prefix, suffix }: Ends,
@@ -53,7 +55,8 @@ function* fitsReversedGroups(
   };
   const end = expected.length - suffix;
   let nextWrong = prefix;
-  // Bit n is set if the bytes before `at + n` can be split like that.
+  // A sliding bit set: bit n is set if the bytes before `at + n` split into equal bytes and
+  // reversed groups.
   let splits = 1;
   for (let at = Math.max(0, prefix - Math.max(...widths)); at < end && splits !== 0; at++) {
     if (at % CHUNK_BYTES === 0 && counter.shouldYieldAfter(CHUNK_BYTES >>> 2)) yield;

@@ -1,4 +1,4 @@
-/** All bytes that differ are among the `size` bytes at `offset`, or a multiple of `distance` later. */
+/** All differences lie in the `size` bytes at `offset`, or a multiple of `distance` later. */
 export interface RecurringBytes {
   readonly offset: number;
   readonly size: number;
@@ -10,12 +10,15 @@ export interface RecurringBytes {
 
 /** The size of the widest number type. */
 const MAX_FIELD_BYTES = 8;
-/** A distance that occurs less often may be chance. */
+/** The distance must occur this often, to rule out chance. */
 const MIN_REPEATS = 3;
 /** How many differences are looked at to choose the distance. */
 const SAMPLE_SIZE = 200;
 
-/** Checks whether two files of equal size differ only at a fixed stride, as when one field of fixed-size records is wrong. */
+/**
+ * Checks whether two files of equal size differ only at a fixed stride, as when one field of
+ * fixed-size records is wrong.
+ */
 export function findRecurringBytes(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -44,7 +47,8 @@ export function findRecurringBytes(
   const [[distance, repeats] = [0, 0]] = [...counts].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
   if (repeats < MIN_REPEATS) return null;
   const widest = Math.min(MAX_FIELD_BYTES, distance >>> 1);
-  // The field may begin before the first byte that differs, so places count from the earliest such beginning.
+  // The field may start before the first differing byte, so measure from its earliest possible
+  // start.
   const origin = prefix - widest + 1;
   let [low, high, places, last] = [distance, 0, 0, -1];
   for (let at = prefix; at < end; at = next(at + 1)) {

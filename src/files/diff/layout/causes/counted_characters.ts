@@ -18,8 +18,8 @@ import { countTypes } from "./counted_types.ts";
 import type { FilesCause } from "./files_cause.ts";
 
 /**
- * Explains a dump of the expected size whose text lengths count characters instead of bytes. Returns null unless that explains
- * every byte.
+ * Explains a dump of the expected size whose string lengths count characters instead of bytes.
+ * Returns null unless that explains every byte.
  */
 export function* findCharacterCountCause(
   fields: ParsedDump,
@@ -33,7 +33,10 @@ export function* findCharacterCountCause(
   return null;
 }
 
-/** Whether a text differs that has fewer characters than bytes. A length that counts characters cuts such a text short. */
+/**
+ * Whether a differing string has fewer characters than bytes, so that a length in characters would
+ * cut it short.
+ */
 export function mayBeMiscounted({ expected, stored, total, kinds }: LayoutDifferences): boolean {
   const isLonger = (at: number) => {
     const { type } = expected.kind(at);
@@ -46,14 +49,14 @@ export function mayBeMiscounted({ expected, stored, total, kinds }: LayoutDiffer
   for (const difference of stored) {
     for (let [at, until] = difference.expected; at < until; at++) if (isLonger(at)) return true;
   }
-  // Beyond the stored differences, only the field kinds are known. A switch may resolve to a text.
+  // Past the stored differences, only field kinds are known. A switch may resolve to a string.
   const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
   if (total === stored.length || ![...kinds.keys()].some(mayBeText)) return false;
   for (let at = 0; at < expected.size; at++) if (isLonger(at)) return true;
   return false;
 }
 
-/** Whether a text has one byte per character, checked without decoding it. */
+/** Whether a string has one byte per character, checked without decoding it. */
 function isAscii(fields: ParsedDump, at: number, encoding: string): boolean {
   if (encoding !== "UTF-8" && encoding !== "ASCII") return false;
   for (let i = fields.start(at) >>> 3, end = fields.start(at + 1) >>> 3; i < end; i++) {
@@ -62,14 +65,14 @@ function isAscii(fields: ParsedDump, at: number, encoding: string): boolean {
   return true;
 }
 
-/** Whether a field gives the size of a text. */
+/** Whether any string takes its size from a field. */
 function hasLengths(fields: ParsedDump): boolean {
   return countTypes(fields).some(
     ({ type }) => type.kind === "text" && type.extent.size?.kind === "name",
   );
 }
 
-/** The length fields that count `unit`; null if any other byte differs. */
+/** Finds the length fields that count `unit` instead of bytes; null if any other byte differs. */
 function* findMiscountedLengths(
   fields: ParsedDump,
   actual: Uint8Array,
@@ -78,7 +81,10 @@ function* findMiscountedLengths(
   const counter = new YieldCounter();
   const { dump } = fields;
   const changed = new Set<string>();
-  /** The integers of the current structures that differ, or that may be lengths. */
+  /**
+   * The latest row of each integer field, by name. `wrong` holds the differing rows not yet
+   * explained.
+   */
   const integers = new Map<string, number>();
   const wrong = new Set<number>();
   for (let at = 0; at < fields.size; at++) {
@@ -118,7 +124,7 @@ function hasActualValue(
   return fields.leaf(at).read(bytes, 0)?.value() === count;
 }
 
-/** A dump that can only be read if its text lengths are taken as counts of characters. */
+/** A dump that can only be read if its string lengths are taken as counts of characters. */
 export interface MiscountedLengths {
   readonly unit: CountedUnit;
   /** How many lengths are wrong, by field: `units[].len_name`. */
@@ -128,8 +134,8 @@ export interface MiscountedLengths {
 }
 
 /**
- * Reads a dump as if its text lengths counted characters. Returns null if it still can't be read to its end, or if it has texts
- * that the expected dump lacks.
+ * Reads a dump as if its string lengths counted characters. Returns null if it still can't be read
+ * to its end, or if it has strings that the expected dump lacks.
  */
 export function* readByCharacters(
   expected: ParsedDump,
@@ -167,7 +173,7 @@ export function* readByCharacters(
   return null;
 }
 
-/** Whether a dump has all `texts`. Each is a length field and its text: `units[].len_name Ada`. */
+/** Whether a dump has all `texts`, each a length field and its string: `units[].len_name Ada`. */
 function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Work<boolean> {
   const counter = new YieldCounter();
   const missing = new Set(texts);
@@ -183,7 +189,6 @@ function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Wor
   return missing.size === 0;
 }
 
-/** A length field, remembered until its text comes. */
 interface PendingLength {
   readonly field: LayoutField;
   readonly holder: ParsedStruct;
@@ -192,11 +197,11 @@ interface PendingLength {
   readonly isLittleEndian: boolean;
 }
 
-/** Finds the length field of each text. Must be given every field, in the order of the dump. */
+/** Finds the length field of each string. Must be given every field, in the order of the dump. */
 class TextLengths {
   private readonly lengths = new Map<string, PendingLength>();
 
-  /** The field that gives the size of a text, in the same structure; null if there is none. */
+  /** Records a field. For a string, returns its length field in the same structure, if any. */
   of({ type, field, holder, start, end }: ParsedField): PendingLength | null {
     if (field === null || holder === null) return null;
     if (type.kind === "integer") {
@@ -221,7 +226,7 @@ function writeLength(
   }
 }
 
-/** The path of a text's length field without indexes: `birds[].len_name`. */
+/** The path of a string's length field without indexes: `birds[].len_name`. */
 function lengthPath(text: ParsedField, { id }: LayoutField): string {
   const path = text.path().replaceAll(/\[\d+\]/g, "[]");
   return path.replace(/[^.]*$/, id);

@@ -8,7 +8,7 @@ export interface CountedType {
   readonly type: PlainType;
   readonly within: LayoutType;
   count: number;
-  /** Its paths without indexes: `units[].hp`. */
+  /** The field's paths, without indexes: `units[].hp`. */
   readonly kinds: string[];
 }
 
@@ -28,7 +28,6 @@ export function countTypes(fields: ParsedDump): CountedType[] {
   return [...types.values()];
 }
 
-/** The paths of some fields without indexes, each once. */
 export function pathsOf(types: readonly CountedType[]): string[] {
   return [...new Set(types.flatMap(({ kinds }) => kinds))];
 }

@@ -1,3 +1,12 @@
+/**
+ * Looks for a single encoding mistake that turns the expected dump into the actual one.
+ *
+ * The difference in size suggests guesses: a number's width, a NUL after strings, or C struct
+ * padding. One walk over the expected dump applies all guesses field by field, and drops each as
+ * soon as its bytes differ from the actual dump. A guess that survives to the end is the cause.
+ * Byte order keeps the size, so it is checked separately.
+ */
+
 import { areEqual } from "../../../../base/bytes.ts";
 import { type Work, YieldCounter } from "../../../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../../../dumps/layout/field_source.ts";
@@ -13,7 +22,6 @@ import { guessWidths } from "./guess_numbers.ts";
 import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
-/** Finds one encoding mistake (width, NUL or padding) in a dump of the wrong size. Returns null unless it explains every byte. */
 export function* findEncodingMistake(
   fields: ParsedDump,
   actual: Uint8Array,
@@ -26,7 +34,7 @@ export function* findEncodingMistake(
   const guesses = [
     ...guessWidths(types, more),
     ...guessTextEnds(types, more),
-    // Padding would have shifted the elements that were skipped as equal.
+    // Skip padding if elements were skipped as equal, because padding would have shifted them.
     ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),
   ].map((guess) => new GuessChecker(guess, expected, actual));
   const keep = (fits: (guess: GuessChecker) => boolean): void => {
@@ -56,7 +64,10 @@ export function* findEncodingMistake(
   return guesses.map((guess) => guess.cause()).find((cause) => cause !== null) ?? null;
 }
 
-/** Whether a row comes before the one that has this field. Empty fields share their offset with the next one. */
+/**
+ * Whether a row comes before the one that has this field. Empty fields share their offset with the
+ * next one.
+ */
 function isBefore(fields: ParsedDump, row: number, { field, start }: ParsedField): boolean {
   const kind = fields.kind(row);
   if (kind.leaf === null) return true;
@@ -65,7 +76,10 @@ function isBefore(fields: ParsedDump, row: number, { field, start }: ParsedField
   );
 }
 
-/** The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that explains every mismatch. */
+/**
+ * The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that
+ * explains every mismatch.
+ */
 export function* findByteOrder(
   expectedFields: ParsedDump,
   actual: Uint8Array,
@@ -74,7 +88,8 @@ export function* findByteOrder(
   const counter = new YieldCounter();
   const reversed = new Set<FieldKind>();
   const actualFields = expectedFields.in(actual);
-  // The first pass finds the reversed field kinds. The second checks that every field of those kinds is reversed.
+  // The first pass finds the reversed field kinds. The second checks that every field of those
+  // kinds is reversed.
   for (const isFirst of [true, false]) {
     for (let at = 0; at < expectedFields.size; at++) {
       if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;

@@ -1,7 +1,10 @@
 import type { CountedUnit } from "../../../formats/kaitai/expressions/text_units.ts";
 import type { OrderName } from "./named_orders.ts";
 
-/** One mistake that explains every compared byte of the actual dump. `fields` are paths without indexes: `units[].hp`. */
+/**
+ * One mistake that explains every compared byte of the actual dump. `fields` are paths without
+ * indexes: `units[].hp`.
+ */
 export type FilesCause =
   | { readonly kind: "byte-order"; readonly fields: readonly string[] }
   | {
@@ -16,10 +19,10 @@ export type FilesCause =
       readonly fields: readonly string[];
       /** Whether the program adds a NUL; else it leaves one out. */
       readonly isAdded: boolean;
-      /** Whether the text's length field changes with it. */
+      /** Whether the string's length field changes with it. */
       readonly isCounted: boolean;
     }
-  /** Text lengths that count `unit` instead of bytes. */
+  /** String lengths that count `unit` instead of bytes. */
   | { readonly kind: "length"; readonly fields: readonly string[]; readonly unit: CountedUnit }
   /** Padding as in C structs. `fields` are types of the layout, not paths. */
   | { readonly kind: "padding"; readonly fields: readonly string[] }
@@ -28,7 +31,7 @@ export type FilesCause =
       readonly fields: readonly string[];
       /** The field that elements are sorted by; null if by their own value. */
       readonly key: string | null;
-      /** null if no known order fits. */
+      /** The sort order of each dump; null if no known order fits. */
       readonly expected: OrderName | null;
       readonly actual: OrderName | null;
     };

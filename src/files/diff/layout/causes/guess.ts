@@ -2,15 +2,18 @@ import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import type { FilesCause } from "./files_cause.ts";
 
 /**
- * A guess at one mistake in how the actual dump is written. The expected dump is rewritten with that mistake, field by field,
- * until a byte differs from the actual dump. A wrong guess mostly ends after a few fields.
+ * A guess at one mistake in how the actual dump is written, expressed as a rewrite of the expected
+ * fields.
  */
 export interface CauseGuess {
   /** The cause to report if every byte matches; null if too few fields support it. */
   readonly cause: () => FilesCause | null;
   /** The field's bytes with the mistake; null if the mistake doesn't change them. */
   readonly written?: (parsedField: ParsedField, bytes: Uint8Array) => Uint8Array | null;
-  /** Bytes of padding before the field, or at the end of the dump for null. `at` is the offset in the actual dump. */
+  /**
+   * The number of padding bytes before the field, or at the end of the dump if it is null. `at` is
+   * the offset in the actual dump.
+   */
   readonly padding?: (parsedField: ParsedField | null, at: number) => number;
 }
 
@@ -37,7 +40,10 @@ export class GuessChecker {
     return true;
   }
 
-  /** Whether the actual dump continues with the field, as guessed. `from` leaves out bytes that an earlier bit field covered. */
+  /**
+   * Whether the actual dump continues with the field, as guessed. `from` leaves out bytes that an
+   * earlier bit field covered.
+   */
   matchField(parsedField: ParsedField, from: number, mayDiffer: boolean): boolean {
     const { guess } = this;
     if (guess.padding !== undefined) this.at += guess.padding(parsedField, this.at);

@@ -7,14 +7,14 @@ export type NumericFieldType = Extract<PlainType, { kind: "integer" | "float" }>
 
 const WIDTHS = { integer: [1, 2, 4, 8], float: [4, 8] } as const;
 
-/** Numbers that may have another width: those of one field, or all of one type. */
+/** A group of numbers (one field, or all fields of one type) and another width to try for them. */
 interface WidthCandidate {
   readonly group: readonly CountedType[];
   readonly type: NumericFieldType;
   readonly width: number;
 }
 
-/** The widths that make a dump `more` bytes longer. */
+/** Finds the width changes that would make a dump exactly `more` bytes longer. */
 export function candidateWidths(types: readonly CountedType[], more: number): WidthCandidate[] {
   const numbers = types.filter(({ type }) => type.kind === "integer" || type.kind === "float");
   const groups = [
@@ -29,7 +29,6 @@ export function candidateWidths(types: readonly CountedType[], more: number): Wi
   });
 }
 
-/** Guesses that numbers have another width. `more` is how many bytes longer the actual dump is. */
 export function guessWidths(types: readonly CountedType[], more: number): CauseGuess[] {
   return candidateWidths(types, more).map(guessWidth);
 }
@@ -41,7 +40,7 @@ export function labelOf({ label, isLittleEndian }: NumericFieldType, width: numb
 
 function guessWidth({ group, type, width }: WidthCandidate): CauseGuess {
   const types = new Set<PlainType>(group.map((counted) => counted.type));
-  // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
+  // Require that some value fits the narrower type. Otherwise lost bytes are the likelier cause.
   let anyValueFits = type.kind === "float" || width > type.bytes;
   return {
     cause: () =>
@@ -62,7 +61,6 @@ function guessWidth({ group, type, width }: WidthCandidate): CauseGuess {
   };
 }
 
-/** Re-encodes a number with another width. */
 export function resizeNumber(bytes: Uint8Array, type: NumericFieldType, width: number): Uint8Array {
   return type.kind === "float" ? resizeFloat(bytes, type) : resizeInteger(bytes, type, width);
 }

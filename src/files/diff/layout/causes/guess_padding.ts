@@ -8,7 +8,7 @@ import type { LayoutNames } from "../../../formats/kaitai/layout/layout_names.ts
 import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import type { CauseGuess } from "./guess.ts";
 
-/** How many types are tried with padding in that type alone. */
+/** The most types to try padding individually. */
 const MAX_TYPES = 16;
 
 /** Guesses that structures are padded as C structs are: all of them, or only those of one type. */
@@ -34,7 +34,7 @@ class CStructs {
     const known = this.known.get(type);
     if (known !== undefined) return known;
     const members = new Map<LayoutField, number>();
-    // Ends the search in a type that contains itself: it has no fixed size.
+    // Cache before recursing, so that a type that contains itself terminates.
     this.known.set(type, members);
     for (const field of type.fields) {
       const alignment = this.alignmentOf(field, type);
@@ -73,7 +73,10 @@ class PaddedStructs implements CauseGuess {
   private readonly structs: CStructs;
   private readonly padded: ReadonlySet<LayoutType>;
   private readonly paddedTypes = new Set<LayoutType>();
-  /** The current outermost padded struct, its start in the actual dump, and the struct of the last field. */
+  /**
+   * The current outermost padded struct, its start in the actual dump, and the struct of the last
+   * field.
+   */
   private outer: ParsedStruct | null = null;
   private base = 0;
   private holder: ParsedStruct | null = null;

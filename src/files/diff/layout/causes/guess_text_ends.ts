@@ -5,8 +5,8 @@ import type { CauseGuess } from "./guess.ts";
 import { addToInteger } from "./guess_numbers.ts";
 
 /**
- * Guesses that texts have a NUL too many or too few: those of one field, or all. `more` is how many bytes longer the actual dump
- * is.
+ * Guesses that one string field, or every one, has an extra or missing NUL. `more` is how many
+ * bytes longer the actual dump is.
  */
 export function guessTextEnds(types: readonly CountedType[], more: number): CauseGuess[] {
   const texts = types.filter(({ type }) => type.kind === "text" && !hasFixedSize(type.extent));
@@ -27,7 +27,7 @@ function hasFixedSize({ size, isToEnd }: { size: unknown; isToEnd: boolean }): b
   return isToEnd || (size !== null && (size as { kind: string }).kind === "value");
 }
 
-/** A field that gives the length of a text in the same structure. */
+/** A field that gives the length of a string in the same structure. */
 interface LengthField {
   readonly field: LayoutField;
   readonly within: LayoutType;
@@ -47,7 +47,7 @@ function guessTerminator(
 ): CauseGuess {
   const texts = new Set(group.map(({ type }) => type));
   const counts = new Set(lengths.map(({ field }) => field));
-  // A text without a final NUL can't lose one.
+  // A missing NUL is only possible if every expected string ends in one.
   let haveAllEnds = true;
   return {
     cause: () =>

@@ -3,7 +3,7 @@ import type { LayoutLeaf } from "../../../formats/kaitai/layout/field_kinds.ts";
 import { IGNORE_LEFTOVER_KEY, mayHaveLeftover } from "../../../formats/kaitai/layout/field_type.ts";
 import { formatParsedField } from "../../../formats/kaitai/naming/format_value.ts";
 
-/** The hint for a field whose bytes differ only after its terminator; null for any other difference. */
+/** Builds the hint for a field that differs only after its terminator; otherwise null. */
 export function leftoverHint(
   leaf: LayoutLeaf,
   expected: Uint8Array,

@@ -15,7 +15,6 @@ export function toElementKey(value: LayoutValue): ElementKey | null {
   return value instanceof FloatValue ? value.value : null;
 }
 
-/** An order in which programs sort elements by key. */
 export interface NamedOrder {
   readonly name: OrderName;
   readonly compare: (a: ElementKey, b: ElementKey) => number;
@@ -84,13 +83,12 @@ const TEXT_ORDERS: readonly NamedOrder[] = [
   { name: "descending", compare: (a, b) => byUtf8(b, a) },
 ];
 
-/** Finds out how lists are sorted, key by key. */
+/** Narrows down the sort orders that a stream of keys follows. */
 export class SortOrderDetector {
-  /** The orders that all keys so far follow. */
   private left: readonly NamedOrder[] | null = null;
   private last: ElementKey | null = null;
 
-  /** Takes the next key. null begins another list. */
+  /** Adds the next key. Pass null to start a new list. */
   add(key: ElementKey | null): void {
     const { last } = this;
     this.last = key;
@@ -104,7 +102,6 @@ export class SortOrderDetector {
     }
   }
 
-  /** Whether no order holds any more. */
   get isUnsorted(): boolean {
     return this.left?.length === 0;
   }

@@ -19,14 +19,17 @@ export interface WidthCorrection {
   readonly actual: string;
   /** The offset of the first such number in the expected dump. */
   readonly offset: number;
-  /** The dump with the numbers as wide as the layout says. */
+  /** The actual dump, rewritten with the layout's widths. */
   readonly corrected: ParsedDump;
 }
 
 /** How many widths are tried. Each takes as long as reading the dump. */
 const MAX_TRIED = 8;
 
-/** Tries other number widths, and returns those that explain the actual dump's size and let it parse to its end. */
+/**
+ * Tries other number widths, and returns those that explain the actual dump's size and let it parse
+ * to its end.
+ */
 export function* findWidthCorrections(
   expectedFields: ParsedDump,
   actualFields: ParsedDump,
@@ -63,7 +66,10 @@ function isInSubstream(holder: ParsedStruct | null): boolean {
   return at?.holder != null;
 }
 
-/** Reads the dump with `types`, and rewrites those numbers in the layout's width. Null if it doesn't parse or a value doesn't fit. */
+/**
+ * Reads the dump with `types`, and rewrites those numbers in the layout's width. Null if it doesn't
+ * parse or a value doesn't fit.
+ */
 function* rewriteWidths(
   { kinds, written: dump }: ParsedDump,
   types: ReadonlyMap<PlainType, NumericFieldType>,
