@@ -20,7 +20,8 @@ export function isCausedBy(
     return matchesPattern(writePattern(layout, values, quirks, true), actual);
   }
   const [parsed] = parsedFiles;
-  // A switch may have the same path in several types, and only one of them is meant.
+  // Try each structure type too, because switch cases may share a path and the cause may apply to
+  // only one.
   const holders = new Set(parsed.leaves.map(({ holder }) => holder));
   return [null, ...holders].some((holder) =>
     matchesPattern(applyCause(parsed, expected, cause, holder), actual),
@@ -94,7 +95,7 @@ export function kindPath({ path }: Leaf): string {
   return (path ?? "").replaceAll(/\[\d+\]/g, "[]");
 }
 
-/** The string field whose length is stored in `length`; null if there is none. */
+/** The string field whose length is stored in `length`, or null. */
 function textCountedBy(length: Leaf, leaves: readonly Leaf[]): Leaf | null {
   const [, holder = "", id = ""] = /^(.*?)([^.]*)$/s.exec(length.path ?? "") ?? [];
   const text = leaves.find(({ path, kind }) => {
@@ -106,7 +107,7 @@ function textCountedBy(length: Leaf, leaves: readonly Leaf[]): Leaf | null {
 
 /** Whether a file matches a byte pattern, in which null matches any number of bytes. */
 export function matchesPattern(bytes: readonly (number | null)[], file: Uint8Array): boolean {
-  // A regular expression would take hours for some files with many ignored fields.
+  // Avoid a regex, which could backtrack for hours if there are many ignored fields.
   const [first = "", ...parts] = bytes
     .map((byte) => (byte === null ? ANY : String.fromCharCode(byte)))
     .join("")

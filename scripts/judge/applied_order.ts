@@ -7,14 +7,18 @@ type Key = bigint | string;
 type Lists = ReadonlyMap<string, Key[]>;
 type OrderCause = Extract<FilesCause, { kind: "element-order" }>;
 
-/** Whether only the order of some lists differs, and whether both files have them in the orders that the cause names. */
+/**
+ * Whether only the order of some lists differs, and whether both files have them in the orders that
+ * the cause names.
+ */
 export function isOrderCauseTrue(
   { fields: [list = ""], key, expected, actual }: OrderCause,
   parsedFiles: readonly [ParseResult, ParseResult],
 ): boolean {
   const [inExpected, inActual] = parsedFiles.map(({ leaves }) => withoutIndexes(leaves, list));
   const lists = parsedFiles.map(({ leaves }) => keysIn(leaves, list, key)) as [Lists, Lists];
-  // Several lists may share the name. Skip lists inside moved elements, which only differ because their parent moved.
+  // Several lists may share the name. Skip lists inside moved elements, which only differ because
+  // their parent moved.
   const differing = [...lists[0]].filter(
     ([path, keys]) => String(keys) !== String(lists[1].get(path)),
   );
@@ -26,7 +30,10 @@ export function isOrderCauseTrue(
   return inExpected === inActual && areSorted(0, expected) && areSorted(1, actual);
 }
 
-/** All compared fields as a sorted string without the list's indexes, so that element order doesn't matter. */
+/**
+ * All compared fields as a sorted string without the list's indexes, so that element order doesn't
+ * matter.
+ */
 function withoutIndexes(leaves: readonly Leaf[], list: string): string {
   const index = new RegExp(`(^|\\.)${list}\\[\\d+\\]`, "g");
   const compared = leaves.filter(({ ignored }) => ignored === null);

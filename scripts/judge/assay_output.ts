@@ -7,7 +7,6 @@ import type { Report } from "../../src/report/schema.ts";
 
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
-/** Assay's findings and report for two files. */
 export interface AssayOutput {
   readonly findings: FilesFindings;
   readonly report: Report;
@@ -32,7 +31,6 @@ export interface FalseStatement {
   readonly right: string;
 }
 
-/** Collects the false statements of one report. */
 export class StatementChecker {
   readonly wrong: FalseStatement[] = [];
   private readonly line: string;

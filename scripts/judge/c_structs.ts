@@ -1,6 +1,6 @@
 import type { Field, Kind, Structure } from "./model.ts";
 
-/** The fields at the beginning of a structure that a C program could write as a struct: all of a fixed size. */
+/** A structure's leading fixed-size fields, which a C program could write as a struct. */
 export function membersOf({ fields }: Structure): readonly Field[] {
   const end = fields.findIndex((field) => alignmentOf(field) === null);
   return end < 0 ? fields : fields.slice(0, end);
@@ -10,7 +10,7 @@ export function alignmentOfStruct(structure: Structure): number {
   return Math.max(1, ...membersOf(structure).map((field) => alignmentOf(field) ?? 1));
 }
 
-/** null for a field without a fixed size. */
+/** A field's C alignment in bytes; null if it has no fixed size. */
 export function alignmentOf({ kind, onlyIf, repeat }: Field): number | null {
   return onlyIf !== null || (repeat !== null && repeat.by !== "number") ? null : alignment(kind);
 }

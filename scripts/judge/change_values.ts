@@ -16,7 +16,7 @@ import { NO_QUIRKS, type WriterQuirks, writeValues } from "./write_values.ts";
 
 type MutableValues = Record<string, Value>;
 
-/** A field in a structure of the state. */
+/** A field, and the values of the structure that contains it. */
 interface Slot {
   readonly field: Field;
   readonly values: MutableValues;
@@ -30,7 +30,10 @@ const STRING_QUIRKS: readonly WriterQuirks[] = [
 
 const ORDERS: readonly OrderName[] = ["descending", "text", "little-endian bytes", "length"];
 
-/** Generates the actual file: mostly the same state with a few changes, sometimes with an encoding bug or damaged bytes. */
+/**
+ * Generates the actual file: mostly the same state with a few changes, sometimes with an encoding
+ * bug or damaged bytes.
+ */
 export function makeActualFile(choices: Choices, layout: Layout, values: Values): Uint8Array {
   const changed = structuredClone(values) as MutableValues;
   let written = layout;
@@ -100,7 +103,6 @@ function changeField(choices: Choices, { field, values }: Slot): void {
       list.reverse();
       break;
     case 5: {
-      // Duplicate an element.
       const copied = list[place];
       if (!isFixed && copied !== undefined) list.splice(place, 0, structuredClone(copied));
       break;
@@ -188,7 +190,7 @@ function changeIntegerEncoding(choices: Choices, layout: Layout): Layout {
   return { ...layout, main: replaceFieldKind(layout.main, field, { ...kind, bytes, isLittle }) };
 }
 
-/** The layout with another type, such as `u4le`, for the numbers of the type `old` at some paths: `units[].hp`. */
+/** Changes the numbers at `paths` (`units[].hp`) from type `old` to `type` (`u4le`). */
 export function withType(
   layout: Layout,
   paths: readonly string[],

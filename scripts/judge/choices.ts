@@ -4,8 +4,9 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 const SAMPLES_PER_GROUP = 50;
 
 /**
- * All random decisions of a sample, as a list of small numbers. The same list makes the same sample, so a shorter list with lower
- * numbers makes a smaller one. 0 is always the simplest choice.
+ * All random decisions of a sample, as a list of small numbers. The same list gives the same
+ * sample, so shortening it or lowering its numbers shrinks the sample. 0 is always the simplest
+ * choice.
  */
 export class Choices {
   readonly made: number[] = [];
@@ -19,7 +20,7 @@ export class Choices {
     this.after = after;
   }
 
-  /** Samples of one group have the same choices up to {@link part}. */
+  /** Creates a sample's choices. A group of samples shares them until {@link part} is called. */
   static random(seed: number, sample: number): Choices {
     const [common, own] = [Math.floor(sample / SAMPLES_PER_GROUP), 2 ** 31 + sample].map((lo) => {
       const draws = new Draws({ hi: seed, lo });
@@ -33,7 +34,7 @@ export class Choices {
     return new Choices((bound) => Math.min(list[at++] ?? 0, bound - 1));
   }
 
-  /** From here on, the choices are the sample's own. */
+  /** Switches from the group's shared choices to the sample's own. */
   part(): void {
     this.next = this.after;
   }
@@ -62,7 +63,10 @@ export class Choices {
   }
 }
 
-/** Shrinks a list of choices to the smallest found that still fails. Calls `fails` at most `tries` times. */
+/**
+ * Shrinks a list of choices to the smallest found that still fails. Calls `fails` at most `tries`
+ * times.
+ */
 export async function shrink(
   choices: readonly number[],
   fails: (list: readonly number[]) => Promise<readonly number[] | null>,

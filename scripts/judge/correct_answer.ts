@@ -7,26 +7,35 @@ export interface CorrectAnswer {
   readonly actual: ParseResult;
   /** The first field that differs; null if only ignored fields do. */
   readonly first: WrongField | null;
-  /** The paths of ignored fields that differ: those in front of the first wrong field, and all. */
+  /** The paths of differing ignored fields: those before the first wrong field, and all of them. */
   readonly ignored: { readonly before: readonly string[]; readonly all: readonly string[] };
-  /** Whether the files have the same length, and the same bytes wherever the expected file has a compared field. */
+  /**
+   * Whether the files have the same length, and the same bytes wherever the expected file has a
+   * compared field.
+   */
   readonly isSameElsewhere: boolean;
 }
 
 export interface WrongField {
-  /** The field that comes first in the layout, if the files have different ones; null for bytes without a name. */
+  /**
+   * The field's path. If the files have different fields here, the earlier in the layout. Null for
+   * unnamed bytes.
+   */
   readonly path: string | null;
   /** The field in each file; null where the file doesn't have it. */
   readonly expected: Leaf | null;
   readonly actual: Leaf | null;
-  /** A missing field belongs in the range `from`..`offset` of the actual file. Otherwise both are the first byte that differs. */
+  /**
+   * A missing field belongs somewhere in `from`..`offset` of the actual file. Otherwise both are
+   * the first differing byte.
+   */
   readonly from: number;
   readonly offset: number;
-  /** Whether one of the files has bytes without a name there. */
+  /** Whether either file has unnamed bytes here. */
   readonly isUnnamed: boolean;
 }
 
-/** Parses both files with the layout, drops ignored fields, and compares the rest field by field. */
+/** Parses both files with the layout, and compares all fields that aren't ignored. */
 export function findCorrectAnswer(
   layout: Layout,
   [expected, actual]: readonly [Uint8Array, Uint8Array],
@@ -49,7 +58,7 @@ export function findCorrectAnswer(
     nextExpected === null && nextActual === null
       ? null
       : wrongField(parsedFiles, [expected, actual], [nextExpected, nextActual]);
-  // Elements of a list may be paired in another way than by index.
+  // Leave the first wrong field's list out of `before`: Assay may not pair it by index.
   const list = first?.path?.replace(/[.[].*/s, "") ?? null;
   const before = parsedFiles.map(({ leaves }, i) =>
     leaves.filter(
@@ -71,7 +80,7 @@ export function findCorrectAnswer(
   };
 }
 
-/** `next` are the first fields that differ. */
+/** Describes the first difference. `next` holds each file's first differing leaf. */
 function wrongField(
   parsedFiles: readonly [ParseResult, ParseResult],
   files: readonly [Uint8Array, Uint8Array],
@@ -88,7 +97,8 @@ function wrongField(
           counterpartAt(parsedFiles[0], path, next, nextExpected),
           counterpartAt(parsedFiles[1], path, next, nextActual),
         ];
-  // A whole structure may be unreadable.
+  // If the actual file fails to parse at a structure, compare from the expected structure's first
+  // field.
   const inside = parsedFiles[0].leaves.find(
     (leaf) => leaf.path !== path && isWithin(leaf.path ?? "", path ?? "?"),
   );
@@ -101,7 +111,8 @@ function wrongField(
     : inActual?.start;
   const isUnnamed = nextExpected?.path === null || nextActual?.path === null;
   const correctOffset = offset ?? files[1].length;
-  // Ignored fields may follow the place where a missing field would stand.
+  // A missing field may belong before some ignored fields, so find the first leaf after it in the
+  // layout.
   const following = parsedFiles[1].leaves.find((leaf) =>
     isBefore((isFirst ? nextExpected : nextActual) as Leaf, leaf),
   );
@@ -113,8 +124,9 @@ function wrongField(
 }
 
 /**
- * The file's field at the path; null if it isn't the counterpart of the other file's field. That happens if an ignored switch gives
- * the files different types, or only one file ignores the field. `own`, the next field to compare, always counts.
+ * The file's field at the path; null if it isn't the counterpart of the other file's field. That
+ * happens if an ignored switch gives the files different types, or only one file ignores the field.
+ * `own`, the next field to compare, always counts.
  */
 function counterpartAt(
   parsed: ParseResult,
@@ -138,7 +150,6 @@ export function leafAt({ leaves }: ParseResult, path: string): Leaf | null {
   return leaves.find((leaf) => leaf.path === path) ?? null;
 }
 
-/** Whether a path is `outer`, or belongs to it. */
 export function isWithin(path: string, outer: string): boolean {
   return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 }
@@ -160,7 +171,7 @@ export function haveSameBytes(expected: Leaf | null, actual: Leaf | null): boole
   return expected?.raw === actual?.raw && ignoredBytes(expected) === ignoredBytes(actual);
 }
 
-/** The paths of fields with other bytes, and if `areInBoth` is false, of fields that only one file has. */
+/** Lists the paths whose bytes differ, and unless `areInBoth`, those that only one file has. */
 function differingPaths(
   [expected = [], actual = []]: readonly Leaf[][],
   areInBoth: boolean,
@@ -196,7 +207,7 @@ function markIgnored({ leaves, failedPath }: ParseResult, names: readonly string
   return { leaves: marked, failedPath };
 }
 
-/** Whether `names` has the field, a structure or a list around it, with or without indexes. */
+/** Whether `names` has the field or an enclosing structure or list, with or without indexes. */
 function isNamed(path: string, names: readonly string[]): boolean {
   return [path, path.replaceAll(/\[\d+\]/g, "[]")].some((variant) =>
     names.some(

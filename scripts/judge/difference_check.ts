@@ -6,8 +6,9 @@ import type { Leaf, ParseResult } from "./read_values.ts";
 import { isShownAs } from "./shown_value.ts";
 
 /**
- * Checks the report's list of differing fields. The reported values must be in the files, missing and added fields must account for
- * the number of fields of each kind, and no differing field may be omitted.
+ * Checks the report's list of differing fields. The reported values must be in the files, missing
+ * and added fields must account for the number of fields of each kind, and no differing field may
+ * be omitted.
  */
 export function checkDifferences(
   { differences, verdict, files: about }: Report,
@@ -24,7 +25,7 @@ export function checkDifferences(
   const total = groups.reduce((sum, { count }) => sum + count, 0);
   checker.check("number of differing fields", total === fields, { fields, total });
   if (listed_fields < fields) return;
-  // A wrong constant after a wrong length shows that the fields were misread. The cause is checked separately.
+  // An extra wrong constant shows that the file was misread, so compare at the expected offsets.
   const isInPlace =
     /^(length|byte-order)$/.test(about?.cause?.kind ?? "") && files[0].length === files[1].length;
   if (isInPlace && wrongConstants(actual) > wrongConstants(expected)) {
@@ -83,7 +84,7 @@ function differingInPlace(
 ): (string | null)[] {
   const differs = ({ start, end }: Leaf) =>
     expected.subarray(start, end).some((byte, i) => byte !== actual[start + i]);
-  // Neither cause changes a bit field, but an ignored one may differ in the same byte.
+  // Skip bit fields: neither cause changes one, but an ignored one may differ in the same byte.
   return leaves
     .filter((leaf) => leaf.ignored === null && leaf.kind?.is !== "bits" && differs(leaf))
     .map(({ path }) => path);

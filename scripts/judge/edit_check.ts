@@ -10,7 +10,8 @@ export function isAtSite(
 ): boolean {
   const { expected_offset: start, expected_size: size } = root;
   const place = placeOf(parsed, site.path);
-  // There is no range to check: a switch without a case has no bytes, and neighbouring bit fields share theirs.
+  // There is no range to check: a switch without a case has no bytes, and neighbouring bit fields
+  // share theirs.
   if (place === null) return true;
   const { end } = place;
   switch (detail.what) {
@@ -43,7 +44,7 @@ function placeOf(
   path: string,
 ): { readonly start: number; readonly end: number } | null {
   const inside = leaves.filter((leaf) => isWithin(leaf.path ?? "", path));
-  // Bit fields may share a byte.
+  // Bit fields may share a byte, so they have no exact range.
   if (inside.some(({ kind }) => kind?.is === "bits")) return null;
   const [first, last] = [inside[0], inside.at(-1)];
   return first === undefined || last === undefined ? null : { start: first.start, end: last.end };

@@ -36,10 +36,9 @@ import {
 import { haveSameValue, isShownAs } from "./shown_value.ts";
 import { isDivergenceOffset, isLonger, isStatementTrue } from "./true_statement.ts";
 
-/** Two files, their layout, and the ignored paths. */
 export interface DumpPair {
   readonly layout: Layout;
-  /** The state that the expected file has. */
+  /** The values from which the expected file was written. */
   readonly values: Values;
   readonly files: TwoFiles;
   readonly ignored: readonly string[];
@@ -59,7 +58,8 @@ export async function checkFiles(pair: DumpPair): Promise<FalseStatement[]> {
   const { layout, files, ignored } = pair;
   const answer = findCorrectAnswer(layout, files, ignored);
   const { findings, report, line } = await runAssay(files, layoutFile(layout), ignored);
-  // Whether a list differs if only its ignored count does is a matter of taste.
+  // Accept a match if only ignored bytes differ, even in a list's count: either verdict is
+  // defensible.
   if (report.verdict === "match" && answer.isSameElsewhere) return [];
   const checker = new StatementChecker(line, describeAnswer(answer));
   const { first } = answer;
@@ -69,7 +69,7 @@ export async function checkFiles(pair: DumpPair): Promise<FalseStatement[]> {
   checkFindings(findings, answer, pair, checker);
   // An ignored path with an index may cover an element in one file but not in the other.
   const areNamed = !ignored.some((name) => /\[\d/.test(name));
-  // The layout misreads fields that a wider or narrower one has moved.
+  // Skip the list of differences if a resized field shifted the others, which are then misread.
   const { widths, resized } = findings.layout ?? {};
   const areInPlace = !widths && !resized;
   if (areNamed && areInPlace) checkDifferences(report, answer, files, checker);
@@ -108,7 +108,10 @@ export async function checkFiles(pair: DumpPair): Promise<FalseStatement[]> {
   return checker.wrong;
 }
 
-/** The first line may name a later difference, as long as the first wrong field, a size, is reported too. */
+/**
+ * Checks a first line that names a later difference. The first wrong field, such as a size, must be
+ * reported too.
+ */
 function checkLead(
   { files, first_divergence }: Report,
   lead: NonNullable<ReturnType<typeof leadingDifference>>,
@@ -143,7 +146,7 @@ function checkField(
   // If a structure doesn't parse, the report may name any of its fields.
   const isWhole = expected === null && actual?.kind === null && path !== null;
   if (isWhole && isWithin(field, path)) return;
-  // Where only one file has a structure, that can be named as a whole.
+  // If only one file has a structure, the report may name the whole structure.
   if (path !== null && (expected === null || actual === null) && isWithin(path, field)) return;
   if (expected?.holder !== actual?.holder) return;
   if (isUnnamed && field.startsWith("@")) return;
@@ -177,7 +180,7 @@ function checkFindings(
   checker: StatementChecker,
 ): void {
   const { cause = null, keyed, counted = null, widths = null } = layout ?? {};
-  // Names in --ignore may hide padding, and single elements that were moved.
+  // Don't check these causes with `--ignore`, which may hide padding or moved elements.
   const areHidden = pair.ignored.length > 0 && /^(padding|element-order)$/.test(cause?.kind ?? "");
   if (cause !== null && !areHidden) {
     checker.check(`cause: ${cause.kind}`, isCausedBy(cause, pair, [expected, actual]), cause);
@@ -237,7 +240,10 @@ function checkFindings(
   }
 }
 
-/** Whether a list gained one element and lost another, and so kept its length. The reported element must be in `has`. */
+/**
+ * Whether a list gained one element and lost another, and so kept its length. The reported element
+ * must be in `has`.
+ */
 function isExchanged(
   reported: KeyedDifference,
   all: readonly KeyedDifference[],
@@ -253,8 +259,8 @@ function isExchanged(
 }
 
 /**
- * Checks a difference in unnamed bytes. `ships[id=7].body.@0x0c` means the bytes after the last field of `body`, at their offset in
- * the first file that has them.
+ * Checks a difference in unnamed bytes. `ships[id=7].body.@0x0c` means the bytes after the last
+ * field of `body`, at their offset in the first file that has them.
  */
 function isTrueOfUnnamed(
   reported: KeyedDifference,
@@ -275,7 +281,10 @@ function isTrueOfUnnamed(
   );
 }
 
-/** Whether the outer element of a path such as `fleets[1].ships[id=7]` differs between the files, for example after an insertion. */
+/**
+ * Whether the outer element of a path such as `fleets[1].ships[id=7]` differs between the files,
+ * for example after an insertion.
+ */
 function outerElementDiffers(path: string, parsedFiles: readonly ParseResult[]): boolean {
   const [, list = "", index] = /^([^[]*)\[(\d+)\]./.exec(path) ?? [];
   if (index === undefined) return false;
@@ -300,7 +309,6 @@ function changesGiveActual(
   return matchesPattern([...written, ...expected.subarray(done)], actual);
 }
 
-/** Whether a file ends where the field begins. */
 function isAtEndOfFile(leaf: Leaf | null, file: Uint8Array): boolean {
   return leaf === null || leaf.start === file.length;
 }
@@ -325,8 +333,9 @@ function withoutIndexes(path: string | null): string {
 }
 
 /**
- * Checks the report's ignored fields: each must be ignored and differ, and none before the first wrong field may be omitted. A
- * structure or list covers all its fields. Indexes don't matter, because elements may be paired differently.
+ * Checks the report's ignored fields: each must be ignored and differ, and none before the first
+ * wrong field may be omitted. A structure or list covers all its fields. Indexes don't matter,
+ * because elements may be paired differently.
  */
 function areIgnored(
   listed: readonly string[],

@@ -14,7 +14,7 @@ export type Statement =
   | { readonly what: "short"; readonly path: string; readonly missing: number }
   | { readonly what: "long"; readonly extra: number };
 
-/** The first line with the byte that it names. */
+/** A report's parsed first line. */
 export interface FirstLine {
   readonly verdict: string;
   readonly byte: number | null;

@@ -12,7 +12,7 @@ export type FolderPair = readonly {
   readonly files: readonly [expected: string | null, actual: string | null];
 }[];
 
-/** Random steps in numeric order: 9 comes before 10. */
+/** Generates two folders of numbered steps, in numeric order: 9 before 10. */
 export function makeFolders(choices: Choices): FolderPair {
   choices.part();
   const digits = choices.pick([1, 4]);

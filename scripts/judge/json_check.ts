@@ -4,7 +4,6 @@ import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.
 import { readFirstLine, type Statement } from "./first_line.ts";
 import { compactJson, type Json, type JsonFile, type Member } from "./json_model.ts";
 
-/** Two JSON values and their serialised texts. */
 export interface JsonPair {
   /** Whether the files are JSON Lines: one element of the root list per line. */
   readonly areLines: boolean;
@@ -12,7 +11,7 @@ export interface JsonPair {
   readonly files: readonly [expected: JsonFile, actual: JsonFile];
 }
 
-/** A difference in the terms of the model. */
+/** A difference, converted from Assay's form to the judge's. */
 interface JsonDifference {
   readonly what: "value" | "spelling" | "fields" | "elements" | "entries";
   readonly path: string;
@@ -33,7 +32,8 @@ type ValuePair = readonly [expected: Json, actual: Json];
 export async function checkJson({ areLines, values, files }: JsonPair): Promise<FalseStatement[]> {
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await runAssay(texts);
-  // Changed values are reported first, then members that only the actual file has, then spellings, then the order of members.
+  // Changed values are reported first, then members that only the actual file has, then spellings,
+  // then the order of members.
   const [normalExpected, normalActual] = [
     normalizeSpelling(values[0]),
     normalizeSpelling(values[1]),
@@ -145,7 +145,10 @@ function withoutExtra(value: Json, other: Json | undefined): Json {
   return { ...value, members };
 }
 
-/** The path of the first difference, in the order of `one`, with parts that only `other` has last; null if there is none. */
+/**
+ * Finds the path of the first difference in `root`'s order, with parts that only `other` has last;
+ * null if there is none.
+ */
 function firstDifferingPath(root: Json, other: Json, path: string): string | null {
   if (root.is === "plain" || root.is !== other.is) {
     return compactJson(root) === compactJson(other) ? null : path;
@@ -159,7 +162,6 @@ function firstDifferingPath(root: Json, other: Json, path: string): string | nul
   return null;
 }
 
-/** Members and elements by their paths. */
 function partsOf(value: Json, path: string): Map<string, Json> {
   if (value.is === "plain") return new Map();
   if (value.is === "array") return new Map(value.items.map((item, i) => [`${path}[${i}]`, item]));
@@ -173,7 +175,7 @@ function memberPath(path: string, name: string): string {
 
 const STEP = /^(?:\.?(\w+)|\["([^"]*)"\]|\[(\d+)\]|\[(\w+|"[^"]*")=([^\]]*)\])/;
 
-/** The value at a path such as `units[id=7].hp`; null if there is none. */
+/** The value at a path such as `units[id=7].hp`, or null. */
 function valueAt(root: Json, path: string): Json | null {
   let value: Json | null = root;
   for (let rest = path; rest !== "" && value !== null; ) {
@@ -197,14 +199,20 @@ function memberOf(value: Json, name: string | undefined): Json | null {
   return members.find((member) => member.name === name)?.value ?? null;
 }
 
-/** Whether a value is written as `text`, whatever the white space. Long values may be cut. */
+/**
+ * Whether a value is written as `text`, ignoring whitespace. Long text always passes, as it may be
+ * truncated.
+ */
 function isSpelled(value: Json | null, text: string): boolean {
   if (value === null) return false;
   const [own, other] = [compactJson(value), text].map((spelling) => spelling.replaceAll(/\s/g, ""));
   return own === other || (other?.length ?? 0) > 40;
 }
 
-/** Whether the files have the reported values. The path refers to the actual file, or to the expected file for a missing element. */
+/**
+ * Whether the files have the reported values. The path refers to the actual file, or to the
+ * expected file for a missing element.
+ */
 function isDifferenceTrue(
   { what, path, expected, actual }: JsonDifference,
   [inExpected, inActual]: ValuePair,
@@ -250,12 +258,14 @@ function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: Va
   return isOrdered ? expectedText === undoneText : sorted(expectedText) === sorted(undoneText);
 }
 
-/** A state as text, without some of its values. */
+/** Serialises a value without the nested values in `lost`. */
 function serializeWithout(value: Json, lost: ReadonlySet<Json>): string {
   return serializeWith(value, new Map([...lost].map((lostValue) => [lostValue, null])));
 }
 
-/** A state as text, with other texts for some of its values; null leaves them out. */
+/**
+ * Serialises a value, substituting the text in `changes` for nested values. A null omits the value.
+ */
 function serializeWith(value: Json, changes: ReadonlyMap<Json, string | null>): string {
   const other = changes.get(value);
   if (other !== undefined) return (other ?? "").replaceAll(/\s/g, "");
@@ -273,7 +283,10 @@ function name(member: Member): string {
   return JSON.stringify(member.name).replaceAll(/\s/g, "");
 }
 
-/** The sorted characters of a text, which moving its parts doesn't change. Drops commas, which depend on the number of parts. */
+/**
+ * Sorts a string's characters, to compare JSON regardless of order. Drops commas, whose number
+ * depends on the parts.
+ */
 function sorted(text: string): string {
   return [...text.replaceAll(/[\s,]/g, "")].sort().join("");
 }

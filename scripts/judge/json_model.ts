@@ -54,7 +54,7 @@ export function plain(text: string): Json {
   return { is: "plain", text };
 }
 
-/** How a program writes JSON: on one line, with spaces, indented, or each element of the whole list on a line of its own. */
+/** How a program writes JSON: compact, with spaces, indented, or as JSON Lines. */
 export type JsonStyle = "compact" | "spaced" | "indented" | "lines";
 
 /** A JSON text, and the byte range of each value in it. */
@@ -95,7 +95,6 @@ export function writeJson(root: Json, style: JsonStyle): JsonFile {
   return { text, places };
 }
 
-/** The value as compact JSON, for comparisons. */
 export function compactJson(value: Json): string {
   return writeJson(value, "compact").text.trim();
 }

@@ -3,7 +3,6 @@ import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.
 import type { Choices } from "./choices.ts";
 import { readFirstLine } from "./first_line.ts";
 
-/** Two texts, their encodings, and the values of `--ignore`. */
 export interface TextPair {
   readonly texts: readonly [expected: string, actual: string];
   readonly encodings: readonly [Encoding, Encoding];
@@ -73,7 +72,7 @@ function changedText(choices: Choices, lines: readonly string[]): string {
         break;
       case 8: {
         const cut = choices.below(40);
-        // Don't cut directly after an ESC: with half a colour code, the file wouldn't count as text.
+        // Don't cut right after an ESC: a file with half a colour code doesn't count as text.
         damage = (text) => text.slice(0, text[cut - 1] === "\x1b" ? cut - 1 : cut);
         break;
       }
@@ -146,7 +145,8 @@ export async function checkText({
   if (encodings[0] !== encodings[1]) return checker.wrong;
   const read = readFirstLine(line);
   checker.check("form of the first line", read !== null);
-  // The byte is in the first line that differs. Lines that are ignored in part may be paired in other ways.
+  // The reported byte must be in the first differing line, unless ignored parts change how lines
+  // are paired.
   const offsetOf = (i: number) =>
     encodeText(
       lines[1]
@@ -190,7 +190,10 @@ function isDifferenceTrue(difference: Difference, lines: Lines): boolean {
     : expectedLine?.text !== actualLine?.text;
 }
 
-/** Whether the unreported lines are equal in both files, and in the same order unless a move is reported. */
+/**
+ * Whether the unreported lines are equal in both files, and in the same order unless a move is
+ * reported.
+ */
 function areRestSame(differences: readonly Difference[], lines: Lines): boolean {
   const isMoved = differences.some(({ what }) => what === "moved");
   const [expectedRest, actualRest] = lines.map((all, side) => {

@@ -1,7 +1,8 @@
 /**
- * `node scripts/judge/main.ts [count] [--seed N] [--only SUBJECT] [--sample N]` compares random files, and checks Assay's reports against
- * a slow, naive comparison. It prints its progress, then the smallest sample for each kind of false statement.
- * `--sample` starts at that sample; without a count, only that sample is checked.
+ * `node scripts/judge/main.ts [count] [--seed N] [--only SUBJECT] [--sample N]` compares random
+ * files, and checks Assay's reports against a slow, naive comparison. It prints its progress, then
+ * the smallest sample for each kind of false statement. `--sample` starts at that sample; without a
+ * count, only that sample is checked.
  */
 import { parseArgs } from "node:util";
 import { checkSamples, describeSmallestSample, SampleResults } from "./run_samples.ts";
@@ -23,9 +24,8 @@ if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.le
   process.exit(2);
 }
 
-/** The subjects take turns within this many samples, so that a bug in any of them shows early. */
+/** Subjects take turns in rounds of this many samples, so that a bug in any of them shows early. */
 const SAMPLES_PER_ROUND = 1000;
-/** The number of samples between two progress lines. */
 const PROGRESS_INTERVAL = 20_000;
 
 const runs = subjects.map((subject) => ({ subject, results: new SampleResults(), done: 0 }));

@@ -90,7 +90,6 @@ class LayoutGenerator {
     }
   }
 
-  /** Marks random fields as ignored. */
   private marked(fields: Field[]): Field[] {
     return fields.map((field) =>
       this.choices.rarely(8) ? { ...field, ignored: "it may" } : field,

@@ -4,7 +4,10 @@ import type { Extent, Field, IntegerKind, Kind, Structure, Value, Values } from 
 const LETTERS = ["a", "b", "c", " ", "O", "x"];
 const NON_ASCII_LETTERS = ["é", "日", "ü"];
 
-/** Random values for a structure, also for fields that aren't there: a change may make them appear. */
+/**
+ * Generates random values for all fields of a structure, even absent ones, which a change may make
+ * appear.
+ */
 export function makeValues(choices: Choices, { fields }: Structure): Values {
   const values: Record<string, Value> = {};
   for (const field of fields) {
@@ -81,7 +84,7 @@ function makeInteger(choices: Choices, { bytes, isSigned, below }: IntegerKind):
     case 5:
       return isSigned ? -1n - small : 2n ** (bits - 1n) + small;
     case 3:
-      // Bytes that all differ, so that their order shows.
+      // Distinct bytes, so that a wrong byte order is visible.
       return 0x0102030405060708n >> (64n - bits);
     default:
       return small;

@@ -1,4 +1,4 @@
-/** A layout as data. {@link layoutText} writes it in the language of Kaitai Struct. */
+/** A structure of a generated layout. {@link layoutText} converts the layout to Kaitai Struct. */
 export interface Structure {
   readonly name: string;
   readonly fields: readonly Field[];
@@ -22,7 +22,7 @@ export type Repeat =
   | { readonly by: "number"; readonly count: number }
   | { readonly by: "end" };
 
-/** `of` is the earlier field that counts bytes. A text of a fixed `size` ends at its first zero. */
+/** `of` is the earlier field that counts bytes. A fixed-size string ends at its first zero. */
 export type Extent =
   | { readonly by: "length"; readonly of: string }
   | { readonly by: "size"; readonly size: number; readonly isRestIgnored: boolean }
@@ -46,21 +46,20 @@ export interface IntegerKind {
   readonly bytes: 1 | 2 | 4 | 8;
   readonly isSigned: boolean;
   readonly isLittle: boolean;
-  /** For a count or length, the id of the field that it describes. The writer computes its value. */
+  /** For a count or length, the id of the field that it measures. The writer computes it. */
   readonly counts: string | null;
-  /** Values are 0 .. `below`-1, because other fields depend on them; null for any. */
+  /** An exclusive upper bound for values that other fields depend on, or null. */
   readonly below: number | null;
 }
 
 /** The value of a field, or of one element of a list. A switch has a value for each case. */
 export type Value = bigint | number | string | Uint8Array | Values | readonly Value[];
 
-/** The values of a structure. Counts and lengths are left out, unless the program gets them wrong. */
+/** A structure's values. Counts and lengths are omitted unless the program gets them wrong. */
 export interface Values {
   readonly [id: string]: Value;
 }
 
-/** The root structure and the layout-wide settings. */
 export interface Layout {
   readonly main: Structure;
   readonly areBitsLittle: boolean;

@@ -7,7 +7,10 @@ export function listOf(path: string): string | null {
   return /^(.*?)\[[^\]]*=.*$/.exec(path)?.[1] ?? null;
 }
 
-/** Resolves a keyed path to indexed paths, such as `ships[id=7]` to `ships[3]`: one for each matching element in the file. */
+/**
+ * Resolves a keyed path to indexed paths, such as `ships[id=7]` to `ships[3]`: one for each
+ * matching element in the file.
+ */
 export function resolvePath({ leaves, failedPath }: ParseResult, path: string): string[] {
   const [, list, key, quoted, plain, rest = ""] =
     /^(.*?)\[(\w+)=(?:=("(?:[^"\\]|\\.)*")|([^\]]*))\](.*)$/.exec(path) ?? [];
@@ -26,13 +29,19 @@ export function resolvePath({ leaves, failedPath }: ParseResult, path: string): 
   return elements.filter((place) => leaves.some((leaf) => isWithin(leaf.path ?? "", place)));
 }
 
-/** Whether a key's value differs from `shown`, even if its hex digits match. Skips strings that may be shown with escapes. */
+/**
+ * Whether a key's value differs from `shown`, even if its hex digits match. Skips strings that may
+ * be shown with escapes.
+ */
 function isOtherValue({ value }: Leaf, shown: string): boolean {
   if (typeof value === "bigint") return String(value) !== shown;
   return typeof value === "string" && /^[ -[\]-~é日ü]*$/.test(shown) && value !== shown;
 }
 
-/** Sums {@link countOf} over all elements of the outermost list, because a missing element shifts the later indexes. */
+/**
+ * Sums {@link countOf} over all elements of the outermost list, because a missing element shifts
+ * the later indexes.
+ */
 export function countAcrossElements(parsed: ParseResult, path: string): number {
   const [, list, rest = ""] = /^([^[]*)\[\d+\](.+)$/s.exec(path) ?? [];
   if (list === undefined) return countOf(parsed, path);
@@ -42,7 +51,10 @@ export function countAcrossElements(parsed: ParseResult, path: string): number {
   );
 }
 
-/** The number of elements that match a keyed path, or the length of the list if the path ends in an index. */
+/**
+ * The number of elements that match a keyed path, or the length of the list if the path ends in an
+ * index.
+ */
 export function countOf(parsed: ParseResult, path: string): number {
   const list = /^(.*)\[\d+\]$/s.exec(path)?.[1];
   const [place] = list === undefined ? [] : resolvePath(parsed, list);
@@ -54,7 +66,7 @@ export function leafNamed(parsed: ParseResult, path: string): Leaf | null {
   return place === undefined ? null : leafAt(parsed, place);
 }
 
-/** The bytes without a name at the end of a structure. */
+/** The unnamed bytes at the end of a structure. */
 export function unnamedIn(parsed: ParseResult, structure: string): Leaf | null {
   const [place] = resolvePath(parsed, structure);
   return parsed.leaves.find(({ around }) => place !== undefined && around === place) ?? null;
@@ -64,7 +76,7 @@ export function isCompared({ ignored }: Leaf): boolean {
   return ignored === null;
 }
 
-/** The elements of a list as text, with some of their fields. */
+/** Serialises each element of a list, with only the fields that pass `isShown`. */
 export function elementsOf({ leaves }: ParseResult, list: string, isShown = isCompared): string[] {
   const elements = new Map<string, string>();
   for (const leaf of leaves) {
@@ -77,12 +89,16 @@ export function elementsOf({ leaves }: ParseResult, list: string, isShown = isCo
   return [...elements.values()];
 }
 
-/** Whether the path has a different shape (field, structure or list) in each file, as the cases of a switch can. */
+/**
+ * Whether the path has a different shape (field, structure or list) in each file, as the cases of a
+ * switch can.
+ */
 export function shapeDiffers(path: string, has: ParseResult, lacks: ParseResult): boolean {
   const [shape, otherShape] = [has, lacks].map((parsed) => {
     const [place] = resolvePath(parsed, path);
     if (place === undefined) return null;
-    // The character after the path gives the shape: none for a field, a dot for a structure, a bracket for a list.
+    // The character after the path gives the shape: none for a field, a dot for a structure, a
+    // bracket for a list.
     return parsed.leaves
       .find((leaf) => isWithin(leaf.path ?? "", place))
       ?.path?.charAt(place.length);

@@ -8,7 +8,6 @@ import type { Json } from "./json_model.ts";
 /** The name of a member, the index of an element, or null for every element. */
 type Steps = readonly (string | number | null)[];
 
-/** Two JSON texts and the options to compare them with. */
 export interface PairWithOptions extends JsonPair {
   readonly ignored: readonly Steps[];
   readonly only: readonly Steps[];
@@ -45,7 +44,7 @@ function memberPaths(value: Json, at: Steps): Steps[] {
   ]);
 }
 
-/** The options as the comparison takes them. */
+/** Converts the sample's options to those of `compareFiles`. */
 export function optionsOf({ areLines, ignored, only, forms, tolerance }: PairWithOptions) {
   const textOf = (steps: Steps) =>
     (areLines ? "line" : "") +
@@ -132,7 +131,7 @@ function agree(
   });
 }
 
-/** `1.0` and `1` are the only two spellings of one value in the model. */
+/** Whether two scalars match under the options. Only `1.0` and `1` differ just in spelling. */
 function areAlike({ forms, tolerance }: PairWithOptions, ...texts: [string, string]): boolean {
   if (texts[0] === texts[1]) return true;
   if (forms.includes("value spelling") && `${texts.toSorted()}` === "1,1.0") return true;

@@ -11,7 +11,7 @@ import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 
 /** Two dumps, and a path that names an element by its key. */
 export interface KeyedPair extends DumpPair {
-  /** null if the dumps have no list of structures with an integer field. */
+  /** The keyed path; null if the dumps have no list of structures with an integer field. */
   readonly path: string | null;
 }
 
@@ -33,7 +33,10 @@ export function choosePath(choices: Choices, pair: DumpPair): KeyedPair {
   };
 }
 
-/** Checks that a report's paths work as `--ignore` values, and that a keyed path in `--ignore` or `--only` gives the correct verdict. */
+/**
+ * Checks that a report's paths work as `--ignore` values, and that a keyed path in `--ignore` or
+ * `--only` gives the correct verdict.
+ */
 export async function checkPaths(pair: KeyedPair): Promise<FalseStatement[]> {
   const { files, path } = pair;
   const layout = layoutFile(pair.layout);

@@ -2,7 +2,6 @@ import type { CountedUnit } from "../../src/files/formats/kaitai/expressions/tex
 import type { Extent, Field, Kind, Layout, Structure } from "./model.ts";
 import { unitOf } from "./write_values.ts";
 
-/** A field's position in the layout, and whether it is ignored. */
 interface FieldPosition {
   /** A path such as `units[3].hp`; null for bytes after the last field. */
   readonly path: string | null;
@@ -20,7 +19,7 @@ interface FieldPosition {
 
 /** A parsed field without subfields. */
 export interface Leaf extends FieldPosition {
-  /** null for unnamed bytes and fields that don't parse. */
+  /** The field's type; null for unnamed bytes and fields that don't parse. */
   readonly kind: Kind | null;
   /** Hex digits, or binary digits for bit fields. Leaves are compared by this string. */
   readonly raw: string;
@@ -68,8 +67,8 @@ const TRAILING_BYTES: FieldPosition = {
 };
 
 /**
- * Parses a file field by field. The first field that doesn't fit takes the rest of the file. `unit` is the unit of string lengths;
- * null for bytes.
+ * Parses a file field by field. The first field that doesn't fit takes the rest of the file. `unit`
+ * is the unit of string lengths; null for bytes.
  */
 export function readValues(
   layout: Layout,
@@ -200,7 +199,7 @@ class Reader {
     }
   }
 
-  /** A structure that has its own size. */
+  /** Reads a structure that has an explicit size. */
   private part(type: Structure, size: number, place: FieldPosition): void {
     const start = this.take(size, place);
     const [next, outerEnd] = [this.at, this.end];
@@ -214,7 +213,10 @@ class Reader {
     this.end = outerEnd;
   }
 
-  /** Consumes a string or byte block and returns its range. `unit` is the size of a string's terminator; 0 for bytes. */
+  /**
+   * Consumes a string or byte block and returns its range. `unit` is the size of a string's
+   * terminator; 0 for bytes.
+   */
   private extent(
     extent: Extent,
     unit: 0 | 1 | 2,
@@ -251,7 +253,10 @@ class Reader {
     }
   }
 
-  /** The byte size of the next `length` characters or UTF-16 units. Generated strings have no surrogate pairs. */
+  /**
+   * The byte size of the next `length` characters or UTF-16 units. Generated strings have no
+   * surrogate pairs.
+   */
   private bytesOf(length: number, size: 1 | 2): number {
     if (this.unit === null) return length;
     if (size === 2) return 2 * length;
@@ -291,7 +296,7 @@ class Reader {
     this.leaves.push({ ...place, kind, raw: bits.join(""), start, end: this.at, value });
   }
 
-  /** Bits before the next whole byte are a leaf of their own. */
+  /** Adds the unused bits up to the next byte boundary as a leaf. */
   skipBits(): void {
     if (this.bits.length === 0) return;
     const { path, order, holder, outerIgnored = null } = this.leaves.at(-1) as Leaf;

@@ -2,16 +2,14 @@ import type { FalseStatement } from "./assay_output.ts";
 import { Choices, shrink } from "./choices.ts";
 import type { Subject } from "./subjects.ts";
 
-/** False statements of one kind. */
 export interface FailureGroup {
   readonly kind: string;
   count: number;
-  /** `made` has the choices of the shortest failing sample, and `sample` is the number of the first. */
+  /** The choices of the shortest failing sample. `sample` is the number of the first to fail. */
   made: readonly number[];
   readonly sample: number;
 }
 
-/** Counts the changes that were checked, and collects the false statements by kind. */
 export class SampleResults {
   changes = 0;
   /** The number of samples with a false statement. */

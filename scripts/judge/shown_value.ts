@@ -1,11 +1,17 @@
 import type { Leaf } from "./read_values.ts";
 
-/** Whether two fields have the same value. Their bytes may still differ, for example after a terminator. */
+/**
+ * Whether two fields have the same value. Their bytes may still differ, for example after a
+ * terminator.
+ */
 export function haveSameValue(expected: Leaf | null, actual: Leaf | null): boolean {
   return expected !== null && actual !== null && String(expected.value) === String(actual.value);
 }
 
-/** Whether `given` is how a report shows the field's value. Strings that need escapes always pass: escaping is tested elsewhere. */
+/**
+ * Whether `given` is how a report shows the field's value. Strings that need escapes always pass:
+ * escaping is tested elsewhere.
+ */
 export function isShownAs(leaf: Leaf | null, given: unknown): boolean {
   if (leaf === null) return given === null;
   const { kind, value, raw } = leaf;

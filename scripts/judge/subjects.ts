@@ -25,10 +25,9 @@ import { writeValues } from "./write_values.ts";
 /** A generator of random samples, and a naive check of Assay's reports on them. */
 export interface Subject<Sample> {
   readonly name: string;
-  /** Its share of all samples. */
+  /** This subject's fraction of all samples. */
   readonly share: number;
   readonly make: (choices: Choices) => Sample;
-  /** Returns the false statements in the report. */
   readonly check: (sample: Sample) => Promise<readonly FalseStatement[]>;
   /** Formats the sample so that a reader can reproduce it. */
   readonly shown: (sample: Sample) => string;
@@ -79,7 +78,7 @@ const PATHS: Subject<KeyedPair> = {
 
 const STYLES: readonly JsonStyle[] = ["compact", "spaced", "indented"];
 
-/** Whether the value can be written as JSON Lines: at least two elements, each an object or an array. */
+/** Whether the value fits JSON Lines: at least two elements, each an object or an array. */
 function fitsJsonLines(value: Json): boolean {
   return (
     value.is === "array" && value.items.length > 1 && value.items.every(({ is }) => is !== "plain")

@@ -90,7 +90,7 @@ export async function checkTables(pair: TablePair): Promise<FalseStatement[]> {
   return checker.wrong;
 }
 
-/** The row of a table that has this byte. */
+/** The table row that contains byte `offset`. */
 function rowAt({ tables, styles }: TablePair, side: 0 | 1, offset: number): readonly string[] {
   const endOf = (i: number) =>
     Buffer.byteLength(writeCsv(tables[side].slice(0, i + 1), styles[side]));

@@ -78,7 +78,8 @@ function isQuoted(leaf: Leaf | null, text: string): boolean {
 }
 
 function isReordered({ expected, actual }: CorrectAnswer, list: string, isSame: boolean): boolean {
-  // If elements were moved, `--ignore list[0].hp` applies to a different element in each file.
+  // Try several views of the fields, because after a move `--ignore list[0].hp` applies to a
+  // different element in each file.
   const views = [
     () => true,
     isCompared,
@@ -94,8 +95,8 @@ function isReordered({ expected, actual }: CorrectAnswer, list: string, isSame: 
 }
 
 /**
- * Whether `offset` locates the first difference. Accepts any byte of a bit field. For a field that doesn't parse, accepts any of its
- * bytes and the end of the file.
+ * Whether `offset` locates the first difference. Accepts any byte of a bit field. For a field that
+ * doesn't parse, accepts any of its bytes and the end of the file.
  */
 export function isDivergenceOffset(
   offset: number,
@@ -104,13 +105,14 @@ export function isDivergenceOffset(
 ): boolean {
   if (first === null) return false;
   const { offset: correctOffset, actual, expected } = first;
-  // If the types differ, the expected field counts as missing, and belongs after the last compared field.
+  // If the types differ, the expected field counts as missing, and belongs after the last compared
+  // field.
   const isOther = expected !== null && actual !== null && expected.holder !== actual.holder;
   const before = leaves.findLast(
     (leaf) => leaf.ignored === null && leaf.end <= (actual?.start ?? correctOffset),
   );
   const from = isOther ? (before?.end ?? 0) : first.from;
-  // An element after the expected end may begin with ignored fields, and the unused bits after them.
+  // An extra element at the end may be reported from its leading ignored fields and unused bits.
   const skipped = leaves.filter(
     ({ start, end }) => offset <= start && start < Math.min(end, correctOffset),
   );

@@ -13,7 +13,7 @@ import type {
 
 /** Encoding mistakes that a program makes throughout its dump. */
 export interface WriterQuirks {
-  /** How many zeros follow a text whose length is given, and whether the length counts them. */
+  /** How many NULs follow a length-prefixed string, and whether the length includes them. */
   readonly zeros: 0 | 1;
   readonly areCounted: boolean;
   /** Whether lengths count characters instead of bytes. */
@@ -97,7 +97,6 @@ class Writer {
     if (isOutermost) this.base = null;
   }
 
-  /** Adds padding inside of a C struct. */
   private align(alignment: number): void {
     while (this.base !== null && (this.bytes.length - this.base) % alignment !== 0) {
       // C programs leave arbitrary bytes in padding.
@@ -194,7 +193,7 @@ export function encodeFloat(
   return [...new Uint8Array(view.buffer)];
 }
 
-/** Bytes of a code unit, and of the zero that ends a text. */
+/** The byte size of a code unit, and so of a NUL terminator. */
 export function unitOf(encoding: Encoding): 1 | 2 {
   return encoding.startsWith("UTF-16") ? 2 : 1;
 }
