@@ -136,7 +136,7 @@ export function checkRecordedHash(
 ): Report {
   const isMatch = sha256 === expected.sha256;
   if (!isMatch && lab.ignored.length > 0) {
-    const detail = `the hash differs from the expected dump's, but ${describeIgnoredFields(lab)}; send the dump itself`;
+    const detail = `a wrong hash isn't conclusive, because ${describeIgnoredFields(lab)}; send the dump instead`;
     throw new Problem("invalid-parameters", [{ parameter: "sha256", detail }]);
   }
   return {

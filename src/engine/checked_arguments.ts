@@ -33,7 +33,7 @@ export function checkedOptions(rawOptions: unknown): CompareOptions {
   for (const parameter of Object.keys(rawOptions)) {
     if (known.includes(parameter)) continue;
     const remedy = didYouMean(parameter, known, `expected one of ${known.join(", ")}`);
-    const detail = `${parameter} is not an option; ${remedy}`;
+    const detail = `unknown option ${parameter}; ${remedy}`;
     throw new Problem("invalid-parameters", [{ parameter, detail }]);
   }
   return optionsFrom((option) => checkedValue(option, rawOptions[option.name]));

@@ -36,15 +36,11 @@ export async function labSettingsWith(
     throw new OptionError(
       "as",
       merged.as ?? null,
-      "is an encoding; expected a format: the dumps of a lab aren't decoded",
+      "is an encoding, but a lab's dumps aren't decoded; pass a format",
     );
   }
   if (layout !== null && merged.proto !== undefined) {
-    throw new OptionError(
-      "proto",
-      null,
-      "is given, but the lab has a layout; expected one or the other",
-    );
+    throw new OptionError("proto", null, "can't be combined with the lab's layout");
   }
   const { options, reader } = await withProto(merged, runContext);
   return {
@@ -83,7 +79,7 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
   // If no name was found, assume that the dumps have a format whose names can't be checked here.
   if (absent.length === only.length) return;
   throw new LabFileError(
-    `${CONFIG_FILE}: "only" names ${JSON.stringify(absent[0])}, which no expected dump has`,
+    `${CONFIG_FILE}: "only" lists ${JSON.stringify(absent[0])}, which no expected dump has`,
   );
 }
 

@@ -87,11 +87,7 @@ export class Comparer {
         : rawOptions[name],
     );
     if (options.lab !== undefined && options.layout?.length) {
-      throw new OptionError(
-        "lab",
-        null,
-        "can't be combined with a layout; expected one or the other",
-      );
+      throw new OptionError("lab", null, "can't be combined with a layout");
     }
     const { options: implied, reader } = await withProto(options, runContext);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
@@ -259,7 +255,7 @@ export class Comparer {
     );
     const apart = this.lab === null ? differingLabs(context.registry, dumps) : null;
     if (apart !== null) {
-      const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
+      const note = `the files are from different labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
       labComparison.report.notes = [note, ...(labComparison.report.notes ?? [])];
     }
     return { ...labComparison, lab, apart, ignored: ignore ?? [] };
@@ -296,7 +292,7 @@ export class Comparer {
   confirmMatch(): void {
     const { mistyped } = this.only;
     if (mistyped === null) return;
-    throw new OptionError("only", mistyped, "compares nothing: no file has it");
+    throw new OptionError("only", mistyped, "isn't in any of the files");
   }
 
   private settings(options: CompareOptions, hasFormat: boolean): CompareSettings {
@@ -337,5 +333,5 @@ async function loadLayout(
 
 function rethrowAsOptionError(error: unknown): never {
   if (!(error instanceof NothingCompared)) throw error;
-  throw new OptionError("only", null, `compares nothing: ${error.message}`);
+  throw new OptionError("only", null, `selects nothing: ${error.message}`);
 }

@@ -41,7 +41,7 @@ export async function compareInMemory(
   );
   if (damage !== null && report.verdict !== "match") {
     report.files?.notes.unshift(
-      `${names[1]} is exactly ${names[0]} after this damage: ${describeDamage(damage)}`,
+      `${names[1]} is exactly ${names[0]} with this corruption: ${describeDamage(damage)}`,
     );
   }
   return { findings, report, damage };

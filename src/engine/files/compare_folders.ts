@@ -58,7 +58,7 @@ export async function planFolders(
   const counts = (name: string) => selectionIn([name], ignored, chosen) !== null;
   const unpaired = [paired.only[0].filter(counts), paired.only[1].filter(counts)] as const;
   if (pairs.length + unpaired.flat().length === 0) {
-    throw new OptionError("ignore", null, "leaves no file, so nothing would be compared");
+    throw new OptionError("ignore", null, "excludes every file, so nothing would be compared");
   }
   return {
     pairs,

@@ -34,7 +34,7 @@ export async function compareInLab(
   const whole = await checkDumps(lab, dumps, isOrdered, runContext).catch((error) => {
     if (!(error instanceof UnreadableDumps)) throw error;
     const [errorA, errorB] = error.parseErrors;
-    const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${errorA}; in ${b} ${errorB}`;
+    const detail = `neither file is a valid ${lab.id} dump: in ${a}, ${errorA}; in ${b}, ${errorB}`;
     throw new Problem("invalid-parameters", [{ parameter: "expected", detail }]);
   });
   const { swapped } = whole;
@@ -47,7 +47,7 @@ export async function compareInLab(
   );
   if (swapped !== null && "parseError" in swapped) {
     report.notes = [
-      `${a} does not read as a dump of ${lab.id} (${swapped.parseError}); ${b} is the expected side`,
+      `${a} isn't a valid ${lab.id} dump (${swapped.parseError}), so ${b} is the expected side`,
     ];
   }
   if (spans.length > 0) {

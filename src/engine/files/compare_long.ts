@@ -134,7 +134,7 @@ class BlockComparer {
     const number = endOf(shared).line;
     const before =
       expectedLine && actualLine && areEqual(expectedLine, actualLine)
-        ? `both have line ${number}`
+        ? `line ${number} is identical`
         : `line ${number} still agrees`;
     const last = Math.max(...after.map((entries) => endOf(entries).line));
     return this.reportOn(cut(longer, Math.max(0, matching - 1), wrong + ENTRIES_AFTER), [
@@ -156,7 +156,7 @@ class BlockComparer {
       ({ what, path }) => what !== "changed" && path.length === 2,
     );
     if (dropsLines && isOutOfStep && block[0].length === block[1].length) {
-      throw new LimitReached(`${limit}, so a line that is left out must be in both files`);
+      throw new LimitReached(`${limit}, so an excluded line must be in both files`);
     }
   }
 

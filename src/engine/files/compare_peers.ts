@@ -75,7 +75,7 @@ export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint
 /** Numbers the files if a name occurs twice. Throws a Problem if there are too many files to compare every pair. */
 export function namePeers<File extends { readonly name: string }>(files: readonly File[]): File[] {
   if (files.length > LIMITS.grouped_files) {
-    const detail = `${files.length} files at once; expected at most ${LIMITS.grouped_files}, or two folders`;
+    const detail = `too many files (${files.length}); pass at most ${LIMITS.grouped_files}, or two folders`;
     throw new Problem("invalid-parameters", [{ detail }]);
   }
   const isUnique = new Set(files.map(({ name }) => name)).size === files.length;

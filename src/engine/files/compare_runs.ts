@@ -34,7 +34,7 @@ export async function changedBetween(
   const findings = await compareLabDumps([dump, again], layout, settings);
   if (findings.comparison.verdict === "match") return null;
   if (layout === null && !findings.binary && dump.length !== again.length) {
-    const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;
+    const what = `the dump's size (${dump.length} and ${again.length} bytes)`;
     return { what, kind: "fields" };
   }
   const order = orderDocument(findings);

@@ -96,8 +96,7 @@ async function decode(
     const detected = reader.detectNotation(text);
     const other =
       detected !== null && detected !== form && reader.readPasted(text, detected, maxBytes);
-    const advice =
-      other instanceof Uint8Array ? `. It reads with --as ${detected?.encodings[0]}` : "";
+    const advice = other instanceof Uint8Array ? `. Try --as ${detected?.encodings[0]}` : "";
     refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
   }
   const row = BINARY_FORMATS.find(({ name }) => name === as);

@@ -53,7 +53,7 @@ export function parseCompareSettings(
   const certain = ignoredPaths.filter((name) => namedBy !== null || !/(^|\.)line$/.test(name));
   const { hidden } = selectionOf({ ignoredPaths: certain, only });
   if (first !== undefined && hidden.length === only.length) {
-    refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
+    refuse("only", first, "is also ignored, so nothing would be compared");
   }
   const bounds = tolerance.length > 0 && { tolerance: toleranceOf(tolerance, namedBy, hasFormat) };
   return { ignoredPaths, only, spans, ...bounds, ...format };
@@ -101,7 +101,7 @@ function toleranceOf(
     );
   }
   if (namedBy === null ? hasFormat : !("field_map" in namedBy)) return tolerance;
-  throw new OptionError("tolerance", text, "needs a layout: nothing says which bytes are floats");
+  throw new OptionError("tolerance", text, "needs a layout that says which bytes are floats");
 }
 
 /** Explains why `text` can't be a name in these files; null if it can. */
@@ -111,26 +111,26 @@ function nameError(
   namedBy: LayoutFile | Lab | null,
   hasFormat: boolean,
 ): string | null {
-  const bytes = option === "ignore" ? ", or bytes such as 16..23" : "";
+  const bytes = option === "ignore" ? ", or a byte range such as 16..23" : "";
   if (namedBy !== null && "field_map" in namedBy) {
-    return `needs a layout: the fields of ${namedBy.id} can't be chosen by name; expected a layout${bytes}`;
+    return `can't select a ${namedBy.id} field by name; pass a layout${bytes}`;
   }
   if (namedBy !== null) return describeUnknownField(namedBy, text);
-  if (readPath(text) === null) return "is not a member name; expected one such as line[].gas";
+  if (readPath(text) === null) return "is not a field path, such as line[].gas";
   if (hasFormat) return null;
-  return `needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as${bytes}`;
+  return `needs field names, but a file has an unknown binary format; pass a layout or --as FORMAT${bytes}`;
 }
 
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
 function rangeError(option: FilterOption, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
-  if (option === "only") return "is a byte range, which only works with ignore; expected a name";
+  if (option === "only") return "is a byte range; ranges work only with ignore";
   const issue = text.endsWith("..")
     ? "has no last byte"
     : text.startsWith("..")
       ? "has no first byte"
-      : "is not a range of bytes";
-  return `${issue}; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file`;
+      : "is not a byte range";
+  return `${issue}; expected FROM..TO, such as 16..23. TO may be past the end of the file`;
 }
 
 /** A file, or some whole lines of one. */

@@ -54,9 +54,7 @@ export function* parseProtoOption(
 
 function* findMainFile(files: readonly OptionFile[]): Work<OptionFile> {
   if (new Set(files.map(({ name }) => name)).size < files.length) {
-    throw new ProtoError(
-      "two .proto files have the same name; expected the paths by which they are imported",
-    );
+    throw new ProtoError("two .proto files have the same name; name them by their import paths");
   }
   const unimported = new Set<ProtoFile | null>(files);
   for (const file of files.length > 1 ? files : []) {
@@ -68,7 +66,7 @@ function* findMainFile(files: readonly OptionFile[]): Work<OptionFile> {
   const issue = other
     ? `neither ${main?.name} nor ${other.name} is imported`
     : "the .proto files import each other";
-  throw new ProtoError(`${issue}; expected one file and those that it imports`);
+  throw new ProtoError(`${issue}; pass one main file and its imports`);
 }
 
 /** Resolves an import among the supplied files. Also matches by suffix, because browsers and curl omit folders. */
@@ -103,6 +101,7 @@ function findMessageType(all: readonly Type[], main: ProtoFile, name: string | u
     listed.length > MAX_LISTED_MESSAGES ? ` and ${listed.length - MAX_LISTED_MESSAGES} more` : "";
   const expected = `expected one of ${listed.slice(0, MAX_LISTED_MESSAGES).map(fullNameOf).join(", ")}${more}`;
   if (name === undefined) throw new OptionError("message", null, `is missing; ${expected}`);
-  const issue = fitting.length > 0 ? "fits several messages" : `is not a message of ${main.name}`;
+  const issue =
+    fitting.length > 0 ? "matches several messages" : `is not a message in ${main.name}`;
   throw new OptionError("message", name, `${issue}; ${expected}`);
 }

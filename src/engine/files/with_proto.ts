@@ -20,11 +20,7 @@ export async function withProto(
   }
   if (layout.length > 0 || lab !== undefined || (formatIn(options.as) ?? PROTOBUF) !== PROTOBUF) {
     const other = layout.length > 0 ? "a layout" : lab === undefined ? "another format" : "a lab";
-    throw new OptionError(
-      "proto",
-      null,
-      `can't be combined with ${other}; expected one or the other`,
-    );
+    throw new OptionError("proto", null, `can't be combined with ${other}`);
   }
   const { parseProtoOption } = await import("./proto_option.ts");
   const maxFields = runContext?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;

@@ -24,7 +24,7 @@ export function readFlagSettings(
     const names = (valuesOf(option) ?? []).map((name) => name.trim().replace(/^--/, ""));
     const unknown = names.find((name) => !known[option].includes(name))?.slice(0, 80);
     if (unknown === undefined) return [...new Set(names)];
-    const hint = didYouMean(unknown, known[option], `expected some of ${known[option].join(", ")}`);
+    const hint = didYouMean(unknown, known[option], `expected one of ${known[option].join(", ")}`);
     return refuse(option, `can't ${verb} ${JSON.stringify(unknown)}; ${hint}`);
   };
   const [required, without] = [read("require", "require"), read("without", "leave out")];

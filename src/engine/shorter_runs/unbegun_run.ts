@@ -25,7 +25,7 @@ export async function findUnbegunRun(
   }
   const step = shortest.lab.step_name;
   return {
-    sentence: `No run seems to have begun: each ends in the state before ${step} 0, correctly encoded. Check that your program runs its ${step}s.`,
+    sentence: `No run seems to start: each one dumps the initial state, correctly encoded. Check that your program runs its ${step}s.`,
     section: null,
     rule: null,
     values: [],

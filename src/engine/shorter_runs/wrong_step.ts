@@ -64,11 +64,16 @@ async function describeStep(
     : (reordered ?? (await findDumpOfHash(lab.field_map, step, sha256)));
   const state = steps === 0 ? wrong : afterStep(wrong, String(steps - 1));
   const report = dump && (await probe.check(state, dump, "bugs"));
-  const ofField =
-    report && stateDivergence(lab, report, "", findStateContext(state, report, capabilities));
-  const described = ofField ?? hashDivergence(wrong, step, capabilities["events"] === "offered");
-  const source = ofField && !isPrinted ? " A dump with this value has your hash." : "";
   const node = report?.first_divergence?.node ?? null;
+  const events = steps === 0 ? [] : describeActions(lab, step, node);
+  const ofField =
+    report &&
+    stateDivergence(lab, report, "", {
+      ...findStateContext(state, report, capabilities),
+      listedEvents: events,
+    });
+  const described = ofField ?? hashDivergence(wrong, step, capabilities["events"] === "offered");
+  const source = ofField && !isPrinted ? " Assay inferred this from your hash." : "";
   const commandOf = ({ flags }: Scenario) =>
     `${probe.program} ${flags}${lacks(capabilities, "hash") ? " --dump" : ""}`;
   // Other causes fit one short dump by chance.
@@ -81,7 +86,7 @@ async function describeStep(
     right: right && commandOf(right),
     wrong: commandOf(wrong),
     expected_sha256: await sha256Hex(step.after),
-    events: steps === 0 ? [] : describeActions(lab, step, node),
+    events,
     ...(event_rule && { event_rule }),
     ...(ofField && report && { report: { ...report, diagnosis } }),
   };

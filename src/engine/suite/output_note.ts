@@ -78,6 +78,6 @@ function decoded(field: string): string {
 }
 
 function damagedNote(): Problem {
-  const detail = "a note is damaged; expected it as the oracle gave it";
+  const detail = "a note is corrupted; send it exactly as the oracle returned it";
   return new Problem("invalid-body", [{ detail }]);
 }

@@ -71,7 +71,7 @@ export function toExecution(
   const printed = { stdout: output?.head ?? new Uint8Array(), size: output ? output.size : 0 };
   if (trouble !== null) return { kind: "trouble", trouble, ending, ...printed };
   if (output === null && !caseKind.isRejected) {
-    const message = `the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there. Only assay exam reads a folder`;
+    const message = `the program wrote no file at ${DUMP_PLACEHOLDER} (only assay exam can read a folder there)`;
     return { kind: "trouble", trouble: badOutput(message, stderr) };
   }
   return { kind: "output", stderr, sha256: output?.sha256, ...printed };

@@ -223,7 +223,7 @@ export class PostedSuite {
     const size = this.execute(request)?.output?.size ?? null;
     const max = LIMITS.recorded_body_bytes;
     if (size === null)
-      return uncheckedOutput("the hash alone can't decide; send the output itself");
+      return uncheckedOutput("the hash isn't enough for a verdict; send the output");
     if (size > max) return uncheckedOutput(`the output has more than ${max} bytes; use assay exam`);
     const bytes = this.results.files.get(request.name) ?? this.requestBytes(request);
     if (bytes !== null) return compare(bytes);
@@ -241,7 +241,7 @@ export class PostedSuite {
 
   private postpone(request: ExecutionRequest): Output {
     if (!this.isJob) {
-      const detail = `more than ${this.maxComparisons} outputs must be compared in full; use /post_dumps.sh, which sends them in parts`;
+      const detail = `more than ${this.maxComparisons} outputs must be compared in full; use /post_dumps.sh, which sends them in batches`;
       throw new Problem("work-limit-exceeded", [{ detail }]);
     }
     this.isPending = true;

@@ -9,6 +9,7 @@ import {
   NO_SETTINGS,
   updateCapabilities,
 } from "./capabilities.ts";
+import { USAGE_EXIT_CODE } from "./ending.ts";
 import {
   badOutput,
   type CaseOutputs,
@@ -124,10 +125,21 @@ function failureIn(outputs: CaseOutputs, name: OutputName): RunFailure | null {
   return output?.kind === "failed" ? output.failure : null;
 }
 
+/** How the execution with an output's flag failed; undefined if it didn't, or had no such flag. */
+function endingWithFlag(output: Output | undefined): string | undefined {
+  return output?.kind === "failed" ? output.endingWithFlag : undefined;
+}
+
+function isFlagRejected(outputs: CaseOutputs, name: OutputName): boolean {
+  return (
+    failureIn(outputs, name)?.kind === "refused" && endingWithFlag(outputs[name]) !== undefined
+  );
+}
+
 function decideFailedOutput(outputs: CaseOutputs, name: OutputName): CaseVerdict {
   const verdict = runFailure(name, failureIn(outputs, name) as RunFailure);
   if (name === outputs.required || !isDeclined(outputs[name])) return verdict;
-  return { ...verdict, note: `the program offers its ${name} in other cases, so it must in all` };
+  return { ...verdict, note: `the program outputs its ${name} in other cases, so it must in all` };
 }
 
 function decideUnmetRequirement(outputs: CaseOutputs, name: OutputName): CaseVerdict {
@@ -137,12 +149,14 @@ function decideUnmetRequirement(outputs: CaseOutputs, name: OutputName): CaseVer
   const what = name === "hash" ? "the hash" : `--${name}`;
   return runFailure(name, {
     kind: "refused",
-    message: `${what} is required, but ${message}`,
+    message: isFlagRejected(outputs, name)
+      ? `the program rejected the required flag ${what} (exit code ${USAGE_EXIT_CODE})`
+      : `${what} is required, but ${message}`,
     stderr,
   });
 }
 
-const NO_ANSWER = badOutput("neither a hash nor a dump was given");
+const NO_ANSWER = badOutput("missing hash or dump");
 
 /**
  * Decides a case with neither a hash nor a dump. Reports a crash in preference to a refusal,
@@ -158,7 +172,7 @@ function decideWithoutState(outputs: CaseOutputs, capabilities: Capabilities): C
   return runFailure(name, {
     ...failure,
     kind: "refused",
-    message: "the program refused its flags",
+    message: "the program rejected its flags",
   });
 }
 
@@ -171,7 +185,7 @@ function decideRejection(dump: Output | undefined, { acceptsInput }: ProgramTrai
   if (failure.kind !== "rejected") return runFailure("dump", failure);
   // An interpreter that can't find its script "rejects" every input.
   if (acceptsInput !== false) return PASSED;
-  const message = `${failure.message}, but it accepted no valid input either`;
+  const message = `${failure.message}, but it didn't accept any valid input either`;
   return runFailure("dump", { ...failure, message });
 }
 
@@ -188,11 +202,10 @@ function decideState(
   if (dump?.isExpected === false) return mismatch("dump", dump, noteOnWrongDump(outputs));
   if (hash?.isExpected !== false) return null;
   const failure = failureIn(outputs, "dump");
-  const verdict = mismatch(
-    "hash",
-    hash,
-    failure && `the wrong field is unknown: ${failure.message}`,
-  );
+  const why = isFlagRejected(outputs, "dump")
+    ? " because the program rejected --dump"
+    : `: ${failure?.message}`;
+  const verdict = mismatch("hash", hash, failure && `the wrong field is unknown${why}`);
   // The note is only a detail, because the report's next step asks for --dump where it would help.
   const detail_notes = verdict.note === null ? [] : [verdict.note];
   if (lacks(capabilities, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };
@@ -205,22 +218,24 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
   const why =
     hash.sha256 === EMPTY_SHA256
       ? "it is the hash of 0 bytes"
-      : "a hash of something else, or a program that is not deterministic";
+      : "the program hashes something else, or is nondeterministic";
   if (dump.isExpected !== true) {
-    const written = dump.text ? "text; the contract asks for the dump's raw bytes" : "other bytes";
+    const written = dump.text ? "text instead of raw bytes" : "different bytes";
     const note = hash.isExpected
       ? `the printed hash is correct, but --dump writes ${written}`
-      : `the printed hash isn't that of this dump: ${why}`;
+      : `the printed hash doesn't match this dump: ${why}`;
     return { ...mismatch("dump", dump, note), dump_fault: "other-hash" };
   }
   if (hash.varies) {
     const note =
-      "the wrong field is unknown: with --dump, the program was correct, but its hash changes between runs";
+      "the wrong field is unknown: the hash changes between runs, and the run with --dump was correct";
     return { ...mismatch("hash", hash, note), dump_fault: "other-hash" };
   }
   // The state is correct, so treat this as malformed output, like a newline after the hash.
-  const message = `the program printed the hash ${hash.sha256}, but its --dump has ${dump.sha256}, which is correct`;
-  const failure = badOutput(hash.sha256 === EMPTY_SHA256 ? `${message}: ${why}` : message);
+  const message = `the program printed the hash ${hash.sha256}, but its dump hashes to ${dump.sha256}, which is correct`;
+  const failure = badOutput(
+    hash.sha256 === EMPTY_SHA256 ? `${message}; it hashed 0 bytes` : message,
+  );
   return { ...runFailure("hash", failure), dump_fault: "other-hash" };
 }
 
@@ -231,14 +246,16 @@ function noteOnWrongDump({ hash, digests, required }: CaseOutputs): string | nul
   // In a built-in lab, the diagnosis says what the digests show.
   if (digests?.kind !== "given" || required !== "dump") return null;
   const step = digests.check?.first_step ?? null;
-  if (step !== null) return `the first wrong step is ${step}, by --digests`;
+  if (step !== null) return `the first wrong digest is at step ${step}`;
   return digests.isExpected
-    ? "--digests is correct in every step, so it leaves out what differs in the dump"
+    ? "every digest is correct, so the digests omit what differs in the dump"
     : null;
 }
 
 /** Says why an output wasn't compared, unless the program refused its flag with exit code 2, or ignored it. */
 function noteOnPass(outputs: CaseOutputs): string | null {
+  const ending = endingWithFlag(outputs.dump);
+  const endsAlike = ending !== undefined && ending === endingWithFlag(outputs.digests);
   const notes = OUTPUT_NAMES.flatMap((name) => {
     const output = outputs[name];
     if (output?.kind === "skipped") return `only the final dump was compared: ${output.why}`;
@@ -248,6 +265,9 @@ function noteOnPass(outputs: CaseOutputs): string | null {
     // Only built-in labs prescribe a digest format, so only they get a note on malformed output.
     const isPrescribed = name === "digests" && outputs.required !== "dump";
     if (failure.kind === "bad-output" && !isPrescribed) return [];
+    if (endsAlike && name === "digests") return [];
+    if (endsAlike && name === "dump")
+      return `the dump and digests were not compared: with --dump or --digests, ${ending}`;
     return `the ${name} ${name === "digests" ? "were" : "was"} not compared: ${failure.message}`;
   });
   return notes.join("; ") || null;

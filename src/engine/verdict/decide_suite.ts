@@ -164,7 +164,7 @@ function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string 
   if (firstRejection === null || acceptsInput !== null) return null;
   const summary = errorSummary(firstRejection.stderr);
   const first = summary === "" ? "has no message on stderr" : `says: ${summary}`;
-  return `no valid input shows that the program accepts anything. Its first rejection ${first}`;
+  return `no valid input was tested, so the program may reject everything. Its first rejection ${first}`;
 }
 
 /**

@@ -59,18 +59,18 @@ export function classifyRunFailure(
   if (caseKind.input === undefined) {
     const isUsageError = code === USAGE_EXIT_CODE || (code === 1 && GO_RUN_REFUSAL.test(stderr));
     if (isUsageError && crashIn(stderr) === null) {
-      return failure("refused", `the program refused its flags (exit code ${USAGE_EXIT_CODE})`);
+      return failure("refused", `the program rejected its flags (exit code ${USAGE_EXIT_CODE})`);
     }
   } else if (caseKind.rejectionCodes?.includes(shellCodeOf(end)) ?? isErrorExit(end, stderr)) {
     const what = caseKind.isRejected ? "the input" : "a valid input";
     return failure("rejected", `the program rejected ${what} (exit code ${shellCodeOf(end)})`);
   }
   if (code === SHELL.timedOut)
-    return failure("timed-out", "the program was stopped by a time limit; expected it to end");
+    return failure("timed-out", "the program didn't finish within the time limit");
   if (code === shellCodeOf({ code: null, signal: "SIGXFSZ" }))
     return failure("bad-output", "the program was stopped because it wrote too much");
-  const expected = caseKind.isRejected ? describeRejection(caseKind, stderr) : "exit code 0";
-  return failure("crashed", `the program ${describeProcessEnd(end)}; expected ${expected}`);
+  const expected = caseKind.isRejected ? `; expected ${describeRejection(caseKind, stderr)}` : "";
+  return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);
 }
 
 /** Whether the program itself chose to end with an error, as opposed to a signal, a timeout, a panic or a sanitizer. */
@@ -90,14 +90,14 @@ export function describeProcessEnd({ code, signal }: ProcessEnd): string {
     Object.keys(SIGNALS).find(
       (candidate) => shellCodeOf({ code: null, signal: candidate }) === code,
     );
-  return name === undefined ? `ended with exit code ${code}` : `was killed by ${name}`;
+  return name === undefined ? `exited with code ${code}` : `was killed by ${name}`;
 }
 
 function describeRejection({ rejectionCodes }: CaseKind, stderr: string): string {
   if (rejectionCodes !== undefined)
     return `a rejection, with exit code ${rejectionCodes.join(" or ")}`;
   return crashIn(stderr) === "panic"
-    ? "a rejection, not a panic. If it rejects by panicking, name that code under rejection-codes in lab.yaml"
+    ? "a rejection, not a panic. If it rejects by panicking, add that code to rejection-codes in lab.yaml"
     : "a rejection";
 }
 

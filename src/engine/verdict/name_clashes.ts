@@ -49,5 +49,5 @@ function isWrongByCourse(verdict: CaseVerdict | undefined): boolean {
 
 export function adviseWithout(names: readonly string[]): string {
   const flags = joinList(names.map((name) => `--${name}`));
-  return `if your program uses ${flags} for something else, give --without ${names} (in the curl job: WITHOUT=${names})`;
+  return `if your program uses ${flags} for something else, pass --without ${names} (in the curl job: WITHOUT=${names})`;
 }

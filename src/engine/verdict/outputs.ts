@@ -67,6 +67,8 @@ export interface FailedOutput {
   readonly isUnrelated?: boolean;
   /** Whether it declined --digests by printing its final state again, so that there is no output to complain about. */
   readonly isIgnored?: boolean;
+  /** Set if an execution with an output flag failed: how it ended, without mentioning the flag. */
+  readonly endingWithFlag?: string;
 }
 
 /** An output that can't be compared, through no fault of the program. */

@@ -11,6 +11,8 @@ export type PrintedHash =
       readonly kind: "bad-output";
       /** What is wrong, and what was expected. */
       readonly message: string;
+      /** Set if the output contains a hash: the predicate of `message`, such as "must be printed alone". */
+      readonly requirement?: string;
       /**
        * The intended hash, so that it can still be checked: the digits in the output, or the hash of a printed dump. null if there
        * is neither.
@@ -21,9 +23,9 @@ export type PrintedHash =
 const EXPECTED = "expected exactly 64 lower-case hex digits";
 /** Line ends that programs print after a hash, with their names. */
 const LINE_ENDS: Readonly<Record<string, string>> = {
-  "\n": "a newline",
+  "\n": "newline",
   "\r\n": "CR LF",
-  "\r": "a carriage return (CR)",
+  "\r": "carriage return (CR)",
 };
 
 /** Reads the 64 hex digits that a program must print, or finds out what it printed instead. `scenario` is null in a recorded lab. */
@@ -35,36 +37,41 @@ export async function readPrintedHash(
   if (/^[0-9a-f]{64}$/.test(text)) return { kind: "hash", sha256: text };
   const [, digits, end = ""] = /^([0-9A-Fa-f]{64})(\r\n|\n|\r)?$/.exec(text) ?? [];
   if (digits !== undefined) {
-    const defects = [
-      ...(digits === digits.toLowerCase() ? [] : ["its hash in upper case"]),
-      ...(end === "" ? [] : [`${LINE_ENDS[end]} after the hash`]),
+    const fixes = [
+      ...(digits === digits.toLowerCase() ? [] : ["in lower case"]),
+      ...(end === "" ? [] : [`without a trailing ${LINE_ENDS[end]}`]),
     ];
-    const message = `the program printed ${defects.join(", and ")}; ${EXPECTED}`;
-    const intended = { sha256: digits.toLowerCase(), as: "digits" } as const;
-    return { kind: "bad-output", message, intended };
+    return misprintedHash(digits.toLowerCase(), `must be printed ${fixes.join(" and ")}`);
   }
   if (text === "") {
-    const message = `the program printed nothing to standard output; ${EXPECTED}`;
+    const message = `the program printed nothing to stdout; ${EXPECTED}`;
     return { kind: "bad-output", message, intended: null };
   }
   const shown = JSON.stringify(text.slice(0, 80));
   const printed = `the program printed ${stdout.length} bytes`;
   const intended = { sha256: await sha256Hex(stdout), as: "dump" } as const;
   if (scenario !== null && isDump(scenario, stdout)) {
-    const message = `${printed} that read as a dump; ${EXPECTED}, the SHA-256 of the dump: the dump itself is for --dump`;
+    const message = `${printed} that look like a dump; without --dump, it must print the dump's SHA-256`;
     return { kind: "bad-output", message, intended };
   }
   const [hashLine, secondHashLine] = text.match(/^[0-9a-f]{64}$/gm) ?? [];
   if (hashLine !== undefined && secondHashLine === undefined && hashLine !== text.trim()) {
     const debugText = JSON.stringify(text.replace(hashLine, "").trim().slice(0, 80));
-    const message = `the program printed debug text along with its hash (${debugText}), which belongs on standard error; ${EXPECTED}`;
-    return { kind: "bad-output", message, intended: { sha256: hashLine, as: "digits" } };
+    return misprintedHash(
+      hashLine,
+      `must be printed alone; send debug text (${debugText}) to stderr`,
+    );
   }
   return {
     kind: "bad-output",
     message: `${printed} beginning with ${shown}; ${EXPECTED}`,
     intended: null,
   };
+}
+
+function misprintedHash(sha256: string, requirement: string): PrintedHash {
+  const intended = { sha256, as: "digits" } as const;
+  return { kind: "bad-output", message: `the hash ${requirement}`, requirement, intended };
 }
 
 /** Whether bytes are a dump of the scenario's lab, or at least begin with its magic. */

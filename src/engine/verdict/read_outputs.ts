@@ -34,12 +34,13 @@ import { readPrintedHash } from "./printed_hash.ts";
 export function readFailedExecution(execution: FailedExecution, flag?: string): FailedOutput {
   let { trouble } = execution;
   if (trouble.kind === "refused" && hasPartOfOutput(execution)) {
-    const message =
-      "the program ended with exit code 2 after it began its output; expected exit code 0";
+    const message = "the program exited with code 2 after it began its output";
     trouble = { ...trouble, kind: "crashed", message };
   }
-  const message = flag === undefined ? trouble.message : `with ${flag}, ${trouble.message}`;
-  return failedOutput({ ...trouble, message }, isPlainRefusal(execution));
+  const output = failedOutput(trouble, isPlainRefusal(execution));
+  if (flag === undefined) return output;
+  const failure = { ...trouble, message: `with ${flag}, ${trouble.message}` };
+  return { ...output, failure, endingWithFlag: trouble.message };
 }
 
 /** `isCorrect` checks the hash in output of a wrong form, so that the message can say whether only the form is wrong. */
@@ -52,11 +53,16 @@ export async function readHash(
   const read = await readPrintedHash(scenario, execution.stdout);
   if (read.kind === "hash")
     return { kind: "given", sha256: read.sha256, isExpected: null, text: read.sha256 };
-  const { intended } = read;
+  const { intended, requirement } = read;
   let { message } = read;
   if (intended !== null && isCorrect !== undefined) {
-    const what = intended.as === "dump" ? "the dump" : "the hash itself";
-    message += `; ${what} is ${(await isCorrect(intended.sha256)) ? "correct" : "wrong"}`;
+    const [verdict, link] = (await isCorrect(intended.sha256))
+      ? ["correct", "but"]
+      : ["wrong", "and"];
+    message =
+      requirement === undefined
+        ? `${message} (the dump is ${verdict})`
+        : `the hash is ${verdict}, ${link} it ${requirement}`;
   }
   const isOther =
     intended?.as === "dump" || (!isBinary(execution) && isProse(latin1Text(execution.stdout)));
@@ -100,12 +106,12 @@ export async function readOptionalDump(execution: Execution): Promise<GivenOutpu
   if (execution.kind === "trouble") return readFailedExecution(execution, "--dump");
   if (isCut(execution)) return readDumpOutput(execution);
   const failed = (what: string) => {
-    const message = `with --dump, the program prints ${what}; expected the bytes of its dump`;
+    const message = `with --dump, the program prints ${what}; expected the dump's bytes`;
     return failedOutput(badOutput(message, execution.stderr));
   };
   const head = latin1Text(execution.stdout.subarray(0, HEAD_BYTES));
   if (head === "") return failed("nothing");
-  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash too") : readDumpOutput(execution);
+  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash") : readDumpOutput(execution);
 }
 
 /**
@@ -175,7 +181,7 @@ export function digestsByHash(expected_sha256: string, actual_sha256: string): G
 }
 
 export function unreadableDigests(parseError: string, stderr: string): FailedOutput {
-  return failedOutput(badOutput(`--digests can't be read: ${parseError}`, stderr));
+  return failedOutput(badOutput(`invalid --digests output: ${parseError}`, stderr));
 }
 
 /** Compares digests in a custom lab, where no contract says how to compute them. */
@@ -186,6 +192,6 @@ export async function checkDigestList(expected: DigestList, actual: DigestList):
   if (mismatch !== null) return failedOutput(badOutput(mismatch));
   return {
     kind: "skipped",
-    why: "no digest is like the reference's, so the program may compute them differently",
+    why: "no digest matches the reference's, so the program may compute them differently",
   };
 }

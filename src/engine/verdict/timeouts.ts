@@ -18,4 +18,4 @@ export class TimeoutLimit {
   }
 }
 
-export const STOPPED_NOTE = `the exam began no more cases once ${LIMITS.timed_out_cases} had timed out`;
+export const STOPPED_NOTE = `the exam stopped after ${LIMITS.timed_out_cases} cases timed out`;

@@ -1,5 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { LARGE } from "../../labs/expand_scenario.ts";
 import { excuseBlock } from "../course/next_steps.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
@@ -92,7 +93,8 @@ export function renderRemarks(
     ...asDetails([block("tried", conclusion?.diagnosis && describeTried(conclusion.diagnosis))]),
     ...(hasFailed(answer) ? [] : next),
   ];
-  const scoreLines = score !== null && isScored && hasScore ? scoreLine(score) : [];
+  const largeRun = exam.cases.find(({ name }) => name === `${exam.lab}/${LARGE}`);
+  const scoreLines = score !== null && isScored && hasScore ? scoreLine(score, largeRun) : [];
   return [...scoreLines, ...renderBlocks(blocks, renderOptions)];
 }
 

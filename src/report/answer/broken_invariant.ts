@@ -66,5 +66,5 @@ function findViolationInSearch({ broken }: RunDivergence): InvariantFinding | nu
 }
 
 export function describeBrokenDump(dump: string, invariant: string, detail: string): string {
-  return `${dump} breaks the invariant ${invariant}, which no correct run does: ${detail}.`;
+  return `${dump} violates the ${invariant} invariant, which no correct run does: ${detail}.`;
 }

@@ -39,6 +39,6 @@ export function findDecidingHarm(
 ): InvariantFinding | null {
   const harm = findCourseHarm(courseFacts, causes);
   if (harm === undefined || !mayFollowCourse({ ...courseFacts, failures: 0 }, causes)) return null;
-  const sentence = `Assay's run with this cause breaks the invariant ${harm.invariant}, which no correct run does.`;
+  const sentence = `With this cause, Assay's run violates the ${harm.invariant} invariant, which no correct run does.`;
   return { invariant: harm.invariant, sentence, command: null };
 }

@@ -57,7 +57,7 @@ export function renderCrossFindings(
 }
 
 function oddParagraphs(odd: OddAnswer, renderOptions: RenderOptions): string[][] {
-  const why = `${odd.like} matches Assay's specification in every case, so Assay checked ${odd.name} against that.`;
+  const why = `${odd.like} matches Assay's specification in every case, so Assay checked ${odd.name} against it.`;
   const [first = [], ...rest] = renderFindings(odd, renderOptions).filter(
     ({ length }) => length > 0,
   );
@@ -131,8 +131,8 @@ function splitBlocks(
 ): Block[] {
   const { difference, step, step_name, is_first, equal_flags, commands } = split;
   const { name, from } = difference;
-  const when = step === null ? `Even without any ${step_name}` : `After ${step_name} ${step}`;
-  const caveat = `They may also have differed for a while before that ${step_name}.`;
+  const when = step === null ? `Before the first ${step_name}` : `After ${step_name} ${step}`;
+  const caveat = "They may also have differed earlier.";
   const runs = [block("differ", ...commands), block("agree", equal_flags && `with ${equal_flags}`)];
   return [
     block(

@@ -101,7 +101,7 @@ function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary 
   const common = in_common.map((finding) => ({
     ...plainCause(bugOf(finding) ?? finding.bug, finding.title),
     bug: bugOf(finding),
-    evidence: "This fits every failure that was diagnosed",
+    evidence: "This fits every diagnosed failure",
     fix: finding.fix,
   }));
   return { ...summary, causes: [...common, ...summary.causes] };

@@ -16,7 +16,7 @@ export interface FailureClass {
   readonly full: string;
 }
 
-const RUNBOOK_RULE_TEXT = "The first wrong byte falls into this row of the lab's runbook.";
+const RUNBOOK_RULE_TEXT = "The first wrong byte falls under this row of the lab's runbook.";
 
 /** Classifies a failing case. `reproducing` lists the causes that reproduce its entire output. */
 export function classifyFailure(
@@ -37,7 +37,7 @@ export function classifyFailure(
     return {
       id: `${lab}/${trouble.kind}`,
       short: `The program wrongly ${trouble.kind} an input`,
-      full: "A program must end with exit code 0 for a valid input, and with an error for an invalid one.",
+      full: "A program must exit with code 0 for a valid input, and with an error for an invalid one.",
     };
   }
   if (testCase.cross && outcome === "failed") {
@@ -48,7 +48,7 @@ export function classifyFailure(
       return {
         id: `${lab}/${programFailure.kind}`,
         short,
-        full: "It fails whatever the others print.",
+        full: "It fails regardless of the other programs.",
       };
     }
     const full = "The outputs differ from each other. Any of them may be the wrong one.";
@@ -57,14 +57,14 @@ export function classifyFailure(
   if (trouble !== null || report === null) {
     return {
       id: `${lab}/trouble`,
-      short: "The program gave no answer",
+      short: "The program gave no result",
       full: "The program could not be run, crashed, timed out, or printed something other than a hash.",
     };
   }
   if (isDigestsFailure(testCase)) {
     return {
       id: `${lab}/listing`,
-      short: "The final dump is correct, but states before it are wrong",
+      short: "The final dump is correct, but earlier states are wrong",
       full: "The program's --digests differ from the expected ones, though its final dump is correct.",
     };
   }
@@ -98,7 +98,7 @@ export function classifyFailure(
   const culprit = report.first_divergence?.culprit ?? null;
   if (hasMoved(report)) {
     const full = "Bytes were inserted or lost, so the fields after them have moved.";
-    return { id: `${lab}/shift`, short: "The dump has another layout", full };
+    return { id: `${lab}/shift`, short: "The dump's layout differs", full };
   }
   if (culprit !== null) {
     // A built-in runbook's advice may vary by field, so it goes in each result, not in the class.

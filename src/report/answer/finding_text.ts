@@ -134,8 +134,21 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   const isDetail = failure.note === failure.detail_notes?.join("; ");
   const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
-  const caseOptions = { ...renderOptions, isBesideLead: leadKind !== null, hidesCause: true };
+  const caseOptions = {
+    ...renderOptions,
+    isBesideLead: leadKind !== null,
+    hidesCause: true,
+    needsAdvice: isUnexplainedFailure(answer),
+  };
   return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions));
+}
+
+/**
+ * Whether the log's only finding is a wrong state in a different run, which may not explain the
+ * failed case. The runbook's advice is then the only guidance for that case.
+ */
+function isUnexplainedFailure({ leadKind, lead, failure }: Answer): boolean {
+  return leadKind === "state" && lead.divergence?.case !== failure?.name;
 }
 
 /**

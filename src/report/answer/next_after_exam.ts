@@ -140,7 +140,7 @@ function suggestBisect(exam: Exam, folder: NonNullable<Exam["folder"]>): Suggest
   const steps = folder.lacks_steps === true ? "N" : null;
   const options = { reference, steps };
   return {
-    text: `Find the first wrong ${steps === null ? "step" : "of N steps"}, if both programs have --dump-after:`,
+    text: `If both programs support --dump-after, find the first wrong step${steps === null ? "" : " out of N"}:`,
     command: folderCommand("bisect", exam, folder, failed.scenario ?? "", options),
   };
 }

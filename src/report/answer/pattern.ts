@@ -21,7 +21,7 @@ export interface Pattern {
 /** The patterns found in an exam, by kind. leads.ts chooses which one to show. */
 export type Patterns = { readonly [Kind in Pattern["kind"]]?: Pattern | undefined };
 
-const CORRECT_THERE = "So the simulation is correct there.";
+const CORRECT_THERE = "So your simulation is correct there.";
 
 export function findPatterns(exam: Exam): Patterns {
   const { conclusion, shared_property: property } = exam;
@@ -41,7 +41,7 @@ function findWrongHash(exam: Exam): Pattern | undefined {
     ({ trouble, dump_fault }) => trouble !== null && dump_fault === "other-hash",
   );
   if (wrongHashCase === undefined) return undefined;
-  const sentence = `The dump of ${idOfCase(exam, wrongHashCase)} is correct, but the printed hash isn't its hash. ${CORRECT_THERE}`;
+  const sentence = `The dump of ${idOfCase(exam, wrongHashCase)} is correct, but the printed hash doesn't match it. ${CORRECT_THERE}`;
   return { ...describeWrongHash(sentence, exam.shared_property), case: wrongHashCase.name };
 }
 
@@ -51,7 +51,7 @@ function findWrongPortHash(exam: Exam): Pattern | undefined {
     const failure = testCase.cross?.own_failures?.find(({ same_dump_as }) => same_dump_as);
     if (failure === undefined || testCase.outcome !== "failed") continue;
     const { name, same_dump_as } = failure;
-    const sentence = `In ${idOfCase(exam, testCase)}, the dumps of ${same_dump_as} and ${name} agree, but the hash that ${name} prints isn't that dump's hash.`;
+    const sentence = `In ${idOfCase(exam, testCase)}, the dumps of ${same_dump_as} and ${name} agree, but ${name} prints a hash that doesn't match them.`;
     return { ...describeWrongHash(sentence, exam.shared_property), case: testCase.name };
   }
   return undefined;
@@ -67,7 +67,7 @@ function findWrongDigest(
   if (digest_shift === undefined)
     return { ...describeWrongHash(`${sentence} ${CORRECT_THERE}`, property), case: name };
   const fix =
-    "Check when --digests hashes the state: line N must have the hash of what --dump-after N writes.";
+    "Check when --digests hashes the state: line N must hold the hash of the --dump-after N output.";
   return { kind: "hash", sentences: [sentence], fix, case: name };
 }
 
@@ -76,7 +76,7 @@ function describeWrongHash(sentence: string, property: SharedProperty | undefine
   return {
     kind: "hash",
     sentences: [sentence, ...(padding?.sentences ?? [])],
-    fix: padding?.fix ?? "Check your SHA-256, and that it gets exactly the dump's bytes.",
+    fix: padding?.fix ?? "Check your SHA-256, and that you hash exactly the dump's bytes.",
   };
 }
 
@@ -94,7 +94,9 @@ function describeProperty(property: SharedProperty): Pick<Pattern, "sentences" |
   const [all, others] = [`All ${failing} failing cases`, plural(lacking, "case")];
   if (kind === "large-number") {
     return {
-      sentences: [`${all} have ${flag} of 2^${bits} or more; the ${others} below that pass.`],
+      sentences: [
+        `${all} have ${flag} of 2^${bits} or more; the ${others} with smaller values pass.`,
+      ],
       fix: `Check how ${flag} is parsed, stored and mixed in.`,
     };
   }
@@ -102,6 +104,6 @@ function describeProperty(property: SharedProperty): Pick<Pattern, "sentences" |
     sentences: [
       `${all} have a dump whose length is 55 to 63 modulo 64; the ${others} with other lengths pass.`,
     ],
-    fix: "Check the padding of your SHA-256: from 56 bytes in the last block on, the length needs another block.",
+    fix: "Check your SHA-256 padding: if the last block has 56 bytes or more, the length needs an extra block.",
   };
 }

@@ -8,6 +8,7 @@ import { suggestEvents, textStep } from "../next_step.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../text_parts/block.ts";
+import { EXPLANATION } from "../text_parts/local_commands.ts";
 import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
@@ -16,7 +17,7 @@ import { describeUntestedHeal, suggestHealTest } from "./heal_advice.ts";
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
 
 export const ADD_DUMP =
-  "Add --dump to your program, about five lines, and Assay names the first wrong field and its row in the runbook.";
+  "Add --dump to your program (about five lines of code) to see the first wrong field and its runbook row.";
 
 /** Whether a dump would have located a failure. It wouldn't in a lab that has only hashes. */
 export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): boolean {
@@ -39,6 +40,9 @@ export function suggestNextOutput(
   return isHashOnly && isFieldUnknown && !without.includes("--dump") ? textStep(ADD_DUMP) : events;
 }
 
+/** Reports on other suites also have `large_run: "not-run"`, although they can't include it. */
+const SUITES_WITH_LARGE_RUN = [AUTO, EXPLANATION, "thorough"];
+
 /** Lists the compared outputs: `hash and dump in 6 cases; not compared: digests`. null unless the exam passed. */
 export function describeCompared(exam: Exam): string | null {
   const { compared } = exam;
@@ -49,35 +53,32 @@ export function describeCompared(exam: Exam): string | null {
     outputs.filter((name) => compared[name] > 0),
     (name) => compared[name],
   );
-  const checked = [...byCount].map(
-    ([count, names]) =>
-      `${joinList(names)} in ${count < cases ? `${count} of ` : ""}${plural(cases, "case")}`,
-  );
+  const checked = [...byCount].map(([count, names], i) => {
+    const outOfAll = `${count < cases ? `${count} of ` : ""}${plural(cases, "case")}`;
+    return `${joinList(names)} in ${i === 0 ? outOfAll : count}`;
+  });
   if (rejections > 0) checked.push(plural(rejections, "rejection"));
-  if (large_run === "compared") checked.push("the final state of the large run");
+  if (large_run === "compared") checked.push("the large run's final state");
   // In a custom lab with dumps, programs aren't asked for a hash.
   const unchecked: string[] = outputs.filter(
     (name) => (name !== "hash" || exam.score !== null) && cases > 0 && compared[name] === 0,
   );
-  if (large_run === "not-run") unchecked.push("the large run");
+  if (large_run === "not-run" && SUITES_WITH_LARGE_RUN.includes(exam.suite))
+    unchecked.push("the large run");
   if (large_run === "timed-out") unchecked.push("the large run, which took too long");
-  if (large_run === "refused") unchecked.push("the large run, which the program refused");
+  if (large_run === "refused") unchecked.push("the large run, which the program rejected");
   return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;
 }
 
 /** The notes on a whole exam, and what its pass rests on. */
 export function remarkBlocks(exam: Exam): Block[] {
-  const parts =
-    decideExamStatus(exam) === "passed"
-      ? exam.auto?.parts.map(({ part, cases }) => `${cases} ${AUTO_PARTS[part]}`)
-      : null;
   const inAnswer = [
     ...(exam.cross?.differing_runs?.map(describeDifferingRuns) ?? []),
     ...describeIgnoringPorts(exam),
   ];
   return [
     block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
-    block("ran", parts && joinList(parts)),
+    block("ran", decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null),
     // Outputs that were left out weaken only a pass.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", describeCompared(exam)),
@@ -89,24 +90,32 @@ function leftOutBlock({ without }: Pick<Exam, "without">): Block {
   return block("left out", without && `${joinList(without)}, as you asked`);
 }
 
-const AUTO_PARTS: Readonly<Record<AutoPart, string>> = {
-  published: "of published",
-  probes: "for the optional flags",
-  basic: "of basic",
-  thorough: "more of thorough",
-  short: "short runs",
-  recovery: "that end just after a heal or an election",
-  fixed: "that catch rare bugs",
-  heal: "that end when heal() returns",
+const AUTO_PARTS: Readonly<Record<AutoPart, readonly [singular: string, plural?: string]>> = {
+  published: ["published scenario"],
+  probes: ["flag check"],
+  basic: ["basic scenario"],
+  thorough: ["thorough scenario"],
+  short: ["short run"],
+  recovery: ["run ending after a heal or election", "runs ending after a heal or election"],
+  fixed: ["rare-bug check"],
+  heal: ["run ending when heal() returns", "runs ending when heal() returns"],
+};
+
+/** Lists what the `auto` suite ran. The counts add up to the totals line. */
+function describeAutoParts({ auto, compared }: Exam): string | null {
+  if (auto === undefined) return null;
+  const parts = auto.parts.map(({ part, cases }) => plural(cases, ...AUTO_PARTS[part]));
+  return joinList(compared?.large_run === "compared" ? [...parts, "1 large run"] : parts);
+}
+
+const FLAG_GAINS: Readonly<Record<string, string>> = {
+  "--digests": "check every state, not just the last",
+  "--outage": "test recovery from link failures",
 };
 
 function adviseFlag(flag: string): string {
   if (flag === "--dump") return ADD_DUMP;
-  const gain =
-    flag === "--digests"
-      ? "compares every state, not only the last"
-      : "runs more scenarios, in which links fail and heal";
-  return `Add ${flag} to your program, and the suite auto ${gain}.`;
+  return `Add ${flag} to your program so that the auto suite can ${FLAG_GAINS[flag] ?? "run more scenarios"}.`;
 }
 
 /** A step that gets more evidence from this program: a suite that it can take, or else a flag to add. null if it has all. */
@@ -162,19 +171,19 @@ export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {
 /** Names the flags of scenarios that a program refuses or ignores, and the suite that does without ours. */
 export function describeMissingFlags(
   { refused_flags: refused = [], ignored_flags: ignored = [], suite, program }: MissingFlags,
-  who = "your program",
+  who?: string,
 ): string[] {
   const lines: string[] = [];
   if (refused.length > 0) {
     const which = refused.length === 1 ? "it" : "one of them";
     lines.push(
-      `${suite === undefined ? "Some" : "These"} scenarios need ${joinList(refused)}: ${who} refused every scenario with ${which}.`,
+      `${suite === undefined ? "Some" : "These"} scenarios need ${joinList(refused)}, but ${who ?? "your program"} rejected every scenario with ${which}.`,
     );
   }
   if (ignored.length > 0) {
     const which = ignored.length === 1 ? "that flag" : "those flags";
     lines.push(
-      `${who} ignores ${joinList(ignored)}: its hashes are those of the scenarios without ${which}.`,
+      `${who ?? "Your program"} ignores ${joinList(ignored)}: its hashes match the same scenarios without ${which}.`,
     );
   }
   if (lines.length === 0 || [undefined, "basic", "published", AUTO].includes(suite)) return lines;
@@ -227,13 +236,10 @@ export function nondeterminismAdvice(
   if (shift !== undefined)
     return block(
       "next",
-      `${describeShiftCause(shift).fix} The inserted bytes may be the padding of a struct, which is uninitialised.`,
+      `${describeShiftCause(shift).fix} The inserted bytes may be uninitialised struct padding.`,
     );
   if (is_uninitialised)
-    return block(
-      "next",
-      "Look for a member without an initial value, or run the program under valgrind.",
-    );
-  const text = "Look for a hash map that is iterated in its own order, and sort its keys.";
+    return block("next", "Look for an uninitialised field, or run the program under valgrind.");
+  const text = "Look for a hash map that you iterate without sorting its keys.";
   return block("next", text, isHashOnly ? ADD_DUMP : null);
 }

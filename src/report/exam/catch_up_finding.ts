@@ -92,7 +92,7 @@ function describeLag(
 ): Pick<CatchUpFinding, "message" | "fix"> {
   if (!wasSeenAtHeal || healed.some(({ stops, isWrong }) => stops && isWrong))
     return { message: `${who} hasn't converged after ${procedure}: ${evidence}.`, fix: advice };
-  const message = `${who} is correct in every case that ends when ${procedure} returns, and wrong later: ${evidence}.`;
+  const message = `${who} is correct in every case that ends when ${procedure} returns, but wrong later: ${evidence}.`;
   // A replay that loses only certain entries may pass the few runs that stop.
   const stopped = new Set(healed.filter(({ stops }) => stops).map(({ workload }) => workload));
   const isSameRun = healed.some(
@@ -113,7 +113,7 @@ function findWrongStop(
   const passesWithout = leaders.some(({ stops }) => !stops);
   if (first === undefined || !passesWithout || wrong.some(({ stops }) => !stops)) return null;
   const { flag, example } = lab.parameters[parameters.stop] ?? {};
-  const message = `The leader is wrong only with ${flag} ${example}. In ${idInLab(lab, first.name)}, the run must end with the ${procedure} of ${lab.step_name} ${first.step}.`;
+  const message = `The leader is wrong only with ${flag} ${example}. In ${idInLab(lab, first.name)}, the run must end after ${procedure} in ${lab.step_name} ${first.step}.`;
   return { kind: "stop", case: first.name, message, fix: stopAdvice };
 }
 
@@ -156,7 +156,7 @@ function findWrongDigests(
   if (located.some(({ step, wrongStep }) => wrongStep < step)) return null;
   const { scope, step_name } = lab;
   const who = `A ${scope.row_name}`;
-  const evidence = `${idInLab(lab, first.name)} heals in ${step_name} ${first.step}, and its first wrong digest is that of ${step_name} ${first.wrongStep}`;
+  const evidence = `${idInLab(lab, first.name)} heals in ${step_name} ${first.step}, and its first wrong digest is in ${step_name} ${first.wrongStep}`;
   return {
     kind: "digests",
     case: first.name,

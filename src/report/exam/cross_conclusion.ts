@@ -48,7 +48,7 @@ export function describeDisagreement(exam: Exam): string[] {
     .filter(([ids]) => ids !== "")
     .map(
       ([ids, who]) =>
-        `${joinList(who)} ${who.length > 1 ? "miss" : "misses"} the published hash of ${ids}`,
+        `${joinList(who)} ${who.length > 1 ? "don't" : "doesn't"} match the published hash of ${ids}`,
     );
   return [...(sentences.size > 1 ? counts : sentences), ...missing];
 }
@@ -77,7 +77,7 @@ export function suggestDumps(exam: Exam): SuggestedStep | null {
   const { lacks_dump: lacking, splits = [], logs = [] } = exam.cross ?? {};
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
   if (splits[0]?.difference.report || logs.some(({ line }) => line !== null)) return null;
-  const text = `Add --dump to ${joinList(lacking)}, and Assay names the first field in which the programs differ.`;
+  const text = `Add --dump to ${joinList(lacking)} to see the first field in which the programs differ.`;
   return { text, command: null };
 }
 
@@ -86,7 +86,7 @@ export function suggestEventLogs(exam: Exam): SuggestedStep | null {
   const lacking = exam.cross?.lacks_events;
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
   return {
-    text: `Add --events to ${joinList(lacking)}, with a line for each send, delivery and timer, and Assay shows the first line in which the logs differ. Read how:`,
+    text: `Add --events to ${joinList(lacking)} (one line per send, delivery and timer) to see where the logs first differ. See:`,
     command: "docs/course.md#add-an-event-log",
   };
 }
@@ -127,29 +127,32 @@ function hashBlock(exam: Exam): Block {
   const all = cases.flatMap(({ cross }) => (cross?.baseline ? cross : []));
   const published = all.filter(isPublished);
   /** A line for each group of programs that get the same words. */
-  const linesBy = (describe: (name: string) => string): string[] =>
-    [...Map.groupBy(settings?.programs.map(({ name }) => name) ?? [], describe)].map(
-      ([words, names]) => `${joinList(names)}: ${words}`,
+  const linesBy = (describe: (name: string, verb: string) => string): string[] => {
+    const names = settings?.programs.map(({ name }) => name) ?? [];
+    return [...Map.groupBy(names, (name) => describe(name, "match")).values()].map(
+      (group) =>
+        `${joinList(group)} ${describe(group[0] as string, group.length > 1 ? "match" : "matches")}.`,
     );
+  };
   /** Only a case in which the program answered shows whether it has that hash. */
   const answeredBy = (name: string, some: typeof all) =>
     some.filter(({ outputs }) => outputs?.some((output) => output.name === name));
   const withRest = (count: string, answered: number, total: number): string => {
     if (answered === total) return count;
-    const rest = `no answer in ${plural(total - answered, answered === 0 ? "case" : "more case")}`;
-    return answered === 0 ? rest : `${count}; ${rest}`;
+    const rest = `gave no result in ${plural(total - answered, answered === 0 ? "case" : "more case")}`;
+    return answered === 0 ? rest : `${count}, and ${rest}`;
   };
-  const describePublished = (name: string): string => {
+  const describePublished = (name: string, verb: string): string => {
     const answered = answeredBy(name, published);
     const missed = missedPublishedHashes(exam, name);
-    const count = `the published hash in ${answered.length - missed.length} of ${plural(answered.length, "scenario")}`;
-    const which = missed.length === 0 ? "" : `, not in ${joinList(missed)}`;
+    const count = `${verb} ${answered.length - missed.length} of ${plural(answered.length, "published hash", "published hashes")}`;
+    const which = missed.length === 0 ? "" : ` (wrong: ${missed.join(", ")})`;
     return withRest(count + which, answered.length, published.length);
   };
-  const describeSpecified = (name: string): string => {
+  const describeSpecified = (name: string, verb: string): string => {
     const answered = answeredBy(name, all);
     const { length } = answered.filter(({ baseline }) => baseline?.agreeing.includes(name));
-    const count = `like Assay's specification in ${length} of ${plural(answered.length, "case")}`;
+    const count = `${verb} Assay's specification in ${length} of ${plural(answered.length, "case")}`;
     return withRest(count, answered.length, all.length);
   };
   const lines = [
@@ -157,7 +160,12 @@ function hashBlock(exam: Exam): Block {
     ...(all.length > published.length ? linesBy(describeSpecified) : []),
   ];
   const failsAlone = all.some(({ own_failures }) => own_failures !== undefined);
-  return block("hashes", ...lines, failsAlone ? null : "Only their agreement decides this exam.");
+  const hasMismatch = all.some(({ baseline, outputs = [] }) =>
+    outputs.some(({ name }) => !baseline?.agreeing.includes(name)),
+  );
+  const reassurance =
+    hasMismatch && !failsAlone ? "With --cross, this doesn't fail the exam." : null;
+  return block("hashes", ...lines, reassurance);
 }
 
 /** Names the programs that were compared without digests. */
@@ -169,5 +177,5 @@ function describeUndigested(cases: readonly Case[]): string | null {
     .filter((outputs) => outputs.length > 0);
   const names = [...new Set(undigested.flat().map(({ name }) => name))];
   if (names.length === 0) return null;
-  return `${plural(undigested.length, "case")}: only the final state of ${joinList(names)} was compared, without --digests`;
+  return `only the final state of ${joinList(names)} was compared in ${plural(undigested.length, "case")} (no --digests)`;
 }

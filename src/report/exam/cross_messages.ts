@@ -14,13 +14,13 @@ import { describeFilesFinding, offsetInFiles } from "./verdict_text.ts";
 /** Describes programs or files that were compared with each other. No sentence calls either side correct. */
 
 const BASELINES = {
-  published: { source: "the built-in specification", hash: "the published hash" },
-  computed: { source: "the built-in specification", hash: "the built-in hash" },
+  published: { source: "Assay's specification", hash: "the published hash" },
+  computed: { source: "Assay's specification", hash: "Assay's hash" },
   recorded: { source: "the recorded dump", hash: "the recorded dump" },
 };
 
 export const INDIVIDUAL_FAILURES = {
-  "other-hash": "prints a hash that isn't that of its dump",
+  "other-hash": "prints a hash that doesn't match its dump",
   "ignored-flag": "ignores a required flag",
 };
 
@@ -48,7 +48,7 @@ export function describeGroups(
   const failed = failures.map(({ name, trouble }) =>
     outcomeOf(trouble) === "failed"
       ? `${name} wrongly ${trouble.kind} the input`
-      : `${name} gave no answer (${trouble.kind})`,
+      : `${name} gave no result (${trouble.kind})`,
   );
   if (must_reject && largest.length > 0)
     return [`${joinList(largest)} rejected the input`, ...failed].join("; ");
@@ -62,7 +62,7 @@ function describeLargest(groups: Cross["groups"]): string[] {
   const [largest = []] = groups;
   if (largest.length > 1) return [`${joinList(largest)} agree`];
   if (groups.length > 2) return [`${joinList(groups.flat())} all differ`];
-  return groups.length === 1 ? [`only ${joinList(largest)} answered`] : [];
+  return groups.length === 1 ? [`only ${joinList(largest)} gave a result`] : [];
 }
 
 export function describeBaseline({ baseline, groups }: Cross): string[] {
@@ -158,7 +158,7 @@ export function describeLogs({
 }: LogDifference): string[] {
   const logs = `The event logs of ${from} and ${name}`;
   if (line === null) {
-    const why = "so the mistake lies in something that they don't show";
+    const why = "so the cause is something that they don't record";
     return [`${logs} are equal ${is_whole ? `in this run, ${why}` : "as far as Assay read them"}.`];
   }
   const rows = [
@@ -176,7 +176,7 @@ export function crossTable(cases: readonly Case[]): string[][] {
     if (!isAgreed) return [[name, outcome.replace("-", " "), describeGroups(cross)]];
     if (cross.must_reject) return [[name, "", "(rejected)", ""]];
     const [hash = "", ...others] = new Set(cross.outputs?.map(({ sha256 }) => sha256));
-    const shown = others.length === 0 ? hash : "(the dumps differ in what is ignored)";
+    const shown = others.length === 0 ? hash : "(only ignored parts differ)";
     return [[name, cross.flags ?? "", shown, describeChange(cross) ?? ""]];
   });
   const head = isAgreed ? ["case", "flags", "sha256", ""] : ["case", "outcome", "programs"];
@@ -188,7 +188,7 @@ export function describeChange({ baseline, groups, outputs = [] }: Cross): strin
   if (baseline === undefined || baseline.agreeing.length === groups.flat().length) return null;
   const { hash } = BASELINES[baseline.provenance];
   const isSame = outputs.every(({ sha256 }) => sha256 === baseline.sha256);
-  return isSame ? `${hash}, but other digests` : `differs from ${hash}`;
+  return isSame ? `${hash}, but the digests differ` : `differs from ${hash}`;
 }
 
 export function describeDifferingRuns({

@@ -145,8 +145,8 @@ export function digestDivergence(
 ): DivergenceDescription {
   const mistake =
     shift === undefined
-      ? "the printed digest isn't its hash"
-      : `from there on every digest is that of the ${step_name} ${shift < 0 ? "before" : "after"}`;
+      ? "the printed digest doesn't match it"
+      : `from there on each digest belongs to the ${shift < 0 ? "previous" : "next"} ${step_name}`;
   return {
     kind: `digest ${shift ?? 0}`,
     sentence: `The dump after ${step_name} ${step} is correct, but ${mistake}.`,
@@ -204,7 +204,7 @@ function inputsOf(
 }
 
 function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
-  return `In ${lab.step_name} ${first.tick} ${describeWrongEvent(lab, first)}.`;
+  return `In ${lab.step_name} ${first.tick}, ${describeWrongEvent(lab, first)}.`;
 }
 
 function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
@@ -230,10 +230,10 @@ function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
     case "missing":
       return `this is missing: ${describe(expected)}${when}`;
     case "additional":
-      return `this should not happen: ${describe(actual)}${when}`;
+      return `this shouldn't happen: ${describe(actual)}${when}`;
     case "reordered":
       if (isTooEarly(first)) return `this happens too early: ${describe(actual)}${when}`;
-      return `this comes too late: ${numbered(expected)}; before it comes: ${numbered(actual)}`;
+      return `this happens too late: ${numbered(expected)} (it should precede: ${numbered(actual)})`;
     case "different":
       if (member?.member === "type") {
         const isSameLink = ["kind", "from", "to"].every(
@@ -241,16 +241,16 @@ function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
         );
         return isSameLink && wrong["kind"] === "sent"
           ? `${describe(actual)}, but should send ${expected?.["type"]}${when}`
-          : `this happens: ${describe(actual)}; expected: ${describe(expected)}${when}`;
+          : `${describe(actual)}; expected: ${describe(expected)}${when}`;
       }
       return member === undefined || wrong["kind"] !== "sent"
-        ? `this happens: ${numbered(actual)}; expected: ${numbered(expected)}`
+        ? `${numbered(actual)}; expected: ${numbered(expected)}`
         : `${describe(expected)}, but with ${member.member.replace(/^contents\./, "")} ${JSON.stringify(member.actual)} instead of ${JSON.stringify(member.expected)}${when}`;
   }
 }
 
 function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): string {
-  const symptom = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
+  const symptom = isMissing ? "should expire, but doesn't" : "expires, but shouldn't";
   // A timer that only one role checks may also fail to fire because the node has another role.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
   const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
@@ -260,11 +260,11 @@ function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): str
 
 /** A state shows neither a timer nor where it was set. */
 function describeTimerOfState(lab: Lab, { event, isMissing }: StateTimer): string {
-  return `as if ${timerOf(lab, event)} had ${isMissing ? "not run out" : "run out too early"}`;
+  return `as if ${timerOf(lab, event)} had ${isMissing ? "not expired" : "expired too early"}`;
 }
 
 function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
-  return `the ${timer} timer of ${scope.row_name} ${node}`;
+  return `${scope.row_name} ${node}'s ${timer} timer`;
 }
 
 /** What the node did in the step with the wrong state. `timer` is null unless a timer expired in the wrong tick. */
@@ -283,6 +283,8 @@ export interface StateContext {
   readonly deadline?: Deadline | null;
   /** Whether the field has kept its value from before the step. */
   readonly isKept?: boolean;
+  /** The report's `events` lines. The sentence doesn't repeat an event that they show. */
+  readonly listedEvents?: readonly string[];
 }
 
 const NO_CONTEXT: StateContext = { causes: [], timer: null, procedures: [], before: null };
@@ -302,6 +304,7 @@ export function stateDivergence(
     areInputsSeen = false,
     deadline,
     isKept = false,
+    listedEvents = [],
   }: StateContext = NO_CONTEXT,
 ): DivergenceDescription | null {
   const { first_divergence: first, after, alignment } = report;
@@ -351,12 +354,14 @@ export function stateDivergence(
         ? describeArrivals(likely)
         : describeEventBriefly(lab, event);
   const acts = [...procedures.map(({ name }) => name), ...(reported === null ? [] : [reported])];
-  const during = acts.length === 0 ? "" : ` (in a correct run: ${acts.join(", then ")})`;
+  const isListed = (act: string) =>
+    listedEvents.some((line) => line.startsWith(`${act}:`) || line.startsWith(`${act},`));
+  const correct = acts.every(isListed) ? "" : ` In a correct run: ${acts.join(", then ")}.`;
   return {
     isFinal: after === null && !isTruncated,
     stateOnly: areInputsSeen || isMalformed(report) ? undefined : stateOnly,
     kind: `${after === null ? "final" : "state"} ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
-    sentence: `${when}${during} ${describeField(lab, field, place)} is ${isKept ? "still " : ""}${actual}, expected ${expected}${why || entrySuffix(report)}.`,
+    sentence: `${when}, ${describeField(lab, field, place)} is ${isKept ? "still " : ""}${actual}, expected ${expected}${why || entrySuffix(report)}.${correct}`,
     confirmed: null,
     section: null,
     rule,
@@ -388,7 +393,7 @@ function layoutDivergence(
   const sentence =
     width === null
       ? `In the dump, ${describeShift(report)}.`
-      : `${when} ${describeField(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
+      : `${when}, ${describeField(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
   return {
     // The key omits a shift's location, because some scenarios locate it more precisely than others.
     kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
@@ -418,8 +423,8 @@ function describeArrivals(causes: readonly StateCause[]): string | null {
 /** `commit_index of node 0`, which is easier to read than the field's path. */
 function describeField({ scope }: Lab, field: string, place: string): string {
   const [, node, name] = /^nodes\[(\d+)\]\.(.+)$/.exec(field) ?? [];
-  if (node !== undefined) return `${name} of ${scope.row_name} ${node}`;
-  return place === "" ? field : `${field} of ${place}`;
+  if (node !== undefined) return `${scope.row_name} ${node}'s ${name}`;
+  return place === "" ? field : `${place}'s ${field}`;
 }
 
 function side(value: string, bytes: string): string {

@@ -38,7 +38,7 @@ export function listExamFailures(exam: Exam): ExamFailure[] {
     (entry): ExamFailure => ({
       kind: "stale-entry",
       name: `known-failing list: ${formatName(entry)}`,
-      message: `the known-failing list has ${formatName(entry)}, which matches no case: remove it`,
+      message: `${formatName(entry)} in the known-failing list matches no case; remove it`,
     }),
   );
   const examWide = [findMissingVerdict(exam), findRandomDifference(exam)];

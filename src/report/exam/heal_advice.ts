@@ -13,9 +13,9 @@ export function describeUntestedHeal(exam: Exam): string | null {
     case "never":
       return `${procedure} wasn't tested: no follower's snapshot was compared after it.`;
     case "later":
-      return `${procedure} was tested only in part: followers were compared only after the next proposal, which repairs many mistakes.`;
+      return `${procedure} was only partly tested: followers were compared only after the next proposal, which hides many bugs.`;
     case "unknown":
-      return `${procedure} was tested only in part: unknown flags are ignored, so every snapshot may have been the leader's.`;
+      return `${procedure} was only partly tested: unknown flags are ignored, so every snapshot may have been the leader's.`;
   }
 }
 
@@ -32,11 +32,11 @@ export function suggestHealTest(exams: readonly Exam[]): string | null {
   const who = programs.length > 1 ? "your programs" : "your program";
   const goal = `To test ${first.untested_heal.procedure}`;
   if (open.every(({ untested_heal }) => untested_heal?.followers_seen === "unknown"))
-    return `${goal}, make ${who} take ${joinList(flags)} and refuse unknown flags.`;
+    return `${goal}, make ${who} support ${joinList(flags)} and reject unknown flags.`;
   if (first.auto !== undefined && flags.length > 0)
     return `${goal}, add ${joinList(flags)} to ${who}.`;
   // A fixed suite doesn't show whether a program has the flags.
-  const needs = flags.length > 0 ? `, with ${joinList(flags)} in ${who}` : "";
+  const needs = flags.length > 0 ? ` (it needs ${joinList(flags)})` : "";
   const command = first.cross ? crossCommand(first, programs) : autoCommand(first, programs);
-  return `${goal}, run the suite auto${needs}: ${command}`;
+  return `${goal}, run the auto suite${needs}: ${command}`;
 }

@@ -46,9 +46,9 @@ export function renderRandomText(
       const rows = [
         ...labelled("flags", flags === "" ? "none" : visible(flags)),
         ...caseDetailLines(testCase),
-        ...labelled("runs", `${runs} of ${random?.runs} went wrong in this way`),
+        ...labelled("runs", `${runs} of ${random?.runs} failed this way`),
         ...labelled("rerun", commandOf(exam, flags)),
-        ...(name === undefined ? [] : labelled("kept", `as the case ${name}`)),
+        ...(name === undefined ? [] : labelled("kept", `as case ${name}`)),
       ];
       return [failedLine(prefixOf(program) + describeFailure(testCase), paint), ...indented(rows)];
     });
@@ -58,9 +58,7 @@ export function renderRandomText(
     return random === undefined ? "" : `${prefixOf(program)}${totalsOf(random, paint)}`;
   });
   const isKeepable = savedCases === null && programs.some(({ exam }) => exam.cases.length > 0);
-  const next = isKeepable
-    ? ["Run this again with --keep to add these flags to the lab's cases."]
-    : [];
+  const next = isKeepable ? ["Rerun with --keep to add these flags to the lab's cases."] : [];
   const remarks =
     programs.length > 1
       ? adviceLines(programs)
@@ -116,21 +114,25 @@ function totalsOf(
   paint: Paint,
 ): string {
   if (agreed + differed === 0) {
-    const said = failure === null ? "" : `, the first with: ${visible(failure)}`;
+    const said = failure === null ? "" : ` (first: ${visible(failure)})`;
     return failedLine(
-      `Nothing was compared: both programs refused or crashed in all ${plural(runs, "run")}${said}`,
+      `Nothing was compared: both programs rejected the flags or crashed in all ${plural(runs, "run")}${said}`,
       paint,
     );
   }
   const shown =
     failingRuns.length > 0 && failingRuns.length < ways
-      ? `, ${failingRuns.length} of them above`
+      ? ` (${failingRuns.length} shown above)`
       : "";
   const parts = [
     `${agreed} of ${plural(runs, "random run")} agree`,
-    ...(differed === 0 ? [] : [`${differed} differ, in ${plural(ways, "way")}${shown}`]),
+    ...(differed === 0
+      ? []
+      : [
+          `${differed} ${differed === 1 ? "differs" : "differ"}, in ${plural(ways, "way")}${shown}`,
+        ]),
     ...(both_failed === 0 ? [] : [`both programs failed in ${both_failed}`]),
     `seed ${seed}`,
   ];
-  return `${parts.join("; ")}${is_whole ? ". No other flags were found to try." : ""}`;
+  return `${parts.join("; ")}${is_whole ? ". Assay found no more flags to try." : ""}`;
 }

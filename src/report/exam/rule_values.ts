@@ -27,7 +27,7 @@ export function valuesOfRule(
     ...(contents === undefined
       ? []
       : [
-          `${message?.["type"]} of ${scope.row_name} ${message?.["from"]}: ${formatContents(contents)}`,
+          `${message?.["type"]} from ${scope.row_name} ${message?.["from"]}: ${formatContents(contents)}`,
         ]),
   ];
 }

@@ -66,20 +66,28 @@ export function countKnownBugs({ bugs }: Score): { ruledOut: number; hidden: num
 }
 
 /** Which share of the bugs that the course forbids the passes rule out; none if nothing passed. The JSON names the bugs. */
-export function scoreLine(score: Score): string[] {
+export function scoreLine(score: Score, largeRun?: Pick<Case, "outcome">): string[] {
   const { suite, scenarios, bugs } = score;
   const { ruledOut, hidden, all } = countKnownBugs(score);
-  const { passed, total } = scenarios;
-  if (passed === 0 || all === hidden) return [];
-  const which = passed === total ? "all" : `${passed} of`;
+  if (scenarios.passed === 0 || all === hidden) return [];
+  // The totals line counts the large run, but the score doesn't.
+  const total = scenarios.total + (largeRun ? 1 : 0);
+  const passed = scenarios.passed + (largeRun && VERDICTS[largeRun.outcome] === "passed" ? 1 : 0);
+  const part = passed === total ? "" : `${passed} of ${total} scenarios in `;
   const rest =
     hidden === 0
       ? ""
-      : `; ${hidden} of the ${all} ${hidden === 1 ? "passes" : "pass"} every known scenario`;
-  // Each bug was tried in Assay's simulation. With other rules around it, it may pass.
+      : ` (${hidden} ${hidden === 1 ? "isn't" : "aren't"} caught by any known scenario)`;
+
   const hasDifferences = bugs.some(({ not_forbidden = [] }) => not_forbidden.length > 0);
-  const condition = hasDifferences ? ", if your other rules are Assay's" : "";
+  // `assay bugs` also counts bugs that the course allows but a published hash refutes. A report
+  // doesn't identify those, so the sentence says which bugs it counts.
+  const counted = hasDifferences
+    ? `the ${all} known bugs that the course forbids`
+    : `${all} known bugs`;
+  // Each bug was measured in Assay's simulation. Combined with different rules, it may pass.
+  const condition = hasDifferences ? ", assuming you otherwise follow Assay's specification" : "";
   return [
-    `Passing ${which} ${total} scenarios of the suite ${suite.id} rules out ${ruledOut} of ${all} known bugs${condition}${rest}.`,
+    `Passing ${part}the ${suite.id} suite rules out ${ruledOut} of ${counted}${rest}${condition}.`,
   ];
 }

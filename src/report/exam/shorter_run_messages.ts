@@ -19,13 +19,13 @@ export function hashDivergence(
   hasEvents: boolean,
 ): DivergenceDescription {
   const sections = [...new Set(actions.map(({ section }) => section))];
-  const unchanged = areEqual(before, after) ? ", in which the correct dump doesn't change" : "";
+  const unchanged = areEqual(before, after) ? ", where the correct dump doesn't change" : "";
   return {
     kind: `hash ${[...procedures.map(({ name }) => name), ...sections.toSorted()]}`,
     sentence:
       steps === 0
-        ? `The hash is wrong even without any ${lab.step_name}, so check the initial state, the dump's encoding and its SHA-256.`
-        : `The hash turns wrong in ${lab.step_name} ${steps - 1}${unchanged}.`,
+        ? `The hash is wrong even with zero ${lab.step_name}s, so check the initial state, the dump's encoding and its SHA-256.`
+        : `The hash goes wrong in ${lab.step_name} ${steps - 1}${unchanged}.`,
     confirmed: null,
     section: null,
     rule: { paths: [], rivals: pathsToEffect(lab, sections, []) },
@@ -38,7 +38,7 @@ export function hashDivergence(
 
 /** The evidence for an unsorted map, from a run of this many steps. */
 export function describeReorderedHash({ step_name }: Lab, steps: number): string {
-  return `after ${plural(steps, step_name)}, your hash is that of the correct dump with its keys in another order`;
+  return `after ${plural(steps, step_name)}, your hash matches the correct dump with its keys reordered`;
 }
 
 /** The rule in the first line of {@link describeActions}; null if no rule runs. */
@@ -69,7 +69,7 @@ export function describeActions(
     const more = others.length === 0 ? "" : `, and ${others.length} more`;
     return `${describeEventBriefly(lab, (first as StepAction).event)}${more}: ${section}`;
   });
-  if (lines.length === 0) return [...silent, "no message arrives, and no timer runs out"];
+  if (lines.length === 0) return [...silent, "no message arrives, and no timer expires"];
   if (lines.length <= LISTED_ACTIONS) return [...silent, ...lines];
   const rest = [...groups.keys()].slice(LISTED_ACTIONS - 1);
   return [

@@ -93,7 +93,7 @@ function describeProcedure(lab: Lab, procedure: SilentProcedure): Suspect {
 /** The procedures that the suspected steps call. */
 function describeCalls({ rules, steps }: RulePath): string {
   const called = steps.flatMap((id) => stepOf(id)?.calls ?? []).filter((id) => !rules.includes(id));
-  return called.length === 0 ? "" : `, with its call of ${joinList(namesOfRules(called))}`;
+  return called.length === 0 ? "" : `, which calls ${joinList(namesOfRules(called))}`;
 }
 
 /** The messages, commands or draws that reach the node. */
@@ -101,16 +101,16 @@ function describeInputs(lab: Lab, causes: readonly EventCause[] | null): Suspect
   const { event_rules, events, scope, step_name } = lab;
   const section = `${lab.id}.md, "${events.find(({ begins }) => begins)?.section}"`;
   if (scope.message_types.length === 0)
-    return [citing(`the draws of this ${step_name} or an earlier one`, section)];
-  if (causes === null) return [{ text: "a message, a deadline or a value that no dump shows" }];
-  const schedule = citing("the schedule of commands", section);
+    return [citing(`the random draws in this or an earlier ${step_name}`, section)];
+  if (causes === null) return [{ text: "a message, a deadline or a value outside the dump" }];
+  const schedule = citing("the command schedule", section);
   if (causes.length === 0) {
-    const message = `a message that a correct run doesn't deliver to this ${scope.row_name} now`;
-    return [citing(`${message}: its sender, or its delay`, event_rules.arrival), schedule];
+    const message = `the sender or delay of a message that this ${scope.row_name} shouldn't receive now`;
+    return [citing(message, event_rules.arrival), schedule];
   }
   const types = messageTypes(causes);
   const senders = namesOfRules(types.flatMap((type) => ruleStepsOf(lab).sends?.[type] ?? []));
-  const messages = `the sender of ${joinList(types, "or")} (${senders.join(", ")}), the delay, or the order of arrival`;
+  const messages = `the sender of ${joinList(types, "or")} (${senders.join(", ")}), the delay, or the arrival order`;
   return [
     ...(types.length > 0 ? [{ text: messages }] : []),
     ...(causes.some(({ by }) => by === "command") ? [schedule] : []),

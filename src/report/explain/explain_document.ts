@@ -72,16 +72,16 @@ function messageOf(
   { extent, lab, diagnosis }: ProgramExplanation,
   isSimilar: boolean,
 ): string {
-  const scope = `${plural(extent.scenarios, "scenario")} of ${lab.id}`;
+  const scope = plural(extent.scenarios, `${lab.id} scenario`);
   switch (status) {
     case "right":
       return `nothing is wrong in ${scope}`;
     case "ask":
-      return "more output of the program is needed: run it on the scenarios in `next`";
+      return "more output is needed; run the program on the scenarios in `next`";
     case "unexplained":
       return isSimilar
         ? `no cause found: a known bug reproduces every state seen in ${scope}, but not the messages`
-        : `no cause found for everything seen in ${scope}`;
+        : `no cause found that explains all output in ${scope}`;
     case "explained": {
       const [first] = explanations;
       const count = first?.changes.length ?? 1;
@@ -93,10 +93,11 @@ function messageOf(
           : `; ${plural(total - 1, "other explanation")} ${total === 2 ? "fits" : "fit"} as well`;
       const support = diagnosis?.findings[0]?.support;
       if (support?.kind === "published")
-        return `${what} the hashes of the published scenarios of ${lab.id}${others}`;
+        return `${what} the hashes of ${lab.id}'s published scenarios${others}`;
       const tried = support?.kind === "evidence" ? support.extent.scenarios : extent.scenarios;
-      const where = tried < extent.scenarios ? `the ${tried} it was tried in, of ${scope}` : scope;
-      return `${what} everything seen in ${where}${others}`;
+      const where =
+        tried < extent.scenarios ? `${tried} of ${scope} (the rest weren't tried)` : scope;
+      return `${what} all output in ${where}${others}`;
     }
   }
 }
@@ -208,7 +209,7 @@ function closestDocument(
   const { step, agreeing, total } = agreement;
   const there =
     step === null || total < 2
-      ? `${name} stays wrong`
+      ? `${name} still fails`
       : `${name} is explained up to ${step_name} ${step - 1} (${agreeing} of ${total} states)`;
   return {
     changes: members.map((hypothesis) => explainedChange(analysis, hypothesis)),
@@ -237,11 +238,11 @@ function requestedScenario(scenario: Scenario) {
 function describeReason(why: RunRequest["why"]): string {
   switch (why.kind) {
     case "suite":
-      return `all scenarios of the suite ${why.id}`;
+      return `all scenarios in the ${why.id} suite`;
     case "first-wrong-step":
-      return "failing scenarios with --digests, to find where they go wrong first";
+      return "failing scenarios with --digests, to find where they first go wrong";
     case "foretell":
-      return "new scenarios: the cause is proven if it predicts what the program prints there";
+      return "new scenarios, to prove the cause by predicting their output";
     case "decide":
       return `scenarios that tell the ${why.of} possible causes apart`;
   }

@@ -60,7 +60,7 @@ export function layOutResponse(
         ...(answer.mayFollowCourse ? [excuseBlock(excuse, { lab: lab.id, program: "" })] : []),
         seenBlock(response),
         block("rerun", first?.command),
-        block("next", next && `Run these, and send the output: ${next.why}`, ...commands),
+        block("next", next && `Send the output of ${next.why}:`, ...commands),
       ],
       asDetails(first === null ? [] : stateBlocks(lab, first)),
       asDetails([
@@ -82,15 +82,12 @@ export function describeStatus(
 
 export function seenBlock({ seen: { scenarios, wrong_scenarios, whole } }: ExplainResponse): Block {
   const states =
-    whole === 0 ? "" : `; every state was seen in ${whole === scenarios ? "all" : whole}`;
-  return block(
-    "seen",
-    `${plural(scenarios, "scenario")}, ${wrong_scenarios} of them failing${states}`,
-  );
+    whole === 0 ? "" : `; every state was seen in ${whole === scenarios ? "all" : whole} of them`;
+  return block("seen", `${plural(scenarios, "scenario")}, ${wrong_scenarios} failing${states}`);
 }
 
 export function triedBlocks({ tried, explanations: [first], left_out }: ExplainResponse): Block[] {
-  const all = [plural(tried.bugs, "known bug"), plural(tried.changes, "mutation")];
+  const all = [plural(tried.bugs, "bug variant"), plural(tried.changes, "mutation")];
   if (tried.sets > 0) all.push(`${plural(tried.sets, "combination")} of them`);
   const predicted = first?.foretold.runs ? `; ${describePredictions(first.foretold)}` : "";
   return [
