@@ -40,6 +40,20 @@ async function openCompare(): Promise<Page> {
   return page;
 }
 
+test("a dump from the Verify tab is the file to check, not the expected file", async () => {
+  const correct = dumpWith(published(raft, "A"));
+  const page = await open("#verify?lab=raft&scenario=A");
+  await dropFile(page, "mine.bin", correct.with(16, 99));
+  await page.locator(".verdict.mismatch").waitFor();
+  await page.getByRole("link", { name: "Compare", exact: true }).click();
+  expect(await textOf(page.locator(".slot.filled"))).toContain("B the file to check");
+  expect(await textOf(page.locator(".slot:not(.filled)"))).toContain("A the expected file");
+  await page.locator(".compare .panes").waitFor();
+  expect(await textOf(page.locator(".work"))).not.toMatch(/expected/i);
+  await dropFile(page, "correct.bin", correct);
+  await page.getByText("correct.bin is the expected dump of Raft, scenario A").waitFor();
+});
+
 describe("two files", () => {
   test("are read by a chosen .proto file and message, which the link holds", {
     tags: "deep",

@@ -1,6 +1,8 @@
+import { execFileSync } from "node:child_process";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { dropFile } from "../../scripts/support/browser.ts";
+import { kv } from "../../src/labs/kv/index.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
@@ -32,6 +34,30 @@ test("pasted flags give the API's hash, with or without a program in front", asy
   await page.getByRole("button", { name: "Key/value store" }).click();
   expect(await copiedHash(page)).toBe(await ofApi("kv", "seed=5&ops=90&keys=7&workload=partition"));
   expect(await page.locator(".expected-hash .course").count()).toBe(0);
+});
+
+test("the curl command follows the typed flags, and prints the hash that is shown", async () => {
+  const page = await open();
+  const field = page.getByLabel("Paste your flags");
+  const button = page.getByRole("button", { name: "the curl command for a hash" });
+  for (const [text, query] of [
+    [`${FLAGS} --partition '0,1,1,0'`, `zab/expected?${QUERY}&partition=0,1,1,0`],
+    [`${FLAGS} --dump-after 200 > dump.bin`, `zab/expected?${QUERY}&after=200`],
+    ["raftctl --scenario raft/R042", "raft/expected?scenario=R042"],
+    [`${kv.program} --scenario B --replica 3 --stop heal`, "replica=3&stop=heal"],
+    [`${kv.program} --seed 5 --ops 90 --keys 7 --scenario partition`, "workload=partition"],
+  ] as const) {
+    await field.fill(text);
+    const hash = await copiedHash(page);
+    const command = await copiedBy(button);
+    expect(command).toContain(query);
+    expect(execFileSync("sh", ["-c", command], { encoding: "utf8" })).toBe(hash);
+  }
+  await field.fill("--seed 5");
+  await page.locator(".own-flags .error").waitFor();
+  expect(await button.count()).toBe(0);
+  await field.fill("");
+  expect(await copiedBy(button)).toContain("kv/expected?scenario=A&");
 });
 
 test("the page shows an error and no hash for wrong flags", async () => {

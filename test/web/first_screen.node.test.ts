@@ -22,6 +22,7 @@ import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { overflowsWindow, violations } from "./axe.ts";
+import { runMiniflareScript } from "./miniflare_script.ts";
 import { copiedBy, paste, recordTexts, settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
 
@@ -135,6 +136,7 @@ describe("the first screen", () => {
     writeFileSync(join(cwd, "dump.bin"), dumpWith(scenarioById(zab, example), { bug, variant: 0 }));
     const page = await open();
     await page.getByText(ORACLE).first().waitFor();
+    await page.getByText("Check a dump or compare two files with curl").click();
     const commands = await page
       .locator(".door:not(.ci) .copy code", { hasText: "curl" })
       .allInnerTexts();
@@ -158,11 +160,12 @@ describe("the first screen", () => {
     ]);
     await page.getByLabel("Paste your flags").fill(published(zab, "A").flags);
     for (const part of [
-      page.getByText("SUITE=auto"),
+      page.locator(".ci").getByText("SUITE=auto"),
       page.locator(".expected-hash"),
-      page.getByText("--suite auto --cross"),
+      page.locator(".ci").getByText("--suite auto --cross"),
       page.getByText("LAB=zab PROGRAM=./zabctl"),
       page.getByText("assay exam --lab zab --program ./zabctl"),
+      page.getByText("assay serve"),
       page.locator(".dropzone"),
     ]) {
       const bottom = await part.evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
@@ -186,6 +189,53 @@ describe("the first screen", () => {
     const bottom = await zone.evaluate((one) => one.getBoundingClientRect().bottom);
     expect(bottom).toBeLessThan((height * 2) / 3);
     expect((await next.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
+  });
+
+  test("has both examples beside the drop zone, or right below it on a phone", async () => {
+    const page = await open();
+    const edges = (selector: string) =>
+      page
+        .locator(selector)
+        .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON()));
+    const [zone] = await edges(".dropzone");
+    const examples = await edges(".example");
+    expect(examples.map(({ top }) => top)).toEqual([zone.top, zone.top]);
+    for (const { left } of examples) expect(left).toBeGreaterThan(zone.right);
+    await page.setViewportSize({ width: 390, height: 844 });
+    const tops = (await edges(".dropzone, .example, .labs")).map(({ top }) => top);
+    expect(tops).toEqual([...new Set(tops)].sort((a, b) => a - b));
+    expect(await overflowsWindow(page)).toBe(false);
+  });
+
+  test("shows each hash on one line at 1280 px, even in a wide font", async () => {
+    const page = await open();
+    await page.getByLabel("Paste your flags").fill(published(zab, "B").flags);
+    await page.locator(".expected-hash").waitFor();
+    const lineCounts = await page.locator(".hashes code, .expected-hash code").evaluateAll((all) =>
+      all.map((code) => {
+        // Imitate a browser that doesn't shrink the monospace font.
+        code.style.fontSizeAdjust = "none";
+        const range = document.createRange();
+        range.selectNodeContents(code);
+        return range.getClientRects().length;
+      }),
+    );
+    expect(lineCounts).toEqual(Array(zab.scenarios.length + 1).fill(1));
+  });
+
+  test("has a Miniflare test that passes a correct dump and explains a wrong one", async () => {
+    const page = await open();
+    await settled(page);
+    await page.getByRole("button", { name: raft.name, exact: true }).click();
+    const script = await copiedBy(page.getByRole("button", { name: "the JavaScript test" }));
+    const dump = dumpWith(published(raft, "A"));
+    expect(runMiniflareScript(script, dump)).toMatchObject({ status: 0, stderr: "" });
+    expect(runMiniflareScript(script, dump.with(16, 99))).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("current_term"),
+    });
+    await page.getByRole("link", { name: "a JavaScript test" }).click();
+    expect(await seen(page.locator(":target"))).toBe("From a JavaScript test");
   });
 
   test("gives the hash for flags that were pasted before the scripts ran", async () => {
@@ -545,6 +595,6 @@ test("axe finds nothing on the first screen of a dark phone", { tags: "deep" }, 
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await violations(page)).toEqual([]);
-  // The drop zone and the note on the course come first.
+  // The drop zone and the examples come first.
   expect((await page.locator(".ci").boundingBox())?.y).toBeLessThan(844);
 });

@@ -23,10 +23,13 @@ test("a served lab comes first, and the old specification's dumps fail", {
       .textContent();
 
   await page.getByText(sha256Of(after)).waitFor();
-  expect(await page.locator(".ci code").textContent()).toContain("LAB=myzab SUITE=catalogue");
+  expect(await page.locator(".ci .copy code").textContent()).toContain("LAB=myzab SUITE=catalogue");
   const flags = await page.locator(".hashes .flags").first().innerText();
   await page.getByLabel("Paste your flags").fill(`./zabctl ${flags}`);
   expect(await page.locator(".expected-hash code").innerText()).toBe(sha256Of(after));
+  expect(await page.locator(".own-flags > .copy code").innerText()).toContain(
+    `/v1/labs/myzab/expected?scenario=${id}&`,
+  );
   await dropFile(page, "new.bin", after);
   expect(await verdictOn("new.bin")).toBe("MATCH");
   await dropFile(page, "old.bin", before);

@@ -5,6 +5,7 @@ import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
+import type { RunQuery } from "../model/oracle_commands.ts";
 import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
 import type { RunHash, RunInput } from "./protocol.ts";
 import { loadLabById, scenarioOfSubject } from "./subject.ts";
@@ -25,6 +26,9 @@ export async function hashOfRun({
   };
 }
 
+/** An expected hash, and the query that gets the same hash from the API. */
+type HashWithQuery = RunHash & { readonly query: RunQuery };
+
 /** The expected hash for pasted flags. `lab` is a built-in lab's id, or a served lab. Throws an error that says what is wrong with them. */
 export async function hashOfFlags({
   lab,
@@ -32,7 +36,7 @@ export async function hashOfFlags({
 }: {
   readonly lab: string | ServedPreview;
   readonly text: string;
-}): Promise<RunHash> {
+}): Promise<HashWithQuery> {
   if (typeof lab !== "string") return recordedHash(lab, text);
   const parse = async (id: string) =>
     parseRunCommand(text, await labSummary(await loadLabById(id)));
@@ -41,7 +45,13 @@ export async function hashOfFlags({
   const { errors, ...run } = command;
   if (errors.length === 0) {
     if (run.scenario === null) requireFlags(await loadLabById(lab), run.parameters);
-    return hashOfRun({ subject: { lab, ...run } });
+    const { scenario, parameters, after } = run;
+    const query = {
+      ...(scenario !== null && { scenario }),
+      ...parameters,
+      ...(after !== null && { after }),
+    };
+    return { ...(await hashOfRun({ subject: { lab, ...run } })), query };
   }
   const fitting: string[] = [];
   for (const { id, name } of REGISTRY) {
@@ -61,7 +71,7 @@ function requireFlags(lab: Lab, flagValues: Readonly<Record<string, string>>): v
   if (missing.length > 0) throw new Error(`${lab.program} also needs ${missing.join(", ")}.`);
 }
 
-function recordedHash({ id, scenarios, total }: ServedPreview, text: string): RunHash {
+function recordedHash({ id, scenarios, total }: ServedPreview, text: string): HashWithQuery {
   const [firstMatch, secondMatch] = casesOfCommand(text, scenarios);
   if (firstMatch === undefined) {
     const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";
@@ -74,5 +84,9 @@ function recordedHash({ id, scenarios, total }: ServedPreview, text: string): Ru
       `These flags fit several cases of ${id}, such as ${firstMatch.id} and ${secondMatch.id}.`,
     );
   }
-  return { sha256: firstMatch.sha256, run: `${id}, case ${firstMatch.id}: ${firstMatch.flags}` };
+  return {
+    sha256: firstMatch.sha256,
+    run: `${id}, case ${firstMatch.id}: ${firstMatch.flags}`,
+    query: { scenario: firstMatch.id },
+  };
 }

@@ -25,7 +25,7 @@ export function firstScreen(labs: readonly LabPreview[]): VNode {
             Copy<span class="unseen"> {label}</span>
           </Button>
         )}
-        flagsField={(lab) => <FlagsField lab={lab} onText={noop} />}
+        flagsField={(lab, renderCurl) => <FlagsField lab={lab} curl={renderCurl()} onText={noop} />}
         onLab={noop}
         onFiles={noop}
         onExample={noop}

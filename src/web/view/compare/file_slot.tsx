@@ -23,7 +23,7 @@ export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: Slot
     <div class={`slot${file === null ? "" : " filled"}`}>
       <p>
         <b>{letter}</b>{" "}
-        <span class="hint">{side === 0 ? "the expected file" : "the one to check"}</span>
+        <span class="hint">{side === 0 ? "the expected file" : "the file to check"}</span>
         {chosen !== null && (
           <span class="file-name">
             {chosen.name}, {chosen.bytes.length} bytes

@@ -21,7 +21,11 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
   const [set, setSet] = useState<FileSet>(() => {
     const { dump, dump_b } = state;
     if (dump === null && dump_b === null) return state.files === null ? last : NO_FILES;
-    // The dumps come from an older link or the previous tab, without their names.
+    // A single dump is the user's submission from the Verify tab, so it is the file to check.
+    if (dump !== null && dump_b === null) {
+      return { files: [null, { name: "dump.bin", bytes: dump }], layouts: [] };
+    }
+    // Older links contain both dumps, without their names.
     const named = (name: string, bytes: Uint8Array | null) => bytes && { name, bytes };
     return { files: [named("a.bin", dump), named("b.bin", dump_b)], layouts: [] };
   });

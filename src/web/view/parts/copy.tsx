@@ -1,13 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
+import { withoutFlagBreaks } from "./flag_text.tsx";
 
 /** A line of code, with a button that copies it. */
 export function CopyLine(line: { text: string; label: string; isPrimary?: boolean }) {
-  // Browsers break a flag after its hyphens.
-  const renderPart = (part: string, i: number) =>
-    i % 2 === 0 ? part : <span class="unbroken">{part}</span>;
   return (
     <div class="copy">
-      <code>{line.text.split(/(--[a-z-]+)/).map(renderPart)}</code>
+      <code>{withoutFlagBreaks(line.text)}</code>
       <CopyButton {...line} />
     </div>
   );

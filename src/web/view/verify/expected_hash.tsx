@@ -9,6 +9,7 @@ import { useAsyncResult } from "../parts/async_result.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { FlagsField } from "./flags_field.tsx";
+import type { RenderCurl } from "./welcome.tsx";
 
 /** Half-typed flags would start simulations, and show errors. */
 const TYPING_PAUSE_MS = 250;
@@ -23,10 +24,12 @@ const PENDING = { result: null, error: null };
 export function HashOfFlags({
   lab,
   labs,
+  renderCurl,
   onLab,
 }: {
   lab: LabPreview | ServedPreview;
   labs: readonly (LabPreview | ServedPreview)[];
+  renderCurl: RenderCurl;
   onLab(id: string): void;
 }) {
   const [text, setText] = useState("");
@@ -42,8 +45,9 @@ export function HashOfFlags({
   const find = () => runJob("hash_of_flags", { lab: "total" in lab ? lab : lab.id, text });
   const latest = useAsyncResult(key, find, TYPING_PAUSE_MS);
   const answer = latest.key === key ? latest : PENDING;
+  const curl = key === null ? renderCurl() : answer.result && renderCurl(answer.result.query);
   return (
-    <FlagsField {...{ lab, field, onText }} isInvalid={answer.error !== null}>
+    <FlagsField {...{ lab, field, curl, onText }} isInvalid={answer.error !== null}>
       {key !== null && <HashAnswer {...answer} />}
     </FlagsField>
   );

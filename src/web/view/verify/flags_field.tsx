@@ -7,12 +7,15 @@ export function FlagsField({
   field = null,
   isInvalid = false,
   children = null,
+  curl,
   onText,
 }: {
   lab: Pick<LabPreview, "scenarios">;
   field?: Ref<HTMLTextAreaElement>;
   isInvalid?: boolean;
   children?: ComponentChildren;
+  /** The curl command that returns the same hash. */
+  curl: ComponentChildren;
   onText(text: string): void;
 }) {
   return (
@@ -33,6 +36,7 @@ export function FlagsField({
       <div id="own-hash" aria-live="polite">
         {children}
       </div>
+      {curl}
     </div>
   );
 }

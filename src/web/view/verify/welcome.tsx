@@ -3,14 +3,25 @@ import { AUTO } from "../../../labs/parts/auto_data.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
+import { manualPageOf } from "../../../report/manual_address.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { CURL, postCommand } from "../../../report/text_parts/curl_command.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
+import {
+  encodeQuery,
+  hashCommand,
+  miniflareTest,
+  type RunQuery,
+} from "../../model/oracle_commands.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { FilesButton } from "../parts/drop.tsx";
+import { withoutFlagBreaks } from "../parts/flag_text.tsx";
 
 /** A button that copies a text. It is passed as a prop, because the real button has state. */
 type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
+
+/** Renders the curl command for a run's hash; by default, for the lab's first scenario. */
+export type RenderCurl = (query?: RunQuery) => ComponentChildren;
 
 /** The first screen: choose a dump, or else test in CI, ask for an expected hash, test locally. It has no state, because the build writes it into the HTML. */
 export function Welcome({
@@ -34,8 +45,8 @@ export function Welcome({
   /** The address of the oracle, for the curl commands. */
   origin: string;
   Copy: CopyButton;
-  /** Renders the field that gives the hash for any flags. The real one has state. */
-  flagsField(lab: LabPreview | ServedPreview): ComponentChildren;
+  /** Renders the field that looks up the hash for any flags. It is a prop because it has state. */
+  flagsField(lab: LabPreview | ServedPreview, renderCurl: RenderCurl): ComponentChildren;
   onLab(id: string): void;
   onExample(): void;
   /** Saves the script that writes the dumps of all scenarios of the chosen lab. */
@@ -45,25 +56,34 @@ export function Welcome({
 }) {
   const customLab = served.find(({ id }) => id === chosen);
   const lab = customLab ?? (labs.find(({ id }) => id === chosen) as LabPreview);
-  const scenario = encodeURIComponent(lab.scenarios[0]?.id ?? "").replaceAll("'", "%27");
-  const line = (label: string, text: string) => (
-    <div class="copy">
-      <code>{text}</code>
-      <Copy {...{ text, label }} />
-    </div>
+  const firstRun = { scenario: lab.scenarios[0]?.id ?? "" };
+  const renderCurl = (query: RunQuery = firstRun) => (
+    <Snippet
+      label="the curl command for a hash"
+      text={hashCommand(origin, lab.id, query)}
+      Copy={Copy}
+    />
   );
+  const hasFlags = !customLab || customLab.scenarios.some(({ flags }) => flags !== "");
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
       <p>
         Assay checks your ZAB, Raft, Multi-Paxos or key/value store against its own simulation, and
-        names the first wrong byte, its field and often the bug.
+        reports the first wrong byte, its field and often the bug.
       </p>
-      <DropZone
-        {...{ error, onFiles }}
-        label="Choose a dump, or drop it here"
-        what="A dump is your program's final state. A folder of dumps works too, and so do any two files that should be equal."
-      />
+      <div class="start">
+        <DropZone
+          {...{ error, onFiles }}
+          label="Choose a dump, or drop it here"
+          what="A dump is your program's final state. You can also drop a folder of dumps, or any two files to compare."
+        />
+        <Example onClick={onExample} title="A ZAB with a bug">
+          <b>node 0, last_zxid.counter is 4, expected 5</b>
+          Cause: <span>Counters begin at 0 instead of 1</span>.
+        </Example>
+        <TwoFilesExample onClick={onTwoFiles} />
+      </div>
       <p class="actions labs">
         {[...served, ...labs].map(({ id, name }) => (
           <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
@@ -72,100 +92,128 @@ export function Welcome({
         ))}
         {!customLab && <a href={specificationOf(lab.id)}>Specification</a>}
       </p>
-      {"departs" in lab && <StrongerTests lab={lab} />}
       <div class="doors">
-        <CiJob {...{ lab, origin, Copy }} suite={customLab?.suite ?? null} />
+        <CiJob {...{ lab, origin, Copy }} />
         <section class="door" aria-labelledby="hashes">
           <h2 id="hashes">Ask for an expected hash</h2>
-          {(!customLab || customLab.scenarios.some(({ flags }) => flags !== "")) && flagsField(lab)}
+          {hasFlags ? flagsField(lab, renderCurl) : renderCurl()}
           <Hashes {...{ lab, Copy }} />
-          {line(
-            "the curl command for a hash",
-            `${CURL} '${origin}/v1/labs/${lab.id}/expected?scenario=${scenario}&format=text'`,
-          )}
           {customLab && <ServedHint lab={customLab} />}
         </section>
-        <section class="door" aria-labelledby="local">
-          <h2 id="local">Test locally</h2>
-          {!customLab && (
-            <div>
-              <p>With Assay installed, this runs the exam without a server:</p>
-              {line("the command for an exam", examLine(lab.id, null, lab.program))}
-            </div>
-          )}
-          {!customLab && <DumpScriptHint program={`./${lab.program}`} onScript={onScript} />}
-          <div>
-            <Example onClick={onExample} title="A ZAB with a bug">
-              <b>node 0, last_zxid.counter is 4, expected 5</b>
-              Cause: <span>Counters begin at 0 instead of 1</span>.
-            </Example>
-            {line(
-              "the curl command for a dump",
-              postCommand("dump.bin", `${origin}/v1/labs/${lab.id}/verify?scenario=${scenario}`),
-            )}
-          </div>
-          <div>
-            <TwoFilesExample onClick={onTwoFiles} />
-            {line(
-              "the curl command for two files",
-              `${CURL} -F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy '${origin}/v1/diff?format=text&fail=1'`,
-            )}
-          </div>
-        </section>
+        <LocalTests {...{ lab, origin, firstRun, Copy, onScript }} />
       </div>
     </div>
   );
 }
 
-/** The first screen's commands use the default suite, because a correct port from the course fails `auto`. */
-function StrongerTests({ lab: { id, program, departs } }: { lab: LabPreview }) {
+/** Shows code with a button that copies it. */
+function Snippet({ text, label, Copy }: { text: string; label: string; Copy: CopyButton }) {
   return (
-    <p class="course">
-      The commands below check the published hashes. {IF_SPECIFICATION}, test more with{" "}
-      <code>SUITE={AUTO}</code> or <code>--suite {AUTO}</code>.
-      {departs && (
-        <>
-          <br />
-          {withCourseLink("If you follow the course")}, compare your ports:{" "}
-          <code>{crossLine(id, AUTO, program)}</code>
-        </>
-      )}
-    </p>
+    <div class="copy">
+      <code>{withoutFlagBreaks(text)}</code>
+      <Copy {...{ text, label }} />
+    </div>
   );
 }
 
+interface PanelProps {
+  readonly lab: LabPreview | ServedPreview;
+  readonly origin: string;
+  readonly Copy: CopyButton;
+}
+
 /** The commands that test a program against this oracle. */
-function CiJob({
-  lab,
-  suite,
-  origin,
-  Copy,
-}: {
-  lab: Pick<LabPreview, "id" | "name" | "program">;
-  /** null for the default suite. */
-  suite: string | null;
-  origin: string;
-  Copy: CopyButton;
-}) {
+function CiJob({ lab, origin, Copy }: PanelProps) {
+  const suite = "suite" in lab ? ` SUITE=${lab.suite}` : "";
   const text = [
     `curl -fsS -O '${origin}/post_dumps.sh'`,
-    `ORACLE='${origin}' LAB=${lab.id}${suite === null ? "" : ` SUITE=${suite}`} PROGRAM=./${lab.program} bash post_dumps.sh`,
+    `ORACLE='${origin}' LAB=${lab.id}${suite} PROGRAM=./${lab.program} bash post_dumps.sh`,
   ].join("\n");
   return (
     <section class="door ci" aria-labelledby="ci">
       <h2 id="ci">Test in CI</h2>
-      <p>
-        The script runs your {lab.name} program in every scenario of a suite, posts its output, and
-        fails unless all of it is correct.
-      </p>
-      <div class="copy">
-        <code>{text}</code>
-        <Copy text={text} label="the commands for CI" />
+      <div>
+        <p>
+          This script runs your {lab.name} program in each scenario, and fails if any output is
+          wrong.
+        </p>
+        <Snippet label="the commands for CI" {...{ text, Copy }} />
+        <p class="hint">
+          Commit the script, and run the second line after your build. CI must be able to reach this
+          URL.
+        </p>
       </div>
-      <p class="hint">
-        Commit the script, and run the second line after your build. The CI machine must be able to
-        reach this address.
+      {"departs" in lab && <StrongerTests lab={lab} />}
+    </section>
+  );
+}
+
+/**
+ * Suggests tests beyond the published suite. The `auto` suite isn't the default, because a correct
+ * port based on the course can fail it.
+ */
+function StrongerTests({ lab: { id, program, departs } }: { lab: LabPreview }) {
+  return (
+    <div class="hint">
+      <p>
+        These commands check the published hashes. {IF_SPECIFICATION}, add <code>SUITE={AUTO}</code>{" "}
+        to test more.
       </p>
+      {departs && (
+        <p>
+          {withCourseLink("If you follow the course")}, compare your ports:{" "}
+          <code>{withoutFlagBreaks(crossLine(id, AUTO, program))}</code>
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** The ways to test on the user's machine: an exam, an oracle under Miniflare, and curl. */
+function LocalTests({
+  lab,
+  origin,
+  firstRun,
+  Copy,
+  onScript,
+}: PanelProps & { firstRun: RunQuery; onScript(): void }) {
+  const isCustomLab = "total" in lab;
+  const snippet = (label: string, text: string) => <Snippet {...{ label, text, Copy }} />;
+  return (
+    <section class="door" aria-labelledby="local">
+      <h2 id="local">Test locally</h2>
+      {!isCustomLab && (
+        <div>
+          <p>With Assay installed, run an exam without a server:</p>
+          {snippet("the command for an exam", examLine(lab.id, null, lab.program))}
+        </div>
+      )}
+      <div>
+        <p>Run your own oracle offline, with Miniflare:</p>
+        {snippet(
+          "the command that starts an oracle",
+          `assay serve${isCustomLab ? ` --lab ./${lab.id}` : ""}`,
+        )}
+      </div>
+      <div class="script">
+        <p>
+          Or start it from{" "}
+          <a href={`${manualPageOf("local")}#from-a-javascript-test`}>a JavaScript test</a>:
+        </p>
+        {snippet("the JavaScript test", miniflareTest(lab.id, firstRun, isCustomLab))}
+      </div>
+      {!isCustomLab && <DumpScriptHint program={`./${lab.program}`} onScript={onScript} />}
+      <details>
+        <summary>Check a dump or compare two files with curl</summary>
+        {snippet(
+          "the curl command for a dump",
+          postCommand("dump.bin", `${origin}/v1/labs/${lab.id}/verify?${encodeQuery(firstRun)}`),
+        )}
+        {snippet(
+          "the curl command for two files",
+          `${CURL} -F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy '${origin}/v1/diff?format=text&fail=1'`,
+        )}
+      </details>
     </section>
   );
 }
