@@ -54,6 +54,15 @@ const OUTAGE = [0, 1, 2, 3].flatMap((other) => [`700,1500,4,${other}`, `700,1500
 
 const STATES: Readonly<Record<string, State>> = {
   "verify-empty": { address: "", reach: waitFor(".welcome") },
+  "verify-flags": {
+    address: "",
+    async reach(page) {
+      await page
+        .getByLabel("Paste your flags")
+        .fill("--seed 5 --nodes 3 --rounds 700 --proposals 4");
+      await waitFor(".expected-hash")(page);
+    },
+  },
   "verify-example": {
     address: "",
     async reach(page) {
@@ -140,6 +149,14 @@ const STATES: Readonly<Record<string, State>> = {
     },
   },
   "compare-empty": { address: "#compare", reach: waitFor(".slot") },
+  "compare-after-mismatch": {
+    address: "#verify?lab=zab&scenario=D",
+    async reach(page) {
+      await dropDump(dumpD.with(29, 4), ".verdict.mismatch")(page);
+      await page.getByRole("link", { name: "Compare", exact: true }).click();
+      await waitFor(".compare .panes")(page);
+    },
+  },
   "compare-layout": {
     address: "#compare",
     async reach(page) {

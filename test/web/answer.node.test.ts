@@ -87,7 +87,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page
-    .getByRole("link", { name: "See it break an invariant" })
+    .getByRole("link", { name: "See it violate an invariant" })
     .getAttribute("href");
   expect(harm).toMatch(/scenario=T14.*tick=887/);
   await page.getByText("Read the rule").first().click();

@@ -31,6 +31,14 @@ const failedBy = ({ suites }, bug: string) =>
     isKnownTo(suite, bug) ? failingScenariosOf(suite, bug).always : [],
   )[0];
 
+test.each([
+  ["K03", "commit-any-term", "bug"],
+  ["A", "scenario:B", "change"],
+  ["A", "no-noop", "change"],
+])("in %s, %s is called a %s", async (id, bug, noun) => {
+  expect(await compareRuns("raft", id, bug)).toMatchObject({ noun });
+});
+
 describe("where two runs diverge", () => {
   test.each([
     ["raft", "A", "append-no-reset", "election_deadline of node 0 is 469.", /is 425/],

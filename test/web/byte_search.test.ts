@@ -94,7 +94,7 @@ describe("a search", () => {
     ["hex", "", "expected two hex digits for each byte, such as 05 00"],
     ["text", "", "expected text"],
     ["value", " ", "expected a field's value, such as 42"],
-    ["offset", "-1", "expected a byte, such as 29 or 0x1d"],
+    ["offset", "-1", "expected an offset, such as 29 or 0x1d"],
     ["offset", "99999", null],
   ] as const)("for the %s %j gives %j", (kind, text, expected) => {
     expect(look(kind, text, -1)).toBe(expected);

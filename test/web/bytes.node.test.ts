@@ -128,7 +128,7 @@ describe("a link", () => {
     await page.getByRole("treeitem", { selected: true }).waitFor();
     // The link is for scenario B. Scenario A has another value there.
     await page.goto(`${ORACLE}/${link.replace("scenario=B", "scenario=A")}`);
-    await page.getByText("the expected dump has another value in this field").waitFor();
+    await page.getByText("The link's expected value differs too").waitFor();
   });
 
   test("to a large dump holds its first difference; the browser keeps the dump until the user clears it", {
@@ -144,7 +144,7 @@ describe("a link", () => {
     await expect.poll(() => page.locator(".tree .item").count()).toBeLessThan(80);
     await page.waitForFunction(() => location.hash.includes("sha256="));
     await page.locator(".tree .item .name").first().click();
-    await page.getByText("The link holds only the hash and the first difference").waitFor();
+    await page.getByText("The link contains only the hash and the first difference").waitFor();
     await settled(page);
     const copied = await copiedBy(page.getByRole("button", { name: "Copy link" }));
     await page.getByRole("button", { name: "copied" }).waitFor();
@@ -219,7 +219,7 @@ describe("the bytes", () => {
     const page = await open("#verify?lab=zab&scenario=B");
     await dropFile(page, "dump.bin", dump);
     const map = page.getByRole("img", {
-      name: "Where the dumps differ: 2 places along 1927 bytes",
+      name: "Where the dumps differ: 2 differences in 1927 bytes",
     });
     expect((await map.locator(".marks").getAttribute("d"))?.match(/M/g)).toHaveLength(2);
     const box = (await map.boundingBox()) as { width: number; height: number };

@@ -129,7 +129,7 @@ describe("two files", () => {
     await dropFile(page, "a.bin", RIGHT);
     await page.getByText("orchard.ksy:1: the import tree isn't there").waitFor();
     await dropFile(page, "tree.ksy", bytes(TREE));
-    await page.getByText("Add the other file to compare them").waitFor();
+    await page.getByText("Add a second file").waitFor();
     await expect.poll(() => textOf(page.locator(".tree"))).toContain("trees[2]");
     await dropFile(page, "b.bin", RIGHT);
     await said(page, "MATCH b.bin: all 11 bytes agree");
@@ -391,7 +391,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await page.getByRole("link", { name: "See both runs" }).waitFor();
     const magic = new TextEncoder().encode("DSEZAB01");
     await dropFiles(page, { "a.bin": dump, "b.bin": Uint8Array.of(...magic, ...dump.slice(8)) });
-    await said(page, "These are from two labs: a.bin from Raft, b.bin from ZAB.");
+    await said(page, "These dumps are from different labs: a.bin from Raft, b.bin from ZAB.");
     await page.getByRole("button", { name: "Check a.bin alone" }).click();
     await page.getByText("Recognised: Raft, scenario A").waitFor();
   });

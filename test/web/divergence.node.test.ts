@@ -82,7 +82,7 @@ describe("from the verdict to the run", () => {
     const page = await open(
       "#explore?lab=raft&scenario=K03&tick=715&from=707&until=723&bug=commit-any-term",
     );
-    const [right, wrong] = [side(page, "The correct run"), side(page, "With the change")];
+    const [right, wrong] = [side(page, "The correct run"), side(page, "With the bug")];
     await page
       .getByRole("heading", {
         name: "Tick 715, in both runs: Node 1 gets AppendReply from node 0",
@@ -149,11 +149,11 @@ describe("from the verdict to the run", () => {
     tags: "deep",
   }, async () => {
     const page = await open("#explore?lab=raft&scenario=K02&bug=vote-ignores-log");
-    const name = "With this change the run stays wrong from tick 1275 on";
+    const name = "With this bug, the run stays wrong from tick 1275 on";
     await page.getByRole("heading", { name }).waitFor();
     await expect.poll(() => tickIn(page)).toBe("1275");
     await side(page, "The correct run").locator("mark", { hasText: "granted false" }).waitFor();
-    await side(page, "With the change").locator("mark", { hasText: "granted true" }).waitFor();
+    await side(page, "With the bug").locator("mark", { hasText: "granted true" }).waitFor();
   });
 
   test("a mutation's id and our code are hidden until the details are expanded", {
@@ -170,9 +170,9 @@ describe("from the verdict to the run", () => {
 
   test("a missed restart of a timer opens at its message", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=raft&scenario=E&bug=append-no-reset:0");
-    const name = "The change acts in tick 244, and first shows in tick 491";
+    const name = "The bug takes effect in tick 244, and first shows in tick 491";
     await page.getByRole("heading", { name }).waitFor();
-    await side(page, "With the change")
+    await side(page, "With the bug")
       .getByText(/election_deadline of node \d is 491/)
       .waitFor();
   });
@@ -203,9 +203,9 @@ describe("from the verdict to the run", () => {
       new RegExp(`cause does to the run.*Tick ${tick}.*[Nn]ode 0`),
     );
     await way.click();
-    await page.getByRole("heading", { name: `The change first shows in tick ${tick}` }).waitFor();
+    await page.getByRole("heading", { name: `The bug first shows in tick ${tick}` }).waitFor();
     await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("departure");
-    const [right, wrong] = [side(page, "The correct run"), side(page, "With the change")];
+    const [right, wrong] = [side(page, "The correct run"), side(page, "With the bug")];
     await settled(page);
     // Each run has its own description of that tick.
     const said = [right, wrong].map((one) => one.locator(".does p").textContent());
@@ -213,7 +213,7 @@ describe("from the verdict to the run", () => {
     expect(await tickIn(page)).toBe(String(tick));
     for (const one of [right, wrong]) expect(await isInView(one.locator(".halo"))).toBe(true);
     // Both runs show the same step, which is stored in the URL.
-    await page.getByRole("textbox", { name: "Number of the tick" }).fill("99");
+    await page.getByRole("textbox", { name: "Go to tick" }).fill("99");
     await page.keyboard.press("Enter");
     await expect.poll(() => tickIn(page)).toBe("99");
     await page.waitForFunction(() => location.hash.includes("tick=99&"));
@@ -272,7 +272,7 @@ describe("from the verdict to the run", () => {
     await page.getByRole("heading", { name: cause }).waitFor();
     expect(await violations(page)).toEqual([]);
     await page.getByRole("link", { name: `See both runs in tick ${tick}` }).click();
-    await side(page, "With the change").locator(".halo").first().waitFor();
+    await side(page, "With the bug").locator(".halo").first().waitFor();
     await expect.poll(() => tickIn(page)).toBe(String(tick));
   });
 
@@ -284,7 +284,7 @@ describe("from the verdict to the run", () => {
     };
     const bug = bugs.bugs.find(({ kind, is_observable }) => kind === "encoding" && is_observable);
     const page = await open(`#explore?lab=zab&scenario=A&bug=${bug?.id}`);
-    await page.getByRole("heading", { name: "only its dump is written differently" }).waitFor();
+    await page.getByRole("heading", { name: "but its dump is written differently" }).waitFor();
     await page.locator(".panes .differs").first().waitFor();
     const response = await fetch(`${ORACLE}/v1/labs/zab/expected?scenario=A&format=dump`);
     const dump = new Uint8Array(await response.arrayBuffer());
@@ -309,7 +309,7 @@ describe("from the verdict to the run", () => {
       const page = await open(`#explore?lab=${lab}&scenario=${scenario}&bug=${bug}`);
       await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       await page.setViewportSize({ width, height: 844 });
-      await side(page, "With the change").locator(".stage").waitFor();
+      await side(page, "With the bug").locator(".stage").waitFor();
       expect(await violations(page)).toEqual([]);
       expect(await overflowsWindow(page)).toBe(false);
     },

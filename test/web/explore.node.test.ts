@@ -256,7 +256,7 @@ describe("a run", () => {
     await says(ASKED.replace("Node 0", "Node 2"));
     await advancePlayback(page);
     await caption(page).getByText("Node 1 is elected in term 1").waitFor();
-    const number = page.getByRole("textbox", { name: "Number of the tick" });
+    const number = page.getByRole("textbox", { name: "Go to tick" });
     await number.fill("300");
     await number.press("Enter");
     await pause.waitFor({ state: "detached" });
@@ -467,7 +467,7 @@ describe("a run", () => {
     await expect.poll(() => textOf(caption(page))).toContain("is lost");
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=A&tick=300`);
-    await act(page, 2, "Let its timer run out");
+    await act(page, 2, "Block its messages");
     await expect.poll(() => textOf(caption(page))).toBe("Node 2's election timer runs out.");
     expect(await violations(page)).toEqual([]);
   });
@@ -526,7 +526,7 @@ test("the picture changes with its sentence, and an old leader is explained, all
       .evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
     expect(bottom).toBeLessThan(844);
   }
-  await page.getByRole("textbox", { name: "Number of the tick" }).fill("832");
+  await page.getByRole("textbox", { name: "Go to tick" }).fill("832");
   await page.keyboard.press("Enter");
   await page.locator(".caption", { hasText: "Node 1 gets AppendEntries from node 2" }).waitFor();
   await page.locator(".changed-fields", { hasText: "role Leader → Follower" }).waitFor();

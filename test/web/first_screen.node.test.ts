@@ -292,7 +292,7 @@ describe("a dropped file", () => {
   test("is kept until the scripts run, then recognised; the user can change its scenario", async () => {
     const { page, run } = await openWaiting();
     await dropFile(page, "dump.bin", WRONG);
-    await page.getByText("Your file is kept until the page is ready.").waitFor();
+    await page.getByText("Your file will be checked once the page has loaded.").waitFor();
     const results = await recordTexts(page, ".result");
     run();
     await page.getByText("Checked as Raft, scenario B").waitFor();
@@ -350,7 +350,7 @@ describe("a dropped file", () => {
     await page.locator(".verdict.mismatch").waitFor();
     await page.locator(".asked summary").click();
     await command.fill("./raft --seed 6 --fast");
-    await page.getByText("raftctl has no --fast").waitFor();
+    await page.getByText("raftctl doesn't support --fast").waitFor();
     await page.getByRole("button", { name: "Check", exact: true }).click();
     await expect.poll(() => isFocused(command)).toBe(true);
     await command.fill("./raft --scenario K02");
@@ -368,7 +368,7 @@ describe("a dropped file", () => {
     await page.getByRole("link", { name: "Verify" }).click();
     await page.locator(".dropzone").waitFor();
     await dropFile(page, "state.bin", new Uint8Array(64));
-    await page.getByText("state.bin is here. Add the other file to compare them.").waitFor();
+    await page.getByText("state.bin is loaded. Add a second file to compare it with.").waitFor();
     await expect.poll(() => page.locator("h1:focus").count()).toBe(1);
     await page.getByRole("link", { name: "ZAB" }).waitFor();
     await dropFile(page, "right.bin", new Uint8Array(64).fill(1, 9, 10));
@@ -433,7 +433,7 @@ describe("a dropped file", () => {
     const text = `\ufeff${String.fromCharCode(...dump).replaceAll("\n", "\r\n")}\r\n`;
     const page = await open();
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
-    const said = "Your program's dump is correct, but it was changed on its way";
+    const said = "Your program's dump is correct, but it was changed in transit";
     await page.getByRole("heading", { name: said }).waitFor();
     await page.getByText(/cmd \/c "\S*PROGRAM --seed 42/).waitFor();
   });

@@ -207,7 +207,7 @@ test("the web UI has a strict Content-Security-Policy", async () => {
 
 describe("a file that a newer deployment no longer has", () => {
   testRows(1, [
-    ["thread", "engine could not be started"],
+    ["thread", "engine crashed or couldn't start"],
     ["timeline", "dynamically imported module"],
   ])("makes the page reload once, then say what is missing: %s", async (file, said) => {
     const page = await context.newPage();
@@ -229,9 +229,9 @@ describe("a file that a newer deployment no longer has", () => {
     const { page } = watched;
     await page.evaluate(() => sessionStorage.setItem("assay-left-build", "/assets/older.js"));
     await page.reload();
-    await page.getByText("A newer version was deployed").waitFor();
+    await page.getByText("a new version was deployed").waitFor();
     await page.reload();
-    await expect.poll(() => page.getByText("A newer version was deployed").count()).toBe(0);
+    await expect.poll(() => page.getByText("a new version was deployed").count()).toBe(0);
     await page.close();
   });
 });

@@ -46,7 +46,7 @@ test.each([
   "assay verify --lab raft --scenario K02 dump.bin",
   "curl -sS --data-binary @dump.bin 'http://127.0.0.1:8787/v1/labs/raft/verify?scenario=K02'",
 ])("a command of another program is an error: %s", (text) => {
-  expect(read(text)?.errors[0]).toMatch(/^raftctl has no --/);
+  expect(read(text)?.errors[0]).toMatch(/^raftctl doesn't support --/);
 });
 
 test("an unknown scenario, or one with other flags, is an error instead of using a default", () => {
@@ -59,11 +59,11 @@ test("each invalid part of a command gets an error", () => {
   const command = read("raftctl --rouds 12 --seed 5 6 --seed 7 --nodes --verbose");
   expect(command?.parameters).toEqual({ seed: "5" });
   expect(command?.errors).toEqual([
-    "raftctl has no --rouds; did you mean --rounds?",
-    '"6" belongs to no flag.',
-    "--seed is given twice.",
-    "--nodes has no value.",
-    expect.stringMatching(/^raftctl has no --verbose; its flags are --seed --nodes /),
+    "raftctl doesn't support --rouds; did you mean --rounds?",
+    "\"6\" isn't a flag or a flag's value.",
+    "--seed appears twice.",
+    "--nodes needs a value.",
+    expect.stringMatching(/^raftctl doesn't support --verbose; its flags are --seed --nodes /),
   ]);
   expect(read("cat raftctl.bin")).toBeNull();
   expect(read("")).toBeNull();

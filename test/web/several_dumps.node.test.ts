@@ -123,7 +123,7 @@ test("correct dumps get no match if the events that came with them are wrong", {
   expect((await results()).filter((text) => text.startsWith("MATCH"))).toEqual([]);
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C") });
   await page.locator(".verdict.match").waitFor();
-  await page.getByText("So are the events of 2 runs.").waitFor();
+  await page.getByText("So are 2 event logs.").waitFor();
 });
 
 test("an empty or unreadable event log doesn't pass, and an unrelated file doesn't spoil the folder", {
@@ -134,10 +134,10 @@ test("an empty or unreadable event log doesn't pass, and an unrelated file doesn
     ["A", "B", "C", "D"].map((id) => [`raft-${id}.bin`, dumpOf(id)]),
   );
   await dropFiles(page, { ...dumps, "notes.txt": Buffer.from("hi") });
-  await page.getByText("No events came with them.").waitFor();
+  await page.getByText("No event logs were included.").waitFor();
   await page
     .getByRole("alert")
-    .getByText(/^Left out.*: notes\.txt\.$/)
+    .getByText(/^Skipped.*: notes\.txt\.$/)
     .waitFor();
   await dropFiles(page, {
     ...dumps,
@@ -196,7 +196,7 @@ test("events that can no longer be read are not called correct", { tags: "deep" 
   });
   const dumps = { "raft-A.bin": dumpOf("A"), "raft-B.bin": dumpOf("B") };
   await dropFiles(page, { ...dumps, "raft-B.events": eventsOf("B") });
-  await page.getByRole("alert").getByText("raft-B.events cannot be read").waitFor();
+  await page.getByRole("alert").getByText("raft-B.events can't be read").waitFor();
   await settled(page);
   expect(await page.locator(".dump-set").textContent()).toMatch(/correct\.But .* unreadable:B$/);
 });
@@ -216,7 +216,7 @@ test("three dumps of one scenario are compared with each other", { tags: "deep" 
     .getByText("cpp.bin differs from rust.bin at 0x10: 4 bytes are missing")
     .waitFor();
   await page.getByText("cpp.bin agrees with the built-in specification, in scenario A").waitFor();
-  expect(await page.locator(".compare").textContent()).not.toContain("is wrong in");
+  expect(await page.locator(".compare").textContent()).not.toContain("what's wrong in");
   expect(await violations(page)).toEqual([]);
   await dropFiles(page, { a: old, b: old, c: old });
   await page.getByRole("heading", { name: "a, b and c agree" }).waitFor();

@@ -30,7 +30,7 @@ const log = ["tick 1", "tick 2", "hp 40", "tick 3"];
 testRows<[string, string, () => Promise<Files>, string]>(1, [
   [
     "two texts",
-    "The link holds both files",
+    "The link contains both files",
     async () => ({
       "a.log": Buffer.from(log.join("\n")),
       "b.log": Buffer.from(log.with(2, "hp 39").join("\n")),
@@ -39,7 +39,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
   ],
   [
     "a dump that a link can only hold packed",
-    "The link holds your dump. A click opens it only on this computer.",
+    "The link contains your dump and points to your local oracle.",
     async () => {
       // A known bug, so that the report needn't wait for a long search.
       const bug = { bug: "role-from-one", variant: 0 };
@@ -49,7 +49,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
   ],
   [
     "a listing",
-    "The link holds your file",
+    "The link contains your file",
     async () => {
       const text = (await answer("zab/events?scenario=A")).toString();
       return { "events.txt": Buffer.from(text.replace('"epoch":1', '"epoch":2')) };
@@ -122,7 +122,7 @@ test("the web UI says if a link is truncated, or if a run log is too large for a
   tags: "deep",
 }, async () => {
   const cut = await open("#verify?lab=zab&scenario=A&files=q1bKTS0uTkxPVbJSSg");
-  await cut.getByText("The file of this link can't be read: part of it may be missing").waitFor();
+  await cut.getByText("The file in this link can't be read").waitFor();
   const noise = Array.from(
     { length: 1000 },
     (_, i) => `${i} ${createHash("sha256").update(`${i}`).digest("hex")}`,

@@ -40,8 +40,8 @@ test("a bug's name opens its description, and links lead to runs with and withou
   await bug.getByText("Fix: quorum = nodes/2 + 1").waitFor();
   expect(await violations(page)).toEqual([]);
   await bug.getByRole("link", { name: "A", exact: true }).press("Enter");
-  await page.getByRole("heading", { name: /^The change .*shows in/ }).waitFor();
-  await page.getByRole("region", { name: "With the change", exact: true }).waitFor();
+  await page.getByRole("heading", { name: /^The bug .*shows in/ }).waitFor();
+  await page.getByRole("region", { name: "With the bug", exact: true }).waitFor();
   expect(page.url()).toContain("#explore?lab=zab&scenario=A&bug=quorum-minus-one");
 });
 
@@ -101,5 +101,7 @@ test("a bug that only auto catches says so, with the flags that it needs", {
   const page = await open("kv");
   const unseen = page.getByRole("region", { name: "that no scenario here catches" }).first();
   const bug = unseen.getByRole("listitem").filter({ hasText: "heal-forgotten" });
-  expect(await bug.innerText()).toMatch(/The suite auto catches it if your program has .*--stop/);
+  expect(await bug.innerText()).toMatch(
+    /The auto suite catches it if your program supports .*--stop/,
+  );
 });

@@ -6,6 +6,7 @@ import type { Harm } from "../../diagnose/effects/harm.ts";
 import { differenceInStep } from "../../diagnose/events/step_difference.ts";
 import { MutationRuns } from "../../diagnose/hypotheses/mutation_runs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { differenceOf } from "../../labs/parts/course.ts";
 import { describeMutation } from "../../report/diagnosis/mutation_messages.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import { describeHarm } from "../../report/runs/effect_messages.ts";
@@ -33,6 +34,7 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
     bug: name,
     ...(await describeBug(changed)),
     kind,
+    noun: isDefiniteBug(lab, name) ? "bug" : "change",
     steps: hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null,
     planned: [cutsOf(scenario), cutsOf(simulated)],
     divergence: departure && {
@@ -45,6 +47,13 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
     },
     harm: harm && shownHarm(lab, subject, harm),
   };
+}
+
+/** Whether `name` selects known bugs, rather than a mutation or something the course allows. */
+function isDefiniteBug(lab: Lab, name: string): boolean {
+  const ids = name.split("+").map((part) => part.replace(/:\d+$/, ""));
+  const bugs = lab.bugs.filter(({ id }) => ids.includes(id));
+  return bugs.length > 0 && differenceOf(lab, ...bugs) === undefined;
 }
 
 function shownHarm(lab: Lab, currentSubject: Subject, harm: Harm): BugComparison["harm"] {

@@ -67,7 +67,7 @@ function start(): Worker {
     if (!isStarted && reloadOnce()) return;
     // The next job starts a new thread, and fails in the same way if the problem persists.
     if (!isStarted && thread === worker) thread = null;
-    const detail = `the engine could not be started or has failed: ${message}`;
+    const detail = `the engine crashed or couldn't start: ${message}`;
     const error = new EngineError({ items: [{ detail }] });
     for (const { reject } of pendingJobs.values()) reject(error);
     pendingJobs.clear();

@@ -221,7 +221,7 @@ export const HANDLERS = {
 
 /** Validates a scenario with edited cuts, and normalises its parameters. Throws if the lab rejects them. */
 function validateRecut({ lab }: Scenario, recut: EditedScenario | undefined): EditedScenario {
-  if (recut === undefined) throw new Error(`nothing can be cut off in ${lab.id}`);
+  if (recut === undefined) throw new Error(`${lab.id} doesn't support network cuts`);
   const { query } = lab.scenario(new Map(Object.entries(recut.parameters)));
   return { ...recut, parameters: Object.fromEntries(query) };
 }

@@ -60,7 +60,7 @@ export async function hashOfFlags({
     if (other?.errors.length === 0 && Object.keys(other.parameters).length > 1) fitting.push(name);
   }
   if (fitting.length === 0) throw new Error(errors.join(" "));
-  throw new Error(`${errors[0]} If you mean the lab ${fitting.join(" or ")}, choose it above.`);
+  throw new Error(`${errors[0]} If you meant ${fitting.join(" or ")}, choose that lab above.`);
 }
 
 /** The lab's own error would name parameters, not flags, with the range of each. */
@@ -76,12 +76,12 @@ function recordedHash({ id, scenarios, total }: ServedPreview, text: string): Ha
   if (firstMatch === undefined) {
     const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";
     throw new Error(
-      `None of the ${which} of ${id} has these flags. This lab has no simulation, so Assay can't compute other hashes.`,
+      `None of the ${which} in ${id} uses these flags. This lab has no simulation, so Assay can't compute other hashes.`,
     );
   }
   if (secondMatch !== undefined) {
     throw new Error(
-      `These flags fit several cases of ${id}, such as ${firstMatch.id} and ${secondMatch.id}.`,
+      `These flags match several cases in ${id}, such as ${firstMatch.id} and ${secondMatch.id}.`,
     );
   }
   return {

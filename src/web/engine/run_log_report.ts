@@ -65,7 +65,7 @@ function shownDivergence(
 ): NonNullable<RunLogReport["divergence"]> {
   return {
     sentence: deadline
-      ? `${sentence} The mistake may lie in ${describeDeadline(lab, deadline)}.`
+      ? `${sentence} The cause may be in ${describeDeadline(lab, deadline)}.`
       : sentence,
     rules: stateOnly ? [] : rule.paths.flatMap((path) => shownRule(path) ?? []),
   };

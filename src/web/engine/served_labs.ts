@@ -29,7 +29,9 @@ async function openLab(id: string): Promise<LabWithSource> {
     if (response.ok) return new Uint8Array(await response.arrayBuffer());
     const { detail } = await response.json().catch(() => ({}));
     if (response.status === 404) return null;
-    throw new LabFileError(detail ?? `${id}/${path}: the oracle answered with ${response.status}`);
+    throw new LabFileError(
+      detail ?? `${id}/${path}: the oracle responded with HTTP ${response.status}`,
+    );
   };
   return withSource(await openRecordedLab(id, { read }), REGISTRY);
 }
@@ -83,7 +85,7 @@ export async function verifyServedRun(input: {
     scenario !== null && query.size === 1
       ? recordedCase(lab, scenario)
       : caseOfParameters(lab, query);
-  if (testCase === null) throw new Error(`no case of ${id} has these parameters`);
+  if (testCase === null) throw new Error(`no case in ${id} has these parameters`);
   return check(lab, testCase, input.submission);
 }
 

@@ -47,7 +47,7 @@ export function parseQuery(
     case "offset":
       return /^\s*(0x[0-9a-f]{1,8}|[0-9]{1,10})\s*$/i.test(text)
         ? { kind: "offset", offset: Number(text) }
-        : { error: "expected a byte, such as 29 or 0x1d" };
+        : { error: "expected an offset, such as 29 or 0x1d" };
   }
 }
 

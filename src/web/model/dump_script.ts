@@ -22,7 +22,7 @@ export function dumpScript({ id, program, scenarios }: LabSummary): string {
 [ $# -gt 0 ] || { echo "usage: sh dumps.sh ./${program}" >&2; exit 2; }
 mkdir -p dumps
 
-# save FILE COMMAND...: saves the dump, and the events if the program has --events.
+# save FILE COMMAND...: saves the dump, and the events if the program supports --events.
 save() {
   dump=dumps/$1 events=dumps/\${1%.bin}.events
   shift
@@ -32,6 +32,6 @@ save() {
 }
 
 ${runs.join("\n")}
-echo "Drop the folder dumps/ on Assay's page."
+echo "Drop the dumps/ folder on Assay's web UI."
 `;
 }

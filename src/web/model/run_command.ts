@@ -45,7 +45,7 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
     const word = words[i++] as string;
     if (OUTPUT_FLAGS.includes(word)) continue;
     if (!isFlag(word)) {
-      errors.push(`${JSON.stringify(word)} belongs to no flag.`);
+      errors.push(`${JSON.stringify(word)} isn't a flag or a flag's value.`);
       continue;
     }
     const next = words[i];
@@ -56,9 +56,9 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
       const flags: string = hasListedFlags ? "remove it." : `its flags are ${known.join(" ")}.`;
       const hint = didYouMean(word, known, flags);
       hasListedFlags ||= hint === flags;
-      errors.push(`${program} has no ${word}; ${hint}`);
-    } else if (value === null) errors.push(`${word} has no value.`);
-    else if (flagValues.has(name)) errors.push(`${word} is given twice.`);
+      errors.push(`${program} doesn't support ${word}; ${hint}`);
+    } else if (value === null) errors.push(`${word} needs a value.`);
+    else if (flagValues.has(name)) errors.push(`${word} appears twice.`);
     else flagValues.set(name, value);
   }
   const after = flagValues.get(AFTER_FLAG) ?? null;
@@ -71,7 +71,7 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   return { ...run, after, errors: [...errors, ...run.errors.map(asSentence)] };
 }
 
-export const NO_FLAGS = "This has no flags; expected the command that ran your program.";
+export const NO_FLAGS = "Found no flags. Paste the command that you ran.";
 
 /** The cases of a recorded lab that a command may run. Flags may be in any order, and the words in front of them may be left out. */
 export function casesOfCommand<C extends { readonly flags: string }>(

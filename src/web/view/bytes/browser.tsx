@@ -113,7 +113,9 @@ export function DumpBrowser({
         </section>
       </div>
       {sides.isExcerpt && (
-        <p class="hint">Too large to show whole. This part begins at byte {startOf(fields, 0)}.</p>
+        <p class="hint">
+          Too large to show in full. This part starts at byte {startOf(fields, 0)}.
+        </p>
       )}
     </>
   );

@@ -36,7 +36,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browser
   return (
     <form
       class="actions find"
-      aria-label="Look for something in the bytes"
+      aria-label="Search the bytes"
       onSubmit={(event) => {
         event.preventDefault();
         search(1);

@@ -121,7 +121,7 @@ export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollap
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard can only scroll it if it has the focus
         tabIndex={0}
         role="group"
-        aria-label={`Bytes of the ${isPair ? "expected dump and of yours" : "dump"}. Arrow left and right: the field before and after`}
+        aria-label={`Bytes of ${isPair ? "both dumps" : "the dump"}. Use the left and right arrow keys to move between fields`}
         onClick={select}
         onKeyDown={onArrow}
       >

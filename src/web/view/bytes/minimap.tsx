@@ -1,4 +1,5 @@
 import { useMemo } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
 import type { MarkedDifference } from "../../model/differences.ts";
 import type { BrowserProps } from "./browser_parts.tsx";
 
@@ -33,7 +34,7 @@ export function Minimap({
       width={WIDTH}
       height={height}
       role="img"
-      aria-label={`Where the dumps differ: ${differences.length} places along ${size} bytes`}
+      aria-label={`Where the dumps differ: ${plural(differences.length, "difference")} in ${plural(size, "byte")}`}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         jump(event);

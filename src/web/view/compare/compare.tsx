@@ -98,8 +98,8 @@ export function CompareView(view: ViewProps) {
       </h1>
       {(isEmpty || hasPasted) && (
         <p class="about">
-          Two dumps, saves or logs of any program that should be the same: see where they first
-          differ. They stay in your browser.
+          Find the first difference between two dumps, save files or logs from any program. Your
+          files stay in your browser.
         </p>
       )}
       {folders !== null && <FolderList {...{ folders, layouts, put }} />}
@@ -169,8 +169,8 @@ export function CompareView(view: ViewProps) {
       </div>
       {a === null && b === null && layouts.length > 0 && !hasMany && (
         <p class="about">
-          <b>{layouts.map(({ name }) => name).join(", ")}</b> can name the fields of a dump. Now
-          drop the dump, or two to compare.
+          <b>{layouts.map(({ name }) => name).join(", ")}</b> loaded. Drop a dump to see its fields,
+          or two dumps to compare them.
         </p>
       )}
       <RecordedDumps {...held} />
@@ -197,9 +197,11 @@ function checkPeers(files: readonly File[]): void {
     files.map((file) => droppedFilePath(file).slice(0, -file.name.length)),
   );
   if (folders > 2 && files.length > folders)
-    throw new Error(`${folders} folders at once; expected two`);
+    throw new Error(`Can't compare ${folders} folders at once. Drop two.`);
   if (files.length > LIMITS.grouped_files) {
-    throw new Error(`${files.length} files at once; expected at most ${LIMITS.grouped_files}`);
+    throw new Error(
+      `Can't compare ${files.length} files at once. The limit is ${LIMITS.grouped_files}.`,
+    );
   }
 }
 
@@ -232,7 +234,7 @@ function Progress({
         />{" "}
         <span role="status">
           {isParsing ? "Parsing both files with the layout…" : "Comparing…"}
-          {isShown && ` The first byte that differs is ${at} (${hexOffset(at)}).`}
+          {isShown && ` The first difference is at byte ${at} (${hexOffset(at)}).`}
         </span>
         {share !== null && ` about ${share} %`}
       </p>

@@ -55,15 +55,15 @@ export function LayoutEditor({ layouts, edited, error, onChange }: LayoutEditorP
   const replace = (by: readonly InputLayout[]) =>
     onChange(layouts.flatMap((existing) => (existing === layout ? by : existing)));
   return (
-    <section class="layouts" aria-label="Names of the fields">
+    <section class="layouts" aria-label="Layout editor">
       {error !== undefined && (
         <p id="layout-error" class="error" role="alert">
           {error}
           {layouts.some(({ text }) => STRUCT.test(text)) && (
             <>
               <br />
-              For a struct of C, C++ or Rust, run <code>assay layout PROGRAM TYPE</code>: it writes
-              the layout from a program built with -g.
+              To generate a layout from a C, C++ or Rust struct, build with -g and run{" "}
+              <code>assay layout PROGRAM TYPE</code>.
             </>
           )}
         </p>
@@ -123,7 +123,7 @@ function Editor({
           Remove<span class="unseen"> {name}</span>
         </button>
         <a href="https://doc.kaitai.io/user_guide.html" target="_blank" rel="noreferrer">
-          Its language: Kaitai Struct
+          Kaitai Struct syntax
         </a>
       </div>
     </>
@@ -136,11 +136,11 @@ const STARTER_NAME = "layout.ksy";
 function starterLayout(size: number): string {
   return `meta: { id: layout, endian: le }
 seq:
-  # List the fields in their order.
+  # List the fields in order.
   # Integers: u1 u2 u4 u8 s4. Floats: f4 f8.
   - { id: first, ${size < 4 ? "type: u1" : "type: u4"} }
   - { id: rest, size-eos: true }
-  # For records up to the end, replace rest by:
+  # For repeated records, replace rest with:
   # - { id: items, type: item, repeat: eos }
 types:
   item:

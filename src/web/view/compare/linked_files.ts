@@ -45,7 +45,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
         setError(null);
         setSet(unpacked);
       },
-      () => setError("The files of this link can't be read: part of it may be missing."),
+      () => setError("The files in this link can't be read. The link may be incomplete."),
     );
   }, [state.files]);
   useEffect(() => {
@@ -97,13 +97,13 @@ export async function readInputFile(file: File): Promise<InputFile> {
   const { name, size } = file;
   if (size > LIMITS.body_bytes) {
     throw new Error(
-      `${name} has ${size} bytes; the web UI takes up to ${LIMITS.body_bytes}. Run assay diff for larger files.`,
+      `${name} has ${size} bytes, but the web UI's limit is ${LIMITS.body_bytes}. Use assay diff for larger files.`,
     );
   }
   try {
     return { name, bytes: new Uint8Array(await file.arrayBuffer()) };
   } catch {
-    throw new Error(`${name} can't be read; expected a file, or two folders at once.`);
+    throw new Error(`${name} can't be read. Drop a file, or two folders at once.`);
   }
 }
 

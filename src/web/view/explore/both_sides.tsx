@@ -14,8 +14,8 @@ import { Stage } from "./explore_stage.tsx";
 const MAX_VALUES = 3;
 
 /** The heading of the run beside the correct run. */
-function otherRunTitle({ kind }: BugComparison): string {
-  return kind === "scenario" ? "The other scenario" : "With the change";
+function otherRunTitle({ kind, noun }: BugComparison): string {
+  return kind === "scenario" ? "The other scenario" : `With the ${noun}`;
 }
 
 /** The correct run and the run with the bug at one moment, and the rule being executed. */

@@ -78,7 +78,7 @@ function NotableSteps({
   divergence: { step, first },
   comparison: { bug, harm },
 }: RunProps & { readonly divergence: DivergentStep; readonly comparison: BugComparison }) {
-  const earlier = first < step ? "A first difference, which leaves no trace." : null;
+  const earlier = first < step ? "The runs differ temporarily." : null;
   const rows = [
     {
       step,

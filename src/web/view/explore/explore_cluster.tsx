@@ -75,7 +75,7 @@ export function ClusterView(props: ClusterProps) {
       return `${capitalise(row_name)} ${stale}'s ${timeline.support?.word}s are stale: it is still in ${termOf(stale)}, and most ${row_name}s are in a later one.`;
     }
     if (off !== undefined) {
-      return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
+      return `Keep playing to see what the others do. Click ${row_name} ${off} to plug it in again.`;
     }
     if (leaders.length === 1) {
       return `Try it: click the leader, ${row_name} ${leaders[0]}, and unplug it. Or click a link to cut it.`;
@@ -99,7 +99,7 @@ export function ClusterView(props: ClusterProps) {
     }
     if (!isLeading && deadline > next && deadline < steps && cuts?.of === "links") {
       const silence = () => editor.silence(node, { from: next, until: deadline });
-      actions.push(["Let its timer run out, without messages", unlessStale(silence)]);
+      actions.push(["Block its messages until it times out", unlessStale(silence)]);
     }
     return actions;
   };

@@ -28,20 +28,24 @@ export function useBugRun(subject: Subject, bug: string | null) {
   return key === requestKey ? { run: result, error } : { run: null, error: null };
 }
 
-function describeDivergence({ kind, steps, divergence }: BugComparison, step_name: string): string {
-  const run = kind === "scenario" ? "The run of the other scenario" : "With this change the run";
+function describeDivergence(
+  { kind, noun, steps, divergence }: BugComparison,
+  step_name: string,
+): string {
+  const run = kind === "scenario" ? "The other scenario's run" : `With this ${noun}, the run`;
   if (divergence !== null) {
     const [at, { first, step }] = [`in ${step_name}`, divergence];
     if (kind === "scenario") return `${run} first differs ${at} ${first}`;
-    if (step < first) return `The change acts ${at} ${step}, and first shows ${at} ${first}`;
-    if (step === first) return `The change first shows ${at} ${step}`;
+    if (step < first)
+      return `The ${noun} takes effect ${at} ${step}, and first shows ${at} ${first}`;
+    if (step === first) return `The ${noun} first shows ${at} ${step}`;
     return `${run} stays wrong from ${step_name} ${step} on`;
   }
   if (steps !== null) {
     return `${run} is correct, but has ${plural(steps.other, step_name)} instead of ${steps.right}`;
   }
   return kind === "written"
-    ? `${run} is correct: only its dump is written differently`
+    ? `${run} is correct, but its dump is written differently`
     : `${run} is correct in this scenario`;
 }
 
@@ -91,7 +95,7 @@ export function DivergenceHeader({
       </p>
       <details>
         <summary>
-          What the change does, and its rule{" "}
+          What the {comparison.noun} does, and its rule{" "}
           {isKnown && <code>{bug.replace(/:0(?=$|\+)/g, "")}</code>}
         </summary>
         <p>

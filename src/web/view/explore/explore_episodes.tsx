@@ -86,7 +86,7 @@ export function EpisodeList(props: RunProps) {
           <ol>{folded.map(itemOf)}</ol>
         </details>
       )}
-      {more > 0 && <p class="hint">and {more} more, which are not listed</p>}
+      {more > 0 && <p class="hint">and {more} more</p>}
     </section>
   );
 }

@@ -166,7 +166,7 @@ function StepNumber({ name, tick, goTo }: Pick<RunProps, "tick" | "goTo"> & { na
     <input
       type="text"
       inputMode="numeric"
-      aria-label={`Number of the ${name}`}
+      aria-label={`Go to ${name}`}
       value={typed ?? String(tick)}
       onFocus={({ currentTarget }) => setTyped(currentTarget.value)}
       onInput={({ currentTarget }) => setTyped(currentTarget.value)}

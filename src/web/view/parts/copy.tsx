@@ -29,7 +29,7 @@ export function CopyButton({
   isPrimary?: boolean;
   children?: string;
 }) {
-  const [state, setState] = useState<"" | "copied" | "cannot be copied here">("");
+  const [state, setState] = useState<"" | "copied" | "can't copy here">("");
   useEffect(() => {
     if (state === "") return;
     const timer = setTimeout(() => setState(""), FEEDBACK_MS);
@@ -43,7 +43,7 @@ export function CopyButton({
       await navigator.clipboard.writeText(ready);
       setState("copied");
     } catch {
-      setState("cannot be copied here");
+      setState("can't copy here");
     }
   };
   return (
@@ -63,7 +63,9 @@ export function CopyLink({ link }: { link: string | (() => string) }) {
     <span class="copy-link">
       <CopyButton text={link}>Copy link</CopyButton>
       {IS_LOCAL && (
-        <span class="hint">Opens on this computer, or pasted into another Assay page.</span>
+        <span class="hint">
+          The link is local. Others can paste it into their own Assay web UI.
+        </span>
       )}
     </span>
   );

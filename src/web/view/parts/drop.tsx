@@ -26,7 +26,7 @@ function detectRunLog(beginning: InputText): RunLogFile["of"] | null {
 export async function readSubmittedFile(file: File): Promise<FileContent> {
   if (file.size > LIMITS.body_bytes) {
     return {
-      error: `${file.name} has ${file.size} bytes; expected at most ${LIMITS.body_bytes}`,
+      error: `${file.name} is too large: ${file.size} bytes, and the limit is ${LIMITS.body_bytes}.`,
     };
   }
   // Loaded on demand, because the first screen doesn't need them.
@@ -44,7 +44,7 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
     if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", runLog: dump };
     return { name: file.name, dump };
   } catch {
-    return { error: `${file.name} cannot be read; expected a file, not a folder` };
+    return { error: `${file.name} can't be read. Choose a file, not a folder.` };
   }
 }
 

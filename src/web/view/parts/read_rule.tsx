@@ -24,7 +24,7 @@ export function ReadRule({
     >
       <summary>Read the rule</summary>
       {rule === undefined && <p class="hint">…</p>}
-      {rule === null && <p class="hint">The specification could not be read.</p>}
+      {rule === null && <p class="hint">The specification couldn't be loaded.</p>}
       {rule && <RuleQuote rule={rule} />}
     </details>
   );

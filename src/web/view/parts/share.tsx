@@ -10,7 +10,7 @@ import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
 
 /** A link holds the whole state, so any Assay instance can show it. */
 const LOCAL_LINK_NOTE =
-  "A click opens it only on this computer. Others can paste it into their own Assay page.";
+  " and points to your local oracle. Others can paste it into their own Assay web UI.";
 
 /** The buttons below every verdict that save or copy its report, and copy its link. */
 export function Share({
@@ -49,7 +49,7 @@ export function Share({
       <span class="hint">
         {link === null
           ? holds
-          : `The link holds ${holds}. ${IS_LOCAL ? LOCAL_LINK_NOTE : "No server gets it."}`}
+          : `The link contains ${holds}${IS_LOCAL ? LOCAL_LINK_NOTE : ". Opening it uploads nothing."}`}
       </span>
     </section>
   );

@@ -100,7 +100,7 @@ export function SubjectForm({
               {subject.scenario !== null && !isOffered && (
                 <option value={subject.scenario}>
                   {subject.scenario}
-                  {chosen === undefined && ": no such scenario"}
+                  {chosen === undefined && ": unknown scenario"}
                 </option>
               )}
               {[...Map.groupBy(lab.scenarios, ({ suite }) => suite)].map(

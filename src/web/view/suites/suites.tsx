@@ -44,9 +44,9 @@ export function SuitesView({ labs, lab: { program }, subject, change }: ViewProp
       <section class="recommended" aria-labelledby="recommended">
         <h2 id="recommended">{capitalise(AUTO)} (recommended)</h2>
         <p>
-          The strongest exam that your program can take. It finds out which flags your program has,
-          and chooses the scenarios to fit. So it has no fixed list, and only{" "}
-          <code>assay exam</code> and the CI job (<code>SUITE={AUTO}</code>) can run it.
+          The strongest exam for your program. It detects which flags your program supports, and
+          chooses scenarios to match. Because it has no fixed list, only <code>assay exam</code> and
+          the curl job (<code>SUITE={AUTO}</code>) can run it.
         </p>
         <p>{IF_SPECIFICATION}:</p>
         <CopyLine text={examLine(lab, AUTO, program)} label={`the command for ${AUTO}`} isPrimary />
@@ -74,7 +74,7 @@ function Suite({ lab, suite, program }: { lab: string; suite: SuiteSummary; prog
         <span class="hint">
           version {version}. {plural(scenarios.length, "scenario")}. {title}
           {mutation !== null &&
-            `. Catches ${mutation.by_dump} of ${mutation.seen} mutations (small mistakes), or ${mutation.by_listing} with --digests`}
+            `. Catches ${mutation.by_dump} of ${mutation.seen} mutations (small changes to the simulation), or ${mutation.by_listing} with --digests`}
         </span>
       </summary>
       {isOpen && (
@@ -85,7 +85,7 @@ function Suite({ lab, suite, program }: { lab: string; suite: SuiteSummary; prog
           </section>
           <KnownBugs {...{ lab, suite }} />
           <p class="hint">
-            {is_published ? "The lab publishes these hashes" : "Assay computed these hashes"}.
+            {is_published ? "The course publishes these hashes" : "Assay computed these hashes"}.
             SHA-256 of the suite: <code title={sha256}>{sha256.slice(0, 16)}…</code>{" "}
             <CopyButton text={sha256} label={`the SHA-256 of ${id}`} />
           </p>

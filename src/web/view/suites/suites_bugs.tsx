@@ -58,7 +58,7 @@ function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
       </details>
       {bug.auto_flags && (
         <span class="hint">
-          The suite {AUTO} catches it if your program has {bug.auto_flags.join(" and ")}.
+          The {AUTO} suite catches it if your program supports {bug.auto_flags.join(" and ")}.
         </span>
       )}
       <span>

@@ -90,7 +90,7 @@ export function CauseCard({
       {finding !== undefined && lab !== null && <ReadRule lab={lab.id} finding={finding} />}
       {edits.length > 0 && (
         <details class="read-rule">
-          <summary>What Assay changed in its own code to get this</summary>
+          <summary>How Assay changed its simulation to reproduce this</summary>
           {edits.map((text) => (
             <p key={text}>
               <RuleText>{text}</RuleText>

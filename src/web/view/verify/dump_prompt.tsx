@@ -39,7 +39,7 @@ export function DumpPrompt({
           />
           <HashOfRun subject={subject} />
           <p class="hint">
-            <code>{lab.program}</code> stands for your own program.
+            Replace <code>{lab.program}</code> with your program.
           </p>
         </>
       }

@@ -22,7 +22,7 @@ export function useHeldFiles(
     if (content !== null && "dump" in content) setHeld({ ...content, sha256: null });
     else if (content !== null && "runLog" in content) setRunLog(content);
     else {
-      onError("The file of this link can't be read: part of it may be missing.");
+      onError("The file in this link can't be read. The link may be incomplete.");
       change({ files: null });
     }
   });

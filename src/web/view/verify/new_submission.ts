@@ -52,7 +52,7 @@ export function fileSubmission(
   if ("runLog" in content) return runLogSubmission(content, chosen);
   const { name, dump } = content;
   if (dump.length === 0) {
-    return { error: `${name} is empty: your program wrote nothing to it. Look at its exit code.` };
+    return { error: `${name} is empty. Check your program's exit code.` };
   }
   const labByMagic = labs.find(({ magic }) => startsWithMagic(dump, magic));
   const customLab = served.find(({ id }) => id === chosen?.lab);

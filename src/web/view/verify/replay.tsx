@@ -38,7 +38,7 @@ export function Replay({
         <BothSides {...{ lab, shown, comparison }} />
         {harm !== null && (
           <p class="harm">
-            <a href={linkTo(harm.subject, harm.tick)}>See it break an invariant</a>
+            <a href={linkTo(harm.subject, harm.tick)}>See it violate an invariant</a>
           </p>
         )}
       </div>

@@ -129,7 +129,7 @@ function linesByLabel(report: Report, isDetailed: boolean): Partial<Record<strin
 /** The sentence beside the verdict. */
 export function describeVerdict(report: Report): string {
   return wasDamaged(report)
-    ? "Your program's dump is correct, but it was changed on its way here."
+    ? "Your program's dump is correct, but it was changed in transit."
     : sentenceOf(report, { actual: "Your dump", right: "correct" });
 }
 
@@ -150,7 +150,7 @@ function describeLinkedFinding(
   if (sides === null) return `${differs}. ${ask}`;
   return matchesExpectedDump(sides, expected, finding)
     ? `${differs}. The expected value in the link is correct. ${ask}`
-    : `${differs}, but the expected dump has another value in this field: the link may be for another version or scenario. ${ask}`;
+    : `${differs}. The link's expected value differs too, so the link may be for another version or scenario. ${ask}`;
 }
 
 function matchesExpectedDump(
@@ -228,7 +228,7 @@ export function DumpDetails({
       {onForget !== null && (
         <button
           type="button"
-          title="The browser keeps this dump on your machine, so that it is still here when you reload the page"
+          title="Your browser stores this dump so that it survives a reload"
           onClick={onForget}
         >
           Forget the dump

@@ -71,7 +71,7 @@ export function ServedView({
                 ))}
               </select>
               {lab.total > lab.scenarios.length &&
-                ` These are the first of ${lab.total}; Compare has all.`}
+                ` Showing ${lab.scenarios.length} of ${lab.total}. The Compare tab lists them all.`}
             </label>
             {listed && submitted === null && (
               <ExpectedHashView sha256={listed.sha256} run={`${lab.id}, case ${listed.id}`} />
@@ -89,7 +89,7 @@ export function ServedView({
       <div class="result">
         {runLog !== null && (
           <p class="error" role="alert">
-            The web UI checks only dumps and hashes of {lab.id}. To check digests, run assay exam.
+            For {lab.id}, the web UI checks only dumps and hashes. To check digests, run assay exam.
           </p>
         )}
         {submitted !== null && !isNamed && (

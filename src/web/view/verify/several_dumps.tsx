@@ -37,7 +37,7 @@ export function DumpSet({
     .map((setDump) => setDump.scenario);
   const isAllCorrect = correctCount === set.length;
   const label = isAllCorrect
-    ? "But the events of these runs are wrong or unreadable:"
+    ? "But these runs have wrong or unreadable event logs:"
     : others.every(({ isSure }) => isSure)
       ? "Wrong:"
       : "The others:";
@@ -50,11 +50,11 @@ export function DumpSet({
           {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
         </b>
         {others.length > 0 && label}
-        {isAllCorrect && checksEvents && eventLogCount === 0 && "No events came with them."}
+        {isAllCorrect && checksEvents && eventLogCount === 0 && "No event logs were included."}
         {isAllCorrect &&
           eventLogCount > 0 &&
           others.length === 0 &&
-          `So are the events of ${plural(eventLogCount, "run")}.`}
+          `So ${eventLogCount === 1 ? "is" : "are"} ${plural(eventLogCount, "event log")}.`}
         {others.map((setDump) => (
           <button
             key={setDump.name}
@@ -77,7 +77,7 @@ function MissingFlags({ set }: Pick<SubmissionState, "set">) {
   if (set.every(({ dump }) => dump.length === 0)) {
     return (
       <p class="missing-flags">
-        Every file is empty. Check that your program runs, and that it has <code>--dump</code>.
+        Every file is empty. Check that your program runs, and that it supports <code>--dump</code>.
       </p>
     );
   }
@@ -88,9 +88,9 @@ function MissingFlags({ set }: Pick<SubmissionState, "set">) {
   const it = flags.length === 1 ? "it" : "them";
   return (
     <p class="missing-flags">
-      <b>Not checked: {plural(empty.length, "empty file")}.</b> Your program seems to lack{" "}
-      <code>{flags.join(", ")}</code>: it wrote nothing in any run with {it}. Assay adds {it} to the
-      original lab; see <a href={specificationOf(first.lab)}>the specification</a>.
+      <b>Not checked: {plural(empty.length, "empty file")}.</b> Your program doesn't seem to support{" "}
+      <code>{flags.join(", ")}</code>: every run with {it} wrote nothing. The course doesn't define{" "}
+      {it}; see <a href={specificationOf(first.lab)}>the specification</a>.
     </p>
   );
 }

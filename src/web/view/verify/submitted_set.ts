@@ -71,7 +71,7 @@ export function useSubmittedSet({
       if (first === undefined) return handToCompare(files, change);
       await open(first, all);
       if (others.length === 0) return;
-      const note = `Left out, because they aren't named like this lab's dumps: ${others.join(", ")}.`;
+      const note = `Skipped (not named like this lab's dumps): ${others.join(", ")}.`;
       setError((before) => (before === null ? note : `${before} ${note}`));
     },
     [labs, served, change, open, setError],

@@ -89,7 +89,7 @@ export function useVerification(
     });
     return () => {
       isCurrent = false;
-      reject(new Error("another dump is checked now"));
+      reject(new Error("the submission has changed"));
       cancelJobs();
     };
   }, [subject, dump, sha256, beside]);

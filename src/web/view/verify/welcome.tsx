@@ -162,7 +162,7 @@ function StrongerTests({ lab: { id, program, departs } }: { lab: LabPreview }) {
       {departs && (
         <p>
           {withCourseLink("If you follow the course")}, compare your ports:{" "}
-          <code>{withoutFlagBreaks(crossLine(id, AUTO, program))}</code>
+          <code class="cross-command">{withoutFlagBreaks(crossLine(id, AUTO, program))}</code>
         </p>
       )}
     </div>
@@ -257,7 +257,7 @@ function Hashes({ lab, Copy }: { lab: LabPreview | ServedPreview; Copy: CopyButt
             <a href={addressOf(id)}>
               <b>{id}</b> {title}
             </a>
-            <span class="flags">{flags}</span>
+            <span class="flags">{withoutFlagBreaks(flags)}</span>
             <code>{sha256}</code>
             <Copy text={sha256} label={`the hash of ${id}`} />
           </li>
