@@ -50,7 +50,7 @@ export function createFirstFailureLogger(
     if (isDone || !failure) return;
     isDone = true;
     const name = [names[at] ?? [], formatName(failure.name)].flat().join(":");
-    logProgress(command, `first failure, in ${name}: ${caseSummary(failure) || failure.outcome}`);
+    logProgress(command, `first failure: ${name}: ${caseSummary(failure) || failure.outcome}`);
   };
 }
 

@@ -73,7 +73,7 @@ export function readDigests(
   const { lines } = count;
   if (parseError === null && lines > 0) return { first, words };
   const looksLikeDigests = (read > 0 && 2 * read >= lines) || count.looksLikeDigests(steps);
-  return { parseError: parseError ?? "it has no lines", looksLikeDigests };
+  return { parseError: parseError ?? "the output is empty", looksLikeDigests };
 }
 
 export function digestText({ first, words }: DigestList): string {

@@ -61,7 +61,7 @@ test("SIGTERM ends an exam's programs, and then the exam, after it has written i
   exam.kill("SIGTERM");
   expect(await once(exam, "close")).toEqual([null, "SIGTERM"]);
   const [stdout, stderr] = await printed;
-  expect(stderr).toMatch(/^# assay exam: first failure, in zab\/A: .*hash/m);
+  expect(stderr).toMatch(/^# assay exam: first failure: zab\/A: .*hash/m);
   expect(stderr).toContain("# assay: SIGTERM ends this run early\n");
   expect(stdout).toContain("0 passed, 1 failed, 0 in trouble, 5 not run");
   expect(readFileSync(`${folder}/report.xml`, "utf8")).toContain("<failure");
@@ -74,7 +74,7 @@ test("only a log gets the first failure at once, and not if it is known", async 
   write(lab, "cases.tsv", `name\tflags\tsha256\none\t--n 1\t${ZERO}\ntwo\t--n 2\t${ZERO}\n`);
   const loggedBy = async (more: string[], isTerminal = false) => {
     const args = ["exam", `--lab=${lab}`, "--jobs=1", `--program=${program}`, ...more];
-    return (await runCli(args, { isTerminal })).stderr.match(/(?<=first failure, in \S+\/)\w+/g);
+    return (await runCli(args, { isTerminal })).stderr.match(/(?<=first failure: \S+\/)\w+/g);
   };
   expect(await loggedBy([])).toEqual(["one"]);
   expect(await loggedBy([`--known-failing=${write(folder, "known.txt", "*/one")}`])).toEqual([

@@ -70,7 +70,7 @@ function* findFirstViolation(
     // Check the final dump too: some invariants apply only to dumps, and mutants check none.
     const [broken] = findDumpViolations(scenario.lab, run.dump());
     if (broken === undefined) return null;
-    const how = `in the final dump, ${broken.details[0]}`;
+    const how = `${broken.details[0]} (in the final dump)`;
     return { step: run.steps - 1, invariant: broken.invariant, how };
   } finally {
     run.release?.();

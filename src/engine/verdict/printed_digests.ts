@@ -33,7 +33,7 @@ export class PrintedDigests {
   /** Returns the last line if it has no LF. */
   finish(): string {
     const text = this.push(Uint8Array.of(0x0a));
-    if (this.lines === 0) this.parseError ??= "it has no lines";
+    if (this.lines === 0) this.parseError ??= "the output is empty";
     return text;
   }
 

@@ -101,7 +101,7 @@ export class InvariantChecker {
           histories.historyLength(id) === 1 ? "first" : `right after ${this.zxid(parent)}`;
         violations.push([
           "history-contiguous",
-          `node ${node.id} has transaction ${this.zxid(id)} ${place}, but an epoch's counters must run 1, 2, 3, …`,
+          `node ${node.id} has transaction ${this.zxid(id)} ${place}, but an epoch's counters must start at 1 and have no gaps`,
         ]);
       }
     }

@@ -87,7 +87,7 @@ export function seenBlock({ seen: { scenarios, wrong_scenarios, whole } }: Expla
 }
 
 export function triedBlocks({ tried, explanations: [first], left_out }: ExplainResponse): Block[] {
-  const all = [plural(tried.bugs, "bug variant"), plural(tried.changes, "mutation")];
+  const all = [plural(tried.bugs, "known cause"), plural(tried.changes, "mutation")];
   if (tried.sets > 0) all.push(`${plural(tried.sets, "combination")} of them`);
   const predicted = first?.foretold.runs ? `; ${describePredictions(first.foretold)}` : "";
   return [

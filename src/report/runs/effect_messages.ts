@@ -18,7 +18,7 @@ export function describeBugDivergence(
   const { step, is_lasting, cause, right, wrong, fields } = divergence;
   const at = `${lab.step_name} ${step}`;
   const when = cause.event === null ? "" : `, when ${describeEventBriefly(lab, cause.event)}`;
-  const head = `With this ${noun}, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `diverges permanently in ${at}` : `first differs in ${at}`}${when}.`;
+  const head = `With this ${noun}, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `diverges in ${at}` : `first differs in ${at}`}${when}.`;
   if (right !== null || wrong !== null) return [head, describeEventDifference(lab, right, wrong)];
   return [head, ...fields.slice(0, 1).map((field) => describeFieldDifference(lab, field))];
 }
@@ -60,5 +60,5 @@ export function fieldName({ scope }: Lab, { node, name }: DifferingField): strin
 export function describeHarm({ step_name }: Lab, harm: Harm, noun = "bug"): string {
   const { scenario, isHere, step, invariant, how } = harm;
   const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;
-  return `In ${step_name} ${step}${run}, this ${noun} violates the invariant ${invariant}: ${how}.`;
+  return `In ${step_name} ${step}${run}, this ${noun} violates the ${invariant} invariant: ${how}.`;
 }

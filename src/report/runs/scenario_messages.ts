@@ -19,7 +19,7 @@ export function describeShownParameters(shown: readonly InferredParameter[]): st
     .join(" and ");
 }
 
-export function describeAlsoFits(others: readonly string[]): string {
+function describeAlsoFits(others: readonly string[]): string {
   return `A bug could also produce this dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)}.`;
 }
 
