@@ -45,7 +45,7 @@ int main(int argc, char* argv[]) {
 
 // Written by assay export --test. Nothing below needs editing.
 
-// Here, because a new export keeps the top of the file as it is.
+// Included here, because exporting again doesn't update the top of the file.
 #include <random>
 
 // Not assert(), which release builds leave out.
@@ -81,7 +81,7 @@ static std::string value(const std::string& all, std::size_t start, std::size_t 
     return kind[0] == 'u' ? std::to_string(number) : std::to_string(static_cast<std::int64_t>(number << unused) >> unused);
 }
 
-// Clears may_follow_course if the bytes show that the dump is written wrongly.
+// Clears may_follow_course if the difference points to an encoding bug.
 static std::string describe(const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected, bool& may_follow_course) {
     std::size_t at = 0;
     while (at < actual.size() && at < expected.size() && actual[at] == expected[at]) ++at;
@@ -106,11 +106,11 @@ static std::string describe(const std::vector<Words>& rows, std::size_t i, const
             may_follow_course = false;
         }
     } else if (magic.at(3) == "text" && magic_end <= at && actual.rfind(expected.substr(0, at + 1).insert(magic_end, 1, '\0'), 0) == 0) {
-        hint = "strcpy also copies a text's NUL, and one seems to be inserted after " + magic.at(4) + '.';
+        hint = "strcpy also copies a string's NUL, and there seems to be one after " + magic.at(4) + '.';
         may_follow_course = false;
     } else if (at < expected.size()) {
         const std::string other = at < actual.size() && hint != "none" ? " Otherwise: " + hint : "";
-        hint = at == actual.size() ? "The dump ends too early: it was cut off, or bytes were lost."
+        hint = at == actual.size() ? "The dump ends too early: it was truncated, or bytes were lost."
                                    : "The sizes differ, so bytes may have been inserted or lost here.";
         if (field_start > 0) hint += " Check the width of this field and of the one before it, " + field_at(field_start - 1).at(4) + '.';
         hint += other;
@@ -131,7 +131,7 @@ static bool matches(const char* part, const char* name) {
     return *part == *name && (!*part || matches(part + 1, name + 1));
 }
 
-// Adds the files that match a pattern, each part of which ends with a slash. Follows no link to a folder above.
+// Collects the files that match a glob whose segments each end with a slash. Skips symlink cycles.
 static void find_files(const std::string& path, const std::string& pattern, std::set<std::filesystem::path> above, Words& found) {
     const bool is_folder = std::filesystem::is_directory(path);
     if (!is_folder && pattern.empty()) found.push_back(path);
@@ -146,7 +146,7 @@ static void find_files(const std::string& path, const std::string& pattern, std:
     }
 }
 
-// Fails if the table is cut short, or the lab has changed since it was written.
+// Fails if the table is truncated, or the lab has changed since it was written.
 static void require_current(const std::string& lab, const std::vector<Words>& rows) {
     const auto cases = std::count_if(rows.begin(), rows.end(), [](const Words& row) { return row[0] == "case"; });
     require(cases > 0, lab + "/golden/offsets.tsv has no cases " + rows[0][0]);
@@ -166,7 +166,7 @@ static void require_current(const std::string& lab, const std::vector<Words>& ro
     }
 }
 
-// If the flags name a file for the dump, returns that file's bytes.
+// Runs a case and returns its dump, reading it from a file if a flag has the dump placeholder.
 static std::string run_case(std::string (*run)(const Words&), Words flags) {
     const std::string mark = "{dump}";
     std::string path;

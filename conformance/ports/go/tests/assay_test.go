@@ -75,7 +75,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	run := func(row []string) (actual []byte, isCrash bool, err error) {
 		defer func() {
 			if reason := recover(); reason != nil {
-				// A panic ends a Go program with the exit code 2.
+				// A Go program that panics exits with code 2.
 				isCrash, err = !has("rejection-code", "2"), fmt.Errorf("panicked: %v\n%s", reason, debug.Stack())
 			}
 		}()
@@ -95,7 +95,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 		}
 		return actual, false, err
 	}
-	// With -run, the valid inputs may not be tested.
+	// Detect a program that rejects everything, even if -run skips the valid inputs.
 	rejectsAll := sync.OnceValue(func() bool {
 		valid := slices.DeleteFunc(cases, func(row []string) bool { return row[2] == "" })
 		return len(valid) > 0 && !slices.ContainsFunc(valid, func(row []string) bool { _, _, err := run(row); return err == nil })
@@ -130,7 +130,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	}
 }
 
-// assayDescribe fails the case in row i. It returns false if the bytes show that the dump is written wrongly.
+// assayDescribe fails the case in row i. It returns false if the difference points to an encoding bug.
 func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte) bool {
 	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
 	fieldAt := func(at int) []string {
@@ -154,11 +154,11 @@ func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte
 			hint, isWellFormed = "These are the expected bytes in reverse order. Check the byte order.", false
 		}
 	} else if magic[3] == "text" && magicEnd <= at && strings.HasPrefix(string(actual[magicEnd:]), "\x00"+string(expected[magicEnd:min(at+1, len(expected))])) {
-		hint, isWellFormed = "strcpy also copies a text's NUL, and one seems to be inserted after "+magic[4]+".", false
+		hint, isWellFormed = "strcpy also copies a string's NUL, and there seems to be one after "+magic[4]+".", false
 	} else if at < len(expected) {
 		words := "The sizes differ, so bytes may have been inserted or lost here."
 		if at == len(actual) {
-			words = "The dump ends too early: it was cut off, or bytes were lost."
+			words = "The dump ends too early: it was truncated, or bytes were lost."
 		}
 		if fieldStart > 0 {
 			words += " Check the width of this field and of the one before it, " + fieldAt(fieldStart - 1)[4] + "."
@@ -198,7 +198,7 @@ func assayRequireCurrent(t *testing.T, lab string, rows [][]string) {
 	}
 }
 
-// assayFind lists the files that match a pattern's parts. It follows no link to a folder above.
+// assayFind lists the files that match a glob's segments. It skips symlink cycles.
 func assayFind(t *testing.T, path string, parts, above []string) (found []string) {
 	info, err := os.Stat(path)
 	isFolder := err == nil && info.IsDir()

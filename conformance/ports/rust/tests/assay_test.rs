@@ -72,7 +72,7 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
         }
     }
     rows_of("note").for_each(|row| println!("{}", row[1]));
-    // A panic ends a Rust program with the exit code 101.
+    // A Rust program that panics exits with code 101.
     let may_panic = rows.contains(&vec!["rejection-code", "101"]);
     let (mut failures, mut may_follow_course) = (String::new(), true);
     for (i, row) in rows.iter().enumerate().filter(|(_, row)| row[0] == "case") {
@@ -100,7 +100,7 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
     assert!(failures.is_empty(), "{}", failures);
 }
 
-/// If the flags name a file for the dump, returns that file's bytes.
+/// Runs a case and returns its dump, reading it from a file if a flag has the dump placeholder.
 fn run_case(
     dump: fn(&[String]) -> Result<Vec<u8>, String>,
     flags: &[&str],
@@ -119,7 +119,7 @@ fn run_case(
     written
 }
 
-/// Lists the files that match a pattern's parts. Follows no link to a folder above.
+/// Lists the files that match a glob's segments. Skips symlink cycles.
 fn find(path: &str, parts: &[&str], above: &[&std::path::Path]) -> Vec<String> {
     let target = std::fs::canonicalize(path).unwrap_or_default();
     let (mut found, part, rest) = match parts {
@@ -148,7 +148,7 @@ fn matches(part: &[u8], name: &[u8]) -> bool {
     }
 }
 
-/// Also returns false if the bytes show that the dump is written wrongly.
+/// Describes the first difference. The flag is false if it points to an encoding bug.
 fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> (String, bool) {
     let number = |text: &str| text.parse::<usize>().unwrap();
     let pairs = actual.iter().zip(expected);
@@ -194,9 +194,9 @@ fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> 
     (text, is_well_formed)
 }
 
-const NUL: &str = "strcpy also copies a text's NUL, and one seems to be inserted after";
+const NUL: &str = "strcpy also copies a string's NUL, and there seems to be one after";
 const REVERSED: &str = "These are the expected bytes in reverse order. Check the byte order.";
-const SHORT: &str = "The dump ends too early: it was cut off, or bytes were lost.";
+const SHORT: &str = "The dump ends too early: it was truncated, or bytes were lost.";
 const MOVED: &str = "The sizes differ, so bytes may have been inserted or lost here.";
 const WIDTHS: &str = "Check the width of this field and of the one before it,";
 

@@ -7,14 +7,14 @@ seq:
     -assay-culprit: 'The magic must be the 8 bytes DSEDKV20, without a NUL: strcpy writes 9 bytes.'
   - id: commit_index
     type: u8
-    -assay-culprit: 'If it is above 0: The quorum is counted wrongly, or entries commit too early or too late. If it is 0: In a C++ release build, assert(c.propose(...)) was removed by the compiler and nothing was proposed.'
+    -assay-culprit: 'If it is above 0: The quorum is miscounted, or entries commit too early or too late. If it is 0: In a C++ release build, assert(c.propose(...)) was removed by the compiler and nothing was proposed.'
   - id: current_term
     type: u8
     doc: always 1
-    -assay-culprit: It is always 1, as a u64. Or commit_index before it has the wrong width.
+    -assay-culprit: current_term must be 1, as a u64. Also check the width of commit_index.
   - id: live_keys
     type: u4
-    -assay-culprit: A Del doesn't remove its key, or the generator has one draw too many or too few.
+    -assay-culprit: A Del doesn't remove its key, or an operation draws one number too many or too few.
   - id: entries
     type: entries
     repeat: expr
@@ -35,8 +35,8 @@ types:
       - id: value_len
         type: u4
         doc: always 8
-        -assay-culprit: The byte order or the width of the value, or % 10000.
+        -assay-culprit: Check the value's byte order and width, and the % 10000.
       - id: value
         type: u8
         doc: 0 .. 9999
-        -assay-culprit: The byte order or the width of the value, or % 10000.
+        -assay-culprit: Check the value's byte order and width, and the % 10000.

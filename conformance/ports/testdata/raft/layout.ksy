@@ -7,7 +7,7 @@ seq:
     -assay-culprit: The magic must be DSERAFT1, eight bytes without a NUL.
   - id: node_count
     type: u4
-    -assay-culprit: It can't differ if --nodes is read correctly.
+    -assay-culprit: Check that --nodes is parsed correctly.
   - id: nodes
     type: nodes
     repeat: expr
@@ -17,7 +17,7 @@ types:
     seq:
       - id: term
         type: u8
-        -assay-culprit: The check that a candidate's log is up to date in RequestVote, or the check of prev_term in AppendEntries.
+        -assay-culprit: RequestVote must check that the candidate's log is up to date, and AppendEntries must check prev_term.
       - id: payload_len
         type: u4
         doc: 0 for a no-op
@@ -33,25 +33,25 @@ types:
       - id: id
         type: u4
         doc: nodes are in ascending id order
-        -assay-culprit: The nodes aren't sorted by id (a map has its own order), or the bytes before them are too many or too few.
+        -assay-culprit: The nodes aren't sorted by id (check for map iteration), or an earlier field is missing, extra or the wrong size.
       - id: current_term
         type: u8
-        -assay-culprit: 'The election timer: it runs for 150 + splitmix64(seed ^ id ^ t) % 150 ticks, and is reset by a granted vote, by an AppendEntries and when stepping down. If nearly everything differs, check the generator: its first multiplier ends with E7B5, whatever the course''s unit test says.'
+        -assay-culprit: The election timer must run for 150 + splitmix64(seed ^ id ^ t) % 150 ticks. Reset it on a granted vote, on AppendEntries and when stepping down. If nearly everything differs, check that the first multiplier of splitmix64 ends in E7B5, despite the course's unit test.
       - id: voted_for
         type: s8
         doc: -1 = none
-        -assay-culprit: No vote is the i64 -1, not 0, and become_follower clears the vote. Only a higher term does that, not an AppendEntries of the same term. A node that has only learned of a term hasn't voted in it.
+        -assay-culprit: Write the i64 -1, not 0, if the node hasn't voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn't count as voting in it.
       - id: role
         type: u1
         enum: nodes_role
         doc: Follower = 0, Candidate = 1, Leader = 2
-        -assay-culprit: 'The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply, and a candidate on an AppendEntries of its own term. Two leaders, or a leader and a candidate, are valid while one of them is cut off.'
+        -assay-culprit: 'Check the enum values: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply. So must a candidate that gets an AppendEntries of its own term. Two leaders, or a leader and a candidate, are valid while one of them is cut off.'
       - id: commit_index
         type: u8
-        -assay-culprit: propose must call advance_commit (the n = 1 case). The majority for match_index includes the leader itself, and only entries of the current term count. Followers learn of a commit from the next AppendEntries, even one without entries.
+        -assay-culprit: propose must call advance_commit (for a single node). The majority includes the leader, and only entries of the current term count. Followers learn of a commit from the next AppendEntries, even one without entries.
       - id: log_len
         type: u4
-        -assay-culprit: 'Only truncate at the first conflict, then append the rest. An AppendEntries carries the entries from next_index on, also as a heartbeat. After a refusal, next_index is one less, and the entries are sent again at once; after a success it is match_index. If a leader has one entry too many or too few, check the no-op: it is appended at a heartbeat, and only if it is needed.'
+        -assay-culprit: Truncate only at the first conflict, then append the rest. Every AppendEntries, even a heartbeat, carries the entries from next_index on. After a rejection, decrement next_index and resend at once. After a success, set it to match_index. If a leader's log is off by one entry, check that the no-op is appended at a heartbeat, and only when needed.
       - id: log
         type: nodes_log
         repeat: expr
