@@ -2,13 +2,14 @@ import { type ComponentProps, options, render } from "preact";
 import { markReady } from "./engine/early_input.ts";
 import { App } from "./view/app.tsx";
 
-// Run effects right after a render, not after the next frame. Until its effect is cleaned up, an outdated job can still deliver its
-// result, and overwrite what the user has chosen since.
+// Run effects right after a render, not after the next frame. Otherwise an outdated job could
+// deliver its result before its effect is cleaned up, overwriting the user's newer choice.
 options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 
 const first = document.getElementById("first")?.textContent;
 const page = document.getElementById("page");
-// The static file lacks the served labs, which the Worker adds at "/". Beyond the free plan's daily limit, only the file answers.
+// Redirect to "/", where the Worker adds the custom labs. Stay on this static file if the Worker is
+// unavailable, as it is once the free plan's daily limit is reached.
 if (location.pathname === "/index.html") {
   void fetch("/", { method: "HEAD" }).then(({ ok }) => ok && location.replace(`/${location.hash}`));
 }

@@ -1,4 +1,7 @@
-/** The script for the served manual. It runs before the first paint as a classic script, so it can't import anything. */
+/**
+ * The script for the served manual. It runs before the first paint as a classic script, so it can't
+ * import anything.
+ */
 
 const COPY_FEEDBACK_MS = 2000;
 

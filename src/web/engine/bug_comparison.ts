@@ -24,7 +24,7 @@ interface BugInput extends RunInput {
 export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promise<BugComparison> {
   const scenario = await scenarioOfSubject(subject);
   const { lab } = scenario;
-  // No limit: nobody else waits for this thread, and a search that gave up would be reported as a correct run.
+  // No limit: no other user shares this thread, and giving up would report the run as correct.
   const options = { sha256, max: Number.POSITIVE_INFINITY };
   const { changed, departure, harm } = await effectsOfBug(scenario, bug, options);
   const { name, kind, simulated } = changed;
@@ -65,7 +65,10 @@ function shownHarm(lab: Lab, currentSubject: Subject, harm: Harm): BugComparison
   return { subject, isHere, tick: step, sentence: describeHarm(lab, harm) };
 }
 
-/** For a mutation of the simulation, the explanation is in plain words, and the title quotes Assay's own code. */
+/**
+ * Returns a bug's title and explanation. For a mutation, the explanation is in plain words, and the
+ * title quotes Assay's own code.
+ */
 async function describeBug({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
   const { mutations } = await MutationRuns.of(lab);
   const number = mutations?.numberOf(name);
@@ -83,7 +86,7 @@ async function describeBug({ name, title, explanation, scenario: { lab } }: Chan
   };
 }
 
-/** Both runs after a step. */
+/** Compares the correct run and the buggy run at the end of a step. */
 export async function compareStep(
   input: Omit<BugInput, "sha256"> & { readonly step: number },
 ): Promise<ComparedStep> {

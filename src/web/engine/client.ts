@@ -8,7 +8,6 @@ export type JobName = keyof Handlers;
 export type JobInput<N extends JobName> = Parameters<Handlers[N]>[0];
 export type JobResult<N extends JobName> = Awaited<ReturnType<Handlers[N]>>;
 
-/** A job failed. */
 export class EngineError extends Error {
   readonly error: JobError;
 
@@ -65,7 +64,7 @@ function start(): Worker {
   });
   worker.addEventListener("error", ({ message }) => {
     if (!isStarted && reloadOnce()) return;
-    // The next job starts a new thread, and fails in the same way if the problem persists.
+    // Discard a thread that never started, so that the next job tries a new one.
     if (!isStarted && thread === worker) thread = null;
     const detail = `the engine crashed or couldn't start: ${message}`;
     const error = new EngineError({ items: [{ detail }] });

@@ -16,7 +16,7 @@ import type { DrawnEvent, LogTail } from "../model/story_event.ts";
 import { electionDeadlineColumn } from "../model/timeline.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
 
-/** All nodes of a run at one moment. */
+/** The state of all nodes at one moment. */
 interface Snapshot {
   readonly values: readonly NodeValues[];
   /** Empty if the run doesn't expose its logs. */
@@ -44,7 +44,7 @@ export function compareRunsAt(correct: Scenario, other: Scenario, shown: ShownSt
   const sideOf = (snapshot: Snapshot, beside: Snapshot, name: "right" | "wrong"): ComparedSide => ({
     ...eventOf(lab, difference, name),
     ...pictureOf(lab, snapshot, beside, entries.slice(-1)),
-    // Hidden values differ in too many ways, so only those that begin to differ here are marked.
+    // Many hidden values may differ, so mark only those that start to differ in this step.
     values: differingValues(snapshot.values, beside.values)
       .filter(
         ({ node, name }) =>
@@ -66,7 +66,7 @@ export function compareRunsAt(correct: Scenario, other: Scenario, shown: ShownSt
   };
 }
 
-/** The state after the first `reactions` reactions of a step; by default, after the whole step. */
+/** Captures the state after a step's first `reactions` reactions, or by default all of them. */
 function snapshotIn(scenario: Scenario, step: number, reactions = 0): Snapshot {
   const { lab } = scenario;
   const run = scenario.start();
@@ -92,7 +92,7 @@ function messagesIn(event: EventRecord | null): DrawnEvent["messages"] {
   return (event?.["contents"] === undefined ? [] : [event]) as unknown as DrawnEvent["messages"];
 }
 
-/** One run's side of a difference: its event, or the differing value if no event differs. */
+/** Describes one run's side of a difference: its event, or its value if no event differs. */
 function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "wrong"): DrawnEvent {
   const [field] = difference?.fields ?? [];
   const event = difference?.[side] ?? null;
@@ -101,7 +101,7 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
   const drawn = { nodes: typeof node === "number" ? [node] : [], messages: messagesIn(event) };
   const { right = null, wrong = null } = difference ?? {};
   const which = side === "right" ? "expected" : "actual";
-  // Different events can have the same description, because it omits some values of the message.
+  // Descriptions omit some message fields. If both read the same, name the field that differs.
   const isAlike = right && wrong && describeEvent(lab, right) === describeEvent(lab, wrong);
   const member = isAlike ? firstDifferingMember(right, wrong) : null;
   if (event && member) {
@@ -114,7 +114,10 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
   return { ...drawn, sentence: `${fieldName(lab, field)} is ${field[which] ?? "missing"}.` };
 }
 
-/** `entries` are the ids of log entries to show, besides the first one that differs. */
+/**
+ * Builds the data for drawing one run. `entries` lists the ids of log entries to show, in addition
+ * to the first one that differs.
+ */
 function pictureOf(lab: Lab, snapshot: Snapshot, other: Snapshot, entries: readonly string[]) {
   const { scope, votes, tracking } = lab;
   const deadline = electionDeadlineColumn(lab);

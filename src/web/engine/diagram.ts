@@ -9,7 +9,10 @@ interface DiagramInput extends RunInput, Pick<PageState, "from" | "until"> {
   readonly mark: number;
 }
 
-/** Draws the steps around `mark` as SVG. Uses the link's range (`from`, `until`) if it contains `mark` and isn't too wide. */
+/**
+ * Draws the steps around `mark` as SVG. Uses the link's range (`from`, `until`) if it contains
+ * `mark` and isn't too wide.
+ */
 export async function diagramAround({ subject, mark, from, until }: DiagramInput) {
   const scenario = await scenarioOfSubject(subject);
   const isLinked =

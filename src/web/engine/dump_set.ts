@@ -6,7 +6,7 @@ import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
 import { loadLabById } from "./subject.ts";
 
-/** Finds the scenario of each file. Null unless they are dumps of one program in different scenarios of the lab. */
+/** Finds each file's scenario. Returns null unless they are this lab's dumps of different runs. */
 export async function recogniseDumpSet(input: {
   readonly lab: string;
   readonly files: readonly InputFile[];
@@ -38,14 +38,14 @@ export async function recogniseDumpSet(input: {
     });
   }
   const ids = dumps.flatMap(({ scenario }) => scenario ?? []);
-  // Two dumps that may be from one run are meant to be compared with each other.
+  // Two dumps that may be from the same run aren't a set: the user wants to compare them.
   const isPair =
     dumps.length === 2 && dumps.some((dump, i) => dump.possible.includes(ids[1 - i] ?? ""));
   if (isPair || ids.length < 2 || new Set(ids).size < ids.length) return null;
   const flagsOf = ({ scenario }: SetDump) =>
     scenario === null ? [] : assayFlagsOf(scenarioById(lab, scenario)).map((flag) => `--${flag}`);
   const written = dumps.filter((_, i) => input.files[i]?.bytes.length !== 0);
-  // A program that writes nothing at all has another problem.
+  // If every dump is empty, unsupported flags aren't the explanation.
   if (written.length === 0) return dumps;
   const taken = new Set(written.flatMap(flagsOf));
   return dumps.map((dump) => ({

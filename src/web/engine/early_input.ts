@@ -1,6 +1,7 @@
 /**
- * Files and clicks from before the web UI was ready. An inline script collects them, because modules load too late. After that, it
- * still buffers files that are dropped while no view accepts any.
+ * Files and clicks that arrived before the web UI was ready. An inline script collects them,
+ * because modules load too late. Later, that script also buffers files dropped while no view
+ * accepts them.
  */
 interface EarlyInput {
   readonly files: File[];

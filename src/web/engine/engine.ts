@@ -28,12 +28,12 @@ interface VerifyInput extends RunInput {
 
 type CutsInput = RunInput & { readonly unplugged: string | null };
 
-/** The last simulated scenario. The diagnosis needs it again after the verdict. */
+/** Caches the last expected dump, which the diagnosis needs again after the verdict. */
 let lastExpected: { readonly key: string; readonly expected: Expected } | null = null;
 
 async function expectedOf(subject: Subject): Promise<Expected> {
   const scenario = await scenarioOfSubject(subject);
-  // A scenario's id and its flags give the same key, so confirming a guess with its command reuses the findings.
+  // An id and its flags share a key, so confirming a guess by its command reuses the findings.
   const key = JSON.stringify([subject.lab, scenario.listed?.id ?? scenario.query, scenario.after]);
   if (lastExpected?.key === key) return lastExpected.expected;
   const expected = await expectedDump(scenario);
@@ -41,7 +41,7 @@ async function expectedOf(subject: Subject): Promise<Expected> {
   return expected;
 }
 
-/** The findings for the last submission. The diagnosis is requested after the verdict is shown, and builds on them. */
+/** The last submission's findings, which the diagnosis reuses after the verdict is shown. */
 let lastFindings: Findings | null = null;
 
 async function verifyUntil(
@@ -56,7 +56,10 @@ async function verifyUntil(
   return result;
 }
 
-/** Stops the report from presenting a cause as the only possible one. Used when the program's other dumps contradict it. */
+/**
+ * Stops the report from presenting a cause as the only possible one. Used when the program's other
+ * dumps contradict it.
+ */
 function withoutSureCause(report: Report): Report {
   const { diagnosis } = report;
   if (diagnosis === null) return report;
@@ -88,7 +91,7 @@ export const HANDLERS = {
 
   verify_served: lazyHandler(async () => (await import("./served_labs.ts")).verifyServedRun),
 
-  /** The report without its diagnosis, which takes longer. */
+  /** Builds the report without a diagnosis, which is slower. */
   async verify(input: VerifyInput): Promise<VerifyResult> {
     const [{ report, findings }, { sidesOf }] = await Promise.all([
       verifyUntil(input, "alignment"),
@@ -101,7 +104,7 @@ export const HANDLERS = {
     return { report, run, sides, expected: expected.dump };
   },
 
-  /** The report with its diagnosis. `beside` lists the other dumps of the same submission, encoded as in a link. */
+  /** Builds the report with a diagnosis. `beside` lists the other dumps, encoded as in a link. */
   async explain(input: VerifyInput & { readonly beside?: string | null }): Promise<ExplainResult> {
     let exam = null;
     if (input.beside) {
@@ -130,7 +133,7 @@ export const HANDLERS = {
 
   are_events_right: lazyHandler(async () => (await import("./run_log_report.ts")).areEventsCorrect),
 
-  /** A wrong dump of the scenario, as a program with a known bug writes it. */
+  /** Generates a wrong dump for the scenario by injecting a known bug. */
   async example({ subject }: RunInput) {
     const { scenario, dump } = await expectedOf(subject);
     const run = (options: RunOptions) => runScenarioSync(scenario, options).dump();
@@ -154,7 +157,10 @@ export const HANDLERS = {
 
   diagram: lazyHandler(async () => (await import("./diagram.ts")).diagramAround),
 
-  /** A scenario's network cuts, whether nodes or links can be cut, the recipients of client requests, and its command line. */
+  /**
+   * Returns a scenario's network cuts, what can be cut (nodes or links), the recipients of client
+   * requests, and its command line.
+   */
   async cuts({ subject, unplugged }: CutsInput) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
@@ -167,7 +173,7 @@ export const HANDLERS = {
     };
   },
 
-  /** Edits the network cuts of a scenario: keeps the cuts at the indexes in `retained`, and appends `added`. */
+  /** Edits a scenario's network cuts: keeps those at the `retained` indexes, and adds `added`. */
   async recut(
     input: CutsInput & { readonly retained: readonly number[]; readonly added: NewCut | null },
   ) {
@@ -177,7 +183,7 @@ export const HANDLERS = {
     return validateRecut(scenario, cuts?.changed({ ...scenario, unplugged }, retained, added));
   },
 
-  /** Switches a node or link off or on. */
+  /** Disconnects or reconnects a node or link. */
   async switched({ subject, unplugged, change }: CutsInput & { readonly change: CutSwitch }) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
@@ -196,7 +202,7 @@ export const HANDLERS = {
     return episodesOf(scenario);
   },
 
-  /** The expected dump beside the dump of a program with a bug. `sides` is null if they are too large to show. */
+  /** Aligns the expected dump with a buggy one. `sides` is null if they are too large to show. */
   async dumps({ subject, bug }: BugRunInput) {
     const expected = await expectedOf(subject);
     const other = runScenarioSync(await scenarioOfRun({ subject, bug }, "scenario")).dump();
@@ -219,7 +225,7 @@ export const HANDLERS = {
   },
 };
 
-/** Validates a scenario with edited cuts, and normalises its parameters. Throws if the lab rejects them. */
+/** Validates and normalises a scenario with edited cuts. Throws if the lab rejects them. */
 function validateRecut({ lab }: Scenario, recut: EditedScenario | undefined): EditedScenario {
   if (recut === undefined) throw new Error(`${lab.id} doesn't support network cuts`);
   const { query } = lab.scenario(new Map(Object.entries(recut.parameters)));
@@ -227,8 +233,8 @@ function validateRecut({ lab }: Scenario, recut: EditedScenario | undefined): Ed
 }
 
 /**
- * Makes a wrong dump for the example, using the known protocol bug that changes the fewest bytes. Flips one bit if no such bug
- * affects the scenario.
+ * Makes a wrong dump for the example, using the known protocol bug that changes the fewest bytes.
+ * Flips one bit if no such bug affects the scenario.
  */
 function wrongDumpOf(
   lab: Lab,

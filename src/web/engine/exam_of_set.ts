@@ -9,7 +9,7 @@ import type { DiagnosisDocument } from "../../report/schema.ts";
 export interface SetDiagnosis {
   /** How many dumps were diagnosed together. */
   readonly dumps: number;
-  /** The causes that reproduce all the dumps; null if none does, or if the search was incomplete. */
+  /** The causes that reproduce every dump; null if none does, or the search was incomplete. */
   readonly diagnosis: DiagnosisDocument | null;
 }
 
@@ -17,8 +17,9 @@ export interface SetDiagnosis {
 let last: { readonly key: string; readonly exam: SetDiagnosis } | null = null;
 
 /**
- * Diagnoses a wrong dump together with the same program's dumps of other scenarios, like `assay exam`. `beside` lists those dumps as
- * comma-separated `ID` (correct) or `ID:HASH`. Returns null if it names no other scenario of the lab.
+ * Diagnoses a wrong dump together with the same program's dumps of other scenarios, as `assay exam`
+ * does. `beside` lists those dumps, comma-separated, as `ID` (correct) or `ID:HASH`. Returns null
+ * if it lists no other scenario in this lab, or if the dump isn't a final state.
  */
 export async function diagnoseDumpSet(
   currentScenario: Scenario,
@@ -45,7 +46,7 @@ export async function diagnoseDumpSet(
     suiteDiagnosis.findings.length > 0 &&
     suiteDiagnosis.left_out.length === 0;
   const diagnosis = isFound ? diagnosisDocument(lab, suiteDiagnosis) : null;
-  // The exam's wording covers all of a program's output, but only dumps were compared here, even if events came with them.
+  // Replace the exam's wording, which covers all outputs: only dumps were compared here.
   for (const finding of diagnosis?.findings ?? [])
     finding.evidence = `reproduces your ${cases.length} dumps exactly`;
   const exam = { dumps: cases.length, diagnosis };

@@ -4,11 +4,11 @@ import type { FileSet } from "../model/packed_files.ts";
 import type { InputFile } from "./protocol.ts";
 
 export interface ComparerInput extends Omit<FileSet, "files"> {
-  /** The ids of the served labs that replace a built-in one. */
+  /** The ids of the custom labs that replace a built-in lab. */
   readonly replacing?: readonly string[];
 }
 
-/** The comparer for the user's files. It chooses their lab and layout as the oracle's /v1/diff does. */
+/** Creates a comparer for the user's files, choosing the lab and layout as /v1/diff does. */
 export async function comparerFor(
   files: readonly InputFile[],
   { replacing = [], ...options }: ComparerInput,

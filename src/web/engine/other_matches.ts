@@ -11,13 +11,13 @@ import { defaultSubject, type Subject, scenarioToSubject } from "../../report/pa
 export interface OtherMatch {
   readonly subject: Subject;
   readonly title: string;
-  /** Pass this as `bug` to show that run beside the correct run. Null if it is the same run, or belongs to another lab. */
+  /** The `bug` value that replays this run. Null if it is the same run, or in another lab. */
   readonly bug: string | null;
 }
 
 /**
- * Lists the other scenarios and steps that the diagnosis matched. If there are none but the dump reveals other parameters, returns
- * the closest listed scenario.
+ * Lists the other scenarios and steps that the diagnosis matched. If there are none but the dump
+ * reveals other parameters, returns the closest listed scenario.
  */
 export async function findOtherMatches(
   { expected, diagnosis }: Findings,
@@ -25,7 +25,7 @@ export async function findOtherMatches(
 ): Promise<OtherMatch[]> {
   const { scenario } = expected;
   const findings = diagnosis?.findings ?? [];
-  // If the top finding is a mutation, that is likelier than a wrong scenario.
+  // If the top finding is a mutation, offer no matches: it is likelier than a wrong scenario.
   const isMutation = findings[0]?.changes.length && findings[0].bugs.length === 0;
   const matches = isMutation
     ? []

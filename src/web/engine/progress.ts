@@ -8,8 +8,8 @@ import { DumpWalk } from "../../files/formats/kaitai/walk/walk_dump.ts";
 const SAMPLE_SLICES = 8;
 
 /**
- * A run context that reports roughly what percentage of both files has been parsed with the layout. It assumes that the rest parses
- * as fast as the beginning. At 100, the fields remain to be compared.
+ * Creates a run context that reports roughly what percentage of both files has been parsed. It
+ * assumes that the rest parses as fast as the start. At 100%, the fields still have to be compared.
  */
 export function progressRunContext(
   layout: LayoutFile,
@@ -28,7 +28,7 @@ export function progressRunContext(
   };
 }
 
-/** Returns 0 if parsing ends or fails within the sample. */
+/** Parses the start of a dump to measure its speed. Returns 0 if parsing ends or fails early. */
 function estimateBytesPerSlice(layout: LayoutFile, dump: Uint8Array): number {
   const walk = new DumpWalk(layout, dump).withValues();
   let end = 0;

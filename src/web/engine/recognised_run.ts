@@ -13,11 +13,11 @@ import { scenarioOfSubject } from "./subject.ts";
 
 interface RecogniseInput extends SubmittedInput {
   readonly runLog: Pick<RunLogFile, "of" | "runLog"> | null;
-  /** The run shown before, because digests and event logs are often from the same run. */
+  /** The previously shown run. Digests and event logs often come from that same run. */
   readonly likely: Subject | null;
 }
 
-/** The lab and the likeliest scenario of a submission; null if it fits no lab. */
+/** Finds a submission's lab and likeliest scenario. Returns null if it matches no lab. */
 export async function recogniseRun(input: RecogniseInput): Promise<RecognisedSubject | null> {
   const recognition = await recogniseSubmission(input);
   if (recognition === null) return null;

@@ -1,11 +1,12 @@
 /**
- * Reloads the page after a new deployment. File names are hashes of contents, and each deployment has only its own files. If the
- * page was opened before a new deployment, modules that load late are gone; then the page reloads, once.
+ * Reloads the page, once, after a new deployment. Asset names contain content hashes, and each
+ * deployment serves only its own assets, so a page opened earlier can no longer load its lazy
+ * modules.
  */
 
-/** The key in session storage for the build from which the page was reloaded. */
+/** The session storage key that records which build triggered the reload. */
 const PREVIOUS_BUILD_KEY = "assay-left-build";
-/** This build, identified by the page's first script, whose name depends on all others. */
+/** Identifies this build by its entry script, whose hashed name depends on all other scripts. */
 const BUILD = document.querySelector<HTMLScriptElement>("script[type=module]")?.src ?? "";
 
 /** How browsers report a module that can't be loaded. */
@@ -15,13 +16,13 @@ export function isModuleLoadError(detail: string): boolean {
   return MODULE_LOAD_ERROR.test(detail);
 }
 
-/** Reloads the page. Returns false if this build has already done so, as it wouldn't help again. */
+/** Reloads the page, unless this build has already tried that. Returns whether it reloaded. */
 export function reloadOnce(): boolean {
   try {
     if (sessionStorage.getItem(PREVIOUS_BUILD_KEY) === BUILD) return false;
     sessionStorage.setItem(PREVIOUS_BUILD_KEY, BUILD);
   } catch {
-    // Without storage, the page would reload for ever.
+    // Without storage to record the attempt, the page would reload forever.
     return false;
   }
   location.reload();

@@ -11,7 +11,7 @@ import type { RunHash, RunInput } from "./protocol.ts";
 import { loadLabById, scenarioOfSubject } from "./subject.ts";
 import { labSummary } from "./summaries.ts";
 
-/** The expected hash of a run, and the command that writes its dump. */
+/** Computes a run's expected hash, and the command that writes its dump. */
 export async function hashOfRun({
   subject,
 }: RunInput): Promise<RunHash & { readonly command: string }> {
@@ -29,7 +29,10 @@ export async function hashOfRun({
 /** An expected hash, and the query that gets the same hash from the API. */
 type HashWithQuery = RunHash & { readonly query: RunQuery };
 
-/** The expected hash for pasted flags. `lab` is a built-in lab's id, or a served lab. Throws an error that says what is wrong with them. */
+/**
+ * Finds the expected hash for pasted flags. `lab` is a built-in lab's id, or a custom lab. Throws a
+ * user-facing error if the flags are invalid.
+ */
 export async function hashOfFlags({
   lab,
   text,
@@ -56,14 +59,14 @@ export async function hashOfFlags({
   const fitting: string[] = [];
   for (const { id, name } of REGISTRY) {
     const other = await parse(id);
-    // One flag says too little: in some labs, --scenario is an ordinary parameter.
+    // Suggest a lab only if several flags fit it: in some labs, --scenario is a plain parameter.
     if (other?.errors.length === 0 && Object.keys(other.parameters).length > 1) fitting.push(name);
   }
   if (fitting.length === 0) throw new Error(errors.join(" "));
   throw new Error(`${errors[0]} If you meant ${fitting.join(" or ")}, choose that lab above.`);
 }
 
-/** The lab's own error would name parameters, not flags, with the range of each. */
+/** Throws if required flags are missing. The lab's own error would name parameters, not flags. */
 function requireFlags(lab: Lab, flagValues: Readonly<Record<string, string>>): void {
   const missing = Object.entries(lab.parameters)
     .filter(([name, { required }]) => required && flagValues[name] === undefined)

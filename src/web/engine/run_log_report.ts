@@ -24,7 +24,7 @@ import { shownRule } from "../model/shown_rule.ts";
 import type { RunInput, RunLogReport } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
-/** The files are on the user's own machine, so their size is the only limit. */
+/** The check runs on the user's own machine, so only the file size is limited. */
 const UNBOUNDED = Number.POSITIVE_INFINITY;
 
 interface RunLogInput extends RunInput {
@@ -58,7 +58,7 @@ export async function reportEventLog({
   };
 }
 
-/** A timer that nothing explains gets its deadline instead of a rule. */
+/** Formats a divergence. For an unexplained timer event, it points to the timer's deadline. */
 function shownDivergence(
   lab: Lab,
   { sentence, rule, deadline, stateOnly }: DivergenceDescription,

@@ -18,11 +18,11 @@ import type { Report } from "../../report/schema.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 
-/** The jobs for labs that the oracle serves. They download the lab's files, so the user's dumps stay in the browser. */
+/** Jobs for custom labs. They download the lab's files, so the user's dumps stay in the browser. */
 
 type Submission = Uint8Array | string;
 
-/** Every job opens the lab anew, because it may have been recorded again since the page was loaded. */
+/** Downloads a lab. It isn't cached, because it may be re-recorded while the page is open. */
 async function openLab(id: string): Promise<LabWithSource> {
   const read = async (path: string) => {
     const response = await fetch(`/v1/lab-files?${new URLSearchParams({ lab: id, path })}`);
@@ -36,7 +36,7 @@ async function openLab(id: string): Promise<LabWithSource> {
   return withSource(await openRecordedLab(id, { read }), REGISTRY);
 }
 
-/** Leaves out a lab that can't be opened, because any files can be compared without it. */
+/** Opens the labs, skipping any that fail, because files can be compared without them. */
 export async function openUsableLabs(ids: readonly string[]): Promise<LabWithSource[]> {
   const opened = await Promise.allSettled(ids.map(openLab));
   return opened.flatMap((outcome) => (outcome.status === "fulfilled" ? outcome.value : []));
@@ -48,7 +48,7 @@ async function check(
   submission: Submission,
 ): Promise<Report> {
   const expected = await readGoldenDump(lab, testCase);
-  // The page takes any 64 hex digits for a hash, before it knows the expected dump.
+  // The UI treats any 64 hex digits as a hash, but they may be a 32-byte dump written in hex.
   const isHexText = typeof submission === "string" && isDumpInHex(submission, expected.dump);
   return checkServed(
     { origin: location.origin, lab, testCase },
@@ -57,7 +57,7 @@ async function check(
   );
 }
 
-/** Null if the submission belongs to none of `labs`. */
+/** Finds the custom lab and case that a submission belongs to. Returns null if there is none. */
 export async function recogniseServedRun(input: {
   readonly labs: readonly string[];
   readonly submission: Submission;
@@ -89,7 +89,10 @@ export async function verifyServedRun(input: {
   return check(lab, testCase, input.submission);
 }
 
-/** Checks the dumps of several cases. Null if none belongs to `labs`. `dumps` is null if they are to be compared with each other. */
+/**
+ * Checks the dumps of several cases. Returns null if none belongs to `labs`. `dumps` is null if the
+ * files should be compared with each other instead.
+ */
 export async function recogniseServedSet(input: {
   readonly labs: readonly string[];
   readonly files: readonly InputFile[];
@@ -130,7 +133,7 @@ async function labOfFiles(
   return null;
 }
 
-/** A team's copy of dumps.sh names its files after the built-in lab. */
+/** Finds a case by its dumps.sh file name, which may start with the replaced built-in lab's id. */
 function caseOfFile({ id, source, cases }: LabWithSource, file: string): RecordedCase | undefined {
   return cases.find(({ name }) =>
     [id, source?.lab.id ?? id].some((lab) => file === fileOfScenario(lab, name)),

@@ -44,7 +44,7 @@ export function sidesOf(
   return { expected, actual, columns, fields: fieldsOfDump(map, expected), parsedActual };
 }
 
-/** Prepares any other files for display, with the fields of their layout if there is one. `ignored` holds field paths. */
+/** Prepares any files for display, with their layout's fields, if any. `ignored` lists paths. */
 export function sidesOfFiles(
   [expected, actual, changes]: AlignedDumps,
   [read, other]: readonly (ParsedDump | null)[],
@@ -81,7 +81,10 @@ export function sidesOfFiles(
 /** For large files: the number of cells shown before the first difference, and in total. */
 const [EXCERPT_LEAD_CELLS, EXCERPT_CELLS] = [64, 64 * 1024];
 
-/** An excerpt of large files around `offset` in the actual file, or around the gap before that byte. It has no field names. */
+/**
+ * Prepares an excerpt of large files, without field names, around `offset` in the actual file (or
+ * around the gap before that byte).
+ */
 export function sidesAround(offset: number, ...shown: AlignedDumps): Sides {
   const all = alignColumns(...shown);
   const cell = cellOf(all, "actual", offset - 1) ?? 0;
@@ -100,13 +103,16 @@ function isTooLarge(expected: Uint8Array, actual: Uint8Array | null): boolean {
   return Math.max(expected.length, actual?.length ?? 0) > LIMITS.shown_dump_bytes;
 }
 
-/** Puts inserted and lost bytes beside gaps. Without changes, bytes are compared by offset. */
+/** Aligns inserted and missing bytes with gaps. Without `changes`, pairs bytes by offset. */
 function alignColumns(...[expected, actual, changes]: AlignedDumps) {
   if (changes !== null) return layOutColumns(withEqualRanges(changes, expected.length));
   return columnsByOffset(expected.length, (actual ?? expected).length);
 }
 
-/** Pairs the corresponding fields of two dumps. Gaps can't show reordering, so reordered elements are paired by index. */
+/**
+ * Pairs the corresponding fields of two dumps. Gaps can't show reordering, so reordered elements
+ * are paired by index.
+ */
 function pairDumpFields(expected: DumpWithFields, actual: DumpWithFields, changes: Changes) {
   return finished(pairFields(expected, actual, changes ?? "index"));
 }

@@ -1,6 +1,7 @@
 /**
- * Stores dumps that are too large for a link, by hash, so that they survive a reload. The last few stay in the browser's local file
- * system (OPFS) until they are cleared. The web UI also works without this storage.
+ * Stores dumps that are too large for a link, by hash, so that they survive a reload. The last few
+ * stay in the browser's local file system (OPFS) until they are cleared. The web UI also works
+ * without this storage.
  */
 
 const FOLDER = "dumps";
@@ -35,7 +36,6 @@ async function deleteOldest(directory: FileSystemDirectoryHandle): Promise<void>
   for (const { name } of files.slice(MAX_STORED_DUMPS)) await directory.removeEntry(name);
 }
 
-/** Returns null if no stored dump has this hash. */
 export async function loadStoredDump(sha256: string): Promise<Uint8Array | null> {
   try {
     const file = await (await (await folder()).getFileHandle(sha256)).getFile();

@@ -19,12 +19,15 @@ import {
   type StoryEvent,
 } from "../model/story_event.ts";
 
-/** Events that change nothing are omitted if they recur within this many steps. Leaders send heartbeats every 50 ticks. */
+/**
+ * Events that change nothing are omitted if they recur within this many steps. Leaders send
+ * heartbeats every 50 ticks.
+ */
 const REPEAT_WINDOW_STEPS = 120;
 
 /**
- * The events of a correct run from step `from` on, without repetitions, up to LIMITS.told_events and LIMITS.told_messages. Throws a
- * WorkLimitError.
+ * Collects a correct run's events from step `from` on, omitting repetitions. Stops at
+ * LIMITS.told_events or LIMITS.told_messages. May throw a WorkLimitError.
  */
 export function storyOf(scenario: Scenario, from: number): Story {
   const { lab } = scenario;
@@ -32,7 +35,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   const events: StoryEvent[] = [];
   const logs = new LogTailRecorder(run, lab);
   const lastSteps = new Map<string, number>();
-  /** Records a reaction's sentence, and returns it. Returns null if the reaction isn't worth showing. */
+  /** Records and returns a reaction's sentence. Returns null if it isn't worth showing. */
   const sentenceIfNew = (reaction: Reaction, isChanging: boolean): string | null => {
     const sentence = sentenceOf(lab, reaction);
     if (sentence === null) return isChanging ? "The state changes without an event." : null;
@@ -53,7 +56,8 @@ export function storyOf(scenario: Scenario, from: number): Story {
     logs.record(values.keys(), values, step, events.length - 1);
   };
   try {
-    // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't depend on `from`.
+    // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't
+    // depend on `from`.
     while (run.step_index < Math.min(from - REPEAT_WINDOW_STEPS, run.steps)) run.step();
     while (run.step_index < Math.min(from, run.steps)) {
       for (const reaction of reactionsOfStep(run, lab, { withHidden: false }))
@@ -75,7 +79,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   }
 }
 
-/** Describes a reaction's trigger and the lab-specific events that follow. Null if it has no event. */
+/** Describes a reaction's trigger and the lab events that follow. Null if it has no events. */
 function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
   const localEvents = events.filter((event) => !isSending(event));
   const reported =
@@ -113,7 +117,7 @@ class LogTailRecorder {
     this.lab = lab;
   }
 
-  /** Returns whether a log has changed. Skips nodes whose `values` aren't known. */
+  /** Records the logs of `nodes`, and returns whether any changed. Skips all if `values` is []. */
   record(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
     const { scope, tracking } = this.lab;
     const [countBefore, maxEntries] = [

@@ -10,14 +10,14 @@ export async function loadLabById(id: string): Promise<Lab> {
   return findLabIn(REGISTRY, id).load();
 }
 
-/** Throws a Problem if the lab, scenario, parameters or step are invalid. */
+/** Resolves a subject. Throws a Problem if its lab, scenario, parameters or step are invalid. */
 export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
   const { scenario, parameters, after } = subject;
   const lab = await loadLabById(subject.lab);
   return resolveScenario(lab, { scenario, parameters: Object.entries(parameters), after });
 }
 
-/** The scenario of a subject, run by a program with a bug if one is given. For `form`, see ChangedScenario. */
+/** Resolves a subject, and injects `bug` unless it is null. For `form`, see ChangedScenario. */
 export async function scenarioOfRun(
   { subject, bug }: BugRunInput,
   form: "scenario" | "simulated",

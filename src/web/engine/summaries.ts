@@ -11,7 +11,7 @@ import {
 } from "../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 
-/** The parts of a lab that the web UI needs. Functions are left out, because they can't be sent between threads. */
+/** Extracts what the web UI needs from a lab. Omits functions, which can't cross threads. */
 export async function labSummary(lab: Lab) {
   const { id, name, program, step_name, scope } = lab;
   return {
@@ -32,7 +32,7 @@ export async function labSummary(lab: Lab) {
     scenarios: [...distinctSuiteScenarios(lab.suites)].flatMap(([suite, suiteScenarios]) =>
       scenariosOf(lab, suite, suiteScenarios),
     ),
-    /** Links and pasted commands may name these too, but no menu offers them. */
+    /** Scenarios that links and pasted commands may name, but that no menu lists. */
     unlisted: (await loadUnlistedScenarios(lab)).map((scenario) => ({
       id: scenario.id,
       parameters: scenario.parameters,

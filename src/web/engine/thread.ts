@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { HANDLERS } from "./engine.ts";
 import type { JobError, ProgressCallback } from "./protocol.ts";
 
-/** The engine's thread. Runs the jobs in order. A long job may report progress before its result. */
+/** The engine's thread runs jobs in order. A long job may report progress before its result. */
 
 interface JobRequest {
   readonly id: number;

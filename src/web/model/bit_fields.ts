@@ -4,10 +4,16 @@ import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
 import { type BitField, fieldAt, fieldEnd } from "./dump_fields.ts";
 
-/** A dump may have millions of bit fields. This limit on decoded ones applies separately to equal and to differing bytes. */
+/**
+ * The most bit fields to decode, since a dump may have millions. Equal and differing fields each
+ * get this budget.
+ */
 const MAX_BIT_FIELDS = 50_000;
 
-/** Maps each field whose bytes hold several bit fields to those bit fields. `differing` holds the fields that differ. */
+/**
+ * Maps each field whose bytes hold several bit fields to those bit fields. `differing` holds the
+ * fields that differ.
+ */
 export function bitFieldsOf(
   read: ParsedDump,
   { fields, columns, actual }: Sides,

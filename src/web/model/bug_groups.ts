@@ -1,8 +1,8 @@
 import type { SuiteSummary } from "../engine/protocol.ts";
 
 /**
- * Groups the bugs of a suite: bugs in the protocol, bugs in the format of the dump, bugs that no scenario catches, and
- * differences from Assay's specification. In each group, those that the fewest scenarios catch come first.
+ * Groups a suite's bugs into protocol bugs, dump format bugs, uncaught bugs, and differences from
+ * Assay's specification. Within a group, bugs caught by the fewest scenarios come first.
  */
 export function bugGroups(bugs: SuiteSummary["bugs"]) {
   const sorted = bugs.toSorted((a, b) => a.catching.length - b.catching.length);

@@ -7,13 +7,12 @@ import { cellsOfField } from "./differences.ts";
 import { fieldAt, fieldCount, leafOf } from "./dump_fields.ts";
 import { bytesOf } from "./field_values.ts";
 
-/** The ways to search in one or two dumps. */
 export const SEARCH_KINDS = ["hex", "text", "value", "offset"] as const;
 export type SearchKind = (typeof SEARCH_KINDS)[number];
 
 export type SearchQuery =
   | { readonly kind: "bytes"; readonly bytes: Uint8Array }
-  /** The value of a field: a number as shown, or a part of a text. */
+  /** A field's value: a number as displayed, or a substring of a string. */
   | { readonly kind: "value"; readonly value: string }
   /** An offset in the expected dump. */
   | { readonly kind: "offset"; readonly offset: number };
@@ -52,8 +51,8 @@ export function parseQuery(
 }
 
 /**
- * Finds the next match after `cell`, or the last before it, and wraps around at the end; null if there is none. `differing` has
- * the fields whose values differ between the dumps.
+ * Finds the next match after `cell`, or the last before it, and wraps around at the end; null if
+ * there is none. `differing` has the fields whose values differ between the dumps.
  */
 export function find(
   sides: Sides,
@@ -65,7 +64,7 @@ export function find(
   if (query.kind === "offset") return hitOf(sides, "expected", query.offset);
   if (query.kind === "value") return findValue(sides, differing, query.value, cell, direction);
   const { size } = sides.columns;
-  /** Distance to a match in cells, from 1 to `size`: the starting cell itself comes last. */
+  /** Ranks a match by its distance in the search direction. The starting cell ranks last. */
   const distanceTo = (hit: Hit): number => ((hit.cell - cell) * direction + 2 * size - 1) % size;
   const hits = (["expected", "actual"] as const).flatMap(
     (side) => findBytes(sides, side, query.bytes, cell, direction) ?? [],
@@ -98,7 +97,7 @@ function findBytes(
   return null;
 }
 
-/** The offset of the last byte at a cell or before it; -1 if there is none. */
+/** Returns the offset of the last byte at or before a cell, or -1 if there is none. */
 function offsetNear({ columns }: Sides, side: Hit["side"], cell: number): number {
   const run = columns.runs[runAt(columns, cell)];
   if (run === undefined) return -1;

@@ -1,12 +1,15 @@
 import { commonAffixLengths } from "../../report/files/disambiguate.ts";
 
-/** A word, a signed decimal number, or any other single character. Chinese and Japanese have no spaces, so they split by character. */
+/**
+ * A word, a signed decimal number, or any other single character. Chinese and Japanese have no
+ * spaces, so they split by character.
+ */
 const WORD =
   /(?:(?<!\w)[-+](?=\d))?(?:[\w\u00c0-\u07ff]|(?<=\d)\.(?=\d)|(?<=\d[eE])[-+](?=\d))+|./gsu;
 
 /**
- * Splits two texts into alternating equal and differing parts. If their word counts differ, everything from the first difference to
- * the last is one part.
+ * Splits two strings into alternating equal and differing parts. If their word counts differ,
+ * everything from the first difference to the last is one part.
  */
 export function changedWords(a: string, b: string): [string[], string[]] {
   const [wordsA, wordsB] = [a.match(WORD) ?? [], b.match(WORD) ?? []];

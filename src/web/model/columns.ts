@@ -1,11 +1,14 @@
 import { lastWhere } from "./last_where.ts";
 
 /**
- * Puts two dumps side by side as one sequence of cells. A cell has a byte of both dumps, or a byte of one and a gap in the other.
- * A hex pane shows eight or sixteen cells a row.
+ * Puts two dumps side by side as one sequence of cells. A cell holds a byte from each dump, or a
+ * byte from one and a gap in the other. A hex pane shows 8 or 16 cells per row.
  */
 
-/** A byte range in each dump. Together, the segments cover both dumps. A size of 0 means that this dump has a gap here. */
+/**
+ * A byte range in each dump. Together, the segments cover both dumps. A size of 0 means that this
+ * dump has a gap here.
+ */
 export interface Segment {
   readonly expected_offset: number;
   readonly actual_offset: number;
@@ -18,7 +21,6 @@ export type ColumnRun = Segment & { readonly cell: number };
 
 export interface Columns {
   readonly runs: readonly ColumnRun[];
-  /** The number of cells. */
   readonly size: number;
 }
 
@@ -28,7 +30,7 @@ export interface Cell {
   readonly actual: number | null;
 }
 
-/** Compares two dumps by offset. The end of the longer one is beside a gap. */
+/** Pairs two dumps' bytes by offset. The longer dump's tail is paired with a gap. */
 export function columnsByOffset(expectedSize: number, actualSize: number): Columns {
   const common = Math.min(expectedSize, actualSize);
   const segment = (at: number, expected_size: number, actual_size: number): Segment => ({
@@ -43,7 +45,10 @@ export function columnsByOffset(expectedSize: number, actualSize: number): Colum
   ]);
 }
 
-/** Lays out the segments of an edit script. Adjacent segments that have equal sizes on both sides merge into one run. */
+/**
+ * Lays out the segments of an edit script. Adjacent segments that have equal sizes on both sides
+ * merge into one run.
+ */
 export function layOutColumns(segments: readonly Segment[]): Columns {
   const runs: ColumnRun[] = [];
   let cell = 0;
@@ -67,7 +72,6 @@ function isPaired({ expected_size, actual_size }: Segment): boolean {
   return expected_size === actual_size;
 }
 
-/** The index of the run that contains `cell`. */
 export function runAt({ runs }: Columns, cell: number): number {
   return lastRun(runs, (run) => run.cell <= cell);
 }
@@ -80,7 +84,7 @@ export function segmentSize({ expected_size, actual_size }: Segment): number {
   return Math.max(expected_size, actual_size);
 }
 
-/** The cells from `from` up to, but not including, `until`; fewer at the end. */
+/** Returns the cells from `from` up to `until` (exclusive), clipped to the last cell. */
 export function sliceCells(columns: Columns, from: number, until: number): Cell[] {
   const cells: Cell[] = [];
   const end = Math.min(until, columns.size);
@@ -97,14 +101,14 @@ export function sliceCells(columns: Columns, from: number, until: number): Cell[
   return cells;
 }
 
-/** The cell of a byte in one of the dumps; null beyond its end. */
+/** Finds the cell that holds a dump's byte. Returns null if the offset is out of range. */
 export function cellOf({ runs }: Columns, side: keyof Cell, offset: number): number | null {
   const run = runs[lastRun(runs, (candidate) => candidate[`${side}_offset`] <= offset)];
   const at = offset - (run?.[`${side}_offset`] ?? 0);
   return run === undefined || at >= run[`${side}_size`] ? null : run.cell + at;
 }
 
-/** The bytes of the actual dump that are beside bytes `from` .. `until` of the expected one. */
+/** Returns the actual bytes that are aligned with expected bytes `from` to `until` (exclusive). */
 export function actualBytesBeside(
   columns: Columns,
   actual: Uint8Array,
@@ -119,7 +123,7 @@ export function actualBytesBeside(
   return Uint8Array.from(cells.flatMap((cell) => actual[cell.actual ?? -1] ?? []));
 }
 
-/** Returns a test for whether a byte of the expected dump is different or missing in the actual dump. */
+/** Returns a predicate for whether an expected byte differs or is missing in the actual dump. */
 export function wrongBytes(
   { runs }: Columns,
   expected: Uint8Array,

@@ -10,11 +10,13 @@ export interface MarkedDifference {
   readonly until: number;
   /** The field of the expected dump; null for extra bytes. */
   readonly field: number | null;
-  /** Equals `field`. For extra bytes, the field that precedes or contains them; -1 before the first field. */
+  /** Equals `field`. For extra bytes, the field before or around them; -1 if there is none. */
   readonly near: number;
-  /** Whether the actual dump lacks this field. */
   readonly is_missing: boolean;
-  /** Set if the extra bytes are a field of the actual dump: its index there, and how many enclosing elements it shares with `near`. */
+  /**
+   * Set if the extra bytes form a field in the actual dump: that field's index, and how many
+   * enclosing list elements it shares with `near`.
+   */
   readonly added?: { readonly field: number; readonly depth: number };
 }
 
@@ -30,7 +32,7 @@ export function cellsOfField({ columns, fields, parsedActual }: Sides, field: nu
   return { from: Math.min(...all), until: Math.max(...all) + 1 };
 }
 
-/** All differences in order: one for each wrong, missing or added field, and one for each range of other extra bytes. */
+/** Lists each wrong, missing or added field, and each range of other extra bytes, in order. */
 export function listMarkedDifferences(sides: Sides): MarkedDifference[] {
   const { columns, fields, expected, actual, parsedActual } = sides;
   if (actual === null) return [];
@@ -74,10 +76,10 @@ function findExtraBytes({ columns, fields, parsedActual }: Sides): MarkedDiffere
   return differences;
 }
 
-/** How many cells are read at once: a field may have millions. */
+/** Cells are scanned in chunks, because a field may have millions. */
 const CELLS_PER_CHUNK = 4096;
 
-/** The first cell of a difference whose bytes differ. It may be rows below the start of its field. */
+/** Finds a difference's first differing cell, which may be many rows into its field. */
 export function firstWrongCell(
   { columns, expected, actual }: Sides,
   { from, until }: MarkedDifference,
@@ -91,7 +93,10 @@ export function firstWrongCell(
   return from;
 }
 
-/** The index of the next difference after `cell`, or the last before it, wrapping around at the end; null if there is none. */
+/**
+ * Returns the index of the next or previous difference from `cell`, wrapping around. Returns null
+ * if there are none.
+ */
 export function adjacentDifference(
   all: readonly MarkedDifference[],
   cell: number,

@@ -3,18 +3,19 @@ import { joinList } from "../../base/text/lists.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { type LogChange, type LogTail, maxTailEntries, type Story } from "./story_event.ts";
 
-/** An entry of a node's log, ready to draw. */
 export interface DrawnEntry extends LogEntry {
-  /** How the current event changes the entry, or "differs" if the other run has a different entry; else null. */
+  /** How the current event changes the entry, or "differs" if the other run's entry differs. */
   readonly change: "appended" | "committed" | "dropped" | "differs" | null;
   /** The note below the entry, split where a line may break. */
   readonly note?: readonly string[];
 }
 
-/** A node's log, ready to draw. */
 export interface DrawnLog {
   readonly node: number;
-  /** The log positions to draw, which may have gaps. `focus` has the positions that the event concerns. Equal in all logs. */
+  /**
+   * The log positions to draw, the same for all logs and not always consecutive. `focus` lists
+   * those that the event concerns.
+   */
   readonly places: readonly number[];
   readonly focus: readonly number[];
   readonly entries: readonly DrawnEntry[];
@@ -22,14 +23,14 @@ export interface DrawnLog {
   readonly dropped: readonly DrawnEntry[];
   /** The entries before this position aren't known. */
   readonly known: number;
-  /** The log's last entry, even if it isn't drawn. `committed` says how far the log is committed. */
+  /** The log's last entry, even if it isn't drawn. */
   readonly last: LogEntry | null;
   readonly committed: LogChange["committed"];
 }
 
 const MAX_COLUMNS = 5;
 
-/** The logs after the event with index `at`, with its changes marked. If `at` is null, the logs after `step`. */
+/** Prepares the logs after event `at`, marking its changes, or after `step` if `at` is null. */
 export function drawnLogs(
   story: Story,
   step: number,
@@ -70,7 +71,10 @@ const endOf = (log: LogTail): number => log.at(-1)?.place ?? 0;
 const within = (log: readonly DrawnEntry[], places: readonly number[]) =>
   log.filter(({ place }) => places.includes(place));
 
-/** Chooses `max` log positions: `wanted` (by default `end`), then their neighbours up to `end`, preferring earlier ones. */
+/**
+ * Chooses `max` log positions: `wanted` (by default `end`), then their neighbours up to `end`,
+ * preferring earlier ones.
+ */
 function placesAround(wanted: readonly number[], end: number, max: number): number[] {
   const middles = wanted.length > 0 ? wanted : [end];
   const near = [0, -1, 1, -2, -3, -4].flatMap((by) => middles.map((place) => place + by));
@@ -79,7 +83,10 @@ function placesAround(wanted: readonly number[], end: number, max: number): numb
   return [...all].slice(0, max).sort((a, b) => a - b);
 }
 
-/** Cuts whole logs down to their first difference from the other run, and to `focus`. With neither, shows where the shortest log ends. */
+/**
+ * Trims complete logs to the positions around `focus` and their first difference from the other
+ * run. If there is neither, shows where the shortest log ends.
+ */
 export function comparedLogs(
   tails: readonly LogTail[],
   others: readonly LogTail[],
@@ -99,7 +106,7 @@ export function comparedLogs(
   const first = differing.sort((a, b) => a - b).slice(0, 1);
   const wanted = [...first, ...focus];
   const end = Math.max(1, ...ends);
-  // Two runs share the width.
+  // The two runs are drawn side by side, so each gets about half the columns.
   const max = Math.min(end, 3, Math.max(new Set(wanted).size, Math.ceil(columnCountFor(both) / 2)));
   const places = placesAround(
     wanted.length > 0 ? wanted : [Math.min(end, Math.min(...ends) + 1)],
@@ -112,7 +119,10 @@ export function comparedLogs(
   });
 }
 
-/** Marks an entry that differs from its counterpart in the other run. Adds a note unless the command or term shows how. */
+/**
+ * Marks an entry that differs from its counterpart in the other run. Adds a note unless the
+ * difference is visible in the command or term.
+ */
 function markIfDifferent(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const { id, command, reign, isCommitted, accepted } = entry;
   const differs = (note: string[] = []) => ({ ...entry, change: "differs" as const, note });
@@ -130,12 +140,12 @@ const describeAccepted = (accepted: LogEntry["accepted"]) => [
   ...(accepted ? [commandLabel(accepted.command), "under", accepted.reign] : ["nothing"]),
 ];
 
-/** Writes the note under an entry. It says how the entry differs from another run, or that its node accepted another value. */
+/** Returns an entry's note: how it differs from the other run, or what its node accepted. */
 export function noteOn({ note = [], accepted, reign }: DrawnEntry, word?: string) {
   return note.length === 0 && word && reign === "" ? describeAccepted(accepted) : note;
 }
 
-/** How many entries of each log are drawn: fewer if a command or a term is long. */
+/** Chooses how many entries to draw per log: fewer if commands or terms are long. */
 export function columnCountFor(logs: readonly LogTail[]): number {
   const entries = logs.flat();
   if (entries.some(({ command }) => command.length > 8)) return 3;
@@ -147,7 +157,7 @@ export function columnCountFor(logs: readonly LogTail[]): number {
 /** The number of colours for terms in logs.css. */
 const TERM_COLOUR_COUNT = 6;
 
-/** Assigns a colour to each term. It follows from the term's number, unless an earlier term in the picture has that colour. */
+/** Assigns each term a colour by its number, skipping colours that recent terms already use. */
 export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]) {
   const drawn = logs.flatMap(({ entries, dropped }) => [...entries, ...dropped]);
   const colours = new Map<string, number>();
@@ -174,7 +184,7 @@ function changeOf(entry: LogEntry, before: LogTail): DrawnEntry["change"] {
   return entry.place < (before[0]?.place ?? 0) ? null : "appended";
 }
 
-/** Entries that were removed from a log, excluding those that are merely too old for the recorded tail. */
+/** Lists the entries removed from a log, except those that just aged out of the recorded tail. */
 function droppedEntries(before: LogTail, after: LogTail): LogEntry[] {
   const first = after[0]?.place ?? 0;
   return before.filter(
@@ -182,7 +192,7 @@ function droppedEntries(before: LogTail, after: LogTail): LogEntry[] {
   );
 }
 
-/** Each node's log after `step`, or after the event with index `event` in that step. */
+/** Returns each node's log after `step`, or after the story's event number `event` if earlier. */
 function logsAfter({ logs }: Story, step: number, event: number): Map<number, LogChange> {
   const latestByNode = new Map<number, LogChange>();
   for (const change of logs) {
@@ -192,7 +202,10 @@ function logsAfter({ logs }: Story, step: number, event: number): Map<number, Lo
   return latestByNode;
 }
 
-/** `cmd-0 of term 1, committed; cmd-1 of term 2, not committed; drops cmd-3 of term 1`. `word` is `term` here. */
+/**
+ * Describes a log for screen readers: `cmd-0 of term 1, committed; drops cmd-3 of term 1`. `word`
+ * is the lab's word for a term.
+ */
 export function describeLog({ entries, dropped, last }: DrawnLog, word?: string): string {
   const names = (all: readonly DrawnEntry[]) =>
     joinList(
@@ -213,7 +226,7 @@ export function describeLog({ entries, dropped, last }: DrawnLog, word?: string)
   return parts.join("; ") || (last === null ? "empty" : "none of these entries");
 }
 
-/** Where a log ends and how far it is committed: `37, term 1` and `24 committed`. Empty for an empty log. */
+/** Describes a non-empty log's end and commit point: `37, term 1` and `24 committed`. */
 export function describeLogEnd(
   { last, committed }: DrawnLog,
   word?: string,
@@ -227,7 +240,6 @@ export function describeLogEnd(
   ];
 }
 
-/** An empty command is shown as "no-op". */
 export function commandLabel(command: string): string {
   return command === "" ? "no-op" : command;
 }

@@ -5,8 +5,8 @@ import type { Leaf } from "../../dumps/layout/walk.ts";
 import { lastWhere } from "./last_where.ts";
 
 /**
- * The fields of a dump, numbered from 0 in order. They are in typed arrays for sending to the UI thread, because a dump of a
- * megabyte has hundreds of thousands of fields.
+ * A dump's fields, numbered from 0. They are stored in typed arrays, which are cheap to send to the
+ * UI thread: a 1 MB dump has hundreds of thousands of fields.
  */
 export interface Fields {
   readonly leaves: readonly CloneableLeaf[];
@@ -18,11 +18,14 @@ export interface Fields {
   readonly depth: number;
   /** Fields whose differences don't count. */
   readonly ignored: ReadonlySet<number>;
-  /** Maps elements of keyed lists to their keys, such as `units[2]` to `id=7`. Absent if the report names them by index. */
+  /**
+   * Maps elements of keyed lists to their keys, such as `units[2]` to `id=7`. Absent if the report
+   * names them by index.
+   */
   readonly keys?: ReadonlyMap<string, string> | undefined;
 }
 
-/** A Leaf without its functions, which can't be sent between threads. `doc` comes from the user's layout. */
+/** A Leaf without its functions, which can't cross threads. `doc` is from the user's layout. */
 export type CloneableLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
   /** Whether the field is a slice of a large block. Its last index is then a byte offset. */
   readonly is_part?: boolean;
@@ -30,8 +33,8 @@ export type CloneableLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
 };
 
 /**
- * Display texts that don't follow from a field's type, such as names of enum members. The engine computes them, because their
- * formatting functions can't be sent to the UI thread.
+ * Formatted values that can't be derived from a field's type, such as enum names. The engine
+ * computes them, because formatting functions can't be sent to the UI thread.
  */
 export interface CachedValues {
   readonly expected: ReadonlyMap<number, string>;
@@ -69,7 +72,6 @@ export function fieldsOfDump(map: FieldSource, dump: Uint8Array): Fields {
   };
 }
 
-/** Whether any field has a name. */
 export function hasNames({ leaves }: Fields): boolean {
   return leaves.some(({ kind }) => !isUnnamed(kind));
 }
@@ -99,7 +101,7 @@ export function indexOf({ indexes, depth }: Fields, field: number, at: number): 
   return indexes[field * depth + at] as number;
 }
 
-/** The path of a field, such as `nodes[2].history[4].zxid.counter`. */
+/** Formats a field's path, such as `nodes[2].history[4].zxid.counter`. */
 export function formatFieldPath(fields: Fields, field: number): string {
   let at = 0;
   const { kind, is_part, repeats } = leafOf(fields, field);
@@ -111,19 +113,21 @@ export function formatFieldPath(fields: Fields, field: number): string {
   });
 }
 
-/** A path that names elements by their keys, as reports do: `units[id=7].hp`. */
+/** Formats a path that identifies elements by key, as reports do: `units[id=7].hp`. */
 export function keyedPathOf(fields: Fields, field: number): string {
   const path = formatFieldPath(fields, field);
   const keyAt = (end: number) => fields.keys?.get(path.slice(0, end));
   return path.replace(/\[(\d+)\]/g, (all, index, at) => `[${keyAt(at + all.length) ?? index}]`);
 }
 
-/** The node that a field belongs to; null if none. */
 export function nodeOf(fields: Fields, field: number): number | null {
   return leafOf(fields, field).inNode ? indexOf(fields, field, 0) : null;
 }
 
-/** The field that contains the byte at `offset`; null outside the dump. Fields without bytes are never returned. */
+/**
+ * The field that contains the byte at `offset`; null outside the dump. Fields without bytes are
+ * never returned.
+ */
 export function fieldAt({ starts }: Fields, offset: number): number | null {
   const end = starts[starts.length - 1] as number;
   if (offset < (starts[0] as number) || offset >= end) return null;

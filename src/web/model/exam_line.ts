@@ -1,4 +1,4 @@
-/** The command that examines a program in the current folder. */
+/** Builds the `assay exam` command for a program in the current folder. */
 export function examLine(lab: string, suite: string | null, program: string): string {
   return `assay exam --lab ${lab}${suite === null ? "" : ` --suite ${suite}`} --program ./${program}`;
 }

@@ -1,7 +1,7 @@
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { FileSet } from "./packed_files.ts";
 
-/** An example: two dumps of a small ledger, written by two programs, and their layout. */
+/** The layout for the two-file example: a small ledger, written by two different programs. */
 
 const EXAMPLE_LAYOUT = `meta: { id: ledger, endian: le }
 seq:

@@ -14,7 +14,10 @@ import { fieldCount, fieldEnd, keyedPathOf, leafOf, sizeOfField, startOf } from 
 /** How many bytes are shown of a value that is neither text nor a number. */
 export const MAX_VALUE_BYTES = 32;
 
-/** Collects the display texts that differ from the plain decoded values. `leaves` must still have their formatting functions. */
+/**
+ * Collects the formatted values that differ from the plain decoded ones. `leaves` must still have
+ * their formatting functions.
+ */
 export function cacheValues(
   leaves: readonly Leaf[],
   both: Sides,
@@ -35,14 +38,20 @@ export function cacheValues(
   return cached;
 }
 
-/** The bit fields that differ in a field's bytes; all of them if none does. Empty if the bytes are one value. */
+/**
+ * Returns a field's differing bit fields, or all of them if none differs. Returns [] for an
+ * ordinary field.
+ */
 function reportedBits({ values }: Sides, field: number) {
   const all = values?.bits.get(field) ?? [];
   const wrong = all.filter(({ expected, actual }) => expected !== actual);
   return wrong.length > 0 ? wrong : all;
 }
 
-/** The path of a field. If it holds several bit fields, names the ones that {@link describeFieldValue} shows. */
+/**
+ * The path of a field. If it holds several bit fields, names the ones that
+ * {@link describeFieldValue} shows.
+ */
 export function describePath(sides: Sides, field: number): string {
   const path = keyedPathOf(sides.fields, field);
   const names = reportedBits(sides, field).map(({ name }) => name);
@@ -51,13 +60,16 @@ export function describePath(sides: Sides, field: number): string {
 
 type Side = "expected" | "actual";
 
-/** The corresponding field in the separately parsed actual dump, as arguments for {@link bytesOf}; null if there is none. */
+/**
+ * Finds a field's counterpart in the parsed actual dump, as arguments for {@link bytesOf}. Returns
+ * null if there is none.
+ */
 function actualFieldOf({ parsedActual }: Sides, field: number): [Sides, "expected", number] | null {
   const partner = parsedActual?.partners[field] ?? -1;
   return parsedActual && partner >= 0 ? [parsedActual, "expected", partner] : null;
 }
 
-/** The bytes of a field in one dump; none if that dump lacks them. */
+/** Returns a field's bytes in one dump, or an empty array if that dump lacks the field. */
 export function bytesOf(sides: Sides, side: Side, field: number): Uint8Array {
   const { expected, actual, fields, columns } = sides;
   const [start, end, actualField] = [
@@ -70,7 +82,10 @@ export function bytesOf(sides: Sides, side: Side, field: number): Uint8Array {
   return actual === null ? new Uint8Array() : actualBytesBeside(columns, actual, start, end);
 }
 
-/** ` (at log[3].term)` if the actual dump has a field at another path, after missing or added elements; else empty. */
+/**
+ * Returns a suffix such as ` (at log[3].term)` if missing or added elements give the field another
+ * path in the actual dump. Otherwise returns "".
+ */
 export function describeActualPath(sides: Sides, field: number): string {
   const [actualSides, , partner = 0] = actualFieldOf(sides, field) ?? [];
   if (actualSides === undefined) return "";
@@ -78,7 +93,6 @@ export function describeActualPath(sides: Sides, field: number): string {
   return path === keyedPathOf(sides.fields, field) ? "" : ` (at ${path})`;
 }
 
-/** The value of a field for people to read. */
 export function describeFieldValue(sides: Sides, side: Side, field: number): string {
   const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
   const bits = reportedBits(sides, field);
@@ -96,7 +110,7 @@ export function describeFieldValue(sides: Sides, side: Side, field: number): str
   if (leaf.type === "hex" && bytes.length > MAX_VALUE_BYTES) {
     return `${hex(bytes.subarray(0, MAX_VALUE_BYTES))}… (${bytes.length} bytes)`;
   }
-  // The magic number at the start of a dump is usually a word.
+  // Show raw bytes as a string if they spell a word, as a magic number usually does.
   const text = leaf.type === "hex" && !isUnnamed(leaf.kind) ? String.fromCharCode(...bytes) : "";
   if (/^\w{2,}$/.test(text)) return `"${text}"`;
   return formatFieldValue(leaf.type, cached ?? decodeValue(leaf, bytes, size), hex(bytes) || "-");
@@ -112,7 +126,6 @@ function zeroExtend(type: string, bytes: Uint8Array, size: number): Uint8Array |
   return whole;
 }
 
-/** A difference as a row of a table. */
 export function buildDifferenceRow(
   { field, near, from, until, is_missing, added }: MarkedDifference,
   sides: Sides,

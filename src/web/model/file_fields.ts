@@ -7,7 +7,7 @@ import type { Sides } from "../engine/protocol.ts";
 import { type Columns, coveredOffsets, wrongBytes } from "./columns.ts";
 import { type CloneableLeaf, type Fields, fieldsOfDump, formatFieldPath } from "./dump_fields.ts";
 
-/** Leaves out the functions, which can't be sent between threads. */
+/** Strips a leaf's functions, which can't be sent between threads. */
 function toCloneableLeaf({ whole, ...leaf }: Leaf): CloneableLeaf {
   const sent = Object.entries(leaf).filter(([, value]) => typeof value !== "function");
   return {
@@ -16,7 +16,10 @@ function toCloneableLeaf({ whole, ...leaf }: Leaf): CloneableLeaf {
   };
 }
 
-/** Collects the fields parsed with a user's layout. `ignored` holds the paths of fields whose differences don't count. */
+/**
+ * Collects the fields parsed with a user's layout. `ignored` holds the paths of fields whose
+ * differences don't count.
+ */
 export function fieldsByLayout(
   source: FieldSource,
   read: ParsedDump,
@@ -48,7 +51,10 @@ function keysOf(read: ParsedDump): Map<string, string> {
   return keys;
 }
 
-/** Splits a file without a layout into unnamed fields of at most one row. Each run of differing bytes starts a new field. */
+/**
+ * Splits a file without a layout into unnamed fields of at most one row. Each run of differing
+ * bytes starts a new field.
+ */
 export function sidesWithoutLayout(
   expected: Uint8Array,
   actual: Uint8Array | null,

@@ -1,16 +1,18 @@
 import type { MarkedDifference } from "./differences.ts";
 import { lastWhere } from "./last_where.ts";
 
-/** The rows of a hex pane: all rows, or only those around differences. Each range of hidden rows takes one line. */
+/**
+ * The rows of a hex pane: all rows, or only those around differences. Each range of hidden rows
+ * takes one line.
+ */
 export interface HexRows {
   readonly ranges: readonly RowRange[];
-  /** The number of lines. */
   readonly lines: number;
 }
 
 /** Consecutive rows: either each on its own line, or all hidden behind one line. */
 export interface RowRange {
-  /** Its first line, and its first row. */
+  /** The range's first display line. `row` is its first row of bytes. */
   readonly line: number;
   readonly row: number;
   readonly rows: number;
@@ -23,7 +25,7 @@ export type Line = { readonly row: number } | { readonly hidden: number };
 /** How many rows are shown above and below a difference. */
 const CONTEXT_ROWS = 2;
 
-/** Shows the rows around `places`, which must be sorted, and hides the rest. A row has `bytes` cells. */
+/** Shows the rows around the sorted `places`, and hides the rest. A row has `bytes` cells. */
 export function rowsAround(
   places: readonly Pick<MarkedDifference, "from" | "until">[],
   rows: number,

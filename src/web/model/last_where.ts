@@ -1,4 +1,7 @@
-/** Binary search: the index of the last item for which `isBefore` is true, or -1. It must be true for all items before that one. */
+/**
+ * Binary-searches for the last index at which `isBefore` is true, or returns -1. `isBefore` must
+ * also be true at every earlier index.
+ */
 export function lastWhere(count: number, isBefore: (index: number) => boolean): number {
   let [low, high] = [0, count];
   while (low < high) {

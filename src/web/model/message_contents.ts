@@ -1,6 +1,6 @@
 import type { MessageArrival } from "../../labs/parts/events.ts";
 
-/** The contents of a message as pairs of name and text. Nested parts keep their names. */
+/** Formats a message's contents as name and value pairs. Nested fields keep their names. */
 export function describeContents({
   contents,
 }: Pick<MessageArrival, "contents">): [string, string][] {

@@ -12,12 +12,18 @@ export function momentOf(steps: number, step: number, event: number | null): Mom
   return { tick, event: tick === step ? (event ?? 0) : 0 };
 }
 
-/** The step that a click on a span selects. Skips the idle steps before `first`, the run's first active step. */
+/**
+ * Returns the step to select when a span is clicked, skipping idle steps before `first`, the run's
+ * first active step.
+ */
 export function openingStep({ from, until }: StepSpan, first: number): number {
   return from < first && first < until ? first : from;
 }
 
-/** The span to highlight at `tick`: the clicked span if it opens there, else the last span that contains `tick`. */
+/**
+ * The span to highlight at `tick`: the clicked span if it opens there, else the last span that
+ * contains `tick`.
+ */
 export function highlightedSpan<T extends StepSpan>(
   spans: T[],
   tick: number,
@@ -28,7 +34,6 @@ export function highlightedSpan<T extends StepSpan>(
   return spans.findLast(({ from, until }) => from <= tick && tick < until);
 }
 
-/** Returns null unless the text is a whole number. */
 export function parseStep(text: string): number | null {
   return /^\s*\d+\s*$/.test(text) ? Number(text) : null;
 }

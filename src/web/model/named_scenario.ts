@@ -3,7 +3,7 @@ import { expandScenario, type LabNames, type NameFormatter } from "../../labs/ex
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { Subject } from "../../report/page_url.ts";
 
-/** The case of any built-in suite with this name; undefined if there is none. */
+/** Finds a scenario by name in any built-in suite. */
 export function scenarioNamed<Named extends { readonly id: string }>(
   {
     scenarios,
@@ -38,7 +38,10 @@ export function expandLinkedRun(lab: SummaryNames, { scenario, parameters }: Run
   return expandRun(lab, { scenario, parameters: Object.fromEntries(others) });
 }
 
-/** The views show either a scenario's name or parameters, so this turns a run that has both into parameters. An invalid run is returned as it is. */
+/**
+ * Expands a scenario name with extra parameters into parameters only, because views show one or the
+ * other. Returns an invalid run unchanged, with its errors.
+ */
 export function expandRun(
   lab: SummaryNames,
   { scenario, parameters }: Run,

@@ -11,13 +11,16 @@ import {
 } from "../../engine/files/compare_options.ts";
 import type { InputFile, InputLayout } from "../engine/protocol.ts";
 
-/** The options stored in a link's header. The layout isn't one: it has its own editor, and its bytes follow the files. */
+/**
+ * The options stored in a link's header. The layout is excluded, because it has its own editor and
+ * is stored after the files.
+ */
 type LinkedOptions = Omit<CompareOptions, "layout">;
 export const LINKED_OPTIONS = COMPARE_OPTIONS.filter(
   ({ name }) => name !== "layout",
 ) as readonly (CompareOption & { readonly name: keyof LinkedOptions })[];
 
-/** Two files to compare (null until chosen), their layout with its imports, and the other options. */
+/** Two files to compare (null until chosen), their layout and its imports, and other options. */
 export interface FileSet extends LinkedOptions {
   readonly files: readonly [InputFile | null, InputFile | null];
   readonly layouts: readonly InputLayout[];
@@ -25,19 +28,19 @@ export interface FileSet extends LinkedOptions {
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 
-/** The header before the bytes: JSON on one line. */
+/** The first line of the packed data, as JSON. The files' bytes follow it. */
 interface LinkHeader extends LinkedOptions {
   /** The version of this format. */
   readonly assay: 1;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
-  /** Whether each file is a pasted text. Absent if neither is. */
+  /** Whether each file is pasted text. Absent if neither is. */
   readonly pasted?: readonly boolean[];
   readonly layouts: readonly (readonly [name: string, size: number])[];
-  /** Whether the second file is stored as its XOR with the first: mostly zeros, which compress well. */
+  /** Whether the second file is XORed with the first, so that it compresses as mostly zeros. */
   readonly is_second_xored: boolean;
 }
 
-/** Packs the files into text for a link; null if it would be too long. */
+/** Compresses the files into a string for a link. Returns null if it would be too long. */
 export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<string | null> {
   const [a, b] = files;
   if ((a?.bytes.length ?? 0) + (b?.bytes.length ?? 0) > LIMITS.shown_dump_bytes) return null;
@@ -96,7 +99,7 @@ export async function unpackFiles(text: string): Promise<FileSet> {
   return { files: [a, b], layouts, ...options };
 }
 
-/** Anybody can write a link, so its values may have any type. Throws if an option that needs an array has none. */
+/** Coerces a value from an untrusted link to the option's type. Throws if a list isn't an array. */
 function coerceOption(kind: CompareOption["kind"], value: unknown): OptionValue {
   if (kind === "flag") return value === true;
   if (kind === "text") return String(value);
@@ -108,7 +111,7 @@ function xored(bytes: Uint8Array, other: Uint8Array = new Uint8Array()): Uint8Ar
   return bytes.map((byte, i) => byte ^ (other[i] ?? 0));
 }
 
-/** Collects the output of a stream, up to a limit: a short link may unpack to gigabytes. */
+/** Pipes bytes through a stream. Limits the output, since a link could unpack to gigabytes. */
 async function transformBytes(
   stream: CompressionStream | DecompressionStream,
   bytes: Uint8Array,

@@ -1,4 +1,4 @@
-/** The layout of hex panes, which depends on the available width. In pixels at the default text size. */
+/** The hex panes' layout for the available width. Sizes are in pixels at the default font size. */
 export interface PaneShape {
   /** Bytes in a row of each dump. */
   readonly bytes: 8 | 16;
@@ -12,7 +12,7 @@ export interface PaneShape {
 /** The width of a character in pixels, at the text size in bytes.css, rounded up. */
 const CHARACTER_WIDTH = 7.25;
 const LINE_HEIGHT = 20;
-/** The gap between two dumps, in characters, and the padding at both ends of a row, in pixels. Both must match bytes.css. */
+/** GAP (between the dumps) is in characters, ROW_PADDING in pixels. Both must match bytes.css. */
 const GAP = 3;
 const ROW_PADDING = 16;
 
@@ -25,8 +25,8 @@ export function widthOf(
 }
 
 /**
- * Chooses the best layout that fits. `digits` is the width of the offsets. Side by side beats stacked, and text beats 16 bytes a
- * row.
+ * Chooses the best layout that fits, preferring side by side to stacked, and a text column to 16
+ * bytes per row. `digits` is the width of the offsets.
  */
 export function choosePaneShape(width: number, isPair: boolean, digits: number): PaneShape {
   const sides = isPair ? 2 : 1;

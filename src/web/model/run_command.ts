@@ -4,18 +4,21 @@ import { SCENARIO_FLAG } from "../../labs/expand_scenario.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { expandRun, type SummaryNames } from "./named_scenario.ts";
 
-/** The run that a program's flags name: a listed scenario, or parameters. */
+/** The run that a command specifies, as a listed scenario or as parameters. */
 interface ParsedCommand {
   readonly scenario: string | null;
   readonly parameters: Readonly<Record<string, string>>;
   readonly after: string | null;
-  /** A sentence for each part that wasn't understood. */
+  /** One sentence for each invalid argument. */
   readonly errors: readonly string[];
 }
 
 type LabFlags = SummaryNames & Pick<LabSummary, "program">;
 
-/** Matches a word of a shell command, which may be partly quoted, or an operator that ends a command or redirects it. */
+/**
+ * Matches a word of a shell command, which may be partly quoted, or an operator that ends a command
+ * or redirects it.
+ */
 const SHELL_TOKEN =
   /[|;&]+|(?:(?<!\S)[0-9])?[<>]+&?|(?:[^\s"'\\|;&<>]|\\[^\n]|"(?:[^"\\]|\\.)*"|'[^']*')+/gs;
 const QUOTED = /\\(.)|"((?:[^"\\]|\\.)*)"|'([^']*)'/gs;
@@ -25,7 +28,10 @@ const LINE_CONTINUATION = /[\\^`][ \t]*\r?\n/g;
 const OUTPUT_FLAGS = ["--dump", "--digests", "--events"];
 const AFTER_FLAG = "--dump-after";
 
-/** Reads the flags of the command that ran a program, which may be anywhere in the text. Returns null if the text has no flags. */
+/**
+ * Reads the flags of the command that ran a program, which may be anywhere in the text. Returns
+ * null if the text has no flags.
+ */
 export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | null {
   const { program, parameters } = lab;
   const names = new Map([
@@ -73,7 +79,10 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
 
 export const NO_FLAGS = "Found no flags. Paste the command that you ran.";
 
-/** The cases of a recorded lab that a command may run. Flags may be in any order, and the words in front of them may be left out. */
+/**
+ * Finds the custom lab's cases that match a command. Flags may be in any order, and the words
+ * before them may be omitted.
+ */
 export function casesOfCommand<C extends { readonly flags: string }>(
   text: string,
   cases: readonly C[],
@@ -87,12 +96,12 @@ export function casesOfCommand<C extends { readonly flags: string }>(
       ? { testCase, words: pasted?.front ? front.length : 0 }
       : [];
   });
-  // `tool dump --n 1` runs the case `dump --n 1`, not the case `--n 1`.
+  // Prefer the longest match: `tool dump --n 1` runs the case `dump --n 1`, not `--n 1`.
   const most = Math.max(...same.map(({ words }) => words));
   return same.flatMap(({ testCase, words }) => (words === most ? [testCase] : []));
 }
 
-/** A command's words before its first flag, and its sorted flags with their values, each as one text to compare. */
+/** Normalises a command for comparison: the words before its first flag, and its sorted flags. */
 function callOf(command: readonly string[]): { front: string; flags: string } {
   const words = command
     .slice(command.lastIndexOf("--") + 1)
@@ -105,7 +114,7 @@ function callOf(command: readonly string[]): { front: string; flags: string } {
   return { front, flags: flags.sort().join("\n--") };
 }
 
-/** Splits a text into commands and their words, without redirections. */
+/** Splits shell input into commands and their words, dropping redirections. */
 function splitCommands(text: string): string[][] {
   const commands: string[][] = [[]];
   let isFile = false;
@@ -126,7 +135,7 @@ function splitCommands(text: string): string[][] {
   return commands;
 }
 
-/** The program's own arguments. The command that starts it, such as `cargo run --release --`, may have flags, too. */
+/** Extracts the program's arguments, skipping those of a launcher like `cargo run --release --`. */
 function argumentsIn(words: readonly string[], program: string): string[] {
   const isProgram = (word: string) => word.replace(/\.\w+$/, "").endsWith(program);
   const programArgs = words.slice(
@@ -136,7 +145,10 @@ function argumentsIn(words: readonly string[], program: string): string[] {
   return first < 0 ? [] : programArgs.slice(first);
 }
 
-/** Splits `--seed=5` into two words. Accepts the single dash of Go programs, and the long dash that chat apps substitute for `--`. */
+/**
+ * Splits `--seed=5` into two words. Accepts the single dash of Go programs, and the long dash that
+ * chat apps substitute for `--`.
+ */
 function splitFlag(word: string): string[] {
   const [, name, value] = /^(?:--|-(?=[\w-]{2})|[–—])([a-z][\w-]*)(?:=(.*))?$/is.exec(word) ?? [];
   if (name === undefined) return [word];
@@ -147,7 +159,7 @@ function isFlag(word: string): boolean {
   return word.startsWith("--");
 }
 
-/** The lab whose program a command runs; undefined if there is none. */
+/** Finds the lab whose program name appears in a command. */
 export function labOfCommand<L extends { readonly program: string }>(
   text: string,
   labs: readonly L[],

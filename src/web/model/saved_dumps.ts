@@ -8,10 +8,10 @@ import { buildDifferenceRow } from "./field_values.ts";
 import { hexLineAt, rowsAround } from "./hex_rows.ts";
 
 const BYTES_PER_ROW = 8;
-/** Applies to both bytes and fields. Nobody reads more, and the report also embeds the files. */
+/** The most rows of bytes, or of fields, in a saved report. It also embeds the complete files. */
 const MAX_ROWS = 1_000;
 
-/** Both files for a saved report, and the rows around their differences if the web UI shows any. Very large files are left out. */
+/** Collects a saved report's files, unless very large, and the rows around their differences. */
 export function savedDumps(
   files: readonly InputFile[],
   sides: Sides | null,

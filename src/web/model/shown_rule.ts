@@ -21,7 +21,7 @@ export interface ShownRule {
 /** The web UI has space for more lines than a terminal. */
 const MAX_LINES = 12;
 
-/** The last rule of a path, with the path's steps marked. */
+/** Quotes the last rule in a path, marking the steps that the path goes through. */
 export function shownRule(path: RulePath): ShownRule | null {
   const rule = findRule(lastRuleOf(path));
   if (rule === undefined) return null;

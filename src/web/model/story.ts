@@ -9,7 +9,10 @@ import type { LabSummary } from "../engine/protocol.ts";
 import type { StoryEvent } from "./story_event.ts";
 import { leaderStateOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
-/** The index in `events` of a step's event number `place`, or else of its first event; null if the step has no events. */
+/**
+ * Finds the index in `events` of a step's event number `place`, falling back on its first event.
+ * Returns null if the step has no events.
+ */
 export function findEventIndex(
   events: readonly StoryEvent[],
   step: number,
@@ -33,7 +36,7 @@ export function adjacentEventIndex(
   return index < 0 ? null : index;
 }
 
-/** For each speed, how many milliseconds the player shows a text of a given length. `slow` leaves time to read everything. */
+/** Milliseconds to show a caption of a given length. `slow` leaves time to read it all. */
 export const SPEEDS = {
   slow: (letters: number) => 1200 + 45 * letters,
   normal: (letters: number) => Math.min(2000, 1000 + 3 * letters),
@@ -43,7 +46,7 @@ export const SPEEDS = {
 /** How long a message moves, in milliseconds. */
 export const FLIGHT_MS = 500;
 
-/** An event's changed fields, a line for each group of nodes: `Node 2: voted_for none → 1`. */
+/** Describes an event's changes, one line per group of nodes: `Node 2: voted_for none → 1`. */
 export function describeChanges({ changes }: StoryEvent, row_name: string): string[] {
   const perNode = [...Map.groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => ({
     node,
@@ -71,20 +74,20 @@ export function unpluggedIn(planned: readonly PlannedCut[], step: number): Reado
   return new Set(cutsIn(planned, step).flatMap(({ unplugged }) => unplugged));
 }
 
-/** The moment that the picture shows. */
 export interface DrawnMoment {
   /** The step after which the nodes are drawn. */
   readonly step: number;
-  /** Within the next step: the states and terms that have changed so far. */
+  /** Partway through the next step: the nodes' changed states. `reigns` has their changed terms. */
   readonly moved?: ReadonlyMap<number, string> | null;
   readonly reigns?: ReadonlyMap<number, string> | null;
-  /** Within the next step: for each node that has events left, the senders of the messages that it has received so far. */
+  /** Partway through the next step: the senders heard so far by each node that still has events. */
   readonly heard?: ReadonlyMap<number, readonly string[]>;
 }
 
 /**
- * The moment after an event. Before the last event of a step, it is within the step. In a lab without messages, a step is a single
- * operation, so its result is drawn at once.
+ * Returns the moment to draw after event `at`, which is partway through a step unless the event is
+ * the step's last. In a lab without messages, a step is one operation, so its result is drawn
+ * immediately.
  */
 export function momentAfterEvent(
   events: readonly StoryEvent[],
@@ -112,7 +115,7 @@ export function momentAfterEvent(
   return { step: step - 1, moved: changed(state), reigns: changed(reign?.column), heard };
 }
 
-/** How many votes a node has for itself at a moment. `voters` is its track of `Timeline.support`. */
+/** Counts a node's votes at the given moment. `voters` is its `Timeline.support` track. */
 export function votesAt(voters: Track, node: number, { step, heard, moved }: DrawnMoment): number {
   const after = (atStep: number) => String(valueAt(voters, atStep)).split(" ").filter(Boolean);
   const got = heard?.get(node);
@@ -127,7 +130,10 @@ export interface StagedRun {
   readonly lab: Pick<LabSummary, "scope">;
 }
 
-/** The state, term and votes to draw for a node. `left` is the remaining fraction of its timer ring. */
+/**
+ * Returns the state, term and votes to draw for a node. `left` is the fraction of its election
+ * timer that remains.
+ */
 export function nodeAppearance(
   { tracks, timers, support }: StagedRun["timeline"],
   { scope }: StagedRun["lab"],
@@ -153,7 +159,7 @@ export function nodeAppearance(
   const all = votes === 0 ? [] : [...tracks.keys()];
   const termOf = (of: number) => reigns?.get(of) ?? columnText(reign?.column, step, of) ?? "";
   const later = all.filter((of) => compareDottedNumbers(termOf(of), termOf(node)) > 0);
-  // Most nodes have moved on, and give no more votes in this term.
+  // The votes are stale if most nodes are in a later term, and so won't vote in this one.
   const isStale = 2 * later.length > tracks.length;
   const [word, quorum] = [support?.word ?? "", (tracks.length >> 1) + 1];
   const count = isStale
@@ -169,7 +175,10 @@ export function nodeAppearance(
   };
 }
 
-/** The step at which a clicked link is cut. If an event is selected, the cut starts one step later, so that the event still happens. */
+/**
+ * Returns the step at which a clicked link is cut. If an event is selected, the cut starts one step
+ * later, so that the event still happens.
+ */
 export function cutStep(step: number, steps: number, isEventSelected: boolean): number {
   return isEventSelected ? Math.min(step + 1, steps - 1) : step;
 }
@@ -186,7 +195,7 @@ export function pressedState(
   const others = other === null ? [...Array(nodes).keys()].filter((id) => id !== node) : [other];
   const isMute = others.every((id) => cut.has(`${node} ${id}`));
   const isDeaf = others.every((id) => cut.has(`${id} ${node}`));
-  // A node may hear nobody because all others are unplugged.
+  // An isolated node isn't shown as unplugged, since it may be all the others that are.
   if (isMute && isDeaf) return other !== null;
   return isMute || isDeaf ? "mixed" : false;
 }

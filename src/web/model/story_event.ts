@@ -3,7 +3,6 @@ import type { ScopeValue } from "../../labs/lab.ts";
 import type { MessageArrival, MessageSending } from "../../labs/parts/events.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 
-/** An event as a picture shows it. */
 export interface DrawnEvent {
   readonly sentence: string;
   /** The nodes that act. */
@@ -11,14 +10,13 @@ export interface DrawnEvent {
   readonly messages: readonly (MessageArrival | MessageSending)[];
 }
 
-/** An event of the player: its sentence, its changed fields and its rule. */
 export interface StoryEvent extends DrawnEvent {
   readonly step: number;
   /** Each field changes from `first` to `second`. Empty in a large cluster. */
   readonly changes: readonly DifferingValue[];
   /** The ids of the log entries that its message is about. */
   readonly entries: readonly string[];
-  /** The section of the specification with its rule. */
+  /** The specification section that contains the event's rule. */
   readonly section: string;
 }
 
@@ -40,11 +38,17 @@ export interface LogChange {
   readonly event: number;
   readonly node: number;
   readonly log: LogTail;
-  /** How many entries the node has committed, or the id of the last committed entry, which may be far before the tail. */
+  /**
+   * How many entries the node has committed, or the id of the last committed entry, which may be
+   * far before the tail.
+   */
   readonly committed: ScopeValue;
 }
 
-/** How many entries a LogTail retains. Messages may refer to older entries, while an operation only concerns the last. */
+/**
+ * Returns how many entries a LogTail keeps. Messages may refer to older entries, but an operation
+ * concerns only the last one.
+ */
 export function maxTailEntries(hasMessages: boolean): number {
   return hasMessages ? 32 : 8;
 }

@@ -4,7 +4,7 @@ import type { Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf } from "../../labs/parts/events.ts";
 import { lastWhere } from "./last_where.ts";
 
-/** A value over a run, with the steps that change it. */
+/** A value's history over a run: the steps that change it, and the new values. */
 export interface Track {
   /** In ascending order. The first is -1, for the state before the first step. */
   readonly steps: readonly number[];
@@ -20,15 +20,18 @@ export interface StepSpan {
 /** A whole run, ready to draw: the states and proposals of all nodes, but not their messages. */
 export interface Timeline {
   readonly steps: number;
-  /** By node, then by column of the lab's scope. */
+  /** Indexed by node, then by column of the lab's scope. */
   readonly tracks: readonly (readonly Track[])[];
   /** By node: the step in which its election timer runs out. Empty if the lab has no elections. */
   readonly timers: readonly Track[];
-  /** For each node, the nodes that voted for it (see `Lab.votes`). Absent without elections, and in a large cluster. */
+  /**
+   * For each node, the nodes that voted for it (see `Lab.votes`). Absent without elections, and in
+   * a large cluster.
+   */
   readonly support?: { readonly word: string; readonly tracks: readonly Track[] } | undefined;
   /** At most LIMITS.trace_events. */
   readonly proposals: readonly { readonly step: number; readonly node: number }[];
-  /** The first step in which a message arrives or is lost, or a node acts; null if there is none. */
+  /** The first step in which a message arrives or is lost, or a node acts, if any. */
   readonly first_event: number | null;
 }
 
@@ -37,7 +40,7 @@ export function timelineOf(scenario: Scenario): Timeline {
   const { lab } = scenario;
   const proposals: Timeline["proposals"][number][] = [];
   let first_event: number | null = null;
-  /** Whether anything happens in the current step. Only then can a timer be set. */
+  /** Whether the current step has an event. Timers can't change in other steps. */
   let isBusy = true;
   const run = scenario.start();
   run.observe((event) => {
@@ -104,7 +107,7 @@ export function valueAt(track: Track, step: number): ScopeValue {
   return track.values[indexAt(track, step)] as ScopeValue;
 }
 
-/** Keeps steps that are at least `gap` apart, since marks on top of each other can't be told apart. */
+/** Keeps steps that are at least `gap` apart, so that their marks don't overlap. */
 export function thinOut(steps: readonly number[], gap: number): number[] {
   let last = -Infinity;
   return steps.filter((step) => {

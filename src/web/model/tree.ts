@@ -11,12 +11,11 @@ import { lastWhere } from "./last_where.ts";
 
 /** An element of a list with its fields: `nodes[2]`, `nodes[2].history[4]`. */
 export interface FieldGroup {
-  /** Its name inside the group around it: `history[4]`. */
+  /** The name relative to the parent group: `history[4]`. */
   readonly name: string;
-  /** Its fields from `first` up to, but not including, `end`; includes those of inner groups. */
+  /** The group's fields, including nested ones, run from `first` to `end` (exclusive). */
   readonly first: number;
   end: number;
-  /** The number of differences in it. */
   differences: number;
   readonly children: FieldGroup[];
 }
@@ -73,8 +72,9 @@ export type TreeRow = {
 );
 
 /**
- * The visible rows if the groups in `open` are expanded. Levels count from 1. Each of the sorted `extras` gets a row after the field
- * that precedes or contains it. An added element goes after the preceding element.
+ * Lists the visible rows when the groups in `open` are expanded. Levels start at 1. Each of the
+ * sorted `extras` gets a row after the field that precedes or contains it; an added element follows
+ * the previous element.
  */
 export function listVisibleRows(
   root: FieldGroup,
