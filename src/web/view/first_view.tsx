@@ -6,10 +6,10 @@ import { initialSubject, Welcome } from "./verify/welcome.tsx";
 
 const noop = (): void => {};
 
-/** The build doesn't know where the web UI is deployed. `App` replaces this address. */
+/** A stand-in, because the build doesn't know the deployed URL. `App` uses the real origin. */
 const DEFAULT_ORIGIN = "http://127.0.0.1:8787";
 
-/** The first screen, which the build writes into the HTML. `App` renders the same with working buttons. */
+/** Renders the home page for the build to embed in the HTML. `App` later adds working buttons. */
 export function firstScreen(labs: readonly LabPreview[]): VNode {
   const subject = initialSubject(labs);
   return (

@@ -10,7 +10,7 @@ export const TITLES: Readonly<Record<Tab, string>> = {
   api: "Docs",
 };
 
-/** The frame around every view. It has no state, because the build writes it into the HTML. */
+/** The header and main area around every view. It is stateless, because the build prerenders it. */
 export function Frame({
   tab,
   sharedState,
@@ -19,11 +19,10 @@ export function Frame({
   children,
 }: {
   tab: Tab;
-  /** The state that links to other tabs keep. */
+  /** The state that carries over when the user switches tabs. */
   sharedState: Partial<PageState>;
-  /** The last submission, to which the Verify link returns. By default, that link opens the first screen. */
+  /** The last submission, which the Verify link reopens. By default it opens the home page. */
   checked?: PageState;
-  /** The button that changes the theme. */
   theme: ComponentChildren;
   children: ComponentChildren;
 }) {
@@ -62,7 +61,7 @@ export function Frame({
   );
 }
 
-/** An ordinary skip link would change the URL fragment, which holds the web UI's state. */
+/** Focuses the main area. An ordinary skip link would overwrite the state in the URL fragment. */
 function skipToContent(): void {
   document.getElementById("content")?.focus();
 }

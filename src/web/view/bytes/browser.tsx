@@ -57,7 +57,7 @@ export function DumpBrowser({
     if (next !== undefined) selectCell(next.from);
   };
 
-  // A layout effect, because the next key press may come before an ordinary effect runs.
+  // Use a layout effect, because the next key press may come before an ordinary effect runs.
   useLayoutEffect(() => {
     if (!hasShortcuts) return;
     const onKey = (event: KeyboardEvent) => {
@@ -152,7 +152,7 @@ function CurrentField({ sides, selection, names, differing }: BrowserProps) {
   const value = (side: "expected" | "actual", bytes: Uint8Array): string => {
     if (side === "actual" && differing.get(field)?.is_missing) return "missing";
     const shown = isNamed ? describeFieldValue(sides, side, field) : "";
-    // The hex digits are shown beside the value anyway.
+    // Omit a value that only repeats the hex digits shown beside it.
     const isHex = leaf.type === "hex" && shown.startsWith(hex(bytes.subarray(0, MAX_VALUE_BYTES)));
     return isHex && !sides.values?.bits.has(field) ? "" : shown;
   };
@@ -182,7 +182,7 @@ function CurrentField({ sides, selection, names, differing }: BrowserProps) {
   );
 }
 
-/** `isWrong` is absent for the expected value. */
+/** Shows a field's value and bytes in one dump. `isWrong` is absent for the expected dump. */
 function Value(props: { name: string; text: string; bytes: Uint8Array; isWrong?: boolean }) {
   const { name, text, bytes, isWrong } = props;
   const shown = hex(bytes.subarray(0, MAX_VALUE_BYTES)).match(/../g) ?? [];

@@ -2,7 +2,6 @@ import type { ComponentChildren } from "preact";
 import type { Sides } from "../../engine/protocol.ts";
 import type { MarkedDifference } from "../../model/differences.ts";
 
-/** The props of every part of the dump browser. */
 export interface BrowserProps {
   readonly sides: Sides;
   readonly names: readonly [expected: string, actual: string];
@@ -32,7 +31,6 @@ export function Checkbox(props: {
   );
 }
 
-/** The buttons that go from one difference to another. */
 export function DifferenceButtons({ go }: { go(direction: 1 | -1): void }) {
   return (
     <>

@@ -19,7 +19,7 @@ import { TINTS } from "./hex_lines.tsx";
 
 /** In pixels at the default font size, like all row heights. */
 const ROW_HEIGHT = 24;
-/** If the top level has more elements than this, all of them begin closed. */
+/** Top-level groups start collapsed if there are more than this many. */
 const MAX_OPEN_GROUPS = 8;
 
 /** The fields of the expected dump as a tree. Selecting one selects its bytes. */
@@ -36,7 +36,7 @@ export function FieldTree(browsing: BrowserProps) {
 
   const { children } = root;
   useEffect(() => setOpen(new Set(children.length <= MAX_OPEN_GROUPS ? children : [])), [root]);
-  // The tree opens the elements around the selection.
+  // Expand the groups that contain the selection.
   useEffect(() => {
     const around = groupsAround(root, near).slice(0, added?.depth);
     setOpen((before) =>
@@ -54,7 +54,7 @@ export function FieldTree(browsing: BrowserProps) {
       },
     );
   }, [sides, root, open, isFiltered, differing, extras]);
-  /** Bit fields of the same bytes are selected together, so the tree remembers which one was chosen. */
+  /** Bit fields that share bytes have one selection, so track which of them was clicked. */
   const [chosenBit, setChosenBit] = useState<BitField | undefined>();
   const selectedRow = useMemo(() => {
     const bits = sides.values?.bits.get(selectedField ?? -1);

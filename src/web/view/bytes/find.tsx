@@ -14,7 +14,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browser
   const [kind, setKind] = useState<SearchKind>("hex");
   const [text, setText] = useState("");
   const [status, setStatus] = useState("");
-  /** The cell of the last hit. The search goes on from there, because a selected field may have several hits. */
+  /** The last hit's cell. The search resumes there, because one field may have several hits. */
   const last = useRef(-1);
   const search = (direction: 1 | -1) => {
     const query = parseQuery(kind, text);

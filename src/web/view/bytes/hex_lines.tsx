@@ -9,9 +9,9 @@ import { toRem } from "../parts/virtual_scroll.ts";
 import type { BrowserProps } from "./browser_parts.tsx";
 
 /**
- * The lines of a hex pane. They must be cheap, because a quick scroll draws dozens of them in a frame. So a block of lines shares
- * one positioned element, and one element for each column of offsets or text. The elements inside are only styled by classes,
- * because the browser computes the style of equal elements once.
+ * Renders a hex pane's lines. Fast scrolling draws dozens per frame, so they must be cheap: a block
+ * of lines shares one positioned element, and one element per offset or text column. Inner elements
+ * are styled only by class, which lets the browser share their computed styles.
  */
 
 /** The number of tints in bytes.css. */
@@ -22,14 +22,16 @@ const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(
 
 type Side = "expected" | "actual";
 
-/** The data behind all lines of a pane. */
 interface PaneData extends BrowserProps {
   readonly shape: PaneShape;
   /** How many hex digits an offset has. */
   readonly digits: number;
 }
 
-/** Draws a block of lines, starting at line number `first`. A line is a row of bytes, or a placeholder for hidden rows. */
+/**
+ * Draws a block of lines, starting at line number `first`. A line is a row of bytes, or a
+ * placeholder for hidden rows.
+ */
 export function renderBlock(pane: PaneData, first: number, lines: readonly Line[]): VNode {
   const { sides, shape, digits } = pane;
   const { bytes: width, row_height, is_stacked, has_text } = shape;
@@ -118,7 +120,7 @@ function renderRow(
   );
 }
 
-/** The offset of the dump's first byte in these cells; null if it has none there. */
+/** Formats the offset of one dump's first byte in these cells. Returns null if it has none. */
 function offsetOf(cells: readonly Cell[], side: Side, digits: number): string | null {
   const offset = cells.find((cell) => cell[side] !== null)?.[side] ?? null;
   return offset === null ? null : offset.toString(16).padStart(digits, "0");
@@ -140,7 +142,7 @@ function describeDifference(
 }
 
 interface CellGroup {
-  /** Its first cell. */
+  /** The index of the group's first cell. */
   readonly start: number;
   readonly cells: readonly Cell[];
   readonly classes: string;

@@ -23,8 +23,9 @@ const LINES_PER_BLOCK = 4;
 const BLOCKS_PER_FRAME = 2;
 
 /**
- * Shows both dumps in rows of bytes, which scroll together. Only visible rows are drawn. They need absolute positions, which a `tr`
- * can't have, so the table consists of divs with ARIA roles. Hidden equal rows become a line with their byte count.
+ * Shows both dumps as rows of bytes that scroll together. Only visible rows are drawn, which needs
+ * absolute positioning, so the table uses divs with ARIA roles instead of `tr` elements. Collapsed
+ * equal rows become one line with their byte count.
  */
 export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollapsed: boolean }) {
   const { sides, names, differences, differing, selection: selected } = browsing;

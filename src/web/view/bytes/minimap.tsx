@@ -7,7 +7,7 @@ const WIDTH = 16;
 /** The minimum height of a mark in pixels. */
 const MIN_MARK_HEIGHT = 2;
 
-/** Maps all differences, and frames the part in view. A click or a drag scrolls the bytes. */
+/** Shows where all differences are, and outlines the visible range. Click or drag to scroll. */
 export function Minimap({
   differences,
   sides,
@@ -16,7 +16,7 @@ export function Minimap({
   onJump,
 }: BrowserProps & {
   height: number;
-  /** The cells in view, from .. until (excluded). */
+  /** The visible cells; `until` is exclusive. */
   view: { readonly from: number; readonly until: number };
   onJump(cell: number): void;
 }) {

@@ -40,7 +40,7 @@ export function CompareView(view: ViewProps) {
       const isLayout = ({ name }: File) => side === null && LAYOUT_FILE.test(name);
       const others = dropped.filter((file) => !isLayout(file));
       const folderPair = pairFolders(others);
-      // A .proto file is a schema only among three or more files. Otherwise it is a file to compare.
+      // Treat a .proto file as a schema only if there are three or more files.
       const protos =
         folderPair === null && others.length > 2
           ? others.filter(({ name }) => PROTO_FILE.test(name))
@@ -113,7 +113,7 @@ export function CompareView(view: ViewProps) {
                 side={side}
                 file={set.files[side]}
                 isPrimary={set.files.indexOf(null) === side}
-                // The engine gets a single file as the first.
+                // If only B is set, the engine receives it as the first file.
                 error={(set.files[side] && compared?.paste_errors?.[a === null ? 0 : side]) ?? null}
                 onFile={(file) => take([file], side)}
                 onPaste={(file) =>
@@ -191,7 +191,7 @@ export function CompareView(view: ViewProps) {
   );
 }
 
-/** Throws unless the files can be compared with each other. Whole folders are only compared in pairs. */
+/** Throws if there are too many files or folders to compare. Folders are compared only in pairs. */
 function checkPeers(files: readonly File[]): void {
   const { size: folders } = new Set(
     files.map((file) => droppedFilePath(file).slice(0, -file.name.length)),
@@ -205,7 +205,7 @@ function checkPeers(files: readonly File[]): void {
   }
 }
 
-/** Shown while two files are compared. The first differing byte is found at once, so large files show it before the verdict. */
+/** Shows a comparison's progress, and the first differing byte, which is quick to find. */
 function Progress({
   a,
   b,
@@ -253,12 +253,15 @@ function Progress({
 interface ComparisonState {
   /** Null until the engine has answered. */
   readonly compared: ComparedFiles | null;
-  /** The percentage of large files parsed with the layout; null when done. Until then, `compared` has no field names. */
+  /**
+   * The percentage of large files parsed with the layout, or null when done. Until then, `compared`
+   * has no field names.
+   */
   readonly percent: number | null;
   readonly error: string | null;
 }
 
-/** Parsing with a layout takes a second for a few megabytes, so larger files are first compared without it. */
+/** Larger files are first compared without the layout, because parsing them can take seconds. */
 const LARGE_FILE_BYTES = 2 << 20;
 
 /** Compares the files in the engine, or parses a single file. */
@@ -283,7 +286,7 @@ function useComparison(set: FileSet, replacing: readonly string[]): ComparisonSt
       const next = await runJob("compare", { ...set, files, replacing }, onProgress);
       if (!isCurrent) return;
       setComparison(({ of, compared: before }) => {
-        // The fields keep their names while the layout that the user types has an error.
+        // Keep the previous field names while the layout being edited has an error.
         const { layout_error } = next;
         const isNamed = of.files === set.files && before?.read_as === "layout";
         const compared = isNamed && layout_error ? { ...before, layout_error } : next;
@@ -300,7 +303,7 @@ function useComparison(set: FileSet, replacing: readonly string[]): ComparisonSt
       });
     return () => {
       isCurrent = false;
-      // The next comparison would wait for this one.
+      // Cancel a slow comparison, which would otherwise delay the next one.
       if (isLarge && !isDone) cancelJobs();
     };
   }, [set]);
@@ -316,7 +319,10 @@ function withLayouts(before: FileSet, added: readonly InputLayout[]): FileSet {
   return { ...before, layouts: [...all.values()] };
 }
 
-/** Adds files to the set. Two replace A and B, and clear the options; a single one goes to `side`, or to A if that is free, else to B. */
+/**
+ * Adds files to the set. Two files replace A and B, and clear the options. A single file goes to
+ * `side`, or else to A if it is empty, or else to B.
+ */
 function withAddedFiles(before: FileSet, added: readonly InputFile[], side: 0 | 1 | null): FileSet {
   const [first, second] = added;
   const [a, b] = before.files;
@@ -328,7 +334,7 @@ function withAddedFiles(before: FileSet, added: readonly InputFile[], side: 0 | 
   return { ...before, files: isFirst ? [first, b] : [a, first] };
 }
 
-/** Sets both files. A pasted text is named A or B, after its slot. */
+/** Sets both files. Pasted text is named A or B, after its slot. */
 function withFiles(before: FileSet, a: InputFile | null, b: InputFile | null): FileSet {
   const named = (file: InputFile | null, name: string) =>
     file?.isPasted ? { ...file, name } : file;

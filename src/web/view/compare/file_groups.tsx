@@ -3,7 +3,10 @@ import { runJob } from "../../engine/client.ts";
 import type { GroupedFiles, InputFile } from "../../engine/protocol.ts";
 import type { FilesState } from "./linked_files.ts";
 
-/** Says which of several files agree, and opens a pair in the comparison below, whose options apply to all files. */
+/**
+ * Shows which of several files agree, and opens one pair in the comparison below. That comparison's
+ * options apply to all the files.
+ */
 export function FileGroups({
   peers,
   set,
@@ -12,7 +15,7 @@ export function FileGroups({
   onSwapped,
 }: Pick<FilesState, "set" | "put"> & {
   peers: readonly InputFile[];
-  /** The ids of the served labs that replace a built-in one. */
+  /** The ids of the custom labs that replace a built-in lab. */
   replacing: readonly string[];
   /** Receives the `swappedVerdict` of the open pair. */
   onSwapped(verdict: string | null): void;

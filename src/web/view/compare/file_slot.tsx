@@ -10,7 +10,7 @@ interface SlotProps {
   /** Why the pasted text can't be decoded. */
   readonly error: string | null;
   onFile(file: File): void;
-  /** Null if the field was emptied. */
+  /** Receives the pasted text, or null if the field was cleared. */
   onPaste(file: InputFile | null): void;
 }
 
@@ -55,7 +55,7 @@ function PasteField({
   onPaste,
 }: Pick<SlotProps, "file" | "onPaste"> & { letter: string; errorId: string | undefined }) {
   const text = useMemo(() => new TextDecoder().decode(file?.bytes), [file]);
-  /** The field's text while it hasn't been passed to `onPaste` yet. */
+  /** Text that has been typed but not yet passed to `onPaste`. */
   const [draft, setDraft] = useState<string | null>(null);
   useEffect(() => {
     if (draft === null) return;

@@ -8,7 +8,7 @@ import { droppedFilePath } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
 import { type FilesState, readInputFile } from "./linked_files.ts";
 
-/** Files of two folders, paired by their paths inside. One side is null if its folder has no such file. */
+/** Two folders' files, paired by relative path. A side is null if that folder lacks the file. */
 export interface Folders {
   /** How files of different names were paired. */
   readonly notes: readonly string[];
@@ -19,7 +19,10 @@ export interface Folders {
   }[];
 }
 
-/** Pairs the files of two dropped folders, or files whose names differ in one word; null if they don't belong together. */
+/**
+ * Pairs the files of two dropped folders, or files whose names differ in one word; null if they
+ * don't belong together.
+ */
 export function pairFolders(files: readonly File[]): Folders | null {
   if (files.length < 3 && !files.some((file) => droppedFilePath(file).includes("/"))) return null;
   const paths = files.map((file) => droppedFilePath(file).split("/"));
@@ -35,7 +38,7 @@ export function pairFolders(files: readonly File[]): Folders | null {
     ],
   );
   if (a !== undefined && b !== undefined && more.length === 0) return pairGroups(a, b);
-  // theta_1_cpp.bin and theta_1_java.bin: half of the files have a word that the others lack.
+  // Try names like theta_1_cpp.bin and theta_1_java.bin: find a word in exactly half of them.
   const named = files.map((file) => [file.name, file] as const);
   for (const word of new Set(files.flatMap(({ name }) => name.match(/\p{L}+/gu) ?? []))) {
     const filesWithWord = (has: boolean) => named.filter(([name]) => name.includes(word) === has);

@@ -5,12 +5,12 @@ import { DownloadButton } from "../parts/copy.tsx";
 /** How long the user must pause before the layout is read, in milliseconds. */
 const DEBOUNCE_MS = 200;
 
-/** The beginning of a struct in source code. */
+/** Detects a C, C++ or Rust struct that was pasted instead of a layout. */
 const STRUCT = /^[^#\n]*\bstruct\s*(\w+\s*)?\{/m;
 
 interface LayoutEditorProps {
   readonly layouts: readonly InputLayout[];
-  /** The name of the layout in the editor; null while that is closed. */
+  /** The name of the layout being edited; null if the editor is closed. */
   readonly edited: string | null;
   /** Why the layouts can't be read. */
   readonly error: string | undefined;
@@ -18,7 +18,7 @@ interface LayoutEditorProps {
   onEdit(name: string | null): void;
 }
 
-/** Buttons that open a layout in the editor, or create the first one. `size` is the size of a compared file. */
+/** Buttons that edit a layout, or create the first one. `size` is a compared file's size. */
 export function LayoutButtons({
   layouts,
   edited,
@@ -88,7 +88,8 @@ function Editor({
   const area = useRef<HTMLTextAreaElement>(null);
   // Move the focus here, because the button that opens the editor is above the result.
   useEffect(() => area.current?.focus(), []);
-  // A dropped file replaces the draft. An applied draft that comes back must not: the user may have typed on.
+  // Replace the draft if `text` changes externally, as when a file is dropped. Ignore the echo of
+  // our own edit, because the user may have typed more since.
   const applied = useRef(text);
   useEffect(() => {
     if (text !== applied.current) setDraft(text);
@@ -132,7 +133,7 @@ function Editor({
 
 const STARTER_NAME = "layout.ksy";
 
-/** A layout that reads any file: its first bytes, and the rest. */
+/** Writes a layout that parses any file: one leading integer, then the rest. */
 function starterLayout(size: number): string {
   return `meta: { id: layout, endian: le }
 seq:

@@ -40,7 +40,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     lastPacked.current = files;
     unpackFiles(files).then(
       (unpacked) => {
-        // Newer files have replaced these.
+        // Ignore the result if the link has changed in the meantime.
         if (lastPacked.current !== files) return;
         setError(null);
         setSet(unpacked);
@@ -92,7 +92,7 @@ function isEmpty({ files, layouts }: FileSet): boolean {
   return files.every((file) => file === null) && layouts.length === 0;
 }
 
-/** Throws if the file is too large or unreadable. */
+/** Reads a file's bytes. Throws if the file is too large or unreadable. */
 export async function readInputFile(file: File): Promise<InputFile> {
   const { name, size } = file;
   if (size > LIMITS.body_bytes) {

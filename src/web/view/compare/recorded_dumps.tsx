@@ -3,14 +3,14 @@ import { InputText } from "../../../base/text/input_text.ts";
 import { type CompareOptions, optionsFrom } from "../../../engine/files/compare_options.ts";
 import type { FilesState } from "./linked_files.ts";
 
-/** A lab of `GET /v1/labs`. */
+/** An entry in the response to `GET /v1/labs`. */
 interface ListedLab {
   readonly id: string;
   readonly kind?: string;
   readonly scenarios: readonly string[];
 }
 
-/** A part of `GET /v1/labs/{lab}`. */
+/** The fields that this file uses from `GET /v1/labs/{lab}`. */
 interface LabDetails {
   readonly layout_files?: readonly string[];
   readonly options?: readonly { readonly name: string; readonly value: string }[];
@@ -80,7 +80,10 @@ export async function fetchRecordedDump(lab: string, scenario: string) {
   return { bytes: new Uint8Array(await dump.arrayBuffer()), layouts, ...rules };
 }
 
-/** Fetches from the oracle that serves the web UI. For an error response, throws an Error with the oracle's message. */
+/**
+ * Fetches from the oracle that serves the web UI. For an error response, throws an Error with the
+ * oracle's message.
+ */
 async function fetchOrThrow(path: string): Promise<Response> {
   const response = await fetch(path);
   if (response.ok) return response;

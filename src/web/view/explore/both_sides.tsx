@@ -13,7 +13,6 @@ import { Stage } from "./explore_stage.tsx";
 /** How many differing values are shown, at most one per node. The rest are collapsed. */
 const MAX_VALUES = 3;
 
-/** The heading of the run beside the correct run. */
 function otherRunTitle({ kind, noun }: BugComparison): string {
   return kind === "scenario" ? "The other scenario" : `With the ${noun}`;
 }
@@ -44,7 +43,7 @@ export function BothSides({
   );
 }
 
-/** One of the two runs: what it does, its cluster and its logs. */
+/** Shows one of the two runs: its event, cluster and logs. */
 function Side({
   name,
   title,

@@ -4,7 +4,7 @@ import { SectionLink, withoutHyphenBreaks } from "../parts/rule_text.tsx";
 
 type Message = DrawnEvent["messages"][number] | undefined;
 
-/** A message as the specification writes it: its name and its values. Marks those that differ in the other run's message. */
+/** Shows a message's type and fields, highlighting fields that differ in the other run. */
 export function MessageLine({ message, other }: { message: Message; other?: Message }) {
   if (message === undefined) return <p class="message-line" />;
   const { type, from, to, contents } = message;

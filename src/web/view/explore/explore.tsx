@@ -23,7 +23,7 @@ import { StepSlider } from "./explore_player.tsx";
 import { StoryView } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
 
-/** Shows the run of a scenario, and the state after any step. If the URL names a bug, shows the run with the bug beside the correct run. */
+/** Shows a scenario's run step by step, beside a buggy run if the URL names a bug. */
 export function ExploreView({ labs, lab, state, subject: requestedSubject, change }: ViewProps) {
   const key = JSON.stringify({ ...requestedSubject, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
@@ -32,7 +32,6 @@ export function ExploreView({ labs, lab, state, subject: requestedSubject, chang
   const run = loadedRun?.subject.lab === lab.id ? loadedRun : null;
   const { bug } = state;
   const { run: suspected, error: bugError } = useBugRun(subject, bug);
-  // The fields of the parameters are folded until the user asks for them.
   const [isFolded, setFolded] = useState(true);
   const root = useFocusRecovery<HTMLDivElement>();
   const isComplete = bug === null || suspected !== null || bugError !== null;

@@ -25,7 +25,7 @@ export function BothRuns({
   const known = divergence.step === tick ? divergence : undefined;
   const input = known ? null : { subject, bug: comparison.bug, step: tick };
   const { result, error } = useDebouncedJob("compared_step", input);
-  // The previous step stays, under its own heading, until the next one is loaded.
+  // Keep showing the previous step, with its heading, until the next one has loaded.
   const latest = useRef<ComparedStep>(divergence);
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
@@ -69,7 +69,7 @@ export function BothRuns({
   );
 }
 
-/** The steps that are worth a look. A click shows one in the pictures. */
+/** Lists the key steps, such as the divergence and the violation, as buttons that go to them. */
 function NotableSteps({
   lab,
   timeline,

@@ -26,7 +26,7 @@ interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "ti
   setChosen(node: number | null): void;
 }
 
-/** The cluster of a run. Its nodes and links are the controls: a click changes the run from the shown event on. */
+/** Draws the cluster. Clicking a node or link edits the run from the current event on. */
 export function ClusterView(props: ClusterProps) {
   const { timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen } = props;
   const { scope } = lab;
@@ -38,7 +38,8 @@ export function ClusterView(props: ClusterProps) {
   const drawn = at === null ? { step: tick, moved: null } : momentAfterEvent(events, at, scope);
   const event = events[at ?? -1];
   const hasMessages = scope.message_types.length > 0;
-  // A cut begins after the events of this step. In a lab without messages, it already affects the operation of this step.
+  // A cut begins after the events of this step. In a lab without messages, it already affects the
+  // operation of this step.
   const next = cutStep(tick, steps, at !== null && hasMessages);
   const pressed = (node: number, other: number | null) =>
     pressedState(cut, unplugged, nodes, node, other);
@@ -127,7 +128,7 @@ export function ClusterView(props: ClusterProps) {
   );
 }
 
-/** The largest minority of consecutive nodes that starts at `node`, wrapping around. */
+/** Returns the largest minority of consecutive nodes that starts at `node`, wrapping around. */
 function minorityFrom(node: number, nodes: number): readonly number[] {
   const size = Math.floor((nodes - 1) / 2);
   return Array.from({ length: size }, (_, i) => (node + i) % nodes).sort((a, b) => a - b);
@@ -140,11 +141,10 @@ interface MenuProps {
   node: number;
   name: string;
   actions: readonly Action[];
-  /** Closes the menu. `isBack` gives the focus back to its node. */
+  /** Closes the menu. If `isBack` is true, focus returns to the menu's node. */
   close(isBack: boolean): void;
 }
 
-/** The menu of actions beside a node. */
 function NodeMenu({ nodes, node, name, actions, close }: MenuProps) {
   const menu = useRef<HTMLFieldSetElement>(null);
   const { places, width, height, radius } = layOutNodes(nodes);
@@ -166,7 +166,7 @@ function NodeMenu({ nodes, node, name, actions, close }: MenuProps) {
       }}
       onFocusOut={({ relatedTarget }) => {
         const isInside = menu.current?.contains(relatedTarget as Node | null) === true;
-        // A click on the node itself closes the menu too.
+        // Leave clicks on nodes to `onNode`, which toggles the menu itself.
         if (!isInside && (relatedTarget as Element | null)?.closest(".node") == null) close(false);
       }}
     >

@@ -12,9 +12,9 @@ export const NO_MOMENT = { at: null, tick: null, event: null, from: null, until:
 
 /** Edits the network cuts of a scenario. Each edit opens the run of a new scenario. */
 export interface CutEditor {
-  /** Cuts off a node or a link from a step on, or connects it again. */
+  /** Disconnects or reconnects a node or link, starting at a given step. */
   switchCut(change: CutSwitch): void;
-  /** Drops all messages to a node, up to and including step `span.until`, in which its timer expires. */
+  /** Drops all messages to a node through step `span.until`, in which its timer expires. */
   silence(node: number, span: StepSpan): void;
   /** Schedules another client command for step `at`. */
   request(at: number): void;
@@ -28,7 +28,7 @@ export interface CutProps {
   /** The cuts of the scenario; null if they can't be read. */
   readonly cuts: PlannedCuts | null;
   readonly editor: CutEditor;
-  /** Whether the run of another scenario is being simulated. */
+  /** Whether the displayed run is outdated, because a new scenario is being simulated. */
   readonly isStale: boolean;
 }
 
@@ -67,7 +67,7 @@ export function useCutEditor(
     },
     open() {
       setFolded(false);
-      // The fields appear far above the button.
+      // Focus the form to scroll it into view, since it is far above the button.
       document.querySelector<HTMLElement>(".explore .subject select")?.focus();
       if (cuts !== null) goTo({ parameters: cuts.parameters, unplugged }, null);
     },

@@ -19,7 +19,7 @@ export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps
       )}
       {result !== null && (
         <Scroll label={name}>
-          {/* As an image, its styles can't affect the page. */}
+          {/* Use an <img>, so that the SVG's styles can't affect the page. */}
           <img
             src={`data:image/svg+xml,${encodeURIComponent(result.svg)}`}
             alt={`A line for each ${lab.scope.row_name}, time from left to right. The player above describes the same events.`}
@@ -33,7 +33,7 @@ export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps
   );
 }
 
-/** In a narrow window, scrolls to the selected step. `at` is its position, from 0 (left) to 1 (right). */
+/** Scrolls the diagram to centre position `at`, from 0 (left) to 1 (right). */
 function reveal(image: HTMLImageElement, at: number): void {
   const box = image.parentElement as HTMLElement;
   box.scrollLeft = at * image.width - box.clientWidth / 2;

@@ -13,11 +13,11 @@ import { isFocusFree } from "../parts/view_focus.ts";
 /** The run with a bug, and where it first differs from the correct run. */
 export interface BugRun {
   readonly comparison: BugComparison;
-  /** Null if it is the same as the correct run. */
+  /** Null if the buggy run is identical to the correct run. */
   readonly timeline: Timeline | null;
 }
 
-/** Runs the scenario with the bug. Both results are null without a bug, and until the engine has answered. */
+/** Simulates the scenario with `bug`. Both results are null while loading, or without a bug. */
 export function useBugRun(subject: Subject, bug: string | null) {
   const requestKey = bug === null ? null : JSON.stringify([subject, bug]);
   const { key, result, error } = useAsyncResult(requestKey, async (): Promise<BugRun> => {
@@ -62,18 +62,18 @@ export function DivergenceHeader({
 }) {
   const { bug, title, explanation } = comparison;
   const id = bug.replace(/:\d+$/, "");
-  // Only the names of known bugs have a variant.
+  // Only a known bug's name has a `:VARIANT` suffix.
   const isKnown = /^[\w-]+:\d+(\+|$)/.test(bug);
   const words = isKnown ? `${title}.` : explanation;
   const { step_name } = lab;
-  // The rule that Verify shows for a known bug, else that of the first wrong event.
+  // Prefer the rule that Verify shows for a known bug to the first wrong event's rule.
   const { key, result: marked } = useAsyncResult(bug, () =>
     ruleOfCause(lab.id, { bug: id, changes: [] }),
   );
   const rule = key !== bug ? null : (marked?.section ?? comparison.divergence?.section ?? null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    // The link to this run had the focus, and is gone now.
+    // Focus the heading, because the link that led here had focus and is now gone.
     const isLost = isFocusFree();
     if (isLost && navigator.userActivation?.hasBeenActive) {
       heading.current?.focus({ preventScroll: true });

@@ -7,7 +7,7 @@ import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 import { useDebouncedJob } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
 
-/** More cuts than this are folded, because they would crowd out the elections. */
+/** If a run has more cuts than this, they are collapsed so they don't crowd out the elections. */
 const MAX_CUTS = 2;
 /** How many episodes are listed until the user asks for all. */
 const MAX_LISTED = 24;
@@ -21,7 +21,7 @@ export function EpisodeList(props: RunProps) {
   const first = useMemo(() => firstActiveStep(timeline), [timeline]);
   const list = useRef<HTMLElement>(null);
   const followed = useRef<Element | null>(null);
-  // Scroll only the list, and only when the current card changes, so that the user can read other cards.
+  // Scroll the list only when the current card changes, so that the user can read other cards.
   useLayoutEffect(() => {
     const card = list.current?.querySelector<HTMLElement>("[data-followed]") ?? null;
     if (card !== null && card !== followed.current) reveal(card, list.current as HTMLElement);
@@ -61,7 +61,7 @@ export function EpisodeList(props: RunProps) {
           onClick={({ detail }) => {
             setClicked(episode);
             goTo(openingStep(episode, first));
-            // After a click, Space plays from there.
+            // After a mouse click, focus the player, so that Space plays from here.
             if (detail > 0) focusPlayer();
           }}
         >

@@ -8,19 +8,22 @@ import type { Timeline } from "../../model/timeline.ts";
 import { useAsyncResult } from "../parts/async_result.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 
-/** How long a step must stay selected before it is loaded and written to the URL. Dragging a slider passes many steps. */
+/**
+ * How long a step must stay selected before it is loaded and written to the URL. This skips the
+ * steps passed while dragging the slider.
+ */
 export const DEBOUNCE_MS = 150;
 
 export interface LoadedRun {
   readonly subject: Subject;
   readonly timeline: Timeline;
-  /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading the cuts failed. */
+  /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading failed. */
   readonly cuts: JobResult<"cuts"> | null;
 }
 
 /**
- * Simulates a run, and returns it or the error. Meanwhile, returns the previous run if it is from the same lab, so that the controls
- * stay in place.
+ * Simulates a run. While it loads, returns the previous run if that is from the same lab, so that
+ * the controls stay in place.
  */
 export function useTimeline(subject: Subject, unplugged: string | null) {
   type TimelineState = { run: LoadedRun | null; error: JobError | null };
@@ -49,7 +52,7 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
   return state;
 }
 
-/** Runs a job once its input has stayed the same for a moment. */
+/** Runs a job once its input has been unchanged for DEBOUNCE_MS. */
 export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> | null) {
   const key = input === null ? null : JSON.stringify([name, input]);
   const answer = useAsyncResult(key, () => runJob(name, input as JobInput<N>), DEBOUNCE_MS);
@@ -57,8 +60,8 @@ export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> |
 }
 
 /**
- * The selected event, kept in sync with the URL. The URL changes after a short pause, because browsers limit how often it may
- * change. `first` is the step at which a run opens if the URL names none.
+ * Keeps the selected event in sync with the URL. URL updates are debounced, because browsers
+ * rate-limit them. `first` is the step to open at if the URL has none.
  */
 export function useMoment(
   timeline: Timeline,
@@ -72,7 +75,7 @@ export function useMoment(
   const known = useRef({ address, timeline });
   const [wanted, setWanted] = useState<Moment | null>(null);
   useEffect(() => {
-    // The URL already belongs to the next run.
+    // While a new run loads, ignore the URL, which already describes that run.
     if (isStale) return;
     if (address === known.current.address && timeline === known.current.timeline) return;
     known.current = { address, timeline };
@@ -94,14 +97,14 @@ export function useMoment(
     setMoment(next);
     setWanted(next);
   };
-  // For one render after the run changes, the step may be beyond its end.
+  // Clamp the step, which may be out of range for one render after the run changes.
   return [momentOf(timeline.steps, moment.tick, moment.event), goTo];
 }
 
 /** Up to this width, the panels are stacked. Must match explore.css and story.css. */
 const NARROW = "(max-width: 56.25em)";
 
-/** Whether the window is narrow. Some parts are then rendered in another order, so that Tab follows the order on the screen. */
+/** Whether the window is narrow. Callers reorder elements, so that tab order matches the screen. */
 export function useNarrow(): boolean {
   const [query] = useState(() => matchMedia(NARROW));
   const [isNarrow, setNarrow] = useState(query.matches);
@@ -113,7 +116,10 @@ export function useNarrow(): boolean {
   return isNarrow;
 }
 
-/** If the focused element is removed or disabled, focuses its nearest remaining ancestor, so that Tab goes on from there. */
+/**
+ * If the focused element is removed or disabled, focuses its nearest remaining ancestor, so that
+ * Tab goes on from there.
+ */
 export function useFocusRecovery<T extends HTMLElement>() {
   const root = useRef<T>(null);
   useEffect(() => {
@@ -131,7 +137,7 @@ export function useFocusRecovery<T extends HTMLElement>() {
         if (ancestor === element) break;
       }
     };
-    // A click outside all controls removes the focus on purpose.
+    // Forget the focused element on a click, since clicking the background drops focus on purpose.
     const onPress = () => {
       path = [];
     };
@@ -140,7 +146,7 @@ export function useFocusRecovery<T extends HTMLElement>() {
       if (focused === undefined || document.activeElement !== document.body) return;
       if (focused.isConnected && !focused.matches(":disabled")) return;
       const around = parents.find((ancestor) => ancestor.isConnected);
-      // Screen readers would read out the whole view, so its first heading takes the focus instead.
+      // Focus a heading rather than the view's root, which screen readers would read in full.
       const next =
         around === element
           ? (element.querySelector("h2") ?? element.querySelector("h1") ?? element)

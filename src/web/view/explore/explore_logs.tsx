@@ -10,14 +10,14 @@ import {
 import "../../style/logs.css";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 
-/** How many logs are drawn. In a larger cluster, the event decides which ones. */
+/** The most logs to draw. In a larger cluster, `pickLogs` chooses them. */
 const MAX_LOGS = 7;
 
 /** The lab's word for an entry that a node knows to be final. */
 const committedWord = ({ tracked_by }: LabSummary) =>
   tracked_by === "slot" ? "learned" : "committed";
 
-/** Draws a part of each node's log, with a column for each index. Shows which entries are committed. */
+/** Draws part of each node's log, one column per index, and marks the committed entries. */
 export function Logs({
   logs: all,
   lab,
@@ -26,14 +26,14 @@ export function Logs({
   nodes,
   twins = [],
 }: {
-  /** Empty while loading. Their space is reserved meanwhile. */
+  /** Empty while loading, but the space for the logs is still reserved. */
   logs: readonly DrawnLog[];
   lab: LabSummary;
   tick: number;
   /** The nodes that the shown event is about. */
   about: readonly number[];
   nodes: number;
-  /** The logs of the other run, which share the colours. */
+  /** The other run's logs, so that both runs use the same term colours. */
   twins?: readonly DrawnLog[];
 }) {
   const { row_name, reign } = lab.scope;
@@ -41,7 +41,7 @@ export function Logs({
   const logs = all.length > MAX_LOGS ? pickLogs(all, about) : all;
   const { places = [1], focus = [] } = logs[0] ?? {};
   const colours = coloursOf([...all, ...twins]);
-  /** ZAB's logs may have different ids at the same position. */
+  /** Lists the entry ids at a log position. In ZAB, they may differ between nodes. */
   const idsAt = (place: number) =>
     new Set(
       logs.flatMap(({ entries, dropped }) =>
@@ -85,7 +85,10 @@ export function Logs({
   );
 }
 
-/** The legend of the cluster and the logs. `isCompared`: two runs are shown. `isWithin`: they stop in the middle of a step. */
+/**
+ * The legend for the cluster and logs. `isCompared` means that two runs are shown, and `isWithin`
+ * that they stop partway through a step.
+ */
 export function ClusterLegend({
   lab: { scope, step_name, tracked_by },
   isCompared = false,
@@ -190,7 +193,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   );
 }
 
-/** Picks the logs to draw: first those that the event changes, then those of its nodes, then others. */
+/** Picks the logs to draw, preferring those that the event changes, then those of its nodes. */
 function pickLogs(logs: readonly DrawnLog[], about: readonly number[]): DrawnLog[] {
   const rank = ({ node, entries, dropped }: DrawnLog): number => {
     if (dropped.length > 0 || entries.some(({ change }) => change !== null)) return 0;

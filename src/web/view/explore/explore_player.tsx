@@ -4,7 +4,7 @@ import { SPEEDS } from "../../model/story.ts";
 import type { RunProps } from "../parts/props.ts";
 
 interface PlayerProps {
-  /** Whether the user is editing the run, or the edited run is being simulated. Playback resumes afterwards. */
+  /** Suspends playback while the user edits the run, or the edited run is being simulated. */
   readonly isHeld: boolean;
   /** Whether the next events are being loaded. */
   readonly isWaiting: boolean;
@@ -13,9 +13,9 @@ interface PlayerProps {
   /** The step of the current event, and the event's index in the story. */
   readonly tick: number;
   readonly at: number | null;
-  /** The texts shown for the event. Their length decides how long the player waits. */
+  /** The event's captions, whose length determines how long the player waits. */
   readonly texts: readonly (string | null)[];
-  /** Shows the next event, or the one before. */
+  /** Shows the next or previous event. */
   go(direction: 1 | -1): void;
   onRestart(): void;
 }
@@ -74,13 +74,14 @@ function usePlaying(
   speed: Speed,
 ) {
   const [isPlaying, setPlaying] = useState(false);
-  /** Whether the player, not the user, has changed the step last. */
+  /** Whether the last step change came from the player rather than the user. */
   const isPlayerMove = useRef(true);
-  /** Whether the scenario has changed since the last event. The player then goes on in the new run. */
+  /** Whether the run was edited since the last event. If so, playback continues in the new run. */
   const isRerun = useRef(false);
   const next = useRef(go);
   next.current = go;
-  // A layout effect stops the timer at once. Otherwise the timer could move past the step that the user has just selected.
+  // Use a layout effect to cancel the timer immediately, or it could advance past a step that the
+  // user has just selected.
   useLayoutEffect(() => {
     if (!isPlaying) return;
     if (isHeld) {
@@ -110,7 +111,7 @@ function usePlaying(
   };
 }
 
-/** Keys that work wherever the focus is, unless the focused part uses the key itself. */
+/** Registers page-wide shortcuts, which yield to a focused element that uses the same key. */
 function usePlayerKeys(handlers: Readonly<Record<string, () => void>>): void {
   const latest = useRef(handlers);
   latest.current = handlers;
@@ -159,7 +160,7 @@ export function StepSlider({ timeline, lab, tick, goTo, mark }: RunProps & { mar
   );
 }
 
-/** A field with the number of the step. It doesn't change while it has the focus, even if the run plays on. */
+/** An input for the step number. Playback doesn't update it while it has focus. */
 function StepNumber({ name, tick, goTo }: Pick<RunProps, "tick" | "goTo"> & { name: string }) {
   const [typed, setTyped] = useState<string | null>(null);
   return (
@@ -177,7 +178,8 @@ function StepNumber({ name, tick, goTo }: Pick<RunProps, "tick" | "goTo"> & { na
       }}
       onKeyDown={(event) => {
         if (event.key !== "Enter") return;
-        // Focus the player, where the arrow keys work. Leaving the field selects the step. Enter must not also press Play.
+        // Focus the player, which commits the typed step and enables the arrow keys. Prevent the
+        // default, so that Enter doesn't also press Play.
         event.preventDefault();
         focusPlayer();
       }}
@@ -186,7 +188,7 @@ function StepNumber({ name, tick, goTo }: Pick<RunProps, "tick" | "goTo"> & { na
   );
 }
 
-/** Gives the focus to the player, so that its keys work. */
+/** Focuses the Play button, so that the player's shortcuts work. */
 export function focusPlayer(): void {
   document.querySelector<HTMLElement>(".play .primary")?.focus({ preventScroll: true });
 }

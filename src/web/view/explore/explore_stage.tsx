@@ -6,11 +6,10 @@ import type { DrawnEvent } from "../../model/story_event.ts";
 
 /** The fraction of its path that a lost message travels. */
 const LOST_AT_FRACTION = 0.55;
-/** A message's sideways offset from its link, so that a cut and a message in the opposite direction stay visible. */
+/** Shifts a message off its link, so that it doesn't hide a cut or an oncoming message. */
 const LANE_OFFSET = 7;
 /** The colour of a leader in palette.ts. */
 const LEADER_COLOUR = 2;
-/** The height of a line of text. */
 const LINE_HEIGHT = 16;
 
 interface Point {
@@ -22,7 +21,7 @@ interface Point {
 export interface StageControls {
   /** The node whose menu is open. */
   readonly chosen: number | null;
-  /** Whether a node or a link is cut off; `mixed` if it is in one direction only. */
+  /** Whether a node or link is cut off; `mixed` if only one direction is cut. */
   pressed(node: number, other: number | null): boolean | "mixed";
   onNode(node: number): void;
   /** Null if only nodes can be cut off. */
@@ -31,7 +30,7 @@ export interface StageControls {
 
 const NO_CUTS: ReadonlySet<never> = new Set();
 
-/** Draws the cluster after a step, with the timers around its nodes and the messages of an event. */
+/** Draws the cluster after a step, with its nodes' timers and the event's messages. */
 export function Stage({
   timeline,
   lab,
@@ -50,7 +49,7 @@ export function Stage({
     duration: number;
     /** Null if the picture isn't interactive. */
     controls?: StageControls | null;
-    /** Beside another run: the values that differ from it, and the messages that both have. */
+    /** When comparing two runs: the values that differ, and the messages that both runs share. */
     marks?: (Pick<ComparedSide, "values"> & { readonly shared: DrawnEvent["messages"] }) | null;
   }) {
   const { scope } = lab;
@@ -65,7 +64,7 @@ export function Stage({
   const leaders = nodes.filter(({ isLeading }) => isLeading);
   const parts = nodes.map(({ state, isLeading, reign, node }) => {
     const role = scope.leader === node ? `leader, ${state}` : state;
-    // Without space for all terms, only rival leaders show their term.
+    // If there is no room to label every node with its term, label only rival leaders.
     const hasTerm =
       ((controls ?? marks) !== null && nodes.length <= MAX_NODES_WITH_TERMS) ||
       (isLeading && leaders.length > 1);
@@ -79,7 +78,7 @@ export function Stage({
   const labels = nodes.map(({ votes }, node) => titles[node] + (votes && `, ${votes}`));
   const description = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
   const isNamed = controls !== null && scope.message_types.length > 0;
-  // Beside another run, the picture is smaller and its letters are larger.
+  // When comparing runs, the picture is smaller and its font larger, so labels need more room.
   const [spacing, margin] =
     marks === null ? [LINE_HEIGHT, 0] : [LINE_HEIGHT + (isCrowded ? 3 : 7), 12];
   return (
@@ -106,7 +105,8 @@ export function Stage({
         const isOff = scope.leader === undefined && pressed === true;
         const name = `${scope.row_name} ${node}, ${labels[node]}${isOff ? ", unplugged" : ""}`;
         const [role = "", term = ""] = parts[node] ?? [];
-        // In a large cluster and at the sides of the ring, one long line would reach the next node or its arrows.
+        // Use two lines in a large cluster or at the ring's sides, where one line would overlap the
+        // next node or its arrows.
         const isStacked = term !== "" && (isCrowded || Math.abs(x - width / 2) > width * 0.32);
         const value = differingValueLabel(marks?.values ?? [], node, scope);
         const lines = [isStacked && reign, value ?? votes].filter(Boolean);
@@ -116,7 +116,7 @@ export function Stage({
           isStacked ? role : (titles[node] ?? ""),
           width,
         );
-        // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
+        // Shrink a long value at the side of the ring, so that it clears the neighbouring node.
         const maxWidth =
           Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE_LABEL_WIDTH : width;
         const size = Math.min(1.5, maxWidth / ((value?.length ?? 1) * CHARACTER_WIDTH));
@@ -200,7 +200,10 @@ export function Stage({
   );
 }
 
-/** A value in which a node differs from the other run, such as `voted_for 1`; null if its label shows all of them. */
+/**
+ * Labels a value that differs from the other run, such as `voted_for 1`. Returns null if only the
+ * state differs, since the node's label already shows that.
+ */
 function differingValueLabel(
   values: ComparedSide["values"],
   node: number,
@@ -214,10 +217,10 @@ function differingValueLabel(
 
 /** A generous estimate of a character's width, in pixels. */
 const CHARACTER_WIDTH = 6.5;
-/** The width that is free above a node at the side of the ring. */
+/** The free width above a node at the side of the ring. */
 const SIDE_LABEL_WIDTH = 130;
 
-/** Clamps the centre `x` of a text so that the text stays inside the picture. */
+/** Clamps a label's centre `x`, so that the label stays inside the picture. */
 function clampTextCentre(x: number, text: string, width: number, scale = 1): number {
   const half = (text.length * CHARACTER_WIDTH * scale) / 2;
   return Math.max(half, Math.min(x, width - half));
@@ -238,7 +241,10 @@ function asButton(name: string, onPress: () => void) {
   };
 }
 
-/** A line between every two nodes. Each half shows whether its node receives messages, because a link may be cut in one direction only. */
+/**
+ * Draws a link between every pair of nodes. Each half shows whether the node at that end receives
+ * messages, because a link can be cut in just one direction.
+ */
 function Links(props: {
   stage: StageLayout;
   cut: ReadonlySet<string>;
@@ -291,7 +297,10 @@ type MessageArrowProps = Record<"from" | "to", Point> &
   Record<"duration" | "radius", number> &
   Record<"isLost" | "isShared", boolean>;
 
-/** An arrow to the receiver of a message, or to where it is lost. A dot moves along it, unless motion is reduced. */
+/**
+ * An arrow to the receiver of a message, or to where it is lost. A dot moves along it, unless
+ * motion is reduced.
+ */
 function MessageArrow({ from, to, isLost, isShared, duration, radius }: MessageArrowProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -330,10 +339,13 @@ function MessageArrow({ from, to, isLost, isShared, duration, radius }: MessageA
 type StageLayout = ReturnType<typeof layOutNodes>;
 
 const WIDTH = 360;
-/** The largest clusters that have space for links and states, for terms, and for large circles. */
+/** The largest clusters that leave room for links and states, for terms, and for big circles. */
 const [MAX_NODES_WITH_LINKS, MAX_NODES_WITH_TERMS, MAX_LARGE_NODES] = [9, 7, 5];
 
-/** Places the nodes in a ring, the first one at the top. The ring fills the height, even if there are only three. */
+/**
+ * Places the nodes in a ring, the first one at the top. The ring fills the height, even if there
+ * are only three.
+ */
 export function layOutNodes(nodes: number) {
   const isFew = nodes <= MAX_NODES_WITH_LINKS;
   const radius =

@@ -16,7 +16,7 @@ import { Player } from "./explore_player.tsx";
 interface StoryProps extends RunProps, CutProps {
   /** The index of the selected event within its step. */
   place: number;
-  /** In a narrow window: the slider that selects the step. */
+  /** The step slider, which goes inside this panel in a narrow window. */
   slider: ComponentChildren;
 }
 
@@ -39,7 +39,7 @@ export function StoryView(props: StoryProps) {
   const go = (direction: 1 | -1) => {
     const next = adjacentEventIndex(events, tick, at, direction);
     if (next !== null) goTo(next);
-    // A long run is loaded in parts. Going to a step outside the loaded part loads the next one.
+    // A long run is loaded in chunks. Moving past the current chunk loads the adjacent one.
     else if (direction === 1) run.goTo(Math.min(story?.until ?? tick, timeline.steps - 1));
     else if (story !== null) run.goTo(story.from - 1);
   };
@@ -106,7 +106,7 @@ export function StoryView(props: StoryProps) {
   );
 }
 
-/** The events around the selected step; null until the engine has answered. */
+/** Loads the events around the selected step. `story` is null until they arrive. */
 function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   const [from, setFrom] = useState(0);
   const { result, error, isFresh } = useDebouncedJob("story", { subject, from });

@@ -17,7 +17,10 @@ const AXIS_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500] as const;
 const MIN_MARK_GAP = 10;
 const AXIS_LABEL_WIDTH = 64;
 
-/** The whole run, with a lane for each node. Colours show the node's state in each step. A click selects a step. */
+/**
+ * The whole run, with a lane for each node. Colours show the node's state in each step. A click
+ * selects a step.
+ */
 export function Overview({
   timeline,
   lab,
@@ -25,7 +28,6 @@ export function Overview({
   goTo,
   planned,
 }: RunProps & {
-  /** The cuts of the scenario. */
   planned: readonly PlannedCut[];
 }) {
   const ref = useRef<HTMLDivElement>(null);
@@ -72,7 +74,6 @@ type Run = Pick<RunProps, "timeline" | "lab">;
 
 /** Maps steps to x coordinates. */
 interface Scale {
-  /** The width of a lane. */
   readonly plot: number;
   x(step: number): number;
 }
@@ -82,7 +83,7 @@ function horizontalExtent({ from, until }: StepSpan, x: Scale["x"], min: number)
   return { x: x(from), width: Math.max(min, x(until) - x(from)) };
 }
 
-/** Frames the steps in which a node is cut off, even if it loses no message. */
+/** Outlines the steps during which a node is cut off, even if it loses no messages. */
 function CutOnLanes({ cut, x }: Pick<Scale, "x"> & { cut: PlannedCut }) {
   // If only the link to one other node is cut, a line below the lane is enough.
   const isLink = cut.links.length <= 2 && cut.unplugged.length === 0;
@@ -105,7 +106,7 @@ function Axis({ steps, plot, height, x }: Scale & { steps: number; height: numbe
   while ((AXIS_STEPS.at(-1) as number) * scale < min) scale *= 1000;
   const stride = (AXIS_STEPS.find((multiple) => multiple * scale >= min) ?? 1) * scale;
   const numbers = Array.from({ length: Math.ceil(steps / stride) }, (_, i) => i * stride)
-    // A number needs room on both sides.
+    // Drop a label that would overflow the right edge.
     .filter((step) => x(step) + String(step).length * 4 <= x(steps) + RIGHT_MARGIN);
   return (
     <g class="axis">
@@ -164,7 +165,6 @@ function proposalsIn({ proposals }: Timeline, { scope }: Pick<LabSummary, "scope
   return scope.message_types.length === 0 ? [] : proposals;
 }
 
-/** Explains the colours and marks. */
 function Legend({ lab: { scope }, timeline, hasCuts }: Run & { hasCuts: boolean }) {
   const states = scope.columns.find(({ name }) => name === scope.state)?.values ?? [];
   const blocks = states.map((state) => [`state${colourOfState(scope, state)}`, state]);

@@ -8,7 +8,10 @@ interface AsyncResult<T> {
   readonly error: string | null;
 }
 
-/** Calls `find` once a new `key` has been stable for `delay` milliseconds, unless it is null. Keeps the previous result meanwhile. */
+/**
+ * Calls `find` once a non-null `key` has been unchanged for `delay` milliseconds. Returns the
+ * previous result until then.
+ */
 export function useAsyncResult<T>(
   key: string | null,
   find: () => Promise<T>,

@@ -14,10 +14,10 @@ export function CopyLine(line: { text: string; label: string; isPrimary?: boolea
 /** How long the button says "copied", in milliseconds. */
 const FEEDBACK_MS = 2000;
 
-/** Counts clicks on all buttons, so that a text that is ready late never replaces a newer copy. */
+/** Counts clicks on all copy buttons, so that a slow copy never overwrites a newer one. */
 let clicks = 0;
 
-/** `text` can be a function, for text that may change until the click, or isn't ready. */
+/** Copies `text`. Pass a function to compute the text when the button is clicked. */
 export function CopyButton({
   text,
   label = "",
@@ -54,7 +54,7 @@ export function CopyButton({
   );
 }
 
-/** Whether no other computer can open this page's address. */
+/** Whether this page has a loopback URL, which other computers can't open. */
 export const IS_LOCAL = /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
 /** Copies the link to the current view. Shows a hint if other computers can't open it. */
@@ -80,7 +80,7 @@ export function saveFile(name: string, content: Uint8Array | string): void {
   URL.revokeObjectURL(url);
 }
 
-/** Saves bytes or text as a file. If `content` is a function, the button says that it is waiting for the result. */
+/** Saves `content` as a file. If it is a function, the button is disabled until it resolves. */
 export function DownloadButton({
   name,
   content,

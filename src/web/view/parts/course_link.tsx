@@ -1,9 +1,11 @@
 import { type ComponentChildren, toChildArray } from "preact";
 
-/** The course that the labs come from. */
 const COURSE_URL = "https://distributed-systems-engineer.pages.dev/";
 
-/** Links each "the course" in a text. It opens a new tab, because leaving this page would lose the dropped dump. */
+/**
+ * Turns each "the course" into a link. The link opens a new tab, because leaving this page would
+ * lose the dropped dump.
+ */
 export function withCourseLink(children: ComponentChildren): ComponentChildren {
   const renderPart = (part: string, i: number) =>
     i % 2 === 0 ? (

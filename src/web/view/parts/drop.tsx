@@ -4,14 +4,14 @@ import type { InputText } from "../../../base/text/input_text.ts";
 import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
 import type { RunLogFile } from "../../engine/protocol.ts";
 
-/** The content of a dropped or chosen file: a dump, digests, an event log or a hash. `error` says why it can't be used. */
+/** A submitted file: a dump, digests, an event log or a hash, or else why it was rejected. */
 export type FileContent =
   | { readonly name: string; readonly dump: Uint8Array }
   | RunLogFile
   | { readonly hash: string }
   | { readonly error: string };
 
-/** The name under which dumps.sh saves a run's events. */
+/** Matches the event logs that dumps.sh saves. */
 export const EVENTS_FILE = /\.events$/;
 
 /** Recognises digests or an event log by the first line; null for any other file. */
@@ -29,7 +29,7 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
       error: `${file.name} is too large: ${file.size} bytes, and the limit is ${LIMITS.body_bytes}.`,
     };
   }
-  // Loaded on demand, because the first screen doesn't need them.
+  // Load these on demand, because the home page doesn't need them.
   const [{ InputText }, { hashInFile }] = await Promise.all([
     import("../../../base/text/input_text.ts"),
     import("../../../base/text/sent_instead.ts"),
@@ -49,8 +49,8 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
 }
 
 /**
- * Accepts files dropped anywhere on the page, and returns whether files are being dragged over it. `onFiles` is null if another
- * part of the page accepts them.
+ * Accepts files dropped anywhere on the page, and returns whether files are being dragged over it.
+ * Pass null if another component handles drops.
  */
 export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boolean {
   const [isOver, setOver] = useState(false);
@@ -89,15 +89,15 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
 /** The paths of files from dropped folders, such as `rust/case1.bin`. */
 const paths = new WeakMap<File, string>();
 
-/** A file's relative path if it came from a folder, else its name. */
+/** Returns a file's relative path if it came from a folder, otherwise its name. */
 export function droppedFilePath(file: File): string {
   return paths.get(file) ?? (file.webkitRelativePath || file.name);
 }
 
-/** The dropped files, with those in dropped folders. */
+/** Lists the dropped files, including those inside dropped folders. */
 async function filesIn(data: DataTransfer | null): Promise<File[]> {
   const droppedFiles = [...(data?.files ?? [])];
-  // Must be read before the event is over.
+  // Get the entries before any await: the browser empties `data` when the drop event ends.
   const entries = [...(data?.items ?? [])].map((item) => item.webkitGetAsEntry());
   if (!entries.some((entry) => entry?.isDirectory)) return droppedFiles;
   return (await Promise.all(entries.filter((entry) => entry !== null).map(filesOf))).flat();
@@ -112,7 +112,7 @@ async function filesOf(entry: FileSystemEntry): Promise<File[]> {
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const files: File[] = [];
   for (;;) {
-    // Returns a part of the folder each time, and nothing at its end.
+    // readEntries returns one batch per call, then an empty batch at the end.
     const some = await new Promise<FileSystemEntry[]>((...done) => reader.readEntries(...done));
     if (some.length === 0) return files;
     files.push(...(await Promise.all(some.map(filesOf))).flat());
@@ -151,7 +151,7 @@ export function FilesButton({
         multiple={!isSingle}
         onChange={({ currentTarget }) => {
           const files = [...(currentTarget.files ?? [])];
-          // Lets the user choose the same file again after a new run of the program.
+          // Reset the input, so that choosing the same file again fires another change event.
           currentTarget.value = "";
           if (files.length > 0) onFiles(files);
         }}

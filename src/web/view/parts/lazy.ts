@@ -1,7 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { reloadOnce } from "../../engine/reload_after_deploy.ts";
 
-/** Loads a module when it is first needed; null until it has loaded. `load` must always be the same function. */
+/**
+ * Loads a module when it is first needed, and returns null until it has loaded. `load` must not
+ * change between renders.
+ */
 export function useLazyModule<T>(
   isNeeded: boolean,
   load: () => Promise<T>,

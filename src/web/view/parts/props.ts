@@ -3,29 +3,27 @@ import type { PageState, Subject } from "../../../report/page_url.ts";
 import type { LabName, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";
 
-/** The props of every view. */
 export interface ViewProps {
   readonly labs: readonly LabName[];
   readonly served: readonly ServedPreview[];
-  /** The lab of the subject. */
   readonly lab: LabSummary;
   readonly state: PageState;
   readonly subject: Subject;
   readonly change: ChangeState;
 }
 
-/** Updates the state in the URL. `push` adds an entry to the browser's history. */
+/** Updates the state in the URL. `push` adds a browser history entry. */
 export type ChangeState = (changes: Partial<PageState>, how?: "push" | "replace") => void;
 
 /** A dump that was dropped, chosen or linked to. */
 export interface DumpFile {
   readonly name: string;
   readonly dump: Uint8Array;
-  /** Null until it has been hashed. */
+  /** Null until the dump has been hashed. */
   readonly sha256: string | null;
 }
 
-/** The props of every part of Explore: a run with at least one step, and the selected step. */
+/** Props for the Explore panels: a run with at least one step, and the selected step. */
 export interface RunProps {
   readonly lab: LabSummary;
   readonly subject: Subject;

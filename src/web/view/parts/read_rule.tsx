@@ -5,7 +5,7 @@ import type { FindingDocument } from "../../../report/schema.ts";
 import type { ShownRule } from "../../model/shown_rule.ts";
 import { RuleText } from "./rule_text.tsx";
 
-/** Quotes the rule of the specification that a cause breaks. The rules are loaded when the user opens it. */
+/** Quotes the specification rule that a cause violates. The rules load when it is expanded. */
 export function ReadRule({
   lab,
   finding,
@@ -52,7 +52,7 @@ export function RuleQuote({ rule: { id, section, lead, paragraphs } }: { rule: S
   );
 }
 
-/** Null if the cause has no rule, or if the rules can't be loaded. */
+/** Loads the rule that a cause violates. Returns null if it has none, or if loading fails. */
 export async function ruleOfCause(lab: string, cause: QuotableCause): Promise<ShownRule | null> {
   const rules = await import("../../model/shown_rule.ts").catch(() => null);
   return rules?.shownRuleOfCause(lab, cause) ?? null;

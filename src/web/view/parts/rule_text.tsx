@@ -19,7 +19,10 @@ export function RuleText({ children: text }: { children: string }) {
   return <>{text.split("`").map(renderPart)}</>;
 }
 
-/** A link to a section such as `raft.md, "on_tick"`. It opens a new tab, because leaving this page would lose the dropped dump. */
+/**
+ * Links to a specification section, such as `raft.md, "on_tick"`. The link opens a new tab, because
+ * leaving this page would lose the dropped dump.
+ */
 export function SectionLink({ section }: { section: string }) {
   const rule = ruleOfSection(section);
   if (rule === null) return <span>{section}</span>;

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 
-/** A part with its own scrollbar. It can take the focus, because the keyboard couldn't scroll it otherwise. */
+/** A scrollable region. It is focusable so that keyboard users can scroll it. */
 export function Scroll({
   label,
   kind = "scroll",

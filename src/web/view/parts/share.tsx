@@ -8,7 +8,7 @@ import type { Report } from "../../../report/schema.ts";
 import { Rows } from "../verify/report.tsx";
 import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
 
-/** A link holds the whole state, so any Assay instance can show it. */
+/** A link contains the whole state, so any Assay web UI can open it. */
 const LOCAL_LINK_NOTE =
   " and points to your local oracle. Others can paste it into their own Assay web UI.";
 
@@ -23,11 +23,11 @@ export function Share({
 }: {
   /** Null while the link is being built, or if the result is too large for a link. */
   link: string | null;
-  /** What the link holds, such as "your dump". If there is no link, a sentence that says why. */
+  /** What the link contains, such as "your dump". If there is no link, a sentence saying why. */
   holds: string;
-  /** The file name of the report, without its extension. */
+  /** The report's file name, without an extension. */
   name: string;
-  /** Writes the report as HTML; null if there is none to save. */
+  /** Renders the report as HTML; null if there is no report to save. */
   report: (() => Promise<string>) | null;
   /** The report as the command line prints it. */
   text(): Promise<string>;
@@ -55,12 +55,12 @@ export function Share({
   );
 }
 
-/** The report with its link, for people who don't have this page open. A link that only this computer can open is left out. */
+/** Adds the link to a report. Omits a local link, which other people couldn't open. */
 export function withLink(report: Report, link: string | null): Report {
   return { ...report, reproduce: { ...report.reproduce, page: IS_LOCAL ? null : link } };
 }
 
-/** Rarely needed details of a result: facts, files and commands. Collapsed, below everything else. */
+/** A collapsed section with a result's rarely needed facts, files and commands. */
 export function ResultDetails({
   report,
   facts = [],
@@ -70,13 +70,13 @@ export function ResultDetails({
   children,
 }: {
   report: Report;
-  /** Labels and texts. Empty texts are left out. */
+  /** Labelled rows. Rows with empty text are omitted. */
   facts?: readonly (readonly [label: string, text: string])[];
   /** Shown before the facts. */
   notes?: ComponentChildren;
-  /** The report after the search for causes. */
+  /** Resolves to the report once the search for causes has finished. */
   complete(): Promise<Report>;
-  /** The beginning of the report's file name. */
+  /** The prefix of the report's file name. */
   name: string;
   /** More buttons. */
   children?: ComponentChildren;

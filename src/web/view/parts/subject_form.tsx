@@ -6,7 +6,7 @@ import { scenarioNamed } from "../../model/named_scenario.ts";
 
 const BY_PARAMETERS = "";
 
-/** Chooses a lab and one of its scenarios, or any run by its parameters. */
+/** A form for choosing a lab, and either a scenario or a run's parameters. */
 export function SubjectForm({
   labs,
   lab,
@@ -22,7 +22,6 @@ export function SubjectForm({
   children,
 }: {
   labs: readonly LabName[];
-  /** The lab of the subject. */
   lab: LabSummary;
   subject: Subject;
   error: JobError | null;
@@ -30,23 +29,23 @@ export function SubjectForm({
   hasAfter?: boolean;
   /** Whether to show the command of a listed scenario. */
   hasCommand?: boolean;
-  /** Placeholders by parameter. They replace the example or default value. */
+  /** Placeholders by parameter name, shown instead of the example or default value. */
   hints?: Readonly<Record<string, string>>;
-  /** Whether the fields of the parameters are hidden, unless one is invalid. */
+  /** Hides the parameter fields, unless there is an error. */
   isFolded?: boolean;
-  /** Whether a button must be pressed to see more than `children`, unless a field is invalid. */
+  /** Hides the fields behind a button, unless there is an error. `children` stay visible. */
   isBehindButton?: boolean;
-  /** Called for the button "Check"; null if each change applies at once. */
+  /** Handles the "Check" button. If null, there is no button and changes apply immediately. */
   onCheck?: (() => void) | null;
   onChange(subject: Subject): void;
   /** Shown before the fields. */
   children?: ComponentChildren;
 }) {
   const form = useRef<HTMLFormElement>(null);
-  // After "Check", the first invalid field gets the focus.
+  // After "Check", focus the first invalid field.
   useLayoutEffect(() => {
     const { activeElement, body } = document;
-    // The button moves when the fields appear, and loses the focus.
+    // The button loses focus when the fields appear, so focus on the body also counts.
     const isHere = activeElement === body || form.current?.contains(activeElement);
     if (onCheck === null || !isHere) return;
     form.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
@@ -169,7 +168,7 @@ function detailOf(error: JobError | null, name: string): string | null {
 
 function hintOf({ required, example, values, default: other }: ParameterSummary): string {
   if (required) return `e.g. ${example}`;
-  // A dropdown lists its values.
+  // A dropdown already lists its values, so it needs no example.
   return values ? String(other) : `${other}; e.g. ${example}`;
 }
 
@@ -188,7 +187,7 @@ function Field({
   hint: string;
   value: string;
   error: string | null;
-  /** Whether `onChange` is called for each letter, not only for the finished text. */
+  /** Whether to call `onChange` on every keystroke, not just when editing ends. */
   isLive: boolean;
   onChange(text: string): void;
 }) {

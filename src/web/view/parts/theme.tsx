@@ -6,7 +6,7 @@ type Theme = (typeof THEMES)[number];
 
 const KEY = "assay-theme";
 
-/** The theme that the user chose before; `auto` if there is none, or if the browser blocks storage. */
+/** Reads the saved theme. Returns `auto` if there is none, or if the browser blocks storage. */
 function storedTheme(): Theme {
   try {
     const stored = localStorage.getItem(KEY);
@@ -26,7 +26,7 @@ export function ThemeButton() {
     try {
       localStorage.setItem(KEY, next);
     } catch {
-      // Without storage, the choice only holds for this visit.
+      // Without storage, the choice lasts only for this visit.
     }
   };
   return (

@@ -1,13 +1,13 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { Tab } from "../../../report/page_url.ts";
 
-/** Whether the user hasn't put the focus anywhere, so that a part of the view may take it. */
+/** Whether focus is still on the body, main area or heading, so a component may take it. */
 export function isFocusFree(): boolean {
   const { activeElement, body } = document;
   return activeElement === body || activeElement?.matches("#content, #content h1") === true;
 }
 
-/** Moves the focus to the heading of a view when it opens. Waits for the heading if the view still has to be loaded. */
+/** Focuses a view's heading when the tab changes, waiting for the view to load if necessary. */
 export function useFocusOnView(tab: Tab): void {
   const shown = useRef(tab);
   useEffect(() => {
@@ -17,7 +17,7 @@ export function useFocusOnView(tab: Tab): void {
     const focus = (): boolean => {
       const heading = main.querySelector("h1");
       if (heading === null) return false;
-      // The view may already have put the focus in a better place.
+      // Don't steal focus if the view has already focused one of its controls.
       if (isFocusFree() || !main.contains(document.activeElement)) {
         heading.tabIndex = -1;
         heading.focus({ preventScroll: true });

@@ -1,12 +1,13 @@
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
-/** How many rows are drawn above and below the view, so that a quick scroll shows no gaps. */
+/** Extra rows drawn above and below the viewport, so that fast scrolling shows no gaps. */
 const OVERSCAN_ROWS = 8;
 
 /**
- * The visible part of a scroll container, in pixels at the default font size; all 0 until it has been drawn. If the user doubles
- * the font size, `width` and `height` are halved, because half as much text fits.
+ * The visible part of a scroll container, in pixels at the default font size; all 0 until it has
+ * been drawn. If the user doubles the font size, `width` and `height` are halved, because half as
+ * much text fits.
  */
 export interface Viewport {
   readonly top: number;
@@ -16,12 +17,12 @@ export interface Viewport {
   readonly scale: number;
 }
 
-/** The browser's font size relative to the default of 16 pixels. */
+/** Returns the browser's font size relative to the default of 16 pixels. */
 function scaleOfText(): number {
   return Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
 }
 
-/** A CSS length that grows with the text. `pixels` is its size at the default font size. */
+/** Converts pixels at the default font size to rem, so that the length scales with the text. */
 export function toRem(pixels: number): string {
   return `${pixels / 16}rem`;
 }
@@ -52,7 +53,7 @@ export function useViewport(ref: RefObject<HTMLElement | null>): Viewport {
   return view;
 }
 
-/** The numbers of the rows to draw: those in view and a few around them. */
+/** Returns the indexes of the rows to draw: the visible ones, plus the overscan. */
 export function rowsInView({ top, height }: Viewport, rowHeight: number, count: number): number[] {
   const first = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS);
   const last = Math.min(count, Math.ceil((top + height) / rowHeight) + OVERSCAN_ROWS);
@@ -60,8 +61,9 @@ export function rowsInView({ top, height }: Viewport, rowHeight: number, count: 
 }
 
 /**
- * Spreads new rows (or blocks of rows) over several frames, so that a quick scroll stays smooth. Returns the wanted rows that are
- * already drawn, and up to `max` new ones, the nearest to the middle first. If `key` changes, returns all at once.
+ * Spreads new rows (or blocks of rows) over several frames, so that fast scrolling stays smooth.
+ * Returns the `wanted` rows that are already drawn, plus up to `max` new ones, nearest to the
+ * middle first. If `key` changes, returns all of `wanted`.
  */
 export function useIncrementalRows(wanted: readonly number[], max: number, key: unknown): number[] {
   const before = useRef<{ key: unknown; shown: ReadonlySet<number> }>({ key, shown: new Set() });
@@ -77,7 +79,7 @@ export function useIncrementalRows(wanted: readonly number[], max: number, key: 
   before.current = { key, shown: new Set(shown) };
   useLayoutEffect(() => {
     if (later.size === 0) return;
-    // A callback that is requested during a scroll event still runs in the same frame, so this requests a second one.
+    // Wait for a second frame: a callback requested during a scroll event runs in the same one.
     let frame = requestAnimationFrame(() => {
       frame = requestAnimationFrame(() => drawAgain({}));
     });
@@ -86,7 +88,7 @@ export function useIncrementalRows(wanted: readonly number[], max: number, key: 
   return shown;
 }
 
-/** When `row` changes, scrolls it to a third of the way down the container, unless it is already in view. */
+/** When `row` changes and is out of view, scrolls it to a third of the way down the container. */
 export function useRowInView(
   ref: RefObject<HTMLElement | null>,
   row: number | null,
@@ -101,7 +103,7 @@ export function useRowInView(
     const scale = scaleOfText();
     const [top, bottom] = [row * rowHeight * scale, (row + 1) * rowHeight * scale];
     const { scrollTop, clientHeight } = element;
-    // The window may end above the last rows.
+    // The container may extend below the window, so count only its visible height.
     const inWindow = innerHeight - element.getBoundingClientRect().top;
     const isPartlySeen = inWindow > (head + 3 * rowHeight) * scale;
     const height = Math.min(clientHeight, isPartlySeen ? inWindow : clientHeight) - head * scale;

@@ -18,7 +18,7 @@ import type { ViewProps } from "../parts/props.ts";
 import { LabSelect } from "../parts/subject_form.tsx";
 import { KnownBugs, linkTo } from "./suites_bugs.tsx";
 
-/** Suites with more scenarios begin folded. */
+/** Suites with more scenarios than this start collapsed. */
 const MAX_OPEN = 12;
 
 /** The lab's suites: their scenarios, and the known bugs that each scenario catches. */

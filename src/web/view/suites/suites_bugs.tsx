@@ -6,12 +6,15 @@ import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 
-/** The address of a scenario on another tab, with the run of a bug if one is given. */
+/** Builds a link to a scenario on another tab, optionally with a bug injected. */
 export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | null = null): string {
   return fragmentOf({ ...EMPTY_STATE, tab, bug, subject: { ...defaultSubject(lab), scenario } });
 }
 
-/** Lists the known bugs with the scenarios that catch them. Each scenario links to the run with the bug, beside the correct run. */
+/**
+ * Lists the known bugs with the scenarios that catch them. Each scenario links to the run with the
+ * bug, beside the correct run.
+ */
 export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: SuiteSummary }) {
   const { protocol, format, unseen, differences } = bugGroups(bugs);
   const groups = [

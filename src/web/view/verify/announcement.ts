@@ -9,7 +9,7 @@ import type { SubmissionCheck } from "./submission_check.ts";
 const labelOf = (verdict: string): string => `${capitalise(verdict).replaceAll("-", " ")}.`;
 export const NO_ANNOUNCEMENT = { verdict: null, cause: null };
 
-/** The result for screen readers. The cause follows when the search for it is over. */
+/** Builds the screen reader announcement. The cause is added once the search has finished. */
 export function announcementOf(
   { verified, isDiagnosing }: SubmissionCheck["ofDump"],
   { reported, isDiagnosing: isSearching }: SubmissionCheck["ofLog"],

@@ -6,7 +6,7 @@ import { useLazyModule } from "../parts/lazy.ts";
 
 const loadReplay = () => import("./replay.tsx");
 
-/** Simulates a cause, and shows its run beside the correct run. Shows nothing if they are the same. */
+/** Simulates a cause, and shows that run beside the correct run, unless they are identical. */
 export function CauseReplay({ lab, input }: { lab: LabSummary; input: JobInput<"departure"> }) {
   const [loadError, setLoadError] = useState<string | null>(null);
   const { result, error } = useDebouncedJob("departure", input);

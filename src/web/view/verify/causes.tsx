@@ -10,7 +10,7 @@ import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 
-/** Why a submission is wrong: the likeliest cause, and collapsed lists of the others. */
+/** Shows the likeliest cause of a mismatch, and collapsed lists of other causes. */
 export function Causes({
   answer: { causes, doubtful = [], isAmbiguous, searchTarget, untried, mayFollowCourse },
   lab,
@@ -57,7 +57,7 @@ export function Causes({
   );
 }
 
-/** One cause with all its details. `lab` is null for files that belong to no lab. */
+/** Shows one cause in detail. `lab` is null for files that belong to no lab. */
 export function CauseCard({
   cause,
   lab,
@@ -120,10 +120,9 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
   );
 }
 
-/** How many mutations of the simulation a cause lists. */
 const MAX_MUTATIONS = 5;
 
-/** Lists each finding's first mutation before the rest, because the mutations of one finding are much alike. */
+/** Lists each finding's first mutation before the rest, since a finding's mutations are similar. */
 function describeMutations({ findings, explanation }: Cause): string[] {
   return findings
     .flatMap(({ changes }) => [...changes.entries()])

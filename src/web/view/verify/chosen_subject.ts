@@ -9,7 +9,10 @@ import {
 } from "../../../report/page_url.ts";
 import type { ChangeState } from "../parts/props.ts";
 
-/** Remembers the subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
+/**
+ * Remembers the subject that the user or a link chose. New dumps are checked against that subject,
+ * unless they are from another lab.
+ */
 export function useChosenSubject(
   state: PageState,
   served: readonly ServedPreview[],
@@ -20,13 +23,13 @@ export function useChosenSubject(
   const remember = useCallback((next: Subject | null) => {
     chosen.current = next;
   }, []);
-  // A served lab has no default scenario, so one has to be recognised.
+  // A custom lab has no default scenario, so choosing only the lab still needs recognition.
   const isWholeLab = served.some(({ id }) => isSameRun(subject, defaultSubject(id)));
   return {
-    /** The subject of the URL if it was chosen; else null. */
+    /** The URL's subject if the user or a link chose it, otherwise null. */
     subject: isSameRun(subject, chosen.current) && !isWholeLab ? subject : null,
     remember,
-    /** Takes the subject of a link as chosen, unless it is a guess, or Assay has proposed it. */
+    /** Remembers a followed link's subject, unless Assay guessed or proposed that subject. */
     follow(next: PageState, isProposed: boolean): void {
       // Links between tabs omit `guess`. Restore it, because the scenario is still unconfirmed.
       const guess =

@@ -6,7 +6,10 @@ import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { labOfCommand, NO_FLAGS, parseRunCommand } from "../../model/run_command.ts";
 
-/** Parses a command into the run that it names; `subject` is null on any error. `lab` is the default lab. */
+/**
+ * Parses a command into a subject, which is null on any error. Uses `lab` unless the command runs
+ * another lab's program.
+ */
 export async function readCommand(
   text: string,
   labs: readonly LabPreview[],
@@ -21,7 +24,7 @@ export async function readCommand(
   return { subject: { lab: commandLab.id, scenario, parameters, after }, errors };
 }
 
-/** A field for pasting the command of a run. Nothing is checked while the command has an error. */
+/** A field for pasting a run's command. Nothing is checked while the command is invalid. */
 export function CommandField({
   labs,
   lab,
@@ -31,7 +34,7 @@ export function CommandField({
 }: {
   labs: readonly LabPreview[];
   lab: LabSummary;
-  /** The id of the question that the field answers; null if there is none. */
+  /** The element id of the question that this field answers, if any. */
   question: string | null;
   onSubject(subject: Subject): void;
   /** Called after each edit, with whether the command has an error. */

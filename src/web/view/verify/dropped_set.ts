@@ -9,18 +9,18 @@ import { droppedFilePath, EVENTS_FILE, readSubmittedFile } from "../parts/drop.t
 export interface DumpInSet extends SetDump {
   readonly lab: string;
   readonly dump: Uint8Array;
-  /** The event log of the same run; null if none came with the dump, or if the run is a guess. */
+  /** The same run's event log; null if none was submitted, or if the scenario is a guess. */
   readonly events: File | null;
-  /** Whether the event log is wrong or unreadable. Event logs are only checked if all dumps are correct. */
+  /** Whether the event log is wrong or unreadable. Checked only if all the dumps are correct. */
   readonly hasWrongEvents?: boolean;
 }
 
-/** No lab has more scenarios. */
+/** No built-in lab lists more scenarios than this. */
 const MAX_DUMPS = 100;
 
 /**
- * Finds a set of dumps among the files, and names the files left out. Files are only left out if at least three others have names
- * from dumps.sh, because fewer may be meant for Compare.
+ * Finds a set of dumps among the files, and lists the files that it skipped. Skips files only if at
+ * least three others are named as in dumps.sh, because fewer may be meant for Compare.
  */
 export async function findDumpSet(
   all: readonly File[],
@@ -39,7 +39,10 @@ export async function findDumpSet(
   return { set: isMajority ? await readDumpSet(named, labs, served) : [], others };
 }
 
-/** Reads the files as dumps of several scenarios of one lab, sorted by name. Empty if they are anything else. */
+/**
+ * Reads the files as dumps of different scenarios in one lab, sorted by name. Returns [] if they
+ * aren't such a set.
+ */
 async function readDumpSet(
   all: readonly File[],
   labs: readonly LabPreview[],
@@ -75,7 +78,7 @@ async function readDumpSet(
     return setDump ? { ...setDump, lab, dump: bytes, events: setDump.isSure ? events : null } : [];
   });
   if (!set.filter(hasRun).every(({ isCorrect }) => isCorrect)) return set;
-  // A run can go wrong and recover, which only its events show.
+  // Check the event logs too: a run can go wrong and then recover, leaving a correct dump.
   const checked: DumpInSet[] = [];
   for (const setDump of set) {
     checked.push({
@@ -92,7 +95,10 @@ async function areEventsCorrect({ lab, scenario, events }: DumpInSet): Promise<b
   return runJob("are_events_right", { subject: { ...defaultSubject(lab), scenario }, runLog });
 }
 
-/** Finds a dump's event log. Checks the content, because a program without `--events` may have written its hash there. */
+/**
+ * Finds a dump's event log. Checks the file's content too, because a program that ignores
+ * `--events` may have written its hash there.
+ */
 async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> {
   const file = all.find(({ name }) => name === dump.name.replace(/(\.bin)?$/, ".events"));
   if (file === undefined) return null;
@@ -100,12 +106,12 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
   return "runLog" in (await readSubmittedFile(beginning)) ? file : null;
 }
 
-/** False if the program seems to have refused a flag of the dump's scenario. */
+/** False if the dump is empty because the program seems to have rejected a scenario's flag. */
 export function hasRun({ lacks = [] }: SetDump): boolean {
   return lacks.length === 0;
 }
 
-/** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
+/** Picks the dump to open first: the smallest wrong one, whose run is usually easiest to follow. */
 export function dumpToOpenFirst(all: readonly DumpInSet[]): DumpInSet | undefined {
   const set = all.filter(hasRun);
   const wrong = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);

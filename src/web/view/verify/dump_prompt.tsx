@@ -5,7 +5,7 @@ import { SubjectForm } from "../parts/subject_form.tsx";
 import { HashOfRun } from "./expected_hash.tsx";
 import { Example, FileDropPanel } from "./welcome.tsx";
 
-/** Asks for a dump, below the form that chooses a run and shows its hash. */
+/** Shows a form for choosing a run, the run's expected hash, and a drop zone for its dump. */
 export function DumpPrompt({
   labs,
   lab,

@@ -3,7 +3,7 @@ import { type EngineError, runJob } from "../../engine/client.ts";
 import type { ChangeState } from "../parts/props.ts";
 import type { SubmissionState } from "./submission.ts";
 
-/** Checks an example: the dump of a program with a known bug. */
+/** Returns a function that submits an example dump, written by a program with a known bug. */
 export function useExample(
   { submitDump }: Pick<SubmissionState, "submitDump">,
   onError: (detail: string) => void,
@@ -16,7 +16,7 @@ export function useExample(
   };
 }
 
-/** Opens the example with two files. */
+/** Opens the two-file example in Compare. */
 export async function compareExample(change: ChangeState): Promise<void> {
   const [{ setFilesToCompare }, { exampleFiles }] = await Promise.all([
     import("../compare/linked_files.ts"),

@@ -11,16 +11,16 @@ import { withCourseLink } from "../parts/course_link.tsx";
 import { FlagsField } from "./flags_field.tsx";
 import type { RenderCurl } from "./welcome.tsx";
 
-/** Half-typed flags would start simulations, and show errors. */
+/** Waits for a pause in typing, because half-typed flags would start simulations or show errors. */
 const TYPING_PAUSE_MS = 250;
 
-/** The previous view cancels all jobs as it closes, which happens after this one's effects. */
+/** Delays the job until the previous view has closed, since closing cancels all pending jobs. */
 const AFTER_CLEANUP_MS = 1;
 
-/** Replaces the answer to an earlier question, whose hash must not be copied by mistake. */
+/** Shown in place of an outdated result, so that nobody copies the wrong hash. */
 const PENDING = { result: null, error: null };
 
-/** A field for flags, and their expected hash in `lab`. The name of another lab's program chooses that lab. */
+/** Shows the expected hash for typed flags. Typing another lab's program name selects that lab. */
 export function HashOfFlags({
   lab,
   labs,
@@ -39,7 +39,7 @@ export function HashOfFlags({
     if (named !== undefined) onLab(named.id);
   };
   const field = useRef<HTMLTextAreaElement>(null);
-  // Flags may be pasted before the scripts run.
+  // Pick up any flags that were pasted before the scripts loaded.
   useEffect(() => onText(field.current?.value ?? ""), []);
   const key = text === "" ? null : `${lab.id} ${text}`;
   const find = () => runJob("hash_of_flags", { lab: "total" in lab ? lab : lab.id, text });

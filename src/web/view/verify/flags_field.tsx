@@ -1,7 +1,7 @@
 import type { ComponentChildren, Ref } from "preact";
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 
-/** The first screen's field for flags, with the answer below it. It has no state, because the build writes it into the HTML. */
+/** The home page's flags field and its result. It is stateless, because the build prerenders it. */
 export function FlagsField({
   lab,
   field = null,

@@ -8,7 +8,10 @@ import { readSubmittedFile } from "../parts/drop.tsx";
 import type { ChangeState, DumpFile } from "../parts/props.ts";
 import { useLinkedFile } from "./linked_file.ts";
 
-/** Holds the file of the submission, and keeps it where a link finds it again: in the URL, or in the browser's storage. */
+/**
+ * Holds the submitted file, and saves it in the URL or browser storage so that links and reloads
+ * can restore it.
+ */
 export function useHeldFiles(
   state: PageState,
   change: ChangeState,
@@ -53,7 +56,7 @@ export function useHeldFiles(
   };
 }
 
-/** The dump to hold after the user has navigated to `next`. */
+/** Chooses which dump to keep after the user navigates to `next`. */
 function dumpAfterLink(before: DumpFile | null, next: PageState): DumpFile | null {
   if (next.dump === null) {
     // Keep the dump on other tabs, because the user may come back to Verify.
@@ -63,19 +66,19 @@ function dumpAfterLink(before: DumpFile | null, next: PageState): DumpFile | nul
   return before !== null && areEqual(before.dump, next.dump) ? before : linkedDump(next);
 }
 
-/** The file to pack into the URL: digests, an event log, or a dump that is too large to include uncompressed. */
+/** Returns the file to compress into the URL: digests, an event log, or a large dump. */
 function packedFile(held: DumpFile | null, runLog: RunLogFile | null): InputFile | null {
   if (runLog !== null) return { name: runLog.name, bytes: runLog.runLog };
   const isPacked = held !== null && dumpForLink(held.dump) === null;
   return isPacked ? { name: held.name, bytes: held.dump } : null;
 }
 
-/** The dump if it fits into the URL uncompressed, else null. */
+/** Returns the dump if it fits in the URL uncompressed, otherwise null. */
 export function dumpForLink(dump: Uint8Array): Uint8Array | null {
   return dump.length <= LIMITS.linked_dump_bytes ? dump : null;
 }
 
-/** The last dump, remembered for its name, because the URL only holds its bytes. */
+/** The last submitted dump, kept for its file name, which the URL doesn't store. */
 let lastDump: DumpFile | null = null;
 
 function linkedDump({ dump }: PageState): DumpFile | null {
@@ -85,8 +88,8 @@ function linkedDump({ dump }: PageState): DumpFile | null {
 }
 
 /**
- * Restores a dump from the browser's storage if the URL only has its hash. Returns false until the first lookup ends, so that the
- * bare hash isn't verified in the meantime.
+ * Restores a dump from the browser's storage if the URL only has its hash. Returns false until the
+ * first lookup ends, so that the bare hash isn't verified in the meantime.
  */
 function useStoredDump(
   { sha256, dump, files }: PageState,

@@ -4,8 +4,9 @@ import type { InputFile } from "../../engine/protocol.ts";
 import type { ChangeState } from "../parts/props.ts";
 
 /**
- * Packs digests, an event log or a large dump into the URL. If a link holds such a file, `isUnpacking` is true until `onFile` gets
- * it. `onFile` gets null if the file can't be read.
+ * Packs digests, an event log or a large dump into the URL. If the URL already contains a file,
+ * unpacks it and passes it to `onFile` (null if it is unreadable). `isUnpacking` is true until
+ * then.
  */
 export function useLinkedFile(
   { tab, files }: PageState,

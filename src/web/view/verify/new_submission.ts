@@ -11,7 +11,7 @@ import { dumpForLink } from "./held_files.ts";
 export interface NewSubmission {
   readonly held: DumpFile | null;
   readonly runLog: RunLogFile | null;
-  /** The changes to the URL. A subject of null has to be recognised. */
+  /** Changes to the URL state. A null subject means that Assay must recognise the run. */
   readonly address: Partial<PageState>;
 }
 
@@ -40,7 +40,7 @@ export function hashSubmission(text: string, subject: Subject | null): NewSubmis
   return { held: null, runLog: null, address: { subject, sha256 } };
 }
 
-/** The submission in a file. It is checked against the `chosen` subject, unless it is a dump of another lab. */
+/** Turns a file into a submission for the `chosen` subject, unless it is another lab's dump. */
 export function fileSubmission(
   content: FileContent,
   chosen: Subject | null,

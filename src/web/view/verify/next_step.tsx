@@ -6,7 +6,7 @@ import type { LabSummary } from "../../engine/protocol.ts";
 import { fileOfScenario, withPlaceholder } from "../../model/dump_script.ts";
 import { CopyLine } from "../parts/copy.tsx";
 
-/** The next step with its command. `children` follow it. */
+/** Shows the suggested next step and its command, followed by `children`. */
 export function NextStep({
   next,
   lab,
@@ -33,7 +33,10 @@ export function NextStep({
   );
 }
 
-/** Writes to a file of its own, so that pasting it with the placeholder doesn't empty the user's dump. */
+/**
+ * Builds the command that dumps a scenario. It writes to a new file, so that running it with the
+ * placeholder still in it doesn't truncate the user's dump.
+ */
 function scenarioCommand(lab: LabSummary, id: string | undefined): string | null {
   const scenario = lab.scenarios.find((candidate) => candidate.id === id);
   if (scenario === undefined) return null;

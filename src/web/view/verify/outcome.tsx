@@ -20,7 +20,7 @@ import { asksAboutGuess, type SubmissionCheck, withGuessedScenario } from "./sub
 
 type FormStatus = Pick<RunForm, "isAsking" | "isTyping" | "isChecking">;
 
-/** Everything below the line that names the run. It decides whether a verdict is shown, and which. */
+/** Shows the outcome of checking a submission: progress, a verdict, or findings without one. */
 export function OutcomeView({
   lab,
   subject,
@@ -43,7 +43,7 @@ export function OutcomeView({
   const { claim, guess, ofDump, ofLog } = check;
   const { verified, otherMatches, isDiagnosing, dumpSetNote } = ofDump;
   const { reported } = ofLog;
-  // While the scenario is a guess, show no verdict: the dump may be correct for other parameters.
+  // Show no verdict until the run is known: the dump may be correct for other parameters.
   const isShown = !form.isTyping && check.run === "known";
   const isReported = reported !== null && LogResult !== null;
   // Match by scenario where possible, because a dump restored from the browser's history is a copy.
@@ -158,7 +158,7 @@ function passesEveryScenario(set: readonly DumpInSet[], { scenarios }: LabSummar
   );
 }
 
-/** Quotes the first difference from a link that doesn't hold the dump. */
+/** Quotes the first difference from a link that doesn't contain the dump. */
 function LinkedVerdict({
   finding: { offset, field, expected, actual },
 }: {

@@ -3,18 +3,18 @@ import { missingParameter } from "../../../labs/parts/parameter_types.ts";
 import { defaultSubject, isSameRun, namesRun, type Subject } from "../../../report/page_url.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
 
-/** The parameters of a submission while the user types them. Nothing is checked until "Check" is pressed. */
+/** The parameters that the user is typing. Nothing is checked until they press "Check". */
 export interface ParameterForm {
-  /** The content of the form. */
+  /** The form's current values. */
   readonly subject: Subject;
-  /** Whether the form has unchecked parameters. No verdict is shown then. */
+  /** Whether the form has parameters that haven't been checked yet. If so, no verdict is shown. */
   readonly isTyping: boolean;
   /** Whether "Check" was pressed and the result is pending. */
   readonly isChecking: boolean;
   /** The missing parameters, if "Check" was pressed on an empty form. */
   readonly missing: JobError | null;
   edit(next: Subject): void;
-  /** Checks a scenario that a command names. */
+  /** Discards the draft, and checks the submission against `next` immediately. */
   take(next: Subject): void;
   check(): void;
 }
@@ -23,7 +23,7 @@ interface Draft {
   /** The submission that the parameters belong to. */
   readonly submitted: unknown;
   readonly subject: Subject;
-  /** The answer at the time when "Check" was pressed; undefined until then. */
+  /** The `answer` when "Check" was pressed, to detect a newer one. Undefined until then. */
   readonly before?: object | null;
   readonly missing?: JobError | null;
 }
@@ -44,12 +44,13 @@ export function useParameterForm({
   asked: Subject | null;
   /** The verdict on `subject`, or the errors in its parameters; null while pending. */
   answer: object | null;
-  /** If the typed parameters match one of its scenarios, that id replaces them. */
+  /** Typed parameters that match one of this lab's scenarios are replaced by its id. */
   lab: LabSummary;
   choose(subject: Subject): void;
 }): ParameterForm {
   const [, redraw] = useState({});
-  // Enter changes a field and submits the form before the next render, so `check` must read the latest value from here.
+  // Keep the draft in a ref: Enter both changes a field and submits the form before the next
+  // render, so `check` would see stale state.
   const draftRef = useRef<Draft | null>(null);
   const typed = draftRef.current?.submitted === submitted ? draftRef.current : null;
   const put = (next: Draft | null) => {
@@ -88,7 +89,7 @@ export function useParameterForm({
     check() {
       const latest = draftRef.current?.submitted === submitted ? draftRef.current : null;
       const next = withScenarioId(latest?.subject ?? shown, lab.scenarios);
-      // In a URL, an empty subject would select the lab's first scenario.
+      // Reject an empty form, because an empty subject would select the lab's first scenario.
       if (!namesRun(next)) return put({ submitted, subject: next, missing: emptyFormError(lab) });
       put(
         asked === null && isSameRun(next, subject)

@@ -1,10 +1,10 @@
 import { useEffect } from "preact/hooks";
 import { TABS } from "../../../report/page_url.ts";
 
-/** A link to Assay's web UI on any server. Its fragment holds the whole state. */
+/** Matches a link to any Assay web UI, capturing the fragment, which holds the whole state. */
 const LINK = new RegExp(`^\\s*https?://[^\\s#]+(#(?:${TABS.join("|")})\\?\\S+)\\s*$`);
 
-/** Opens a link that is pasted anywhere but into a field. `take` gets any other text. */
+/** Handles pastes outside input fields: opens an Assay link, and passes other text to `take`. */
 export function usePastedText(take: ((text: string) => void) | null): void {
   useEffect(() => {
     const onPaste = ({ target, clipboardData }: ClipboardEvent) => {

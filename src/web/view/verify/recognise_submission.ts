@@ -3,13 +3,16 @@ import { defaultSubject, type Subject } from "../../../report/page_url.ts";
 import { type JobInput, runJob } from "../../engine/client.ts";
 import type { RecognisedSubject } from "../../engine/protocol.ts";
 
-/** Moves a run of a built-in lab to the served lab that replaces it, if there is one. */
+/** Switches a subject to the custom lab that replaces its built-in lab, if there is one. */
 export function inServedLab(subject: Subject, served: readonly ServedPreview[]): Subject {
   const successor = served.find(({ replaces }) => replaces === subject.lab);
   return successor ? { ...subject, lab: successor.id } : subject;
 }
 
-/** Finds the run of a submission, in the served labs first. `recognition` is the result of the built-in labs. */
+/**
+ * Finds the run that wrote a submission, trying custom labs first. `recognition` is set only if a
+ * built-in lab matched.
+ */
 export async function recogniseSubmission(
   input: JobInput<"recognise">,
   served: readonly ServedPreview[],

@@ -11,7 +11,7 @@ import type { RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
 import type { ChangeState, DumpFile } from "../parts/props.ts";
 import { recogniseSubmission } from "./recognise_submission.ts";
 
-/** Recognises a submission without a subject, and puts its run into the URL. */
+/** Recognises the run of a submission that has no subject, and puts that run in the URL. */
 export function useRecognition({
   state: { tab, subject, sha256 },
   held,
@@ -25,10 +25,10 @@ export function useRecognition({
   state: PageState;
   held: DumpFile | null;
   runLog: RunLogFile | null;
-  /** Whether there is a submission, and its file is restored. */
+  /** Whether there is a submission, and any file from a link or storage has been restored. */
   isReady: boolean;
   served: readonly ServedPreview[];
-  /** The default subject of the first screen. */
+  /** The home page's default subject. */
   shown: Subject;
   change: ChangeState;
   onError(detail: string): void;

@@ -3,7 +3,7 @@ import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.
 import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
 
-/** Shows the moment at which a cause takes effect, beside the correct run, and links to the invariant that it breaks. */
+/** Shows both runs at the moment a cause takes effect, and links to any invariant violation. */
 export function Replay({
   lab,
   subject,

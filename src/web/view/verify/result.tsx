@@ -29,7 +29,7 @@ import { AlignmentNote, VerdictHeading, Violations } from "./report.tsx";
 import { EveryScenarioHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
-/** The short report: the verdict, the bytes, the runbook's row, the cause, and what to do next. */
+/** Shows the short report: the verdict, bytes, runbook row, cause and next step. */
 export function DumpResult({
   verified: { report, sides, expected },
   subject,
@@ -50,10 +50,10 @@ export function DumpResult({
   subject: Subject;
   lab: LabSummary;
   otherMatches: readonly OtherMatch[];
-  /** The first difference from a link that doesn't hold the dump. */
+  /** The first difference, from a link that doesn't contain the dump. */
   finding: LinkedFinding | null;
   isDiagnosing: boolean;
-  /** Asks about the scenario if it is a guess; else null. */
+  /** A prompt to confirm the scenario if it is a guess, otherwise null. */
   question: ComponentChild;
   /** Opens the event log that came with the dump; null if none did. */
   onEvents: (() => void) | null;
@@ -87,7 +87,7 @@ export function DumpResult({
         {size !== undefined && <p class="sizes">Your dump has {size}.</p>}
         {question}
       </div>
-      {/* Nothing above the bytes may depend on the diagnosis, which arrives later and would move them. */}
+      {/* Keep the diagnosis below the bytes: it arrives later, and would push them down. */}
       {!hidesBytes && (
         <div class="seen">
           {sides === null ? (
@@ -118,7 +118,7 @@ export function DumpResult({
   );
 }
 
-/** The text report's lines, so that the web UI shows and folds the same things. */
+/** Returns the text report's lines by label, so that the web UI shows and hides the same things. */
 function linesByLabel(report: Report, isDetailed: boolean): Partial<Record<string, string>> {
   const blocks = submissionBlocks(report, summarizeWithNextStep(report, { isWeb: true })).flat();
   return Object.fromEntries(
@@ -126,20 +126,19 @@ function linesByLabel(report: Report, isDetailed: boolean): Partial<Record<strin
   );
 }
 
-/** The sentence beside the verdict. */
 export function describeVerdict(report: Report): string {
   return wasDamaged(report)
     ? "Your program's dump is correct, but it was changed in transit."
     : sentenceOf(report, { actual: "Your dump", right: "correct" });
 }
 
-/** Whether a correct dump was corrupted in transport. Its first difference means nothing then. */
+/** Whether a correct dump was corrupted in transit, making its first difference meaningless. */
 function wasDamaged({ verdict, diagnosis }: Report): boolean {
   const first = diagnosis?.findings[0];
   return verdict === "mismatch" && first !== undefined && isDamagedOnly(first);
 }
 
-/** For a link without its dump: says whether the expected dump really has the value that the link calls expected. */
+/** For a link without a dump, says whether the link's expected value matches the expected dump. */
 function describeLinkedFinding(
   sides: Sides | null,
   expected: Uint8Array,
@@ -170,7 +169,7 @@ function matchesExpectedDump(
   );
 }
 
-/** The folded details: all that the short report leaves out. */
+/** Shows everything that the short report omits, in a collapsed section. */
 export function DumpDetails({
   verified: { report, run, expected },
   lab,
@@ -183,9 +182,9 @@ export function DumpDetails({
   lab: LabSummary;
   /** Whether dumps of all listed scenarios were submitted, and all are correct. */
   isAllCorrect: boolean;
-  /** Whether the program seems to lack flags, which the next scenario may need. */
+  /** Whether the program seems not to support flags that the next scenario may need. */
   lacksFlags: boolean;
-  /** The report after the search for causes. */
+  /** Resolves to the report once the search for causes has finished. */
   complete: () => Promise<Report>;
   /** Deletes the dump from the browser's storage; null if it isn't there. */
   onForget: (() => void) | null;

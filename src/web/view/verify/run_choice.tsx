@@ -9,7 +9,7 @@ import type { RunForm } from "./run_form.ts";
 import type { SubmissionState } from "./submission.ts";
 import { asksAboutGuess, type SubmissionCheck } from "./submission_check.ts";
 
-/** Names the run that the submission is checked against, and lets the user name another. */
+/** Shows which run the submission is checked against, and lets the user choose another. */
 export function RunChoice({
   labs,
   lab,
@@ -60,7 +60,7 @@ export function RunChoice({
   );
 }
 
-/** Offers the scenarios that the submission may be from, the guessed ones first. */
+/** Lists the scenarios that the submission may be from, with the guessed ones first. */
 export function LikelyScenarios({
   lab,
   guess,

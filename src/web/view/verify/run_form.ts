@@ -6,11 +6,11 @@ import { type ParameterForm, useParameterForm } from "./parameter_form.ts";
 import type { SubmissionState } from "./submission.ts";
 import type { SubmissionCheck } from "./submission_check.ts";
 
-/** The form that names the run: its parameters, and the field for a command. */
+/** The form for specifying a run, by its parameters or by a pasted command. */
 export interface RunForm extends Omit<ParameterForm, "take"> {
   /** Whether only the user can say which run wrote the submission. */
   readonly isAsking: boolean;
-  /** Takes the run of a command. A listed scenario is checked at once. */
+  /** Fills the form from a pasted command. A listed scenario is checked immediately. */
   takeCommand(next: Subject): void;
   setCommandInvalid(isInvalid: boolean): void;
 }
@@ -50,7 +50,7 @@ export function useRunForm(
       (hasSubmission ? edit : choose)(next);
     },
     check() {
-      // A command that can't be read must not be checked as the default scenario.
+      // Don't check while the command is invalid: that would use the default scenario.
       if (isCommandInvalid) document.querySelector<HTMLElement>(".pasted textarea")?.focus();
       else check();
     },

@@ -15,7 +15,7 @@ import { NextStep } from "./next_step.tsx";
 import { Rows, VerdictHeading } from "./report.tsx";
 import { EveryScenarioHint } from "./several_dumps.tsx";
 
-/** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
+/** Shows the result for digests or an event log: the first wrong line, its cause and details. */
 export function RunLogResult({
   lab,
   subject,
@@ -55,7 +55,8 @@ export function RunLogResult({
   );
   const rest = <Rows kind="note events" rows={rows} />;
   const command = scenarioNamed(lab, subject.scenario)?.command;
-  // If the events match, a value that they don't show may be wrong. If the digests match, only the dump file can be.
+  // The next step if the log matches but the dump is wrong. Events don't show every value, so
+  // suggest digests. If the digests match too, only the dump file can be wrong.
   const afterMatch =
     of === "events" && command
       ? suggestDigestsUpload(withPlaceholder(lab, command), lab.step_name)

@@ -21,7 +21,7 @@ import { DumpSet } from "./several_dumps.tsx";
 import type { SubmissionProps } from "./submission.ts";
 import { FileDropPanel } from "./welcome.tsx";
 
-/** The Verify tab for a lab with recorded dumps. It shows the report that curl gets. */
+/** The Verify tab for a custom lab. It shows the same text report as the API. */
 export function ServedView({
   lab,
   subject,

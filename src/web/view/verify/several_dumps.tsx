@@ -12,7 +12,6 @@ export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
 }
 
-/** Offers dumps.sh below a result. */
 export function EveryScenarioHint({ lab }: { lab: LabSummary }) {
   return <DumpScriptHint program={YOUR_PROGRAM} onScript={() => saveScript(lab)} />;
 }
@@ -72,7 +71,7 @@ export function DumpSet({
   );
 }
 
-/** Names the flags that would explain the empty dumps. */
+/** Explains empty dumps by listing the flags that the program seems not to support. */
 function MissingFlags({ set }: Pick<SubmissionState, "set">) {
   if (set.every(({ dump }) => dump.length === 0)) {
     return (

@@ -28,19 +28,18 @@ import { IS_LOCAL } from "../parts/copy.tsx";
 import type { DumpFile } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
 
-/** How many characters of the parameters a file name may have. */
+/** The most characters of a run's parameters to put in a file name. */
 const MAX_NAME_LENGTH = 60;
 
-/** The run and the URL state of a checked submission. */
 interface CheckedSubmission {
-  /** Null if it is unknown which run the submission is from. */
+  /** Null if the submission's run is unknown. */
   readonly subject: Subject | null;
   readonly state: PageState;
-  /** Whether the submission doesn't fit into a link. */
+  /** Whether the submission is too large for a link. */
   readonly isTooLarge: boolean;
 }
 
-/** The link to a verdict on a dump or a hash. */
+/** Builds a link to the verdict on a dump or hash. */
 export function linkToVerdict(
   { subject, state: { files, at, guess, beside } }: Pick<CheckedSubmission, "subject" | "state">,
   held: DumpFile | null,
@@ -72,7 +71,7 @@ export function ShareDump({
   held: DumpFile | null;
   verified: VerifyResult;
   link: string;
-  /** The report after the search for causes. */
+  /** Resolves once the search for causes has finished. */
   explained: Promise<ExplainResult>;
   /** More buttons. */
   children?: ComponentChildren;
@@ -84,7 +83,7 @@ export function ShareDump({
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const complete = async () => {
     const { report: whole, dumpSetNote } = await explained;
-    // `beside` explains the guess, without the advice for curl or the command line.
+    // Drop `guess`, whose text has command-line advice. `beside` describes the guess instead.
     const sharedReport = whole.verdict === "match" ? whole : { ...whole, guess: undefined };
     const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
     return {
@@ -121,7 +120,7 @@ export function ShareDump({
       link={holds === null ? null : link}
       holds={holds ?? ""}
       name={`${lab}-${run.slice(0, MAX_NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
-      // Without a known run, the report may be for the wrong scenario.
+      // Offer no report if the run is unknown, since it might be for the wrong scenario.
       report={checked.subject === null ? null : html}
       text={text}
     >
@@ -135,7 +134,7 @@ function guessBlock(state: PageState): Block {
   return block("scenario", guess && describeGuess(guess));
 }
 
-/** What the link holds; null until that is known. */
+/** Describes what the link contains. Returns null while the dump is still being packed. */
 function describeLinkContent(
   held: DumpFile | null,
   { state, isTooLarge }: CheckedSubmission,

@@ -7,7 +7,7 @@ export interface ShownBytes {
   show(): void;
 }
 
-/** Hides the bytes until the user asks for them, unless one is wrong or selected. `at` is the selected byte. */
+/** Hides the byte view until the user asks for it, unless a byte is wrong or selected (`at`). */
 export function useShownBytes(
   { submitted, claim, ofDump }: Pick<SubmissionCheck, "submitted" | "claim" | "ofDump">,
   hasDump: boolean,
@@ -17,7 +17,7 @@ export function useShownBytes(
   useLayoutEffect(() => {
     if (bytesShownOf !== null) goToBytes();
   }, [bytesShownOf]);
-  // A correct dump has no wrong byte to show, and neither has a hash.
+  // Neither a correct dump nor a bare hash has a wrong byte to show.
   const hasWrongByte = ofDump.verified?.report.verdict !== "match" && (hasDump || claim !== null);
   return {
     areHidden: !hasWrongByte && at === null && bytesShownOf !== submitted,

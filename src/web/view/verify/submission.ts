@@ -13,28 +13,31 @@ import { useRecognition } from "./recognition.ts";
 import { useSubmittedSet } from "./submitted_set.ts";
 import { useUserInput } from "./user_input.ts";
 
-/** The submission (a dump, a hash, digests or an event log), its recognised run, and ways to replace it. */
+/** The submitted dump, hash, digests or event log, its recognised run, and ways to replace it. */
 export interface SubmissionState {
   readonly held: DumpFile | null;
   readonly runLog: RunLogFile | null;
   /** Dumps of several scenarios that were submitted together; may be empty. */
   readonly set: readonly DumpInSet[];
-  /** Checks a dump of `set`, or its event log if only that is wrong. */
+  /** Checks a dump from `set`, or its event log if that log is known to be wrong. */
   open(setDump: DumpInSet): void;
   /** Checks the event log that came with a dump of `set`. */
   openEvents(setDump: DumpInSet): void;
   /** Whether dropped files are being compared with their scenarios. */
   readonly isCheckingFiles: boolean;
   readonly hasSubmission: boolean;
-  /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
+  /** False while a linked file is being unpacked or loaded from browser storage. */
   readonly isRestored: boolean;
-  /** Whether the submission doesn't fit into a link. */
+  /** Whether the submission is too large for a link. */
   readonly isTooLarge: boolean;
-  /** The recognised run; `unknown` if nothing matches; null if the user or a link named the run. */
+  /** The recognised run; `unknown` if nothing matches; null if the user or a link specified it. */
   readonly recognised: RecognisedSubject | "unknown" | null;
-  /** Why the last file or hash was refused. */
+  /** Why the last file or hash was rejected. */
   readonly error: string | null;
-  /** Accepts a dump (optionally with the command that wrote it), digests, an event log, a hash, or files for Compare. */
+  /**
+   * Accepts a dump (optionally with the command that wrote it), digests, an event log, a hash, or
+   * files for Compare.
+   */
   takeFiles(files: readonly File[]): Promise<void>;
   /** Takes a pasted hash, command or dump. */
   takeText(text: string): void;
@@ -42,14 +45,13 @@ export interface SubmissionState {
   submitDump(name: string, dump: Uint8Array, subject: Subject): void;
   /** Checks the submission against another subject. */
   choose(subject: Subject): void;
-  /** Records the dump's hash. Links identify a large dump by it. */
+  /** Records the dump's hash, which links use to identify a large dump. */
   noteHash(sha256: string): void;
   forget(): void;
   /** Called when the user navigates to another URL of the web UI. */
   follow(next: PageState): void;
 }
 
-/** Props of the views that check a submission. */
 export interface SubmissionProps {
   readonly submission: SubmissionState;
 }
@@ -64,7 +66,7 @@ const NO_DUMP = {
   parseErrors: [],
 };
 
-/** `shown` is the default subject of the first screen. */
+/** Manages the current submission. `shown` is the home page's default subject. */
 export function useSubmission(
   labs: readonly LabPreview[],
   served: readonly ServedPreview[],
@@ -83,7 +85,7 @@ export function useSubmission(
     onError: setError,
   });
 
-  // These callbacks must be stable, because the listeners for dropped files are renewed whenever `takeFiles` changes.
+  // Keep these callbacks stable: the drop listeners are re-registered when `takeFiles` changes.
   const showInVerify = useCallback(
     (address: Partial<PageState>) => {
       setError(null);
@@ -134,7 +136,7 @@ export function useSubmission(
     open: (setDump) => open(setDump, set),
     openEvents: (setDump) => open(setDump, set, true),
     submitDump(name, dump, subject) {
-      // The next dump is the user's own, and belongs to the served lab if that replaces the example's.
+      // The user's next dump should go to the custom lab, if one replaces the example's lab.
       remember(inServedLab(subject, served));
       submit(dumpSubmission(name, dump, { subject }));
     },
@@ -149,7 +151,7 @@ export function useSubmission(
   };
 }
 
-/** Whether Assay has proposed the subject itself: on the first screen, or as the recognised run. */
+/** Whether Assay proposed the subject, either as the home page's default or by recognising it. */
 function isProposed(
   subject: Subject | null,
   shown: Subject,

@@ -12,16 +12,16 @@ import { type RunStatus, runStatusOfDump, runStatusOfLog } from "../../model/unk
 import type { SubmissionState } from "./submission.ts";
 import { useRunLogCheck, useVerification } from "./verification.ts";
 
-/** What the engine has found about the submission so far, whatever its kind. */
+/** The engine's results so far, for any kind of submission. */
 export interface SubmissionCheck {
-  /** The word for the submission in a sentence. */
+  /** What messages call the submission. */
   readonly what: "file" | "dump" | "hash";
   /** The submitted bytes or hash. */
   readonly submitted: Uint8Array | string | null;
-  /** The first difference from a link that doesn't hold the dump. */
+  /** The first difference, from a link that doesn't contain the dump. */
   readonly claim: LinkedFinding | null;
   readonly guess: GuessedScenario | null;
-  /** The check of a dump or a hash. Its report has the guess. */
+  /** The check of a dump or hash, with `guess` added to its report. */
   readonly ofDump: ReturnType<typeof useVerification>;
   /** The check of digests or an event log. */
   readonly ofLog: ReturnType<typeof useRunLogCheck>;
@@ -74,7 +74,10 @@ export function withGuessedScenario(report: Report, guess: GuessedScenario | nul
   return guess === null ? report : { ...report, guess: { others: [...guess.others] } };
 }
 
-/** Whether the result asks the user to confirm the scenario. The heading of a match already says that it was recognised. */
+/**
+ * Whether to ask the user to confirm a guessed scenario. A match doesn't ask, because its heading
+ * already says that the scenario was inferred.
+ */
 export function asksAboutGuess({
   guess,
   ofDump,

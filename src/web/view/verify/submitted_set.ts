@@ -13,7 +13,7 @@ import type { ChangeState } from "../parts/props.ts";
 import { type DumpInSet, dumpToOpenFirst, findDumpSet } from "./dropped_set.ts";
 import { dumpSubmission, type NewSubmission, runLogSubmission } from "./new_submission.ts";
 
-/** Takes several files as a set of dumps, and opens one of them at a time. */
+/** Accepts several files as a set of dumps, and opens one at a time. */
 export function useSubmittedSet({
   labs,
   served,
@@ -25,7 +25,7 @@ export function useSubmittedSet({
   labs: readonly LabPreview[];
   served: readonly ServedPreview[];
   change: ChangeState;
-  /** Gets the run of the file that is opened; null unless it is certain. */
+  /** Receives the opened file's run, or null if the run is uncertain. */
   onSubject(subject: Subject | null): void;
   onOpen(next: NewSubmission): void;
   setError(error: string | ((before: string | null) => string)): void;
@@ -34,13 +34,13 @@ export function useSubmittedSet({
   const [isCheckingFiles, setCheckingFiles] = useState(false);
   /** Counts submissions, so that a slow folder never replaces a newer one. */
   const submissions = useRef(0);
-  /** Stops waiting for dropped files, and keeps the set only if it has the dump that is shown next. */
+  /** Abandons files that are still being checked, and clears the set unless it contains `dump`. */
   const keepOnlyWith = useCallback((dump: Uint8Array | undefined) => {
     submissions.current++;
     setCheckingFiles(false);
     setSet((before) => (before.some((setDump) => setDump.dump === dump) ? before : []));
   }, []);
-  /** Checks a dump of a set, or its events. Falls back to the dump if they can't be read. */
+  /** Checks one dump from a set, or its event log. Uses the dump if the log is unreadable. */
   const open = useCallback(
     async (setDump: DumpInSet, all: readonly DumpInSet[], opensEvents = setDump.hasWrongEvents) => {
       const { lab, scenario, isSure, events } = setDump;
@@ -79,7 +79,7 @@ export function useSubmittedSet({
   return { set, isCheckingFiles, takeSet, open, keepOnlyWith };
 }
 
-/** A dump of a set, with the other dumps beside it. */
+/** Builds the submission for one dump in a set, with the other dumps' results in `beside`. */
 function submissionInSet(
   setDump: DumpInSet,
   all: readonly DumpInSet[],
@@ -88,7 +88,7 @@ function submissionInSet(
 ): NewSubmission {
   const { name, dump, lab, scenario } = setDump;
   const guess = setDump.isNamed || scenario === null ? null : { id: scenario, others: [] };
-  // Only a simulation can diagnose dumps together.
+  // Only a built-in lab can diagnose several dumps together.
   const isSimulated = labs.some(({ id }) => id === lab);
   const beside = formatOtherDumps(
     all.filter((other) => isSimulated && other !== setDump && other.dump.length > 0),
@@ -96,7 +96,7 @@ function submissionInSet(
   return dumpSubmission(name, dump, { subject, beside, guess });
 }
 
-/** Files that are no set of dumps belong in Compare, and so does a layout. */
+/** Opens Compare with files that aren't a set of dumps, such as a pair of files or a layout. */
 function handToCompare(files: readonly File[], change: ChangeState): void {
   bufferFiles(files);
   change({ ...EMPTY_STATE, tab: "compare" }, "push");

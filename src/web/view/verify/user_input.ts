@@ -12,7 +12,7 @@ import {
 } from "./new_submission.ts";
 import { inServedLab } from "./recognise_submission.ts";
 
-/** Decides what dropped files and pasted texts are: a submission, a command, or several files. */
+/** Classifies dropped files and pasted text as a submission, a command, or a group of files. */
 export function useUserInput({
   labs,
   served,
@@ -27,7 +27,7 @@ export function useUserInput({
   /** The subject that a new submission is checked against; null if it has to be recognised. */
   chosen: Subject | null;
   onSubmission(next: NewSubmission): void;
-  /** Gets the run that a command names. */
+  /** Receives the run that a command specifies. */
   onSubject(subject: Subject): void;
   onSeveral(files: readonly File[]): Promise<void>;
   onError(detail: string): void;
@@ -76,7 +76,7 @@ export function useUserInput({
 /** Larger files aren't searched for a command. */
 const MAX_COMMAND_BYTES = 4_096;
 
-/** The text of a short file; empty for a longer one, and for a folder, which can't be read. */
+/** Reads a short file as text. Returns "" for a long file or a folder. */
 async function shortText(file: File): Promise<string> {
   const bytes = file.size > MAX_COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
   if (bytes === null) return "";

@@ -14,9 +14,9 @@ import type { DumpFile } from "../parts/props.ts";
 interface Verification extends Omit<ExplainResult, "report"> {
   readonly verified: VerifyResult | null;
   readonly error: JobError | null;
-  /** Whether the search for causes still goes on. */
+  /** Whether the search for causes is still running. */
   readonly isDiagnosing: boolean;
-  /** The report after the search for causes. Rejected if the submission changes first. */
+  /** Resolves once the search for causes has finished. Rejects if the submission changes first. */
   readonly complete: Promise<ExplainResult>;
 }
 
@@ -29,7 +29,7 @@ const NO_VERIFICATION: Verification = {
   complete: new Promise(() => undefined),
 };
 
-/** State that resets to its initial value as soon as a dependency changes, so that no render shows a stale result. */
+/** Like useState, but resets as soon as a dependency changes, so no render shows a stale result. */
 function useResettingState<T>(
   initial: T,
   dependencies: readonly unknown[],
@@ -42,7 +42,10 @@ function useResettingState<T>(
   ];
 }
 
-/** Verifies the submission whenever it or the subject changes, and then diagnoses it, with the dumps `beside` it. */
+/**
+ * Verifies the submission whenever it or the subject changes, then diagnoses a mismatch. `beside`
+ * lists the same program's results in other scenarios.
+ */
 export function useVerification(
   subject: Subject,
   held: DumpFile | null,
@@ -63,7 +66,7 @@ export function useVerification(
     const complete = new Promise<ExplainResult>((...settle) => {
       [resolve, reject] = settle;
     });
-    // Usually nobody waits for the promise, and an unhandled rejection would be logged as an error.
+    // `complete` is rarely awaited, so keep its rejection from being logged as unhandled.
     complete.catch(() => undefined);
     const show = (next: Partial<Verification>) => {
       if (isCurrent) setProgress({ ...NO_VERIFICATION, complete, ...next });
@@ -102,7 +105,7 @@ interface RunLogState {
   readonly error: JobError | null;
 }
 
-/** Checks digests or an event log whenever the file or the subject changes, and diagnoses a mismatch. */
+/** Checks digests or an event log when the file or subject changes, and diagnoses a mismatch. */
 export function useRunLogCheck(subject: Subject, held: RunLogFile | null): RunLogState {
   const dependencies = [subject, held];
   const [reported, setReported] = useResettingState<RunLogReport | null>(null, dependencies);

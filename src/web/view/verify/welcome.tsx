@@ -17,13 +17,16 @@ import { withCourseLink } from "../parts/course_link.tsx";
 import { FilesButton } from "../parts/drop.tsx";
 import { withoutFlagBreaks } from "../parts/flag_text.tsx";
 
-/** A button that copies a text. It is passed as a prop, because the real button has state. */
+/** A copy button. It is passed as a prop, because the real button has state. */
 type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 
 /** Renders the curl command for a run's hash; by default, for the lab's first scenario. */
 export type RenderCurl = (query?: RunQuery) => ComponentChildren;
 
-/** The first screen: choose a dump, or else test in CI, ask for an expected hash, test locally. It has no state, because the build writes it into the HTML. */
+/**
+ * The home page: a drop zone, examples, and panels for CI, hashes and local tests. It is stateless,
+ * because the build prerenders it.
+ */
 export function Welcome({
   labs,
   served,
@@ -42,7 +45,7 @@ export function Welcome({
   served: readonly ServedPreview[];
   /** The id of the lab whose scenarios are shown. */
   chosen: string;
-  /** The address of the oracle, for the curl commands. */
+  /** The oracle's origin, for the curl commands. */
   origin: string;
   Copy: CopyButton;
   /** Renders the field that looks up the hash for any flags. It is a prop because it has state. */
@@ -51,7 +54,6 @@ export function Welcome({
   onExample(): void;
   /** Saves the script that writes the dumps of all scenarios of the chosen lab. */
   onScript(): void;
-  /** Opens the example with two files. */
   onTwoFiles(): void;
 }) {
   const customLab = served.find(({ id }) => id === chosen);
@@ -106,7 +108,6 @@ export function Welcome({
   );
 }
 
-/** Shows code with a button that copies it. */
 function Snippet({ text, label, Copy }: { text: string; label: string; Copy: CopyButton }) {
   return (
     <div class="copy">
@@ -218,7 +219,6 @@ function LocalTests({
   );
 }
 
-/** Offers the script that writes the dumps of all scenarios. */
 export function DumpScriptHint({ program, onScript }: { program: string; onScript(): void }) {
   return (
     <p class="hint">
@@ -241,10 +241,10 @@ function ServedHint({ lab: { id, total, replaces, error } }: { lab: ServedPrevie
   );
 }
 
-/** As many as a built-in lab has published. More would push the rest off the first screen. */
+/** The most hashes to list for a custom lab, which keeps the panel as short as a built-in lab's. */
 const SHOWN_HASHES = 6;
 
-/** The first scenarios of a lab. Each links to its command. */
+/** Lists a lab's first scenarios with their hashes. Each links to a page with its command. */
 function Hashes({ lab, Copy }: { lab: LabPreview | ServedPreview; Copy: CopyButton }) {
   const addressOf = (scenario: string) =>
     fragmentOf({ ...EMPTY_STATE, subject: { ...defaultSubject(lab.id), scenario } });
@@ -266,7 +266,7 @@ function Hashes({ lab, Copy }: { lab: LabPreview | ServedPreview; Copy: CopyButt
   );
 }
 
-/** Opens an example. Tests compare the difference that it names with the verdict. */
+/** A card that opens an example. Tests check that the card's text matches the actual verdict. */
 export function Example({
   title,
   onClick,
@@ -303,7 +303,7 @@ function DropZone({
   onFiles,
 }: {
   label?: string;
-  /** Why the last file or hash was refused. */
+  /** Why the last file or hash was rejected. */
   error: string | null;
   /** Tells the user which files to drop. */
   what?: string;
@@ -326,7 +326,6 @@ function DropZone({
   );
 }
 
-/** A panel around the drop zone. */
 export function FileDropPanel({
   title,
   before = null,
@@ -349,7 +348,10 @@ export function FileDropPanel({
   );
 }
 
-/** The scenario to show if the URL names none: the first of the `chosen` lab, or of the lab with the example. */
+/**
+ * Returns the scenario to show if the URL has none: the first one in the `chosen` lab, or else in
+ * the example's lab.
+ */
 export function initialSubject(labs: readonly LabPreview[], chosen?: string): Subject {
   const lab =
     labs.find(({ id, example }) => (chosen ? id === chosen : example !== null)) ?? labs[0];
@@ -357,7 +359,6 @@ export function initialSubject(labs: readonly LabPreview[], chosen?: string): Su
   return { lab: lab?.id ?? "", scenario, parameters: {}, after: null };
 }
 
-/** The scenario of the example. */
 export function exampleOf(labs: readonly LabPreview[]): Subject {
   const first = initialSubject(labs);
   return { ...first, scenario: labs.find(({ id }) => id === first.lab)?.example ?? first.scenario };
