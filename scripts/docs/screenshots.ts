@@ -1,8 +1,8 @@
 /**
- * `node scripts/docs/screenshots.ts` takes screenshots of the web UI in Chromium, to be checked by eye: every state in light, dark and
- * forced colours, in a desktop and a phone size. They go to build/screenshots, and those for the documents to docs/images. With
- * arguments, for example `explore dark` or `docs/images`, it only takes screenshots whose names contain all of them. No test
- * compares the images, because fonts differ between machines.
+ * Takes screenshots of the web UI in Chromium, for checking by eye: every state in light, dark and
+ * forced colours, at desktop and phone sizes. They go to build/screenshots, and the manual's go to
+ * docs/images. Arguments filter by name: `explore dark` takes only the screenshots whose names
+ * contain both words. No test compares the images, because fonts differ between machines.
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { dropFile, dropFiles, openPage, startBrowser } from "../support/browser.
 const SCREENSHOTS_FOLDER = join(PROJECT_ROOT, "build/screenshots");
 const IMAGES = join(PROJECT_ROOT, "docs/images");
 
-/** Sizes of the window, in CSS pixels. */
+/** In CSS pixels. */
 const WINDOWS = [
   { width: 1280, height: 900 },
   { width: 390, height: 844 },
@@ -23,7 +23,7 @@ const SCHEMES = {
   dark: { colorScheme: "dark", forcedColors: "none" },
   forced: { colorScheme: "dark", forcedColors: "active" },
 } as const;
-/** Pictures of longer pages are cut off at this height. */
+/** Screenshots of longer pages are cropped to this height. */
 const MAX_HEIGHT = 4000;
 
 interface State {
@@ -186,7 +186,7 @@ const STATES: Readonly<Record<string, State>> = {
   suites: { address: "#suites?lab=zab", reach: waitFor(".scenarios") },
 };
 
-/** The pictures in the documents: a state, and the part of it to show. */
+/** The manual's images: a state, and the vertical range to crop it to. */
 const PICTURES = {
   "verify.png": { state: "verify-example", from: 48, height: 750 },
   "departure.png": { state: "explore-departure", from: 48, height: 800 },

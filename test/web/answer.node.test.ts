@@ -16,11 +16,14 @@ import { violations } from "./axe.ts";
 import { copiedBy, recordTexts } from "./page_clock.ts";
 import { open } from "./pages.ts";
 
-/** Checks that the web UI claims no more about a dump than the evidence supports, and says the same in every format. */
+/**
+ * Checks that the web UI claims no more about a dump than the evidence supports, and says the same
+ * in every format.
+ */
 
 const dumpOf = (id: string, bug: string) => dumpWith(scenarioById(raft, id), { bug, variant: 0 });
 
-/** The file that a button saves. */
+/** Clicks a button, and returns the contents of the file that it saves. */
 async function savedBy(page: Page, name: string): Promise<string> {
   const saved = page.waitForEvent("download");
   await page.getByRole("button", { name }).click();
@@ -31,7 +34,7 @@ async function savedBy(page: Page, name: string): Promise<string> {
   return content;
 }
 
-/** Names the scenario in the list below a guess. */
+/** Confirms a guessed scenario, or chooses another, in the dropdown. */
 async function confirm(page: Page, id: string): Promise<void> {
   await page.getByLabel("You ran").selectOption(id);
   await page.getByRole("button", { name: "Confirm" }).click();
@@ -121,7 +124,7 @@ test("the web UI, its text and its report agree", {
   const parts = ".finding h3 b:visible, .next-step p:not(.hint)";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(await page.locator("#replay").textContent()).toBe("What this cause does to the run");
-  // Visible without expanding anything: one cause, how it leads to the wrong value, one step, and the bytes.
+  // One cause, its effect, one next step and the bytes are visible without expanding anything.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
     "likely Votes go by the log's length instead of its last term",
   ]);
@@ -140,7 +143,7 @@ test("the web UI, its text and its report agree", {
   for (const title of await page.locator(".other-causes h3 b").allTextContents()) {
     expect(shared[1]).toContain(title);
   }
-  // The last of its 27 differences.
+  // The saved report includes even the last of the 27 differences.
   expect(shared[1]).toMatch(/15 more differences.*nodes\[4\]\.log\[1\]\.term/s);
   expect(shared[1]).toContain("voted_for is none or f");
   await page.locator("a.way").click();
@@ -151,7 +154,7 @@ test("the web UI, its text and its report agree", {
 
 test("an earlier dump doesn't change the causes of the next one", { tags: "deep" }, async () => {
   const page = await open();
-  // The bug would fail K03, but the program may have changed in between.
+  // The bug would also fail K03, but the program may have changed between the two dumps.
   await dropFile(page, "right.bin", dumpWith(scenarioById(raft, "K03")));
   await page.locator(".verdict.match").waitFor();
   await dropFile(page, "wrong.bin", dumpOf("K02", "commit-any-term"));
@@ -246,7 +249,7 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   await page.getByText("Which run wrote this dump?").waitFor();
   const list = page.getByLabel("You ran");
   expect(await list.inputValue()).toBe("A");
-  // B has more nodes.
+  // Scenario B isn't offered, because it has more nodes.
   expect(await list.locator("[value=B]").count()).toBe(0);
   await confirm(page, "A");
   await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();

@@ -5,9 +5,12 @@ import { settled } from "./page_clock.ts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** Lists the problems that axe-core finds. The debugger runs it, because the Content-Security-Policy blocks added scripts. */
+/**
+ * Lists the accessibility problems that axe-core finds. It runs through the debugger, because the
+ * Content-Security-Policy blocks injected scripts.
+ */
 export async function violations(page: Page): Promise<string[]> {
-  // Text that pulses while the engine works has too little contrast at times.
+  // Wait for the engine, because the pulsing "working" text has too little contrast at times.
   await settled(page);
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe);
   return page.evaluate(async () => {
@@ -20,7 +23,6 @@ export async function violations(page: Page): Promise<string[]> {
   });
 }
 
-/** Whether the page is wider than the window. */
 export function overflowsWindow(page: Page): Promise<boolean> {
   return page.evaluate(
     () => document.documentElement.scrollWidth > document.documentElement.clientWidth,

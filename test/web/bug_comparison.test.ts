@@ -124,7 +124,7 @@ describe("where two runs diverge", () => {
 });
 
 describe("the harm of a bug", () => {
-  /** Follows the link to the run where the bug does harm, and checks that it violates an invariant. */
+  /** Follows the link to a bug's harmful run, and checks that the run violates an invariant. */
   async function harmfulRun(lab: string, scenario: string, id: string) {
     const { harm, bug } = await compareRuns(lab, scenario, id);
     if (harm === null) return null;
@@ -150,7 +150,7 @@ describe("the harm of a bug", () => {
         if (scenario && (await harmfulRun(lab.id, scenario, id)) === null) without.push(id);
       }
     }
-    // No run is known in which it breaks an invariant.
+    // No known run makes this bug violate an invariant.
     expect(without).toEqual(["vote-ignores-epoch"]);
   });
 

@@ -38,7 +38,7 @@ function look(kind: SearchKind, text: string, cell: number, direction: 1 | -1 = 
   return "error" in query ? query.error : find(sides, differing, query, cell, direction);
 }
 
-/** Searches on until a hit comes up again, and returns all hits. */
+/** Repeats a search until it wraps around, and returns all hits. */
 function all(kind: SearchKind, text: string, direction: 1 | -1 = 1): number[] {
   const cells: number[] = [];
   let cell = direction === 1 ? -1 : columns.size;

@@ -19,7 +19,6 @@ async function fetched(query: string): Promise<Uint8Array> {
   return new Uint8Array(await response.arrayBuffer());
 }
 
-/** The visible text, with white space as on the screen. */
 const textOf = (part: Locator): Promise<string> => part.innerText();
 
 /** The dump with `count` extra bytes. */
@@ -174,7 +173,7 @@ describe("the bytes", () => {
           const isOfBytes = entry.sources.some(
             ({ node }) => node?.contains(bytes) || bytes?.contains(node),
           );
-          // A click may move things.
+          // Ignore layout shifts that follow a click.
           if (isOfBytes && !entry.hadRecentInput) shifts.push(entry.value);
         }
       }).observe({ type: "layout-shift", buffered: true });

@@ -8,8 +8,6 @@ import { overflowsWindow, violations } from "./axe.ts";
 import { recordTexts, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 
-/** The Compare tab in a real browser. */
-
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const verdict = (page: Page) => page.locator(".verdict");
 const bytes = (content: string) => new TextEncoder().encode(content);
@@ -482,7 +480,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await expect.poll(() => page.locator(".lines mark").allInnerTexts()).toEqual(["387", "381"]);
     expect(await page.locator(".lines thead th").allInnerTexts()).toContain("A a.log (expected)");
     expect(await coloursOf(page, ".lines mark")).toEqual(inBytes);
-    // Noise can't be compressed.
+    // Use random bytes, which can't be compressed to fit in a link.
     let state = 1;
     const noise = Uint8Array.from({ length: 60_000 }, () => {
       state = (state * 48271) % 2147483647;

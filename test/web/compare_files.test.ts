@@ -219,7 +219,7 @@ test("files that are too large to show whole show the part at their first differ
   expect(differing).toEqual(["|250", "|251"]);
   const [from, until] = coveredOffsets(sides.columns, "expected");
   expect([sides.isExcerpt, from % 16, from < at, until > at]).toEqual([true, 0, true, true]);
-  // Nothing outside of the part can be selected or found.
+  // Nothing outside the excerpt can be selected or found.
   expect([fieldAt(sides.fields, from - 1), fieldAt(sides.fields, until)]).toEqual([null, null]);
   const look = (query: Parameters<typeof find>[2]) => find(sides, new Set(), query, -1, 1)?.offset;
   expect(look({ kind: "offset", offset: 5 })).toBeUndefined();

@@ -243,7 +243,7 @@ describe("from the verdict to the run", () => {
     };
     await dropRunOf("leader-not-self-accepting+role-u32");
     await dropRunOf("parameters:proposals:plus-one");
-    // The page asks for scenario B now, and would take that dump as the answer.
+    // The page now has scenario B selected, and would check the next dump against it.
     const { simulated, explanation } = await dropRunOf("scenario:A");
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
     await side(page, "The other scenario").waitFor();

@@ -87,7 +87,7 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
     const max = columnCountFor(story.logs.map((one) => one.log));
     for (const [at, { step }] of story.events.entries()) {
       if (story.events[at + 1]?.step === step) continue;
-      // Long runs are checked in 60 places.
+      // Sample at most 60 events per run.
       if (at % Math.ceil(story.events.length / 60) !== 0) continue;
       while (run.step_index <= step) run.step();
       for (const log of drawnLogs(story, step, at, hasMessages)) {

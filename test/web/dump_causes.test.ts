@@ -84,7 +84,7 @@ test("a scenario that is confirmed by its flags keeps its findings", async () =>
 
 testRows(1, [
   ["kv", "A", "commit-late"],
-  // Two of its causes misread a parameter, and no table has their dumps.
+  // Two of this dump's causes are misread parameters, whose dumps aren't precomputed.
   ["raft", "K02", "commit-any-term"],
   ["zab", "A", "no-vote-reply"],
   ["paxos", "K05", "no-retransmit"],

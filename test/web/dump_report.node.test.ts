@@ -10,7 +10,7 @@ import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy, settled } from "./page_clock.ts";
 import { open } from "./pages.ts";
 
-/** The short report on one dump or hash: the bytes, one row of the runbook, the cause, and at most one step. */
+/** Tests the short report on a dump or hash: its bytes, runbook row, cause and next step. */
 
 const LAPTOP = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };

@@ -7,8 +7,6 @@ import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 
-/** Asking the web UI for an expected hash, in a real browser. */
-
 const FLAGS = "--seed 5 --nodes 3 --rounds 700 --proposals 4";
 const QUERY = "seed=5&nodes=3&rounds=700&proposals=4";
 

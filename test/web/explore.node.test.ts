@@ -9,8 +9,6 @@ import { violations } from "./axe.ts";
 import { advancePlayback, countLongTimers, settled } from "./page_clock.ts";
 import { ORACLE, open as openPage } from "./pages.ts";
 
-/** The Explore tab in a real browser. */
-
 async function open(fragment: string): Promise<Page> {
   const page = await openPage(fragment);
   await page.locator(".overview .name").first().waitFor();
@@ -18,7 +16,6 @@ async function open(fragment: string): Promise<Page> {
   return page;
 }
 
-/** The visible text, with white space as on the screen. */
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const diagram = (page: Page) => page.locator(".diagram img");
 const heading = (page: Page, name: string | RegExp) => page.getByRole("heading", { name });
@@ -100,7 +97,6 @@ function focusedIn(page: Page, part: string): Promise<boolean> {
   return page.evaluate((part) => document.activeElement?.closest(part) !== null, part);
 }
 
-/** Whether a part is completely in view. */
 function isInView(part: Locator): Promise<boolean> {
   return part.evaluate((element) => {
     const { top, bottom } = element.getBoundingClientRect();
@@ -108,7 +104,7 @@ function isInView(part: Locator): Promise<boolean> {
   });
 }
 
-/** Finds parts that don't show all of their content without scrolling, and the page if it is too wide. */
+/** Lists the elements that need scrolling, and the page itself if it is too wide. */
 function scrolling(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement;
@@ -494,7 +490,8 @@ describe("a run", () => {
     await expect.poll(() => textOf(caption(page))).toMatch(/^Node 1 proposes cmd-2/);
     expect(page.url()).toContain(`outage=${outage}&`);
 
-    // Node 2 has replaced node 1, which still acts as leader. The last tick offers no request, because no tick follows.
+    // Node 2 has replaced node 1, which still acts as leader. The last tick offers no request,
+    // because no tick follows.
     for (const [tick, leader, isOffered] of [
       [700, 1, false],
       [700, 2, true],

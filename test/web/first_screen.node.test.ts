@@ -26,14 +26,11 @@ import { runMiniflareScript } from "./miniflare_script.ts";
 import { copiedBy, paste, recordTexts, settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
 
-/** The first screen and the handling of dropped files, in a real browser. */
-
 const WRONG = dumpWith(published(raft, "B"), { bug: "heartbeat-no-commit", variant: 0 });
 
-/** The visible text. */
 const seen = (of: { innerText(): Promise<string> }): Promise<string> => of.innerText();
 
-/** A page whose scripts wait until `run` is called. */
+/** Opens a page whose scripts don't load until `run` is called. */
 async function openWaiting(): Promise<{ page: Page; run(): void }> {
   const { promise, resolve: run } = Promise.withResolvers<void>();
   const page = await context.newPage();
@@ -72,7 +69,7 @@ describe("the first screen", () => {
       if (request.url().includes("/assets/")) assets.push(request.url());
     });
     await page.goto(ORACLE);
-    // Chromium sends this now and then, although the pointer rests.
+    // Chromium sometimes fires this event even though the pointer hasn't moved.
     await page.dispatchEvent("main", "pointermove");
     await page.waitForLoadState("networkidle");
     const html = await (await fetch(ORACLE, { headers: { Accept: "text/html" } })).text();
@@ -444,7 +441,7 @@ test("a link is followed at once, so that no late answer can undo it", async () 
   await settled(page);
   const title = await page.getByRole("link", { name: "Suites" }).evaluate(async (link) => {
     (link as HTMLElement).click();
-    // Lets the page render, but no other event come between.
+    // Wait only a microtask, so that the page renders but no other event fires.
     await Promise.resolve();
     return document.title;
   });

@@ -6,8 +6,6 @@ import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy } from "./page_clock.ts";
 import { ORACLE, openUrl } from "./pages.ts";
 
-/** The manual that an oracle serves. */
-
 const ADDRESSES = manualSections().flatMap(({ pages }) => pages.map(({ address }) => address));
 
 /** Follows every link and picture from `entry` that stays on the oracle. */
@@ -39,7 +37,7 @@ test("every page is reachable from /docs, and every link leads to a page and its
     return !text || (anchor !== undefined && !text.includes(` id="${anchor}"`));
   });
   expect(dead).toEqual([]);
-  // A link to a file that isn't served becomes its path. No page may be such a file.
+  // A link to an unserved file is rendered as its path. That must never happen to a manual page.
   const paths = [...texts.values()].flatMap(
     (text) => text?.match(/\(<code[^>]*>[\w/]+\.md</g) ?? [],
   );

@@ -25,7 +25,10 @@ function valuesOf(sides: Sides): Map<string, string> {
   );
 }
 
-/** Checks the values shown for the second dump, both changed and unchanged, against `alone`: that dump parsed on its own. */
+/**
+ * Checks the values shown for the second dump, both changed and unchanged, against `alone`: that
+ * dump parsed on its own.
+ */
 function expectOwnValues(sides: Sides, alone: Sides): void {
   const [own, same] = [valuesOf(alone), valuesOf(sides)];
   for (const [path = "", right, actual = ""] of tableOf(sides)) {
@@ -36,7 +39,7 @@ function expectOwnValues(sides: Sides, alone: Sides): void {
     }
     if (right !== "(no such value)") same.delete(path);
   }
-  // Elements that follow a missing or an extra one have another index. Empty texts have no bytes to mark.
+  // Indexes shift after a missing or extra element, and empty strings have no bytes to mark.
   const rest = (values: Map<string, string>) =>
     [...values].flatMap(([path, value]) =>
       value === '""' ? [] : `${path.replace(/\d+\]/g, "]")} ${value}`,

@@ -13,7 +13,6 @@ async function dumpOf(query: string, lab = "zab"): Promise<Uint8Array> {
   return new Uint8Array(await response.arrayBuffer());
 }
 
-/** The visible text, with white space as on the screen. */
 const textOf = (part: Locator): Promise<string> => part.innerText();
 const sentence = (page: Page) => page.locator(".verdict");
 const current = (page: Page) => page.locator(".current .path");
@@ -214,7 +213,7 @@ describe("a file that a newer deployment no longer has", () => {
     // The platform's response for a missing file.
     await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404, body: "" }));
     let loads = 0;
-    // The page may be reloaded before it has loaded, so requests are counted.
+    // Count requests rather than load events, because the page may reload before it has loaded.
     page.on("request", (request) => request.isNavigationRequest() && loads++);
     await page.goto(`${ORACLE}/#explore?lab=zab&scenario=A`, { waitUntil: "commit" });
     await page.getByText(said).first().waitFor();

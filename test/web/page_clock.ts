@@ -1,6 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 
-/** Keeps tests independent of the machine's speed: nothing on a page plays or fades until a test lets it. */
+/** Makes tests independent of machine speed: nothing plays or fades until a test allows it. */
 
 /** The state that {@link holdTime} adds to a page. */
 interface ClockState {
@@ -55,7 +55,7 @@ export function holdTime(): void {
   };
 }
 
-/** Waits until the engine has answered, and the page has drawn the answers and updated its address. */
+/** Waits until the engine is idle, and the page has rendered the results and updated its URL. */
 export async function settled(page: Page): Promise<void> {
   await page.waitForFunction(async () => {
     for (let quiet = 0; quiet < 2; quiet = held.pending.size === 0 ? quiet + 1 : 0) {
@@ -89,7 +89,10 @@ export async function copiedBy(button: Locator): Promise<string> {
   return String(await (await page.waitForFunction(() => held.copied)).jsonValue());
 }
 
-/** Records every text that an element shows from now on, however briefly. Returns a function that reads those texts. */
+/**
+ * Records every text that an element shows from now on, however briefly. Returns a function that
+ * reads those texts.
+ */
 export async function recordTexts(page: Page, selector: string): Promise<() => Promise<string[]>> {
   const texts = await page.evaluateHandle((part) => {
     const seen = new Set<string>();

@@ -3,7 +3,7 @@ import { expect, inject } from "vitest";
 import { openPage, VIEWPORT, type WatchedPage } from "../../scripts/support/browser.ts";
 import { holdTime } from "./page_clock.ts";
 
-/** Opens pages of the oracle that browser_setup.ts has started. Each test file has its own browser profile. */
+/** Opens pages on the oracle from browser_setup.ts, with one browser profile per test file. */
 
 export const ORACLE = inject("oracle");
 
@@ -17,7 +17,7 @@ export async function openContext(): Promise<void> {
   await context.addInitScript(holdTime);
 }
 
-/** Closes the pages of a test. Fails if one has logged an error, or sent a request to another server. */
+/** Closes a test's pages. Fails if any logged an error or contacted another server. */
 export async function closePages(): Promise<void> {
   const pages = opened;
   opened = [];

@@ -186,7 +186,7 @@ test("if no single bug gives them all, each is checked alone", { tags: "deep" },
 
 test("events that can no longer be read are not called correct", { tags: "deep" }, async () => {
   const page = await open();
-  // As if the file changed on disk after its beginning was read.
+  // Simulate a file that changes on disk after its first bytes were read.
   await page.evaluate(() => {
     let reads = 0;
     File.prototype.arrayBuffer = function () {

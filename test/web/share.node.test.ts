@@ -100,7 +100,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
     expect(await overflowsWindow(report)).toBe(false);
     const paper = await report.evaluate(() => getComputedStyle(document.body).maxWidth);
     expect(paper).toBe("1000px");
-    // Other people can't open addresses of this computer.
+    // The saved report must have no local URLs, which other people couldn't open.
     expect(readFileSync(file, "utf8")).not.toMatch(/127\.0\.0\.1|localhost/);
     if (of !== "a listing") {
       const given = Object.values(content)[1] ?? Object.values(content)[0];

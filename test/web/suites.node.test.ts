@@ -4,11 +4,9 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { open as openPage } from "./pages.ts";
 
-/** The Suites tab in a real browser. */
-
 async function open(lab: string): Promise<Page> {
   const page = await openPage(`#suites?lab=${lab}`);
-  // The bugs are folded.
+  // The list of bugs starts collapsed.
   const bug = page.locator(".known-bugs li").first();
   await page.locator(".known-bugs").first().waitFor();
   expect(await bug.isVisible()).toBe(false);
