@@ -118,7 +118,7 @@ test("correct dumps get no match if the events that came with them are wrong", {
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C", true) });
   await page.getByRole("heading", { name: /Your event log, line/ }).waitFor();
   expect(await page.locator(".dump-set").textContent()).toMatch(
-    /All 2 dumps are correct.*unreadable:C$/,
+    /All 2 dumps are correct.*unreadable event logs:C$/,
   );
   expect((await results()).filter((text) => text.startsWith("MATCH"))).toEqual([]);
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C") });
@@ -198,7 +198,7 @@ test("events that can no longer be read are not called correct", { tags: "deep" 
   await dropFiles(page, { ...dumps, "raft-B.events": eventsOf("B") });
   await page.getByRole("alert").getByText("raft-B.events can't be read").waitFor();
   await settled(page);
-  expect(await page.locator(".dump-set").textContent()).toMatch(/correct\.But .* unreadable:B$/);
+  expect(await page.locator(".dump-set").textContent()).toMatch(/correct\.But .* unreadable event logs:B$/);
 });
 
 test("three dumps of one scenario are compared with each other", { tags: "deep" }, async () => {
