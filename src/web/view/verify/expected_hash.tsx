@@ -82,7 +82,7 @@ export function ExpectedHashView({ sha256, run, beyond_course }: RunHash) {
     <div class="expected-hash">
       <p class="hint">Expected hash of {run}</p>
       <CopyLine text={sha256} label="the expected hash" />
-      {beyond_course && <p class="course">{withCourseLink(BEYOND_COURSE)}</p>}
+      {beyond_course && <p class="course hint">{withCourseLink(BEYOND_COURSE)}</p>}
     </div>
   );
 }
