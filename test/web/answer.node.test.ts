@@ -53,7 +53,7 @@ async function sharedBy(page: Page): Promise<string[]> {
   ];
 }
 
-test("a guessed scenario stays a guess in a link and on other tabs, until somebody confirms it", {
+test("a guessed scenario stays a guess in links and on other tabs until it is confirmed", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -212,7 +212,7 @@ test("a correct dump of other parameters never looks like a mismatch", {
   expect([all, ...(await lines())].join("\n")).not.toContain("scenario");
 });
 
-test("the web UI asks before its verdict if a mutation gives a dump that may be correct", {
+test("if a mutation reproduces a dump that may be correct, the web UI asks for the run first", {
   tags: "deep",
 }, async () => {
   const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };
@@ -264,7 +264,9 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   for (const text of await sharedBy(page)) expect(text).toContain("in part: The quorum is one");
 });
 
-test("a narrowed field has its value, and isn't called missing", { tags: "deep" }, async () => {
+test("a field written with too few bytes shows its value, and isn't called missing", {
+  tags: "deep",
+}, async () => {
   const page = await open("#verify?lab=raft&scenario=A");
   await dropFile(page, "dump.bin", dumpOf("A", "term-u32"));
   await page.getByText("1 (only 4 of 8 bytes), expected 1").first().waitFor();

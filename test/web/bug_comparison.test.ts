@@ -123,7 +123,7 @@ describe("where two runs diverge", () => {
   });
 });
 
-describe("the harm of a bug", () => {
+describe("a bug's invariant violation", () => {
   /** Follows the link to a bug's harmful run, and checks that the run violates an invariant. */
   async function harmfulRun(lab: string, scenario: string, id: string) {
     const { harm, bug } = await compareRuns(lab, scenario, id);
@@ -154,7 +154,7 @@ describe("the harm of a bug", () => {
     expect(without).toEqual(["vote-ignores-epoch"]);
   });
 
-  test("is in this run if the final dump is impossible", async () => {
+  test("is found in the same run if the final dump violates an invariant", async () => {
     const { harm } = await compareRuns("paxos", "K06", "recovery-without-own");
     expect(harm).toMatchObject({
       isHere: true,
@@ -163,7 +163,7 @@ describe("the harm of a bug", () => {
   });
 });
 
-describe("a mutation that gives values impossible in a real program", () => {
+describe("a mutation that produces values impossible in a real program", () => {
   testRows(1, [
     ["paxos", "B", "accepts.Accepts.at:comparison:0dwe534"],
     ["paxos", "B", "learned.Learned.set:statement-left-out:0tv4pn0"],
@@ -174,13 +174,13 @@ describe("a mutation that gives values impossible in a real program", () => {
     ["raft", "K04", "log.LogTree.append:statement-left-out:1fnzhw5"],
     ["zab", "K03", "history.HistoryTree.append:statement-left-out:077j0zg"],
     ["zab", "K02", "node.Node.isTimerExpired:comparison:0jxlqt7"],
-  ])("is described without them: %s %s %s", async (lab, scenario, bug) => {
+  ])("is described without those values: %s %s %s", async (lab, scenario, bug) => {
     const { said, sides } = await divergence(lab, scenario, bug);
     const shown = [said, sides.map(({ values, logs }) => [values, logs])];
     expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\d{9}/);
   });
 
-  test("has a question mark in their place", async () => {
+  test("shows a question mark for each such value", async () => {
     const { said } = await divergence(
       "paxos",
       "T08",
@@ -192,7 +192,7 @@ describe("a mutation that gives values impossible in a real program", () => {
   test.each([
     ["paxos", "E", "cluster.Cluster.send:arithmetic:1sqdxe6"],
     ["raft", "A", "log.LogTree.append:update:08dv2pz"],
-  ])("is refused in plain words if it can't be read at all: %s %s %s", async (lab, id, bug) => {
+  ])("is rejected with a clear error if its run is unreadable: %s %s %s", async (lab, id, bug) => {
     await expect(compareRuns(lab, id, bug)).rejects.toThrow("simulation crashes or takes too long");
   });
 });

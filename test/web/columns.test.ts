@@ -85,7 +85,7 @@ describe("columns", () => {
     );
   });
 
-  test("give the actual bytes beside a field, without missing ones", () => {
+  test("give the actual bytes aligned with a field, skipping gaps", () => {
     const actual = Uint8Array.of(10, 11, 14, 15);
     const columns = layOutColumns([
       { expected_offset: 0, actual_offset: 0, expected_size: 2, actual_size: 2 },

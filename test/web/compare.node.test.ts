@@ -136,7 +136,7 @@ describe("two files", () => {
     await page.getByText("road.ksy isn't imported; expected one layout and").waitFor();
   });
 
-  test("get names from a layout that is written beside them, while the user types", {
+  test("get field names from the layout editor as the user types", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();
@@ -268,7 +268,7 @@ describe("two files", () => {
     expect(await overflowsWindow(page)).toBe(false);
   });
 
-  test("of text have a row for each wrong line, and one for their ends", {
+  test("of text have a row for each wrong line, and one for their line endings", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();

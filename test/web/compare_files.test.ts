@@ -50,24 +50,27 @@ test.each([
   ["another value", [7, 2, 0xc3, 0xab, 9], "people[id=7].age"],
   // The rest of this file can't be read, so no elements are paired.
   ["a length in characters", [7, 1, 0xc3, 0xab, 5], "people[0].size"],
-])("the verdict and the fields name an element alike: %s", async (_, wrong, path) => {
-  const text = `meta: { id: town, encoding: UTF-8 }
+])(
+  "the verdict and the field tree use the same name for an element: %s",
+  async (_, wrong, path) => {
+    const text = `meta: { id: town, encoding: UTF-8 }
 seq: [{ id: people, type: person, repeat: eos, -assay-key: id }]
 types:
   person: { seq: [{ id: id, type: u1 }, { id: size, type: u1 }, { id: name, type: str, size: size }, { id: age, type: u1 }] }`;
-  const { report, sides } = await compareDroppedFiles({
-    files: [
-      { name: "a", bytes: Uint8Array.of(7, 2, 0xc3, 0xab, 5) },
-      { name: "b", bytes: Uint8Array.from(wrong) },
-    ],
-    layouts: [{ name: "town.ksy", text }],
-  });
-  if (report === undefined || sides === undefined) throw new Error("nothing was compared");
-  expect(filesSentence(report)).toContain(path);
-  expect(
-    describePath(sides, fieldAt(sides.fields, report.first_divergence?.offset ?? 0) ?? 0),
-  ).toBe(path);
-});
+    const { report, sides } = await compareDroppedFiles({
+      files: [
+        { name: "a", bytes: Uint8Array.of(7, 2, 0xc3, 0xab, 5) },
+        { name: "b", bytes: Uint8Array.from(wrong) },
+      ],
+      layouts: [{ name: "town.ksy", text }],
+    });
+    if (report === undefined || sides === undefined) throw new Error("nothing was compared");
+    expect(filesSentence(report)).toContain(path);
+    expect(
+      describePath(sides, fieldAt(sides.fields, report.first_divergence?.offset ?? 0) ?? 0),
+    ).toBe(path);
+  },
+);
 
 function comparedTexts(one: string, other: string, ignore: string[] = []) {
   const [a, b] = [one, other].map((text) => Uint8Array.from(text, (one) => one.charCodeAt(0)));
@@ -141,7 +144,7 @@ test.each([
   expect(tableOf(await comparedTexts(a, b))).toEqual([[...row, "elements in another order"]]);
 });
 
-test("files whose members only have another order match if that is ignored", async () => {
+test("files that differ only in field order match if order is ignored", async () => {
   const { report, ignored } = await comparedTexts('{"a":1,"b":2}', '{"b":2,"a":1}', [
     "member order",
   ]);
@@ -151,7 +154,7 @@ test("files whose members only have another order match if that is ignored", asy
   ]);
 });
 
-test("an ignored member is neither reported nor shown; only names of single differences can be ignored", async () => {
+test("an ignored field is neither reported nor shown; only names of single differences can be ignored", async () => {
   const texts = ['{"u":[{"t":1,"hp":2}],"l":[1,2]}', '{"u":[{"t":5,"hp":7}],"l":[1]}'] as const;
   expect((await comparedTexts(...texts)).ignorable).toEqual(["u[].t", "u[].hp", null]);
   const rest = await comparedTexts(...texts, ["u[].t"]);
@@ -248,10 +251,13 @@ test.each([
   ["9007199254740993", "9007199254740994", ""],
   ["-5", "4294967291", " (not sign-extended from 32 bits)"],
   ["-200", "56", ""],
-])("a number of JSON says if rounding may explain it: %s and %s", async (a, b, steps) => {
-  const { report } = await comparedTexts(`{"x":${a}}`, `{"x":${b}}`);
-  expect(report?.files?.finding).toBe(`x is ${b}, expected ${a}${steps}`);
-});
+])(
+  "a differing JSON number gets a hint if rounding may explain it: %s and %s",
+  async (a, b, steps) => {
+    const { report } = await comparedTexts(`{"x":${a}}`, `{"x":${b}}`);
+    expect(report?.files?.finding).toBe(`x is ${b}, expected ${a}${steps}`);
+  },
+);
 
 test.each([300, 9000])(
   "a string of JSON is shown where it differs, after %d equal bytes",

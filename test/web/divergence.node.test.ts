@@ -168,7 +168,9 @@ describe("from the verdict to the run", () => {
     expect(await code.last().textContent()).toBe(bug);
   });
 
-  test("a missed restart of a timer opens at its message", { tags: "deep" }, async () => {
+  test("a missed timer reset opens at the message that should have reset it", {
+    tags: "deep",
+  }, async () => {
     const page = await open("#explore?lab=raft&scenario=E&bug=append-no-reset:0");
     const name = "The bug takes effect in tick 244, and first shows in tick 491";
     await page.getByRole("heading", { name }).waitFor();

@@ -39,7 +39,7 @@ test.each([
   ["a-bug", true, "found", ""],
   ["a-bug", false, "likely", " Other causes may do so too."],
   [null, true, "likely", " It is not a known bug, so a similar mistake may do so too."],
-])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {
+])('a cause explains its "found" or "likely" label: %s, %s', (bug, isOnly, label, reason) => {
   const cause = causeOf(finding({ bug }), isOnly);
   expect(certaintyLabel(cause)).toBe(label);
   expect(causeBlocks(cause)).toContainEqual({
@@ -147,7 +147,7 @@ test("among equally good scenarios, a dump and its digests suggest the one that 
   expect(fromDigests.report).toContain("Run scenario K03:");
 });
 
-test("the state of a distant step ranks below every other cause, and no cause is certain", {
+test("a match with a distant step's state ranks below every other cause, and no cause is certain", {
   tags: "deep",
 }, async () => {
   // An election timer that expires one tick late gives the same dump.

@@ -468,7 +468,7 @@ describe("a run", () => {
     expect(await violations(page)).toEqual([]);
   });
 
-  test("takes a request by mouse or key, but only at the leader that gets it", {
+  test("accepts a request by mouse or keyboard, but only at the leader that would receive it", {
     tags: "deep",
   }, async () => {
     const outage = ["0,1", "1,0", "1,2", "2,1"].map((link) => `393,800,${link}`).join();

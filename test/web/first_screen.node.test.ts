@@ -147,7 +147,7 @@ describe("the first screen", () => {
     ]);
   });
 
-  test("shows the three uses in order, without scrolling at 1280 by 800, with the default suite and both stronger tests", async () => {
+  test("shows its three panels in order, and their main commands without scrolling at 1280 by 800", async () => {
     const page = await open();
     await page.setViewportSize({ width: 1280, height: 800 });
     expect(await page.locator(".door h2").allInnerTexts()).toEqual([
@@ -173,20 +173,23 @@ describe("the first screen", () => {
   test.each([
     [1280, 800],
     [390, 844],
-  ])("begins with choosing a dump at %i by %i, by eye and by keyboard", async (width, height) => {
-    const page = await open();
-    await page.setViewportSize({ width, height });
-    await settled(page);
-    await page.keyboard.press("Tab");
-    await page.keyboard.press("Enter");
-    await page.keyboard.press("Tab");
-    expect(await page.locator(".dropzone input:focus").count()).toBe(1);
-    expect(await page.locator("main [tabindex]").count()).toBe(0);
-    const [zone, next] = [page.locator(".dropzone"), page.locator(".labs")];
-    const bottom = await zone.evaluate((one) => one.getBoundingClientRect().bottom);
-    expect(bottom).toBeLessThan((height * 2) / 3);
-    expect((await next.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
-  });
+  ])(
+    "puts the drop zone first at %i by %i, both visually and in tab order",
+    async (width, height) => {
+      const page = await open();
+      await page.setViewportSize({ width, height });
+      await settled(page);
+      await page.keyboard.press("Tab");
+      await page.keyboard.press("Enter");
+      await page.keyboard.press("Tab");
+      expect(await page.locator(".dropzone input:focus").count()).toBe(1);
+      expect(await page.locator("main [tabindex]").count()).toBe(0);
+      const [zone, next] = [page.locator(".dropzone"), page.locator(".labs")];
+      const bottom = await zone.evaluate((one) => one.getBoundingClientRect().bottom);
+      expect(bottom).toBeLessThan((height * 2) / 3);
+      expect((await next.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
+    },
+  );
 
   test("has both examples beside the drop zone, or right below it on a phone", async () => {
     const page = await open();
@@ -354,7 +357,7 @@ describe("a dropped file", () => {
     await page.getByText("Checked as Raft, scenario K02").waitFor();
   });
 
-  test("is refused if it is empty, compared if it is from no lab, and checked as its command says", {
+  test("is rejected if empty, opened in Compare if from no lab, and checked against a command dropped with it", {
     tags: "deep",
   }, async () => {
     const page = await open();
@@ -436,7 +439,7 @@ describe("a dropped file", () => {
   });
 });
 
-test("a link is followed at once, so that no late answer can undo it", async () => {
+test("a link is followed at once, so that a late engine result can't undo it", async () => {
   const page = await open();
   await settled(page);
   const title = await page.getByRole("link", { name: "Suites" }).evaluate(async (link) => {
@@ -455,7 +458,7 @@ test.each(["", "#suites?lab=raft"])("the course is linked on the page '%s'", asy
   expect(readFileSync("docs/course.md", "utf8")).toContain(`(${href})`);
 });
 
-test("a link and a pasted command may name a case of the suite auto", async () => {
+test("a link and a pasted command may name a case in the auto suite", async () => {
   const scenario = await findScenario(raft, "R042");
   const dump = dumpWith(scenario);
   const sha256 = createHash("sha256").update(dump).digest("hex");

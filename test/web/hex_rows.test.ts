@@ -75,7 +75,7 @@ describe("the rows of a hex pane", () => {
     );
   });
 
-  test("are all shown if one place covers them", () => {
+  test("are all shown if one range covers them", () => {
     expect(linesOf(rowsAround([{ from: 0, until: 20 }], 3, 8))).toEqual(["0", "1", "2"]);
   });
 });

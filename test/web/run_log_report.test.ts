@@ -25,12 +25,12 @@ describe("a list of digests", () => {
     return reportDigests({ subject: of, runLog: utf8Bytes(text), diagnoses: of === subject });
   }
 
-  test("names the known bug that gives all of its lines", async () => {
+  test("reports the known bug that reproduces all its lines", async () => {
     const { causes } = (await reported(await withBug("quorum-minus-one"), 300)).answer;
     expect(causes.map(({ id }) => id)).toContain("quorum-minus-one");
   });
 
-  test("has a known bug as a partial cause only if that gives the first wrong line", {
+  test("has a known bug as a partial cause only if the bug reproduces the first wrong line", {
     tags: "deep",
   }, async () => {
     const { causes } = (await reported(await withBug("quorum-minus-one"), 250)).answer;
@@ -60,7 +60,7 @@ describe("an event log", () => {
   const reported = (text: string) =>
     reportEventLog({ subject, runLog: utf8Bytes(text), diagnoses: true });
 
-  test("names the known bug that gives all of its lines", async () => {
+  test("reports the known bug that reproduces all its lines", async () => {
     const { causes } = (await reported(linesOf(await withBug("noop-always")))).answer;
     expect(causes[0]?.findings[0]).toMatchObject({
       bug: "noop-always",
@@ -88,7 +88,7 @@ describe("an event log", () => {
     expect(causes[0]?.evidence).toContain(`before tick ${JSON.parse(lines[at]).tick},`);
   });
 
-  test("has no cause if no change gives its first wrong line, and none if it only ends early", async () => {
+  test("has no cause if no mutation reproduces its first wrong line, or if it just ends early", async () => {
     const text = linesOf(right);
     const wrong = await reported(text.replace('"last_index":0', '"last_index":77'));
     expect(wrong.answer.causes).toEqual([]);

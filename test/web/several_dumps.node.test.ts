@@ -45,7 +45,7 @@ test("the script saves every dump with its events, and goes on after a run that 
   expect(names).not.toContain("raft-B.events");
 });
 
-test("several dumps narrow the causes to the one that gives them all, and a link keeps it", {
+test("several dumps narrow the causes to the one that reproduces them all, and a link preserves that", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -170,7 +170,9 @@ test("files with any names are recognised, but two dumps of one run are compared
   await page.waitForURL(/#compare/);
 });
 
-test("if no single bug gives them all, each is checked alone", { tags: "deep" }, async () => {
+test("if no single bug reproduces all the dumps, each is diagnosed separately", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   const both = async (id: string) => {
     const [{ scenario }] = await changedScenarios(
@@ -198,7 +200,9 @@ test("events that can no longer be read are not called correct", { tags: "deep" 
   await dropFiles(page, { ...dumps, "raft-B.events": eventsOf("B") });
   await page.getByRole("alert").getByText("raft-B.events can't be read").waitFor();
   await settled(page);
-  expect(await page.locator(".dump-set").textContent()).toMatch(/correct\.But .* unreadable event logs:B$/);
+  expect(await page.locator(".dump-set").textContent()).toMatch(
+    /correct\.But .* unreadable event logs:B$/,
+  );
 });
 
 test("three dumps of one scenario are compared with each other", { tags: "deep" }, async () => {

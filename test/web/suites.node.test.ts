@@ -79,7 +79,7 @@ test("a failed job is reported, without the suites of the previous lab", {
   expect(await page.locator(".suite").count()).toBe(0);
 });
 
-test("auto comes first, and a fixed suite has its figures without and with digests", async () => {
+test("auto comes first, and a fixed suite shows its mutation scores with and without digests", async () => {
   const page = await open("zab");
   expect(await page.locator(".copy code").first().innerText()).toBe(
     "assay exam --lab zab --suite auto --program ./zabctl",
