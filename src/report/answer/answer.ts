@@ -17,7 +17,6 @@ export interface Answer {
   readonly status: ExamStatus;
   /** Failures of the exam as a whole, such as a stale known-failing entry. */
   readonly failures: readonly ExamFailure[];
-  /** One row per case, for the formats that list cases. */
   readonly rows: readonly CaseRow[];
   /** The failed case that best illustrates the answer. */
   readonly failure: SummarizedCase | undefined;
@@ -59,7 +58,6 @@ export interface CaseRow extends SummarizedCase {
   readonly isBesideLead: boolean;
   /** Whether the row is a single submitted dump or hash, from an unknown program. */
   readonly isSubmission: boolean;
-  /** Whether this case makes the exam fail. */
   readonly isFailing: boolean;
   /** The report's verdict, or `listing` if only the digests are wrong. */
   readonly verdict: string | null;
@@ -67,7 +65,6 @@ export interface CaseRow extends SummarizedCase {
   readonly reason: string;
   /** A brief list of the causes that reproduce the case's output. Empty if there are none. */
   readonly cause: string;
-  /** The command that reruns the case. */
   readonly rerun: string;
   /** null unless `isFailing` is true. */
   readonly failureClass: FailureClass | null;

@@ -109,7 +109,6 @@ function hasFailed({ exam }: Answer): boolean {
   return exam.conclusion !== null || exam.cases.some(({ outcome }) => isBad(outcome));
 }
 
-/** Joins the non-empty paragraphs with blank lines. */
 function joinParagraphs(paragraphs: readonly (readonly string[])[]): string[] {
   return paragraphs
     .filter((lines) => lines.length > 0)

@@ -58,7 +58,6 @@ function findInReport(
   };
 }
 
-/** Returns the invariant violation, possibly mid-run, that the divergence search came across. */
 function findViolationInSearch({ broken }: RunDivergence): InvariantFinding | null {
   if (broken === undefined) return null;
   const { invariant, state, detail, command } = broken;

@@ -5,7 +5,6 @@ import type { Exam } from "../exam/exam.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
-/** Collects the facts about an exam that {@link mayFollowCourse} needs. */
 export function collectCourseFacts(exam: Exam, facts: LeadFacts): CourseFacts {
   const { cases, conclusion } = exam;
   return {

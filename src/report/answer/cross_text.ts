@@ -64,7 +64,6 @@ function oddParagraphs(odd: OddAnswer, renderOptions: RenderOptions): string[][]
   return [[...renderBlocks([block("odd", why)]), ...first], ...rest];
 }
 
-/** Reports the programs that are nondeterministic or ignore a flag. */
 function programFaultBlocks(exam: Exam): Block[] {
   return [
     ...(exam.cross?.differing_runs ?? []).flatMap((runs) => [
@@ -124,7 +123,6 @@ interface SplitOptions {
   readonly isBesideLead?: boolean;
 }
 
-/** Describes the step at which two programs diverge. */
 function splitBlocks(
   split: Split,
   { hasLines: hasDifferingLogs = false, isSecondRun = false, isBesideLead = false }: SplitOptions,

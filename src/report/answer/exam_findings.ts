@@ -79,7 +79,6 @@ export function findDumpCause({ cases, conclusion }: Exam, failure?: Case): Repo
   return hasOneCause(conclusion) ? null : summarizeDumpCause(guessed);
 }
 
-/** Summarizes the first divergence, and the causes that fit all failures. */
 function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary {
   const { diagnosis, in_common, first_fault: divergence = null } = conclusion;
   const isSingleScenario = countScenarios(exam) === 1;

@@ -34,7 +34,6 @@ export function renderFindings(answer: Answer, renderOptions: RenderOptions): st
   return [renderBlocks(first, renderOptions), run, renderBlocks(later, renderOptions), ...details];
 }
 
-/** Builds the blocks for every part that a lead's layout can include. */
 function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<LeadPart, Block[]> {
   const { leadKind, layout, pattern, lead, failure, isPublished } = answer;
   const { divergence } = lead;

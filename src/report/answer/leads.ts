@@ -31,7 +31,6 @@ export interface LeadFacts {
   /** The causes, and the first wrong event or state. */
   readonly summary: ReportSummary;
   readonly patterns: Patterns;
-  /** Whether one cause reproduces all output. */
   readonly hasOneCause?: boolean;
   /** Whether the causes come from the dump of the case that the log shows. */
   readonly hasCaseCause?: boolean;
@@ -188,7 +187,6 @@ export interface Lead {
   /** null if Assay has only the first wrong byte or the hash of a case. */
   readonly kind: LeadKind | null;
   readonly layout: LeadLayout;
-  /** The pattern that the layout prints, if any. */
   readonly pattern: Pattern | null;
   readonly next: LeadStep;
 }
@@ -207,7 +205,6 @@ export function hasInexcusableFinding(facts: LeadFacts): boolean {
   return LEADS.some(({ applies, isExcusable }) => !isExcusable && applies(facts));
 }
 
-/** Whether `lead` ranks at least as high as `lowest` in the table. */
 export function ranksAtLeast(lead: LeadKind | null, lowest: LeadKind): boolean {
   const kinds = LEADS.map(({ kind }) => kind);
   return lead !== null && kinds.indexOf(lead) <= kinds.indexOf(lowest);
@@ -272,7 +269,6 @@ function findWrongState({ summary: { divergence } }: LeadFacts): RunDivergence |
     : divergence;
 }
 
-/** Whether the first wrong state is in the run that breaks the invariant. */
 function isStateOfBrokenRun(facts: LeadFacts): boolean {
   const state = findWrongState(facts);
   if (state === null) return false;

@@ -14,7 +14,7 @@ export interface MergedAnswer {
   readonly totals: string;
   /** The rows, ordered by case. Each name includes the program's name. */
   readonly rows: readonly CaseRow[];
-  /** The representative failing row of each program. */
+  /** The failing row that best represents each program. */
   readonly leading: readonly CaseRow[];
   /** All failing rows, the leading ones first, for formats that have room for only a few. */
   readonly failing: readonly CaseRow[];

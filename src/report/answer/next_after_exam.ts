@@ -96,7 +96,6 @@ function suggestMoreEvidence(exam: Exam, step: SuggestedStep | null): SuggestedS
   return step.scenario || ask === "suite" || exam.lacks.length > 0 ? suggestMoreOutput(exam) : step;
 }
 
-/** Suggests how to look for the bugs that this suite misses. */
 function suggestAfterPass(exam: Exam): Block[] {
   const { program, score, totals, cases, not_run, auto, lacks } = exam;
   const nextScenario = suggestNextScenario(exam);

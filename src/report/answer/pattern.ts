@@ -10,7 +10,6 @@ import type { RunDivergence } from "../explain/explain_schema.ts";
 export interface Pattern {
   readonly kind: "hash" | "catch-up" | "property";
   readonly sentences: readonly string[];
-  /** What to check. */
   readonly fix: string;
   /** The case that best illustrates the pattern, if any. */
   readonly case?: string | undefined;
@@ -45,7 +44,10 @@ function findWrongHash(exam: Exam): Pattern | undefined {
   return { ...describeWrongHash(sentence, exam.shared_property), case: wrongHashCase.name };
 }
 
-/** The same for a cross exam, in which another program's dump stands in for the correct one. */
+/**
+ * Detects a wrong hash in a cross exam, where a second program with the same dump hashes it
+ * correctly.
+ */
 function findWrongPortHash(exam: Exam): Pattern | undefined {
   for (const testCase of exam.cases) {
     const failure = testCase.cross?.own_failures?.find(({ same_dump_as }) => same_dump_as);

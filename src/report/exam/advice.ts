@@ -14,12 +14,12 @@ import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 import { describeUntestedHeal, suggestHealTest } from "./heal_advice.ts";
 
-/** Advice on a program as a whole, which is the same in every format, for one program or several. */
+/** Advice about a program as a whole, shared by all report formats. */
 
 export const ADD_DUMP =
   "Add --dump to your program (about five lines of code) to see the first wrong field and its runbook row.";
 
-/** Whether a dump would have located a failure. It wouldn't in a lab that has only hashes. */
+/** Whether adding --dump would locate a failure. False if the lab stores only hashes. */
 export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): boolean {
   if (without?.includes("--dump")) return false;
   return cases.some(
@@ -28,7 +28,10 @@ export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): 
   );
 }
 
-/** The output to add after a wrong state. --dump is far less work than --events, so it comes first if the wrong field is unknown. */
+/**
+ * Suggests the output flag to add after a wrong state. Prefers --dump if the wrong field is
+ * unknown, because it is far less work than --events.
+ */
 export function suggestNextOutput(
   summary: ReportSummary,
   isHashOnly: boolean,
@@ -43,7 +46,10 @@ export function suggestNextOutput(
 /** Reports on other suites also have `large_run: "not-run"`, although they can't include it. */
 const SUITES_WITH_LARGE_RUN = [AUTO, EXPLANATION, "thorough"];
 
-/** Lists the compared outputs: `hash and dump in 6 cases; not compared: digests`. null unless the exam passed. */
+/**
+ * Lists the outputs that a passing exam compared, such as `hash and dump in 6 cases; not compared:
+ * digests`. Returns null for other exams.
+ */
 export function describeCompared(exam: Exam): string | null {
   const { compared } = exam;
   if (compared === undefined || decideExamStatus(exam) !== "passed") return null;
@@ -70,7 +76,7 @@ export function describeCompared(exam: Exam): string | null {
   return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;
 }
 
-/** The notes on a whole exam, and what its pass rests on. */
+/** Builds the exam's notes, and the lines that say what a pass did and didn't cover. */
 export function remarkBlocks(exam: Exam): Block[] {
   const inAnswer = [
     ...(exam.cross?.differing_runs?.map(describeDifferingRuns) ?? []),
@@ -79,7 +85,7 @@ export function remarkBlocks(exam: Exam): Block[] {
   return [
     block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
     block("ran", decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null),
-    // Outputs that were left out weaken only a pass.
+    // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", describeCompared(exam)),
     block("untested", describeUntestedHeal(exam)),
@@ -118,7 +124,10 @@ function adviseFlag(flag: string): string {
   return `Add ${flag} to your program so that the auto suite can ${FLAG_GAINS[flag] ?? "run more scenarios"}.`;
 }
 
-/** A step that gets more evidence from this program: a suite that it can take, or else a flag to add. null if it has all. */
+/**
+ * Suggests how to get more evidence: run the `auto` suite or, if it already ran, add a flag.
+ * Returns null if no flag is missing.
+ */
 export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
   const { auto, lacks } = exam;
   const flag = lacks.includes("--dump") ? "--dump" : auto?.next_flag;
@@ -126,10 +135,10 @@ export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
   return { text: "Narrow it down with more scenarios:", command: autoCommand(exam) };
 }
 
-/** The built-in suites that `auto` is far stronger than. */
+/** After a pass of one of these suites, the log recommends `auto`. */
 const SMALLER_SUITES = ["published", "catalogue", "basic"];
 
-/** The command that runs a stronger suite if all programs passed a smaller one; after `auto`, the flag to add. */
+/** Suggests a stronger suite if all programs passed a small one, or a flag to add after `auto`. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   if (!exams.every((exam) => decideExamStatus(exam) === "passed")) return [];
   const heal = suggestHealTest(exams);
@@ -157,7 +166,7 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   return [block("next", `Rule out more bugs with a larger suite: ${autoCommand(first, programs)}`)];
 }
 
-/** Whether a program from the course would pass this exam too, and then fail a larger one. */
+/** Whether a program based on the course could pass this exam but fail a larger one. */
 function mayDifferLater({ score, cases }: Exam): boolean {
   const departs = score?.bugs.some(({ not_forbidden }) => not_forbidden) ?? false;
   return departs && cases.every(({ report }) => report?.provenance !== "computed");
@@ -168,7 +177,10 @@ export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {
   readonly program?: string | undefined;
 };
 
-/** Names the flags of scenarios that a program refuses or ignores, and the suite that does without ours. */
+/**
+ * Reports the scenario flags that a program rejects or ignores, and suggests suites that don't need
+ * them.
+ */
 export function describeMissingFlags(
   { refused_flags: refused = [], ignored_flags: ignored = [], suite, program }: MissingFlags,
   who?: string,
@@ -194,7 +206,6 @@ export function describeMissingFlags(
   ];
 }
 
-/** A sentence for each program of a cross exam that ignores a flag. */
 export function describeIgnoringPorts({ cross }: Exam): string[] {
   return (cross?.ignored_flags ?? []).flatMap(({ name, flags }) =>
     describeMissingFlags({ ignored_flags: flags }, name),
@@ -202,8 +213,9 @@ export function describeIgnoringPorts({ cross }: Exam): string[] {
 }
 
 /**
- * The cause that a dump's bytes show without a simulation, such as unsorted keys or a misread flag; null if there is none. It holds
- * even if the program is random, or no simulated bug gives all its output.
+ * Summarizes a cause that is visible in a dump's bytes, such as unsorted keys or a misread flag;
+ * null if there is none. Such a cause holds even if the program is nondeterministic, or no
+ * simulated bug reproduces all its output.
  */
 export function summarizeDumpCause(report: Report | null = null): ReportSummary | null {
   if (report === null) return null;
@@ -214,7 +226,10 @@ export function summarizeDumpCause(report: Report | null = null): ReportSummary 
   return isEncodingOrTransport(dumpSummary) || first.id === "other-parameter" ? dumpSummary : null;
 }
 
-/** Puts the cause that a dump shows before the search's partial causes. Drops the first wrong event, which is only a consequence. */
+/**
+ * Puts the cause visible in a dump before the search's partial causes. Drops the first wrong event,
+ * which is only a consequence.
+ */
 export function withDumpCause(
   summary: ReportSummary,
   dumpSummary: ReportSummary | null,
@@ -224,7 +239,7 @@ export function withDumpCause(
     : { ...dumpSummary, causes: [...dumpSummary.causes, ...summary.causes] };
 }
 
-/** The next step for a nondeterministic program whose dumps don't show the cause. */
+/** Suggests where to look for the source of nondeterminism when no dump reveals it. */
 export function nondeterminismAdvice(
   { is_uninitialised }: NonNullable<Exam["differing_runs"]>,
   dumps: readonly (Report | null | undefined)[],

@@ -5,7 +5,10 @@ import { idInLab } from "../../labs/parts/suite.ts";
 import type { Report } from "../schema.ts";
 import type { Case, CatchUpFinding } from "./exam.ts";
 
-/** Finds a mistake in the catch-up by which cases fail. It needs only hashes, and no further run. */
+/**
+ * Detects a bug in how followers catch up after a heal, from which cases fail. Needs only hashes,
+ * and no extra runs.
+ */
 
 export interface ComparedCase extends Pick<Case, "name" | "listing"> {
   readonly report:
@@ -15,9 +18,9 @@ export interface ComparedCase extends Pick<Case, "name" | "listing"> {
 
 interface HealedCase extends Heal {
   readonly name: string;
-  /** The parameters without the replica. */
+  /** Identifies the run: all parameters except the replica to dump. */
   readonly run: string;
-  /** The same without the stop. */
+  /** Like `run`, but also without the parameter that stops the run at the heal. */
   readonly workload: string;
   readonly isWrong: boolean;
   readonly sha256: string | undefined;
@@ -25,8 +28,9 @@ interface HealedCase extends Heal {
 }
 
 /**
- * null if a run without a heal fails, or if nothing points to the heal. `isHealTested` says that the program is known to have
- * printed followers when the heal returned, and not its leader in their place.
+ * Returns a finding if the failures point to the heal, and no run without a heal fails.
+ * `isHealTested` means that the program is known to have dumped followers right after the heal,
+ * rather than always its leader.
  */
 export function findCatchUpMistake(
   lab: Lab,
@@ -41,7 +45,7 @@ export function findCatchUpMistake(
     catchUp.healOf(report.parameters) === null;
   if (cases.some(failsWithoutHeal)) return null;
   const healed = listHealedCases(catchUp, cases);
-  // A run that stops at the heal leaves the fewest suspects, and a short one is easiest to read.
+  // Prefer runs that stop at the heal (fewest suspects), then early heals (easiest to read).
   healed.sort((a, b) => Number(b.stops) - Number(a.stops) || a.step - b.step);
   return (
     findWrongStop(lab, catchUp, healed) ??
@@ -50,14 +54,18 @@ export function findCatchUpMistake(
   );
 }
 
-/** Whether a follower ends a healed run different from its leader, which is wrong by any rules, whatever else fails. */
+/**
+ * Whether a follower and its leader differ at the end of a healed run. That is a bug under both
+ * Assay's rules and the course's.
+ */
 export function hasDivergedFollower(
   { catch_up: catchUp }: Lab,
   cases: readonly ComparedCase[],
 ): boolean {
   if (catchUp === undefined) return false;
   const healed = listHealedCases(catchUp, cases);
-  // The last digest covers all replicas. If it is wrong although the dumped one is correct, another one differs.
+  // The last digest covers all replicas. If it is wrong but the dump is correct, some other replica
+  // must differ.
   if (healed.some(({ isWrong, listing }) => !isWrong && listing?.ends_wrong)) return true;
   return [...Map.groupBy(healed, ({ run }) => run).values()].some(
     (replicas) => new Set(replicas.map(({ sha256, isWrong }) => sha256 ?? isWrong)).size > 1,
@@ -84,7 +92,10 @@ function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): Heal
   });
 }
 
-/** Blames the heal, unless the follower `wasSeenAtHeal`, and every case that ends there passed. */
+/**
+ * Describes a follower that lags. Blames the heal itself, unless the follower was compared right
+ * after the heal and every case that stops there passed.
+ */
 function describeLag(
   { procedure, advice, laterAdvice, replayAdvice }: CatchUp,
   healed: readonly HealedCase[],
@@ -93,7 +104,8 @@ function describeLag(
   if (!wasSeenAtHeal || healed.some(({ stops, isWrong }) => stops && isWrong))
     return { message: `${who} hasn't converged after ${procedure}: ${evidence}.`, fix: advice };
   const message = `${who} is correct in every case that ends when ${procedure} returns, but wrong later: ${evidence}.`;
-  // A replay that loses only certain entries may pass the few runs that stop.
+  // A replay that loses only certain entries may pass the few runs that stop at the heal. So
+  // suspect the replay too, unless the same workload is correct there and wrong later.
   const stopped = new Set(healed.filter(({ stops }) => stops).map(({ workload }) => workload));
   const isSameRun = healed.some(
     ({ workload, isWrong, listing }) =>
@@ -141,7 +153,10 @@ function findWrongFollower(
   };
 }
 
-/** Digests that turn wrong before the heal may only show that the program cuts off other replicas. */
+/**
+ * Reports digests that go wrong at or after the heal. If any go wrong earlier, returns null: the
+ * program may simply partition different replicas.
+ */
 function findWrongDigests(
   lab: Lab,
   catchUp: CatchUp,

@@ -1,7 +1,10 @@
 import type { Case, Cross } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
 
-/** Wraps a cross-comparison as a case, so that every format can render it. It passes only if all programs pass alone, and agree. */
+/**
+ * Wraps a cross-comparison as a case, so that every format can render it. The case passes only if
+ * the programs agree and none fails individually.
+ */
 export function crossCase(name: string, command: string, cross: Cross): Case {
   const { differences, failures = [], own_failures = [] } = cross;
   const failure = failures.find(({ trouble }) => outcomeOf(trouble) === "trouble") ?? failures[0];

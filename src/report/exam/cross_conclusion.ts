@@ -10,9 +10,9 @@ import {
 } from "./cross_messages.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
 
-/** Sums up a cross exam: which programs agree, and which have the published hashes. */
+/** Summarizes a cross exam: which programs agree, and which match the published hashes. */
 
-/** Which programs agree, with the differing groups first. */
+/** Counts the cases by which programs agree in them. Failing groups come first. */
 export function groupBlock(exam: Exam): Block {
   const passes = (cases: readonly Case[]) =>
     Number(cases.every(({ outcome }) => outcome === "passed"));
@@ -29,7 +29,10 @@ function describeCase(exam: Exam, { cross }: Case): string {
   );
 }
 
-/** The clauses for the count of a failing exam: which programs differ, and which miss a published hash. None without --cross. */
+/**
+ * Builds clauses for a failing cross exam's first line: which programs differ, and which have a
+ * wrong published hash. Empty without --cross.
+ */
 export function describeDisagreement(exam: Exam): string[] {
   const failed = exam.cases.filter(({ cross, outcome }) => cross && outcome === "failed");
   const sentences = new Set(failed.map((testCase) => describeCase(exam, testCase)));
@@ -53,7 +56,6 @@ export function describeDisagreement(exam: Exam): string[] {
   return [...(sentences.size > 1 ? counts : sentences), ...missing];
 }
 
-/** The ids of the published scenarios in which a program answered with another hash. */
 function missedPublishedHashes({ lab, cases }: Exam, program: string): string[] {
   return cases.flatMap(({ name, cross }) => {
     const output = cross?.outputs?.find((candidate) => candidate.name === program);
@@ -63,16 +65,22 @@ function missedPublishedHashes({ lab, cases }: Exam, program: string): string[] 
   });
 }
 
-/** How often each program of a built-in lab has the published hashes and Assay's, and whose digests weren't compared. */
+/**
+ * Says how often each program matches the published hashes and Assay's (built-in labs only), and
+ * whose digests weren't compared.
+ */
 export function baselineBlocks(exam: Exam): Block[] {
   return [
     ...(isOfBuiltInLab(exam) ? [hashBlock(exam)] : []),
-    // Most cases of `auto` ask no program for digests.
+    // Skip this note for `auto`, where most cases never ask for digests.
     block("note", exam.auto ? null : describeUndigested(exam.cases)),
   ];
 }
 
-/** The step for programs of a built-in lab whose hashes differ, if neither a field nor a line of their logs shows how; else null. */
+/**
+ * Suggests adding --dump in a built-in lab, if no dump field or event log line shows how the
+ * programs differ.
+ */
 export function suggestDumps(exam: Exam): SuggestedStep | null {
   const { lacks_dump: lacking, splits = [], logs = [] } = exam.cross ?? {};
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
@@ -81,7 +89,6 @@ export function suggestDumps(exam: Exam): SuggestedStep | null {
   return { text, command: null };
 }
 
-/** The step for programs of a built-in lab that have no logs to compare; null for others. */
 export function suggestEventLogs(exam: Exam): SuggestedStep | null {
   const lacking = exam.cross?.lacks_events;
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
@@ -91,7 +98,6 @@ export function suggestEventLogs(exam: Exam): SuggestedStep | null {
   };
 }
 
-/** Whether the programs differ in a published scenario. */
 export function differInPublished({ cross }: Case): boolean {
   return cross !== undefined && isPublished(cross) && new Set(hashesOf(cross)).size > 1;
 }
@@ -100,7 +106,10 @@ function hashesOf({ outputs = [] }: Cross): string[] {
   return outputs.map(({ sha256 }) => sha256);
 }
 
-/** The cases that get a row. In a custom lab, the hashes are the result. In a built-in one, only those that replace published ones are. */
+/**
+ * Selects the cases for the table. A custom lab lists all of them. A built-in lab lists those that
+ * didn't pass or, if all passed, the published ones that differ from the lab's output.
+ */
 export function notableCases<TCase extends Case>(
   exam: Exam,
   cases: readonly TCase[],
@@ -126,7 +135,7 @@ function hashBlock(exam: Exam): Block {
   const { cases, cross: settings } = exam;
   const all = cases.flatMap(({ cross }) => (cross?.baseline ? cross : []));
   const published = all.filter(isPublished);
-  /** A line for each group of programs that get the same words. */
+  /** Builds one line for each group of programs that have the same description. */
   const linesBy = (describe: (name: string, verb: string) => string): string[] => {
     const names = settings?.programs.map(({ name }) => name) ?? [];
     return [...Map.groupBy(names, (name) => describe(name, "match")).values()].map(
@@ -134,7 +143,7 @@ function hashBlock(exam: Exam): Block {
         `${joinList(group)} ${describe(group[0] as string, group.length > 1 ? "match" : "matches")}.`,
     );
   };
-  /** Only a case in which the program answered shows whether it has that hash. */
+  /** Selects the cases in which the program produced output. Only those can match or mismatch. */
   const answeredBy = (name: string, some: typeof all) =>
     some.filter(({ outputs }) => outputs?.some((output) => output.name === name));
   const withRest = (count: string, answered: number, total: number): string => {
@@ -168,9 +177,8 @@ function hashBlock(exam: Exam): Block {
   return block("hashes", ...lines, reassurance);
 }
 
-/** Names the programs that were compared without digests. */
 function describeUndigested(cases: readonly Case[]): string | null {
-  // A case without flags has no steps.
+  // Skip cases with an input file instead of flags, which never have digests.
   const undigested = cases
     .filter(({ cross }) => cross?.flags !== undefined)
     .map(({ cross }) => (cross?.outputs ?? []).filter((output) => output.digests_command === null))

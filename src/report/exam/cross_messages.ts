@@ -11,7 +11,7 @@ import type { Case, Cross, GroupDifference, LogDifference } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
 import { describeFilesFinding, offsetInFiles } from "./verdict_text.ts";
 
-/** Describes programs or files that were compared with each other. No sentence calls either side correct. */
+/** Describes programs or files that were compared with each other, without calling any correct. */
 
 const BASELINES = {
   published: { source: "Assay's specification", hash: "the published hash" },
@@ -24,13 +24,19 @@ export const INDIVIDUAL_FAILURES = {
   "ignored-flag": "ignores a required flag",
 };
 
-/** `rust and go agree; cpp differs at 0x19: …`, then which programs match the lab's dump. One sentence per line. */
+/**
+ * Describes a case, one sentence per line: who agrees and who differs, then who matches the lab's
+ * dump.
+ */
 export function describeCross(cross: Cross): string[] {
   const overlaps = cross.also_agree.map((names) => `${joinList(names)} also agree with each other`);
   return [describeGroups(cross, describeGroupDifference), ...overlaps, ...describeBaseline(cross)];
 }
 
-/** Says which programs agree, differ or gave no output. `describePlace` supplies the text after "differs". */
+/**
+ * Says which programs agree, differ or gave no output. `describePlace` supplies the text after
+ * "differs".
+ */
 export function describeGroups(
   { groups, differences, also_agree, failures = [], own_failures = [], must_reject }: Cross,
   describePlace = (_: GroupDifference) => "",
@@ -75,12 +81,15 @@ export function describeBaseline({ baseline, groups }: Cross): string[] {
   ];
 }
 
-/** The names of the expected and the actual side of the report. */
+/** Returns the names of the report's expected and actual sides, in that order. */
 export function sidesOfDifference({ name, from, is_swapped }: GroupDifference): [string, string] {
   return is_swapped ? [name, from] : [from, name];
 }
 
-/** The verdict's sentence if the report has the odd file as its expected side, and would blame the others; otherwise null. */
+/**
+ * Rewords the verdict if the outlier is the report's expected side, because the usual sentence
+ * would blame the majority. Returns null otherwise.
+ */
 export function describeSwapped(difference: GroupDifference): string | null {
   const { name, from, is_swapped } = difference;
   return is_swapped
@@ -121,7 +130,6 @@ export function describeGroupDifference(difference: GroupDifference): string {
   return `${at}${first.field} is ${both(value("actual"), value("expected"))}${entrySuffix(report, is_swapped)}`;
 }
 
-/** The blocks printed above the report that compares two groups. */
 export function differenceBlocks(difference: GroupDifference): Block[] {
   const { name, from, report, digests, note } = difference;
   const [expected, actual] = sidesOfDifference(difference);
@@ -137,7 +145,6 @@ export function differenceBlocks(difference: GroupDifference): Block[] {
   ];
 }
 
-/** The commands of two programs whose hashes or digests differ. */
 export function differingCommands(
   { outputs = [] }: Cross,
   { name, from, digests }: GroupDifference,
@@ -147,7 +154,6 @@ export function differingCommands(
     .map((output) => (digests && output.digests_command) ?? output.command);
 }
 
-/** The first line in which the event logs of a pair differ. */
 export function describeLogs({
   from,
   name,
@@ -168,7 +174,10 @@ export function describeLogs({
   return [`${logs} first differ in line ${line}:`, ...columnLines(rows)];
 }
 
-/** The table of an exam, with its heading: the hashes if all programs agree, else the groups. */
+/**
+ * Builds a cross exam's table with a heading row: the hashes if all programs agree, otherwise who
+ * agrees with whom.
+ */
 export function crossTable(cases: readonly Case[]): string[][] {
   const isAgreed = cases.every(({ outcome }) => outcome === "passed");
   const rows = cases.flatMap(({ name, outcome, cross }) => {
@@ -183,7 +192,7 @@ export function crossTable(cases: readonly Case[]): string[][] {
   return rows.length === 0 ? [] : [head, ...rows.map((row) => row.map((cell) => visible(cell)))];
 }
 
-/** A remark for an output that all programs share but that differs from the lab's; otherwise null. */
+/** Says how the output that all programs share differs from the lab's; null if it doesn't. */
 export function describeChange({ baseline, groups, outputs = [] }: Cross): string | null {
   if (baseline === undefined || baseline.agreeing.length === groups.flat().length) return null;
   const { hash } = BASELINES[baseline.provenance];

@@ -46,24 +46,29 @@ export interface DivergenceDescription {
   /** A grouping key: the same divergence has the same kind in every scenario. */
   readonly kind: string;
   readonly sentence: string;
-  /** The sentence to use once another scenario confirms the suspected cause; null if nothing needs confirming. */
+  /**
+   * The sentence to use once another scenario confirms the suspected cause; null if nothing needs
+   * confirming.
+   */
   readonly confirmed: string | null;
   /** The section of the specification with the event's rule; null for a wrong state. */
   readonly section: string | null;
   /** The rule to quote. */
   readonly rule: SuspectedRules;
-  /** The expected and actual event or value. */
+  /** The expected and the actual event or value. */
   readonly lines: readonly string[];
   /** Context: the node's state and the preceding events. */
   readonly around: readonly string[];
   /** The values that the rule reads; null if unknown. */
   readonly inputs: RuleInputs | null;
-  /** Whether the random numbers or the delivery order are wrong. The protocol depends on both, so this is reported first. */
+  /**
+   * Whether the random numbers or the delivery order are wrong. The protocol depends on both, so
+   * this is reported first.
+   */
   readonly is_foundation?: true;
   /** Whether the state is correct, and only its digest is wrong. */
   readonly is_digest?: true;
   readonly digest_shift?: RunDivergence["digest_shift"];
-  /** Why a timer is wrong, if one is. */
   readonly timer?: EventDifferenceDocument["timer"];
   /** The deadline of a wrong timer, if the event log doesn't show where it went wrong. */
   readonly deadline?: Deadline | null;
@@ -71,14 +76,20 @@ export interface DivergenceDescription {
   readonly layoutPlaces?: number;
   /** Whether only the final state is known to be wrong, which points to no rule. */
   readonly isFinal?: boolean;
-  /** Given unless events show the step's inputs, or the dump's bytes show the mistake themselves. */
+  /**
+   * Set if the step's inputs are unverified, so that the bug may lie in an earlier step. Unset if
+   * events confirm the inputs, or the dump is malformed.
+   */
   readonly stateOnly?: StateOnly | undefined;
   readonly shorter_runs?: RunDivergence["shorter_runs"];
 }
 
 const LISTED_EDITS = 4;
 
-/** Describes the first wrong event of an event log. See {@link ruleOfEvent} for the last two parameters. */
+/**
+ * Describes the first wrong event of an event log. See {@link ruleOfEvent} for the last two
+ * parameters.
+ */
 export function eventDivergence(
   lab: Lab,
   first: EventDifferenceDocument,
@@ -115,7 +126,8 @@ export function eventDivergence(
       stateOnly: { causes: null, deadline, hasEvents: true, isOfTimer: true },
     };
   }
-  // One wrong rule has many symptoms, so group by rule. A node's tick runs many rules, so there the event is part of the key.
+  // Group by rule, because one wrong rule has many symptoms. A node's tick runs many rules, so for
+  // ticks and timers the key also includes the event.
   const isOfTick = cause.by === "tick" || cause.by === "timer";
   const what = isOfTick ? [kind, wrong["kind"], wrong["type"] ?? wrong["timer"]] : [];
   const hasSuspects = interval !== null || (timer !== null && rule.paths.length > 1);
@@ -161,7 +173,10 @@ export function digestDivergence(
   };
 }
 
-/** Converts blocks to lines for a report's JSON. Control characters are escaped later, when printing. */
+/**
+ * Converts blocks to lines for a report's JSON. Control characters are escaped later, when
+ * printing.
+ */
 function storedLines(blocks: readonly Block[]): string[] {
   return blocks.flatMap(({ label, lines }) => labelled(label, ...lines));
 }
@@ -170,7 +185,10 @@ function entryRules({ paths }: SuspectedRules): string[] {
   return paths.map(({ rules }) => rules[0] as string);
 }
 
-/** Says that the program changed a hidden value, although no rule that sets it has run. Empty otherwise. */
+/**
+ * Points out that a value that isn't in the dump changed, although no rule that sets it has run.
+ * Returns "" if that isn't the case.
+ */
 function describeUnexpectedChange(
   lab: Lab,
   first: EventDifferenceDocument,
@@ -182,7 +200,10 @@ function describeUnexpectedChange(
   return ` It sent the correct value in ${lab.step_name} ${interval.since}, and no rule changes ${contentRule.column} in between.`;
 }
 
-/** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */
+/**
+ * Explains why the quoted rule is a suspect although it doesn't mention the changed value. Returns
+ * "" if it does mention it.
+ */
 export function describeWhyQuoted(
   { changed }: SuspectedRules,
   quoted: QuotedRule | null,
@@ -211,7 +232,7 @@ function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
   const describe = (event: EventRecord | null): string =>
     event === null ? "" : describeEventBriefly(lab, event);
-  // Two messages may differ only in their contents or sequence number.
+  // If both messages have the same description, add their contents or sequence numbers.
   const isAlike = describe(expected) === describe(actual) && expected?.["seq"] !== undefined;
   const contentsOf = (event: EventRecord | null): string =>
     formatContents(event?.["contents"] ?? {});
@@ -251,14 +272,14 @@ function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
 
 function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): string {
   const symptom = isMissing ? "should expire, but doesn't" : "expires, but shouldn't";
-  // A timer that only one role checks may also fail to fire because the node has another role.
+  // If only one role checks this timer, it may also fail to expire because the role changed.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
   const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
   const or = isOpen ? `, or the ${lab.scope.row_name} is no longer ${role}` : "";
   return `${timerOf(lab, event)} ${symptom}: ${describeTimer(lab, cause)}${or}`;
 }
 
-/** A state shows neither a timer nor where it was set. */
+/** Says "as if", because a state shows neither the timer nor where it was set. */
 function describeTimerOfState(lab: Lab, { event, isMissing }: StateTimer): string {
   return `as if ${timerOf(lab, event)} had ${isMissing ? "not expired" : "expired too early"}`;
 }
@@ -267,7 +288,10 @@ function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
   return `${scope.row_name} ${node}'s ${timer} timer`;
 }
 
-/** What the node did in the step with the wrong state. `timer` is null unless a timer expired in the wrong tick. */
+/**
+ * What the node does in the step with the wrong state. `timer` is null unless the state suggests
+ * that a timer expired in the wrong tick.
+ */
 export interface StateContext {
   readonly causes: readonly StateCause[];
   readonly timer: StateTimer | null;
@@ -276,9 +300,8 @@ export interface StateContext {
   readonly before: Omit<RuleInputs, "message"> | null;
   /** The node's role after the step in a correct run. */
   readonly role?: string | undefined;
-  /** Whether the program's events were compared. */
   readonly hasEvents?: boolean;
-  /** Whether those events show all that the step reads. */
+  /** Whether the compared events show every input of the step. */
   readonly areInputsSeen?: boolean;
   readonly deadline?: Deadline | null;
   /** Whether the field has kept its value from before the step. */
@@ -289,7 +312,10 @@ export interface StateContext {
 
 const NO_CONTEXT: StateContext = { causes: [], timer: null, procedures: [], before: null };
 
-/** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
+/**
+ * Describes a wrong state by the first wrong field of its dump; null if there is none. If a digest
+ * covers several dumps, `place` says which one this is, such as `replica 1`.
+ */
 export function stateDivergence(
   lab: Lab,
   report: Report,
@@ -317,7 +343,7 @@ export function stateDivergence(
   if (ofLayout !== null) return ofLayout;
   const edits = alignment === null ? [] : alignmentSentences(alignment).slice(0, LISTED_EDITS);
   const changing = causes.filter(({ isChanging }) => isChanging);
-  // The value of a role is its name and its number: `Leader (2)`.
+  // A role is formatted as its name and number: `Leader (2)`.
   const names = lab.scope.columns.find(({ name }) => name === lab.scope.state)?.values;
   const taken = names?.find((name) => String(first.actual_value).startsWith(`${name} (`));
   const roles = { due: role, taken };
@@ -330,10 +356,10 @@ export function stateDivergence(
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
   const silent = procedures.find(({ changesDump }) => changesDump);
   const ofValue = silent ? ruleOfSilentChange(lab, silent.name, rival) : rival;
-  // A dump that ends early has no wrong value.
+  // A truncated dump has no wrong value, so it is blamed on the layout.
   const isTruncated = report.verdict === "truncated";
   const isIdle = !hasEvents && after !== null && causes.length === 0 && !silent;
-  // Nothing shows which rule has changed a node that a correct run leaves alone.
+  // Suspect no rule for a final state, or for a node that is idle in the correct run.
   const isUnplaced = after === null || (isIdle && timer === null);
   const rule = isTruncated ? ruleOfLayout(lab, field) : isUnplaced ? { paths: [] } : ofValue;
   const stateOnly = {
@@ -378,7 +404,10 @@ export function stateDivergence(
   };
 }
 
-/** Describes an extra, missing or resized field. These are encoding bugs, so no step of the run is blamed. */
+/**
+ * Describes an extra, missing or resized field. These are encoding bugs, so no step of the run is
+ * blamed.
+ */
 function layoutDivergence(
   lab: Lab,
   report: Report,
@@ -395,7 +424,8 @@ function layoutDivergence(
       ? `In the dump, ${describeShift(report)}.`
       : `${when}, ${describeField(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
   return {
-    // The key omits a shift's location, because some scenarios locate it more precisely than others.
+    // The key omits a shift's location, because some scenarios locate it more precisely than
+    // others.
     kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
     sentence,
     confirmed: null,
@@ -408,7 +438,10 @@ function layoutDivergence(
   };
 }
 
-/** `Accept and Heartbeat arrive`: any of several messages may have changed a state. Null without several. */
+/**
+ * Lists the messages that may have changed a state, as in `Accept and Heartbeat arrive`. Returns
+ * null for fewer than two.
+ */
 function describeArrivals(causes: readonly StateCause[]): string | null {
   const types = causes.flatMap(({ cause }) =>
     cause.by === "message" ? [String(cause.event?.["type"])] : [],
@@ -420,7 +453,7 @@ function describeArrivals(causes: readonly StateCause[]): string | null {
     : `${joinList(kinds, "and")} arrive`;
 }
 
-/** `commit_index of node 0`, which is easier to read than the field's path. */
+/** Turns a field's path into a phrase, such as `node 0's commit_index`. */
 function describeField({ scope }: Lab, field: string, place: string): string {
   const [, node, name] = /^nodes\[(\d+)\]\.(.+)$/.exec(field) ?? [];
   if (node !== undefined) return `${scope.row_name} ${node}'s ${name}`;

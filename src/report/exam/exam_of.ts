@@ -2,7 +2,6 @@ import type { Report } from "../schema.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 
-/** Builds an exam from its cases and computes the totals. */
 export function buildExam(
   facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay" | "timeout_seconds">,
   cases: readonly Case[],
@@ -33,7 +32,6 @@ export function buildExam(
   };
 }
 
-/** The member that counts left-out cases; none if there are none. */
 export function leftOutOf({ leftOut = 0 }: { readonly leftOut?: number }): Pick<Exam, "left_out"> {
   return leftOut > 0 ? { left_out: leftOut } : {};
 }
@@ -45,7 +43,10 @@ export function isSingleReport({ suite, program }: Exam): boolean {
   return suite === ONE_SUBMISSION && program === "";
 }
 
-/** The report of an exam's single case, if the exam says nothing else; otherwise null. */
+/**
+ * Returns the report of an exam's only case, if the exam adds nothing to that report; otherwise
+ * null.
+ */
 export function onlyReportOf(exam: Exam): { name: string; report: Report } | null {
   const { cases, program, conclusion, notes } = exam;
   const [firstCase] = cases;
@@ -56,7 +57,7 @@ export function onlyReportOf(exam: Exam): { name: string; report: Report } | nul
   return saysMore ? null : { name: firstCase.name, report: firstCase.report };
 }
 
-/** A single report as an exam of one case, so that every format can render it. */
+/** Wraps a single report as an exam with one case, so that every format can render it. */
 export function examOfReport(
   report: Report,
   name: string,

@@ -15,7 +15,6 @@ export interface ExamFailure {
   readonly kind: "stale-entry" | "empty-exam" | "unfinished" | "random-runs";
   readonly name: string;
   readonly message: string;
-  /** Whether the exam was interrupted by a signal. */
   readonly isInterruption?: true;
 }
 

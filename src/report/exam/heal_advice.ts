@@ -3,9 +3,9 @@ import { autoCommand, crossCommand } from "../course/next_steps.ts";
 import type { Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 
-/** Tells the user that a passing exam hasn't tested how followers catch up, and how to test that. */
+/** Warns that a passing exam hasn't tested how followers catch up, and says how to test it. */
 
-/** null unless the exam passed without that test. */
+/** Says how far the heal was tested; null if it was fully tested, or the exam didn't pass. */
 export function describeUntestedHeal(exam: Exam): string | null {
   if (exam.untested_heal === undefined || decideExamStatus(exam) !== "passed") return null;
   const { procedure, followers_seen } = exam.untested_heal;
@@ -19,7 +19,10 @@ export function describeUntestedHeal(exam: Exam): string | null {
   }
 }
 
-/** The step that tests it for these passing exams; null if none is missing, or the user has left out a flag that it needs. */
+/**
+ * Suggests how to test the heal. Returns null if it was already tested, or if --without excludes a
+ * flag that the test needs.
+ */
 export function suggestHealTest(exams: readonly Exam[]): string | null {
   const open = exams.filter(({ untested_heal }) => untested_heal !== undefined);
   const [first] = open;
@@ -35,7 +38,7 @@ export function suggestHealTest(exams: readonly Exam[]): string | null {
     return `${goal}, make ${who} support ${joinList(flags)} and reject unknown flags.`;
   if (first.auto !== undefined && flags.length > 0)
     return `${goal}, add ${joinList(flags)} to ${who}.`;
-  // A fixed suite doesn't show whether a program has the flags.
+  // Only mention the flags, because a fixed suite doesn't reveal whether the program supports them.
   const needs = flags.length > 0 ? ` (it needs ${joinList(flags)})` : "";
   const command = first.cross ? crossCommand(first, programs) : autoCommand(first, programs);
   return `${goal}, run the auto suite${needs}: ${command}`;

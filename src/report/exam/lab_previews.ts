@@ -3,28 +3,31 @@ import { instantiateScenario } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { DEFAULT_EXAMPLE } from "../../labs/registry.ts";
 
-/** The lab data for the web UI's first screen. It is embedded in the HTML, so that screen needs no further request. */
+/**
+ * The lab data for the web UI's first screen. It is embedded in the HTML, so that screen needs no
+ * further request.
+ */
 export interface LabPreview {
   readonly id: string;
   readonly name: string;
   readonly program: string;
   readonly magic: string | null;
-  /** Whether a program written from the course may miss every hash but the published ones. */
+  /** Whether a correct program based on the course may match only the published hashes. */
   readonly departs: boolean;
-  /** The example's scenario in the lab that a newcomer sees; null for other labs. */
+  /** The scenario of the web UI's default example; null unless the example is from this lab. */
   readonly example: string | null;
-  /** Only the published scenarios; the others need the engine. */
+  /** Only the published scenarios. Listing the others requires loading the engine. */
   readonly scenarios: readonly ScenarioPreview[];
 }
 
-/** A lab with recorded dumps. The Worker adds these to the HTML, because the build doesn't know them. */
+/** A custom lab. The Worker adds these to the HTML, because they aren't known at build time. */
 export interface ServedPreview extends Pick<LabPreview, "id" | "name" | "program"> {
-  /** `command` gives the final state, or its hash if the lab has no more than that. */
+  /** `command` outputs the final dump, or its hash if the lab stores only hashes. */
   readonly scenarios: readonly (ScenarioPreview & { readonly command: string })[];
-  /** The id of the built-in lab that it was exported from. */
+  /** The id of the built-in lab that this lab was exported from. */
   readonly replaces: string | null;
   readonly suite: string;
-  /** The number of cases with a dump or hash. `scenarios` may have only the first of them. */
+  /** The number of cases with a dump or hash. `scenarios` may list only the first few. */
   readonly total: number;
   /** Why the lab can't be used. */
   readonly error: string | null;

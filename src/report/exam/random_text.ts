@@ -20,8 +20,8 @@ interface ExaminedProgram {
 }
 
 /**
- * Renders random runs of one or more programs: the smallest flags for each kind of failure, then the totals. `savedCases` maps flags
- * to the names of saved cases; null without --keep.
+ * Renders random runs of one or more programs: the smallest flags for each kind of failure, then
+ * the totals. `savedCases` maps flags to the names of saved cases; null without --keep.
  */
 export function renderRandomText(
   programs: readonly ExaminedProgram[],
@@ -63,14 +63,14 @@ export function renderRandomText(
     programs.length > 1
       ? adviceLines(programs)
       : renderBlocks(programs.flatMap(({ exam }) => remarkBlocks(exam)));
-  // One signal ends all programs. The totals name the other failures of an exam.
+  // Report an interruption only once, since one signal stops all programs. The totals cover the
+  // other exam-level failures.
   const ended = programs
     .slice(0, 1)
     .flatMap(({ exam }) => listExamFailures(exam).filter(({ kind }) => kind === "unfinished"));
   return paragraphs([...blocks, failureLines(ended, paint), remarks, next, totals]);
 }
 
-/** What goes wrong, in one line. */
 function describeFailure(testCase: Case): string {
   const { report, trouble, note } = testCase;
   if (isDigestsFailure(testCase)) return caseSummary(testCase);
@@ -81,7 +81,6 @@ function describeFailure(testCase: Case): string {
   return visible([describeMismatch(report), ...(report.files?.notes ?? [])].join("; "));
 }
 
-/** The runbook's row, any damage and the first wrong step, or what the program wrote to standard error. */
 function caseDetailLines({ report, trouble, note }: Case): string[] {
   if (trouble !== null) return stderrLines(trouble.stderr);
   const damage = report?.files?.damage;
@@ -92,7 +91,6 @@ function caseDetailLines({ report, trouble, note }: Case): string[] {
   ];
 }
 
-/** The command that shows the whole report. */
 function commandOf(exam: Exam, flags: string): string {
   const { folder } = exam;
   if (folder === undefined) return "";

@@ -5,12 +5,15 @@ import type { Lab } from "../../labs/lab.ts";
 export interface RuleInputs {
   readonly step: number;
   readonly node: number;
-  /** By the name of the column. */
+  /** Keyed by trace column name. */
   readonly state: Readonly<Record<string, string | number>>;
   readonly message: EventRecord | null;
 }
 
-/** The values that a quoted rule names, in a line for the node and one for the message. Empty if it names none. */
+/**
+ * Lists the values that a quoted rule reads: one line for the node's fields that it mentions, and
+ * one for the message, if any.
+ */
 export function valuesOfRule(
   { scope, step_name }: Lab,
   { step, node, state, message }: RuleInputs,
@@ -41,7 +44,7 @@ function wordsFor(column: string): string[] {
   return column.endsWith("_len") ? [column, "length"] : [column];
 }
 
-/** `ballot 2.0, slot 4`: contents without their punctuation. */
+/** Formats a message's contents without JSON punctuation: `ballot 2.0, slot 4`. */
 export function formatContents(contents: unknown): string {
   return Object.entries(contents as object)
     .map(([name, value]) => `${name} ${formatValue(value)}`)

@@ -33,7 +33,10 @@ function notForbiddenIn(bugs: readonly Bug[]): { not_forbidden?: string[] } {
   return ids.length > 0 ? { not_forbidden: ids } : {};
 }
 
-/** The verdict on each scenario of a suite, from a full or partial exam. A run without usable output counts as missing. */
+/**
+ * Maps each scenario of a suite to its verdict in an exam, which may be partial. A run without
+ * usable output counts as missing.
+ */
 export function verdictsOf(
   lab: string,
   { scenarios }: Pick<Suite, "scenarios">,
@@ -65,7 +68,7 @@ export function countKnownBugs({ bugs }: Score): { ruledOut: number; hidden: num
   return { ruledOut, hidden, all: ruledOut + count("possible") + hidden };
 }
 
-/** Which share of the bugs that the course forbids the passes rule out; none if nothing passed. The JSON names the bugs. */
+/** Says how many known bugs the passed scenarios rule out. Empty if none passed. */
 export function scoreLine(score: Score, largeRun?: Pick<Case, "outcome">): string[] {
   const { suite, scenarios, bugs } = score;
   const { ruledOut, hidden, all } = countKnownBugs(score);

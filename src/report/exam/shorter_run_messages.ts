@@ -8,11 +8,14 @@ import { describeEventBriefly } from "../runs/event_messages.ts";
 import type { DivergenceDescription } from "./divergence_messages.ts";
 import { sectionOfProcedure } from "./state_only_messages.ts";
 
-/** Describes the step in which shorter runs turn wrong. */
+/** Describes the first wrong step that was found by rerunning a program with fewer steps. */
 
 const LISTED_ACTIONS = 4;
 
-/** For a hash whose dump is unknown. The rules of the step's events are only rivals: nothing shows which of them is broken, if any. */
+/**
+ * Describes a wrong step for which only the hash is known. The step's rules are listed as mere
+ * candidates, since nothing shows which of them is broken, if any.
+ */
 export function hashDivergence(
   { lab, steps }: Scenario,
   { procedures, actions, before, after }: ObservedStep,
@@ -36,12 +39,12 @@ export function hashDivergence(
   };
 }
 
-/** The evidence for an unsorted map, from a run of this many steps. */
+/** Describes the evidence for an unsorted map. */
 export function describeReorderedHash({ step_name }: Lab, steps: number): string {
   return `after ${plural(steps, step_name)}, your hash matches the correct dump with its keys reordered`;
 }
 
-/** The rule in the first line of {@link describeActions}; null if no rule runs. */
+/** Returns the rule that {@link describeActions} lists first; null if no rule runs. */
 export function findFirstRule(
   lab: Lab,
   { procedures: [procedure], actions }: ObservedStep,
@@ -51,7 +54,7 @@ export function findFirstRule(
   return ruleOfSection((procedure ? sectionOfProcedure(lab, procedure) : first?.section) ?? "");
 }
 
-/** A line for each rule that runs in a step, with its first event. Those of the wrong node come first. */
+/** Lists each rule that runs in a step, with its first event. The rules of `node` come first. */
 export function describeActions(
   lab: Lab,
   { procedures, actions }: ObservedStep,

@@ -12,24 +12,35 @@ import { eventsLink, linkToRule } from "../diagnosis/specification_address.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import { describeDeadline, messageTypes } from "../runs/event_cause_messages.ts";
 
-/** A wrong state or timer tells where a mistake shows, not where it is. This lists what may lie before it. */
+/**
+ * Lists possible earlier causes of a wrong state or timer, which only shows where a bug becomes
+ * visible.
+ */
 
-/** What the wrong step reads. */
+/** The inputs of the wrong step. */
 export interface StateOnly {
-  /** What the wrong node does in that step of a correct run; null if the node or the step is unknown. */
+  /**
+   * What the wrong node does in that step of a correct run; null if the node or the step is
+   * unknown.
+   */
   readonly causes: readonly EventCause[] | null;
-  /** The procedures without an event that run in that step, apart from one in which the mistake shows. */
+  /**
+   * The procedures that run in that step without logging an event, except the one already reported
+   * as the suspect.
+   */
   readonly procedures?: readonly SilentProcedure[];
   readonly deadline?: Deadline | null | undefined;
   /** Whether the suspected rule is only a guess at where a timer was set. */
   readonly isGuessed?: boolean;
-  /** Whether the program has events, and they are correct. */
+  /** Whether the program's events were compared, and are correct. */
   readonly hasEvents?: boolean;
-  /** Whether the wrong event is a timer. Events show all that its step reads, except the deadline. */
+  /**
+   * Whether the wrong event is a timer. The deadline is then the only input that events don't show.
+   */
   readonly isOfTimer?: boolean;
 }
 
-/** Something that may have gone wrong earlier, and the section of the specification that its text cites. */
+/** Something that may have gone wrong earlier, and the specification section that `text` cites. */
 interface Suspect {
   readonly text: string;
   readonly section?: string | undefined;
@@ -84,19 +95,18 @@ export function sectionOfProcedure(lab: Lab, { name }: SilentProcedure): string 
   return step && findRule(step)?.section;
 }
 
-/** `heal or truncate_and_replay (kv.md, "Operations")` */
+/** Names a procedure's rules, as in `heal or truncate_and_replay (kv.md, "Operations")`. */
 function describeProcedure(lab: Lab, procedure: SilentProcedure): Suspect {
   const names = namesOfRules(ruleStepsOf(lab).events?.[procedure.name] ?? []);
   return citing(joinList(names, "or"), sectionOfProcedure(lab, procedure));
 }
 
-/** The procedures that the suspected steps call. */
 function describeCalls({ rules, steps }: RulePath): string {
   const called = steps.flatMap((id) => stepOf(id)?.calls ?? []).filter((id) => !rules.includes(id));
   return called.length === 0 ? "" : `, which calls ${joinList(namesOfRules(called))}`;
 }
 
-/** The messages, commands or draws that reach the node. */
+/** Lists the node's inputs as suspects: messages, commands or random draws. */
 function describeInputs(lab: Lab, causes: readonly EventCause[] | null): Suspect[] {
   const { event_rules, events, scope, step_name } = lab;
   const section = `${lab.id}.md, "${events.find(({ begins }) => begins)?.section}"`;

@@ -7,7 +7,10 @@ import { isSingleReport } from "./exam_of.ts";
 import { decideExamStatus } from "./exam_status.ts";
 import { totalsLine } from "./summary.ts";
 
-/** Like `withAnswer`, for an exam. It has its own module, so that the Worker starts without the code for exams. */
+/**
+ * Adds the `answer` and `status` fields to an exam's JSON. Kept apart from `withAnswer`, so that
+ * the Worker starts without loading the exam code.
+ */
 export function withExamAnswer(exam: Exam): Exam & { answer: string } {
   const { program, lab, suite, answer: _, status: __, ...rest } = exam;
   const cases = isSingleReport(exam) ? exam.cases.map(withCause) : exam.cases;

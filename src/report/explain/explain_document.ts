@@ -25,7 +25,7 @@ import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 
 type ExplanationDocument = ExplainResponse["explanations"][number];
 
-/** Builds the response of `explain`. `origin` is the oracle's address; null for a local run. */
+/** Builds the response of `explain`. `origin` is the oracle's URL; null for a local run. */
 export function explainResponse(
   analysis: ProgramExplanation,
   versions: Versions,
@@ -126,8 +126,8 @@ function firstWrongDocument({
 }
 
 /**
- * Whether a finding explains the program. One that reproduces all published hashes does, since it
- * is reported only for a program that may follow the course's rules in all other runs.
+ * Whether a finding explains the program. Reproducing all published hashes is enough, because such
+ * a finding is reported only if the program may follow the course's rules in other runs.
  */
 function isExplanation(finding: Finding): boolean {
   const { support } = finding;
@@ -180,8 +180,8 @@ function explainedChange(
 }
 
 /**
- * The best partial explanation: a finding, else a set that gives every state but other messages,
- * else the set that gives the most states.
+ * Chooses the best partial explanation: a single finding, else a combination that reproduces every
+ * state but not the messages, else the combination that reproduces the most states.
  */
 function chooseClosest(analysis: ProgramExplanation): ExplainResponse["closest"] {
   const [finding] = analysis.diagnosis?.findings ?? [];

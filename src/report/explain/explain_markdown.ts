@@ -6,7 +6,6 @@ import { visible } from "../text_parts/visible.ts";
 import type { ExplainResponse } from "./explain_schema.ts";
 import { layOutResponse } from "./response_text.ts";
 
-/** The response of the `explain` route as Markdown. */
 export function renderResponseMarkdown(
   lab: Lab,
   answer: ExplainResponse,

@@ -9,7 +9,6 @@ import { joinCauseTexts } from "../diagnosis/diagnosis_messages.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 
-/** Summarizes a response of the `explain` route. */
 export function summarizeExplanation(lab: Lab, response: ExplainResponse): ReportSummary {
   const { status, explanations, explanations_total, closest, seen: observed } = response;
   const isOnly = explanations_total === 1;
@@ -33,7 +32,6 @@ export function summarizeExplanation(lab: Lab, response: ExplainResponse): Repor
   return withCourseVerdict(summary, collectResponseFacts(lab, response));
 }
 
-/** Collects the facts that the rule in course/course_verdict.ts needs. */
 function collectResponseFacts(
   lab: Lab,
   { beyond_course, first_wrong: first, seen }: ExplainResponse,
@@ -44,7 +42,10 @@ function collectResponseFacts(
   return { beyond_course: isAfterHeal ? undefined : beyond_course, failures: seen.wrong_scenarios };
 }
 
-/** Merges mutations that explain a program only together into one cause. It is a known bug if all of them are. */
+/**
+ * Merges changes that only explain a program together into one cause. The cause counts as a known
+ * bug if every change is one.
+ */
 function causeOfSet(
   changes: readonly ExplainedChange[],
 ): Omit<Cause, "certainty" | "isOnly" | "evidence"> {

@@ -15,7 +15,7 @@ import { visible } from "../text_parts/visible.ts";
 import type { ExplainResponse } from "./explain_schema.ts";
 import { summarizeExplanation } from "./explain_summary.ts";
 
-/** The response of the `explain` route as text. It is based only on the submitted output. */
+/** Renders the `explain` route's response as text, based only on the submitted output. */
 
 const LISTED_RULES = 8;
 const LISTED_EVENTS = 12;
@@ -38,7 +38,6 @@ export function renderResponseText(
   return `${visible(title)}\n${renderParagraphs(groups, { isDetailed, origin })}`;
 }
 
-/** Builds the first line, and the paragraphs below it. */
 export function layOutResponse(
   lab: Lab,
   response: ExplainResponse,
@@ -98,7 +97,7 @@ export function triedBlocks({ tried, explanations: [first], left_out }: ExplainR
 
 type FirstWrongStep = NonNullable<ExplainResponse["first_wrong"]>;
 
-/** What a correct run does in the first wrong step, and by which rules. */
+/** Shows what a correct run does in the first wrong step, and which rules it applies. */
 export function stateBlocks(lab: Lab, { sentence, account, rules }: FirstWrongStep): Block[] {
   const reported = account as StepSummary | null;
   const shown = reported && {
@@ -110,7 +109,10 @@ export function stateBlocks(lab: Lab, { sentence, account, rules }: FirstWrongSt
   return [block("state", sentence, ...lines), block("applies", ...appliedSections(rules))];
 }
 
-/** The sections of the rules that apply in a step: those that apply for the first time, if there are any. */
+/**
+ * Lists the specification sections of a step's rules. If some rules are new since the previous
+ * step, lists only those.
+ */
 function appliedSections(rules: FirstWrongStep["rules"]): (string | null)[] {
   const named = rules.filter(({ section }) => readReference(section ?? "") !== null);
   const fresh = named.filter(({ is_new }) => is_new);

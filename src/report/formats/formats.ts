@@ -11,11 +11,10 @@ import { renderTap } from "./tap.ts";
 
 export interface ReportFormat {
   readonly mediaType: string;
-  /** The exam as text that ends with a newline. */
+  /** The result ends with a newline. */
   render(exam: Exam): string;
 }
 
-/** Every format of an exam by the name that selects it. */
 export const REPORT_FORMATS = {
   text: { mediaType: MEDIA_TYPES.text, render: renderExamText },
   json: {

@@ -1,8 +1,8 @@
 import { visible } from "../text_parts/visible.ts";
 
 /**
- * The skeleton of an HTML file without scripts, fonts or images. It is opened from disk, so it carries its own
- * Content-Security-Policy, which blocks all scripts. User text is escaped.
+ * The skeleton of an HTML file without scripts, fonts or images. It is opened from disk, so it
+ * carries its own Content-Security-Policy, which blocks all scripts. User text is escaped.
  */
 
 const STYLE = `:root{color-scheme:light dark;font:15px/1.5 system-ui,sans-serif}
@@ -31,7 +31,6 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-/** Escapes HTML metacharacters and invisible characters. */
 export function escapeHtml(text: string): string {
   return visible(text).replace(/[&<>"']/g, (character) => ENTITIES[character] as string);
 }
@@ -40,7 +39,7 @@ export function escapeHtmlLines(lines: readonly string[]): string {
   return lines.map(escapeHtml).join("\n");
 }
 
-/** A complete HTML file. `style` is appended to the default CSS. */
+/** Builds a complete HTML file. `style` is appended to the default CSS. */
 export function htmlDocument(title: string, parts: readonly string[], style = ""): string {
   return `<!doctype html>
 <html lang="en">

@@ -6,7 +6,7 @@ import { listProgramFailures } from "../answer/merged_answer.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import { TOOL } from "../exam/summary.ts";
 
-/** A `<testcase>`, with its child element unless it passed. */
+/** A `<testcase>`. `result` is its child element, and is absent if the test passed. */
 interface Test {
   readonly name: string;
   readonly seconds?: number | null;
@@ -19,8 +19,8 @@ interface Test {
 }
 
 /**
- * The exam as JUnit XML, with a suite for each program. The format has no standard, so this is the subset that Jenkins (junit-10.xsd),
- * GitLab and others share.
+ * Renders the exam as JUnit XML, with a suite for each program. The format has no standard, so this
+ * is the subset that Jenkins (junit-10.xsd), GitLab and others share.
  */
 export function renderJunit(answers: readonly Answer[]): string {
   const tests = answers.map(({ rows, exam }, i) => [
@@ -102,7 +102,6 @@ function testCase(classname: string, { name, seconds, result }: Test): string {
   return `${start}>\n      <${element}${attributes({ message, type })}${end}\n    </testcase>`;
 }
 
-/** Attributes with a space before each; one that is null is left out. */
 function attributes(values: Readonly<Record<string, string | number | null>>): string {
   return Object.entries(values)
     .filter(([, value]) => value !== null)
@@ -114,8 +113,8 @@ function attributes(values: Readonly<Record<string, string | number | null>>): s
 const ILLEGAL = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /**
- * Character data. `>` is escaped too, so that `]]>` cannot come about (2.4); a carriage return only
- * survives as a reference (2.11).
+ * Escapes character data. `>` is escaped so that `]]>` can't occur (XML 2.4), and a carriage return
+ * because parsers would normalise it (2.11).
  */
 function content(text: string): string {
   return text
@@ -126,7 +125,10 @@ function content(text: string): string {
     .replaceAll("\r", "&#13;");
 }
 
-/** An attribute's value: white space other than the space only survives as a reference (3.3.3). */
+/**
+ * Escapes an attribute value, including tabs and newlines, which parsers would turn into spaces
+ * (XML 3.3.3).
+ */
 function attribute(text: string): string {
   return content(text).replaceAll('"', "&quot;").replaceAll("\t", "&#9;").replaceAll("\n", "&#10;");
 }

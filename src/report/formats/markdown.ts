@@ -15,8 +15,8 @@ import { escapeHtml } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";
 
 /**
- * GitHub drops a step summary that exceeds 1 MiB (GitHub Docs, "Workflow commands", step isolation and limits). The table may use
- * only half, which leaves space for the reports.
+ * GitHub drops a step summary that exceeds 1 MiB (GitHub Docs, "Workflow commands", step isolation
+ * and limits). The table may use only half, which leaves space for the reports.
  */
 const SUMMARY_BYTES = 1024 * 1024;
 const TABLE_BYTES = SUMMARY_BYTES / 2;
@@ -25,7 +25,7 @@ const RESERVED_BYTES = 4096;
 const FULL_REPORTS = 10;
 const MAX_LISTED_FAILURES = 10;
 
-/** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
+/** Renders the exam as GitHub-flavoured Markdown, for a step summary or a comment. */
 export function renderMarkdown(answers: readonly Answer[]): string {
   const { heading, totals, rows, leading, failing, failures } = mergeAnswers(answers);
   const { exam } = answers[0] as Answer;
@@ -40,13 +40,12 @@ export function renderMarkdown(answers: readonly Answer[]): string {
     failureList(failures),
   ].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
-  // With several programs, the other reports are mostly the same mistake again.
+  // With several programs, show one report each, since the rest mostly repeat the same bug.
   const reports = details(isAlone ? failing : leading, SUMMARY_BYTES - RESERVED_BYTES - used);
   const footer = subject(isAlone ? exam : { ...exam, program: "" });
   return `${[...blocks, ...reports, footer].join("\n\n")}\n`;
 }
 
-/** The footer: program, lab, suite and versions. */
 function subject({ program, lab, suite, versions }: Exam): string {
   return [
     ...(program === "" ? [] : [`program ${code(formatName(program))}`]),
@@ -70,7 +69,10 @@ function casesTable(cases: readonly CaseRow[]): string {
   return table(head, cases.map(row), isFirst);
 }
 
-/** A table with a row for each case. If not all rows fit, those that satisfy `isFirst` take priority. */
+/**
+ * Renders a table with a row per case. If not all rows fit, those that satisfy `isFirst` take
+ * priority.
+ */
 function table(
   head: readonly string[],
   cells: readonly (readonly string[])[],
@@ -119,7 +121,7 @@ function failureList(all: readonly ExamFailure[]): string {
   return lines.join("\n");
 }
 
-/** The full reports of the cases that did not pass, up to `bytes` in total. */
+/** Renders the failing cases' full reports, up to `bytes` in total. */
 function details(bad: readonly CaseRow[], bytes: number): string[] {
   const blocks: string[] = [];
   let left = bytes;
@@ -146,14 +148,20 @@ function details(bad: readonly CaseRow[], bytes: number): string[] {
   return blocks;
 }
 
-/** A block of text. Its fence is longer than any run of backticks inside, so nothing inside can close it (CommonMark 4.5). */
+/**
+ * Wraps text in a fence longer than any run of backticks in it, so that the text can't close the
+ * fence (CommonMark 4.5).
+ */
 export function fenced(text: string, language = "text"): string {
   const longest = (text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
   const fence = "`".repeat(Math.max(3, longest + 1));
   return `${fence}${language}\n${text}\n${fence}`;
 }
 
-/** A collapsible report. Everything between `<details>` and the blank line is parsed as HTML (CommonMark 4.6, condition 6). */
+/**
+ * Renders a collapsible report. Everything between `<details>` and the blank line is parsed as HTML
+ * (CommonMark 4.6, condition 6).
+ */
 function report(testCase: CaseRow): string {
   return [
     "<details>",
@@ -166,8 +174,9 @@ function report(testCase: CaseRow): string {
 }
 
 /**
- * A code span, which disables markup, links, mentions and emoji. Backticks and pipes could end the span or its table cell, so they
- * become `\xNN`: parsers disagree on a backslash before a pipe there (GFM 4.10, CommonMark 6.1).
+ * Wraps text in a code span, which disables markup, links, mentions and emoji. Backticks and pipes
+ * could end the span or its table cell, so they become `\xNN`. A backslash wouldn't do: parsers
+ * disagree on `\|` there (GFM 4.10, CommonMark 6.1).
  */
 export function code(text: string): string {
   const inert = visible(text).replaceAll("`", "\\x60").replaceAll("|", "\\x7c");

@@ -1,4 +1,4 @@
-/** The formats of an exam, and their media types. Workflow commands and TAP have none. */
+/** Each exam format's media type. GitHub's workflow commands and TAP have no registered type. */
 export const MEDIA_TYPES = {
   text: "text/plain",
   json: "application/json",
@@ -6,7 +6,7 @@ export const MEDIA_TYPES = {
   markdown: "text/markdown",
   // RFC 7303
   junit: "application/xml",
-  // As the OASIS SARIF TC has registered it with IANA
+  // Registered with IANA by the OASIS SARIF TC
   sarif: "application/sarif+json",
   github: "text/plain",
   tap: "text/plain",

@@ -10,7 +10,6 @@ import { renderProgramsText } from "./programs_text.ts";
 import { renderSarif } from "./sarif.ts";
 import { renderTap } from "./tap.ts";
 
-/** Renderers for an exam of several programs, in the same formats as for one program. */
 export const PROGRAMS_FORMATS: Readonly<
   Record<ReportFormatName | "html", (value: ProgramsExam) => string>
 > = {

@@ -9,7 +9,10 @@ import { describeOutcome, formatName, shownDivergence, TOOL, totalsLine } from "
 import { examParts, statusLine } from "./html.ts";
 import { escapeHtml, escapeHtmlLines, htmlDocument, table } from "./html_document.ts";
 
-/** The table scrolls sideways on a phone, with the names of the cases in view. A checkbox hides cases that pass, without a script. */
+/**
+ * On a phone, the table scrolls sideways while the case names stay in view. A checkbox hides
+ * passing cases, using only CSS.
+ */
 const STYLE = `
 body{max-width:1400px}
 .matrix{overflow-x:auto}
@@ -24,8 +27,8 @@ main:has(#failed:checked) .right{display:none}
 h2{overflow-wrap:anywhere}`;
 
 /**
- * Several programs side by side, as a page to publish: a row for each case, a column for each program. A cell that failed opens its first
- * wrong field, and the command that repeats it.
+ * Renders several programs side by side as a standalone page, with a row per case and a column per
+ * program. A failed cell expands to show the first wrong field and the rerun command.
  */
 export function renderProgramsHtml(programs: readonly Answer[]): string {
   const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;

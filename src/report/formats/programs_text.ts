@@ -16,7 +16,7 @@ import { offsetInFiles } from "../exam/verdict_text.ts";
 import type { RenderOptions } from "../text_parts/block.ts";
 import { columnLines, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 
-/** Several programs, for a CI log: the answer of each, a table, and the totals of each at the end. */
+/** Renders several programs for a CI log: their answers, a table, and finally their totals. */
 export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOptions = {}): string {
   const { paint = UNPAINTED, isDetailed } = renderOptions;
   const answers = chooseAnswers(value);
@@ -39,7 +39,10 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
   ]);
 }
 
-/** The table: a column for each program, a row for each case. If there are very many, only those that some program failed. */
+/**
+ * Builds a table with a column per program and a row per case. If there are many cases, it omits
+ * those that every program passed.
+ */
 export function programsTable(programs: Programs): string[][] {
   const cases = sharedCases(programs.map(({ exam }) => exam.cases));
   const listed =

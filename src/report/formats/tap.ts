@@ -5,12 +5,12 @@ import { mergeAnswers } from "../answer/merged_answer.ts";
 import { formatName, shownDivergence } from "../exam/summary.ts";
 import { visible } from "../text_parts/visible.ts";
 
-/** A value of a diagnostic: a scalar, or lines of text as a list. */
+/** The fields of a YAML diagnostic. Multi-line text is a list of lines. */
 type Diagnostic = Readonly<Record<string, string | number | readonly string[] | null>>;
 
 /**
- * The exam in the Test Anything Protocol, version 14 (testanything.org). A case that is known
- * to fail is `not ok` with the directive TODO, which a harness does not count as a failure.
+ * Renders the exam in the Test Anything Protocol, version 14 (testanything.org). A known failure is
+ * `not ok` with the TODO directive, which harnesses don't count as a failure.
  */
 export function renderTap(answers: readonly Answer[]): string {
   const { rows, failures, totals } = mergeAnswers(answers);
@@ -41,7 +41,7 @@ function comment(line: string): string {
   return `# ${line}`.trimEnd();
 }
 
-/** A `#` would begin a directive; the backslash that escapes it is escaped itself ("Escaping"). */
+/** Escapes `#`, which would start a directive, and backslashes (TAP 14, "Escaping"). */
 function description(name: string): string {
   return name.replaceAll("\\", "\\\\").replaceAll("#", "\\#");
 }
@@ -65,8 +65,9 @@ function diagnostic(row: CaseRow): Diagnostic {
 }
 
 /**
- * A diagnostic block, indented by two spaces ("YAML Diagnostics"). Strings are written as JSON, which is valid YAML 1.2, so no text
- * can end the string or block early, or be read as another type.
+ * Renders a diagnostic block, indented by two spaces ("YAML Diagnostics"). Strings are written as
+ * JSON, which is valid YAML 1.2, so no text can end the string or block early, or be read as
+ * another type.
  */
 function yaml(block: Diagnostic): string[] {
   const lines = Object.entries(block).flatMap(([key, value]) => {
@@ -78,7 +79,10 @@ function yaml(block: Diagnostic): string[] {
   return ["---", ...lines, "..."].map((line) => `  ${line}`);
 }
 
-/** prove takes a colon after an item's first word for a mapping, even inside quotes, so that colon is escaped. */
+/**
+ * Quotes a list item, and escapes a colon after its first word. `prove` would read that as a
+ * mapping, even inside quotes.
+ */
 function listItem(line: string): string {
   return JSON.stringify(line).replace(/(?<=^[^ ]+ *):(?= )/g, "\\x3a");
 }
