@@ -1,4 +1,7 @@
-/** The part of the engine that the library offers. Other front ends import single files of engine/, to load less. */
+/**
+ * The engine functions that the library exposes. Other front ends import individual files from
+ * engine/, to load less code.
+ */
 
 export { expected } from "./engine/expected.ts";
 export { compare } from "./engine/files/compare.ts";

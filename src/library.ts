@@ -1,6 +1,7 @@
 /**
- * Assay as a library: `import { diff, expected, verify } from "assay"`. The types are declared here in full, so that the package's
- * declarations need no other package. The report's types are generated from its schema.
+ * Assay as a library: `import { diff, expected, verify } from "assay"`. The types are declared here
+ * in full, so that the package's declarations need no other package. The report's types are
+ * generated from its schema.
  */
 
 import { Problem } from "./base/errors.ts";
@@ -20,7 +21,7 @@ import { withAnswer } from "./report/with_answer.ts";
 export { Problem } from "./base/errors.ts";
 export type { Report } from "./report/schema.ts";
 
-/** Commands in reports begin with npx: the package includes the command line. */
+/** Commands in reports start with npx, because the package includes the command line. */
 const CONTEXT = { registry: REGISTRY, assay: "npx assay" };
 
 /** Selects a scenario, either by its id in a suite or by the lab's parameters. */
@@ -30,15 +31,24 @@ export interface ScenarioRequest {
   /** The name of a case in any built-in suite, as an exam's log prints it: `A`, `R042`. */
   readonly scenario?: string;
   /**
-   * The lab's parameters, named as in the HTTP API. Pass numbers beyond 2^53 - 1 as a bigint or as decimal digits, and lists as
-   * comma-separated text.
+   * The lab's parameters, named as in the HTTP API. Pass numbers beyond 2^53 - 1 as a bigint or as
+   * decimal digits, and lists as comma-separated text.
    */
   readonly parameters?: Readonly<Record<string, string | number | bigint>>;
-  /** Whose snapshot is dumped, in a lab with this parameter. It can be combined with `scenario`. */
+  /**
+   * The replica whose snapshot to dump, if the lab has this parameter. Can be combined with
+   * `scenario`.
+   */
   readonly replica?: string | number | bigint;
-  /** `heal` ends the run when heal() returns, in a lab with this parameter. It can be combined with `scenario`. */
+  /**
+   * Pass `heal` to end the run when heal() returns, if the lab has this parameter. Can be combined
+   * with `scenario`.
+   */
   readonly stop?: string;
-  /** Asks for the state after this step (tick, operation), from 0, instead of the final state. */
+  /**
+   * Selects the state after this step (tick or operation, counted from 0) instead of the final
+   * state.
+   */
   readonly after?: number;
 }
 
@@ -46,9 +56,15 @@ export interface ScenarioRequest {
 export interface ExpectedDump {
   /** 64 lower-case hex digits, as a program under test must print them. */
   readonly sha256: string;
-  /** A `Uint8Array<ArrayBuffer>`, which `fetch` takes as a body. TypeScript before 5.7 can't read that spelling. */
+  /**
+   * A `Uint8Array<ArrayBuffer>`, which `fetch` accepts as a body. It is spelt this way for
+   * TypeScript before 5.7.
+   */
   readonly dump: ReturnType<Uint8Array["slice"]>;
-  /** `published` if the lab has published this hash, `computed` if it only follows from the specification. */
+  /**
+   * `published` if the course published this hash, `computed` if it only follows from the
+   * specification.
+   */
   readonly provenance: "published" | "computed";
 }
 
@@ -59,8 +75,9 @@ export async function expected(request: ScenarioRequest): Promise<ExpectedDump> 
 }
 
 /**
- * Checks a dump, or its hash as 64 hex digits or a line of sha256sum. Returns the report that `assay verify --format json`
- * prints; a wrong dump is a verdict, not an error. Throws a {@link Problem} that names what is wrong with the request.
+ * Checks a dump, or its hash as 64 hex digits or a line of sha256sum. Returns the report that
+ * `assay verify --format json` prints; a wrong dump is a verdict, not an error. Throws a
+ * {@link Problem} that names what is wrong with the request.
  */
 export async function verify(
   request: ScenarioRequest,
@@ -77,7 +94,10 @@ export async function verify(
 /** A file to compare: its bytes, its text, or its bytes with a name for the report. */
 export type DiffFile = Uint8Array | string | { readonly name: string; readonly bytes: Uint8Array };
 
-/** The options of `assay diff`, named after its flags. Pass a file as its text, or as a list of named texts if it has imports. */
+/**
+ * The options of `assay diff`, named after its flags. Pass a file as its text, or as a list of
+ * named texts if it has imports.
+ */
 export type DiffOptions = OptionsBy<{
   flag: boolean;
   text: string;
@@ -86,8 +106,9 @@ export type DiffOptions = OptionsBy<{
 }>;
 
 /**
- * Compares two files of any program. Returns the report that `assay diff --format json` prints; a difference is a verdict, not an
- * error. Throws a {@link Problem} that names an argument or option that can't be used.
+ * Compares two files of any program. Returns the report that `assay diff --format json` prints; a
+ * difference is a verdict, not an error. Throws a {@link Problem} that names an argument or option
+ * that can't be used.
  */
 export async function diff(
   expected: DiffFile,
@@ -98,14 +119,17 @@ export async function diff(
   return withAnswer(await assay.compare(...files, checkedOptions(options), CONTEXT));
 }
 
-/** Formats a report as `assay verify` and `assay diff` print it, with a final newline. `details` includes all findings. */
+/**
+ * Formats a report as `assay verify` and `assay diff` print it, with a final newline. `details`
+ * includes all findings.
+ */
 export function asText(report: Report, options: { readonly details?: boolean } = {}): string {
   return renderText(upgradeCommands(report), undefined, options.details);
 }
 
 async function resolveRequest(request: ScenarioRequest): Promise<Scenario> {
   const { scenario, after } = request;
-  // Loaded on first use: `require` refuses a module that awaits at its top level.
+  // Load the lab here, on first use, because `require` rejects modules with top-level await.
   const lab = await findLabIn(REGISTRY, String(request.lab)).load();
   return resolveScenario(lab, {
     scenario,
@@ -114,7 +138,10 @@ async function resolveRequest(request: ScenarioRequest): Promise<Scenario> {
   });
 }
 
-/** Merges `parameters` with the top-level keys that choose a state of the run. Other keys may be the caller's own data. */
+/**
+ * Merges `parameters` with the top-level keys that choose a state of the run. Other keys may be the
+ * caller's own data.
+ */
 function collectParameters(lab: Lab, request: ScenarioRequest): Map<string, string> {
   const texts = new Map<string, string>();
   for (const [name, value] of Object.entries(request.parameters ?? {})) {

@@ -11,7 +11,10 @@ import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
 import { type Capabilities, lacks } from "./verdict/capabilities.ts";
 
-/** The suite `auto`: the strongest exam that a program can take. plan/plan_suite.ts chooses among its cases. */
+/**
+ * The `auto` suite: the strongest exam that a program can take. plan/plan_suite.ts selects the
+ * cases that suit each program.
+ */
 
 export interface AutoCase extends ListedCase {
   readonly part: AutoPart;
@@ -20,15 +23,15 @@ export interface AutoCase extends ListedCase {
 export interface AutoSuite {
   readonly lab: Lab;
   readonly version: string;
-  /** Every case that some program gets. */
+  /** Every case that any program could be given. */
   readonly cases: readonly AutoCase[];
-  /** The part `heal`, and the known bugs that it shows. */
+  /** The scenarios of the `heal` part, and the known bugs that they catch. */
   readonly heal: Pick<Suite, "scenarios" | "kills">;
 }
 
 const loaded = new WeakMap<Lab, AutoSuite>();
 
-/** null if the lab has none. */
+/** Loads and caches a lab's `auto` suite; null if the lab has none. */
 export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   const known = loaded.get(lab);
   const data = known ? undefined : (await AUTO_SUITES[lab.id]?.())?.auto;
@@ -57,12 +60,12 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   return suite;
 }
 
-/** The cases that show whether a program has Assay's own flags. */
+/** Loads the cases that detect whether a program supports Assay's own flags. */
 export async function loadProbes(lab: Lab): Promise<AutoCase[]> {
   return ((await loadAutoSuite(lab))?.cases ?? []).filter(({ part }) => part === "probes");
 }
 
-/** What ran, and the missing flag that would add most. */
+/** Counts the chosen cases by part, and picks the unsupported flag that would be most useful. */
 export function describeChoice(
   { cases }: AutoSuite,
   chosen: readonly LabCase[],
@@ -83,25 +86,30 @@ export function describeChoice(
   const [mostNeeded] = [...Map.groupBy(missing, (name) => name).values()].sort(
     (a, b) => b.length - a.length,
   );
-  // A flag of scenarios catches more bugs. A dump only explains them, but is far less work than digests.
+  // Prefer a scenario flag, which catches more bugs. Then --dump, which only explains bugs but is
+  // far less work than --digests.
   const next = mostNeeded?.[0] ?? ["dump", "digests"].find(isMissing);
   return { parts, next_flag: next === undefined ? null : `--${next}` };
 }
 
-/** Memory budget for recent choices. Each combination of a program's flags may give another. */
+/** The memory budget for cached suites. Each set of supported flags may select different cases. */
 const CACHE_BYTES = 512 * 1024;
-/** A suite's memory for each scenario: mostly a letter for each variant of a known bug. */
+/** Estimated memory per cached scenario: mostly one letter for each bug variant. */
 const SCENARIO_BYTES = 256;
 const suites = new LruCache<Suite>(CACHE_BYTES);
 
-/** The chosen cases as a suite, for a score. Only the scenarios of other suites and of the part `heal` are known to rule out bugs. */
+/**
+ * Builds a suite from the chosen cases, for scoring. Only scenarios from the fixed suites and the
+ * `heal` part rule out bugs, because the others haven't been measured.
+ */
 export function buildChosenSuite(
   { lab, version, heal }: AutoSuite,
   chosen: readonly LabCase[],
   capabilities: Capabilities,
 ): Suite {
   const scenarios = chosen.flatMap(({ listed }) => listed ?? []);
-  // A program that ignores unknown flags may have printed its leader every time.
+  // Don't credit the `heal` part if the replica flag may be ignored: the program may have dumped
+  // its leader every time.
   const hasFollowers = !lacks(capabilities, catchUpFlagsOf(lab)?.replica ?? "");
   const measured = [...lab.suites, ...(hasFollowers ? [heal] : [])];
   const key = `${lab.id} ${hasFollowers} ${scenarios.map(({ id }) => id)}`;

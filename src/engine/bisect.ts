@@ -13,7 +13,10 @@ interface BisectContext {
   readonly origin?: string | null;
 }
 
-/** Checks the hashes of some states. Names the first wrong step, or the step to ask the program for next. */
+/**
+ * Checks the hashes of some states, and returns either the first wrong step or the step to try
+ * next.
+ */
 export async function bisect(
   scenario: Scenario,
   known: readonly KnownState[],

@@ -4,7 +4,7 @@ import { findCourseViolation } from "../report/course/course_verdict.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import type { Report } from "../report/schema.ts";
 
-/** The invariant that a program's dump breaks by any rules; undefined if there is none. */
+/** Finds an invariant that the dump violates and that also holds under the course's rules. */
 export function findBrokenState(
   program: string,
   { lab, listed, flags, steps, after }: Scenario,
@@ -12,7 +12,7 @@ export function findBrokenState(
 ): RunDivergence["broken"] {
   const violation = findCourseViolation(report);
   if (violation === undefined) return undefined;
-  // A shorter run ends with that step, and its program may lack --dump-after.
+  // After the last step, suggest the plain command, since the program may not support --dump-after.
   const step = after === steps - 1 ? null : after;
   const run = listed?.id ?? "another run";
   return {

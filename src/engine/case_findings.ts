@@ -7,14 +7,17 @@ import type { Capabilities } from "./verdict/capabilities.ts";
 
 export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
 
-/** The members of an exam that follow from its cases and their outcomes alone. The exam, the job and --cross all get them here. */
+/**
+ * Builds the exam fields that depend only on the cases and their outcomes. Shared by `assay exam`,
+ * the curl job and --cross.
+ */
 export function summarizeCaseOutcomes(
   lab: Lab,
   results: readonly (readonly [testCase: LabCase, result: Case])[],
   probeResults: Capabilities,
 ): CaseFindings {
   const examined = results
-    // A job has no large run, and must give the same counts.
+    // Skip a passed large run, so that the counts match those of the curl job, which never runs it.
     .filter(([{ is_large }, { outcome }]) => !is_large || outcome !== "passed")
     .map(([{ scenario, listed }, result]) => ({
       scenario,

@@ -14,8 +14,8 @@ export interface BatchCase extends Omit<HashedCase, "scenario" | "parameters"> {
 }
 
 /**
- * Says which hashes are correct, and nothing else. It simulates only what no suite lists. Once `isSpent`, it leaves out the
- * remaining cases, but never the first.
+ * Checks each case's hashes without diagnosing them. Simulates only scenarios that no suite lists.
+ * Stops once `isSpent` returns true, but always checks the first case.
  */
 export async function checkBatch(
   lab: Lab,
@@ -66,7 +66,10 @@ async function digestsHash(scenario: Scenario, runContext?: RunContext): Promise
   return textSha256(text);
 }
 
-/** One run beyond the limits must not cost the others their verdicts. */
+/**
+ * Returns null for a run that exceeds the work limit, so that the rest of the batch is still
+ * checked.
+ */
 function withinLimits(hash: Promise<string | null>): Promise<string | null> {
   return hash.catch((error) => {
     if (error instanceof WorkLimitError) return null;

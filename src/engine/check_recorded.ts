@@ -25,20 +25,20 @@ import type { Report } from "../report/schema.ts";
 
 export const BYTE_UNKNOWN = `the wrong byte can't be located: ${ONLY_HASHES}`;
 
-/** The `versions` member of reports and responses for a recorded lab. */
 export function recordedVersions({ sha256 }: RecordedLab): Versions {
   return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
 }
 
-/** Where a dump came from. */
 export interface DumpSource {
   /** Labels the dump in messages. */
   readonly name: string;
-  /** Whether a user submitted it. Otherwise Assay or the curl job took it straight from the program. */
+  /**
+   * Whether a user submitted it. Otherwise Assay or the curl job took it straight from the program.
+   */
   readonly isSubmitted?: boolean;
 }
 
-/** Compares a program's dump with the expected dump. `reproduce` has commands to rerun it. */
+/** Compares a program's dump with the expected dump. `reproduce` has the rerun commands. */
 export async function checkRecorded(
   lab: RecordedLab,
   testCase: RecordedCase,
@@ -64,7 +64,7 @@ export async function checkRecorded(
       reproduce,
     );
   const { layout, layout_sha256 } = lab;
-  // The extension of an expected file may tell the format.
+  // Pass the expected file's name, whose extension may identify the format.
   const named = testCase.expected && {
     fileNames: [testCase.expected.path, testCase.expected.path] as const,
   };
@@ -92,25 +92,32 @@ export async function checkRecorded(
   };
 }
 
-/** The damage in transit that turns the expected dump into exactly the actual one; null if there is none. */
+/**
+ * Finds corruption in transit that turns the expected dump into exactly the actual one; null if
+ * there is none.
+ */
 async function findDamage(
   findings: FilesFindings,
   { isSubmitted = false }: DumpSource,
 ): Promise<Bug | null> {
   const [expected, actual] = [findings.expected.bytes, findings.actual.bytes];
-  // Damage changes a dump's size, and an empty dump is no evidence of it.
+  // Corruption changes a dump's size, and an empty dump isn't evidence of it.
   if (actual.length === expected.length || actual.length === 0) return null;
-  // Each attempt copies the dump.
+  // Skip large dumps, because each attempt copies the dump.
   if (Math.max(expected.length, actual.length) > 4 * LIMITS.diagnosed_dump_bytes) return null;
   const { findTransportBug, findWrapping } = await import("../diagnose/transport/damage.ts");
   const isBinary = !isText(expected);
-  // The comparison of texts reports line ends and encodings itself.
+  // For text, check only for wrapping. The text comparison reports line endings and encodings
+  // itself.
   if (!isBinary && findings.layout === null) return findWrapping(expected, actual);
-  // In a text, a forgotten newline would look like curl -d.
+  // Suspect `curl -d` only for binary dumps. In text, a forgotten newline would look the same.
   return findTransportBug(expected, actual, { mayBePosted: isSubmitted && isBinary });
 }
 
-/** Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo can't cause a pass. */
+/**
+ * Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo
+ * can't cause a pass.
+ */
 export function compareLabDumps(
   dumps: TwoFiles,
   layout: LayoutFile | null,
@@ -124,8 +131,8 @@ export function compareLabDumps(
 }
 
 /**
- * Compares a hash with the expected hash. Throws a Problem if they differ and the lab ignores some fields, because the verdict then
- * needs the dump.
+ * Compares a hash with the expected hash. Throws a Problem if they differ and the lab ignores some
+ * fields, because the verdict then needs the dump.
  */
 export function checkRecordedHash(
   lab: RecordedLab,
@@ -178,7 +185,7 @@ function expectedDumpName(
   return provenance === "recorded" ? (expected?.path ?? goldenFile(name)) : "the reference's dump";
 }
 
-/** `saved_at may differ`: a part of a sentence about the ignored fields. */
+/** Builds a clause about the ignored fields, such as `saved_at may differ`. */
 export function describeIgnoredFields({ ignored }: Pick<RecordedLab, "ignored">): string {
   const shown = ignored.slice(0, 3).join(", ");
   return `${shown}${ignored.length > 3 ? " and others" : ""} may differ`;

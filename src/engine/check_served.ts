@@ -10,7 +10,7 @@ import { postCommand } from "../report/text_parts/curl_command.ts";
 import { checkRecorded, checkRecordedHash } from "./check_recorded.ts";
 import { labSettings } from "./lab_settings.ts";
 
-/** A case of a lab that the oracle at `origin` serves. */
+/** A case in a custom lab that the oracle at `origin` serves. */
 export interface ServedCase {
   readonly origin: string;
   readonly lab: RecordedLab;
@@ -22,12 +22,14 @@ export function formatServedCommand(testCase: RecordedCase): string {
   return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${withDumpPath(testCase)}`.trimEnd();
 }
 
-/** The URL of a case's endpoint, such as `verify`. */
 export function caseUrl({ origin, lab, testCase }: ServedCase, endpoint: string): string {
   return `${origin}/v1/labs/${lab.id}/${endpoint}?scenario=${queryValue(testCase.name)}`;
 }
 
-/** Checks a dump or a hash, for the API and the web UI alike. Throws a LabFileError if the lab's options are invalid. */
+/**
+ * Checks a dump or a hash, for the API and the web UI alike. Throws a LabFileError if the lab's
+ * options are invalid.
+ */
 export async function checkServed(
   served: ServedCase,
   expected: ReferenceDump,
@@ -49,7 +51,8 @@ export async function checkServed(
     runContext,
     settings,
   );
-  // A program may print a file name on purpose.
+  // Warn if a file name was posted instead of the file, unless the expected dump is a file name
+  // too.
   const slip = describeFileName(expected.dump) === null ? describeFileName(submission) : null;
   if (slip !== null) report.files?.notes.unshift(slip);
   return report;

@@ -10,19 +10,21 @@ import {
   optionsFrom,
 } from "./files/compare_options.ts";
 
-/** Validates the library's arguments at run time, since JavaScript callers have no type checking. */
+/**
+ * Validates the library's arguments at run time, since JavaScript callers have no type checking.
+ */
 
 export function checkedFile(parameter: string, file: unknown): NamedFile {
   if (typeof file === "string") return { name: parameter, bytes: new TextEncoder().encode(file) };
   const { name = parameter, bytes = file } = isObject(file) ? file : {};
   if (typeof name === "string" && isBytes(bytes)) {
-    // A plain view, since Buffer's slice() doesn't copy.
+    // Convert to a plain Uint8Array, because a Buffer's slice() doesn't copy.
     return { name, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) };
   }
   throw invalidArgument(parameter, file, "a Uint8Array, a string, or { name, bytes }");
 }
 
-/** Test runners may have their own Uint8Array, for which instanceof fails. */
+/** Avoids instanceof, which fails if a test runner has its own Uint8Array class. */
 function isBytes(value: unknown): value is Uint8Array {
   return Object.prototype.toString.call(value) === "[object Uint8Array]";
 }

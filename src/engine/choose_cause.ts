@@ -20,9 +20,22 @@ import { findUnbegunRun } from "./shorter_runs/unbegun_run.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "./verdict/ignored_flags.ts";
 
-/** Chooses the single cause to report for a program's failures: in an exam, a job or `explain`. */
+/**
+ * Chooses the single cause to report for a program's failures, in an exam, the curl job or
+ * `explain`.
+ *
+ * The checks run in this order, and stop at the first conclusive one: nondeterminism, a simulation
+ * that never ran, an ignored flag, and a known bug that reproduces the hashes. If none applies, the
+ * divergence finder locates the first wrong event or state. Its shorter runs and timer constants
+ * are new evidence, so the diagnosis may then be repeated. `explain` adds a longer search.
+ *
+ * All of this assumes Assay's rules. If the program may follow the course's rules instead, a cause
+ * that reproduces its published hashes takes precedence.
+ *
+ * Each runner supplies a {@link ProgramDriver} to run the program again. The curl job can't do that
+ * within a request, so its driver reports `isOver`, and the search restarts on the next request.
+ */
 
-/** The operations that a runner provides for gathering more evidence about a program. */
 export interface ProgramDriver {
   readonly program: string;
   /** A server's budget and cause index. */
@@ -67,7 +80,6 @@ export interface ScenarioOutcome {
   readonly part?: AutoPart | undefined;
 }
 
-/** Builds the fields of an exam report that describe the cause. */
 export function buildCauseFields(
   lab: Lab,
   cases: readonly Case[],
@@ -83,10 +95,6 @@ export function buildCauseFields(
   return { ...otherFields, conclusion };
 }
 
-/**
- * Searches for a cause, assuming Assay's rules. If the program may follow the course's rules
- * instead, the published hashes take precedence over the result.
- */
 export async function chooseCause(
   lab: Lab,
   results: readonly ScenarioOutcome[],
@@ -97,7 +105,8 @@ export async function chooseCause(
   if (driver.isOver()) return {};
 
   const evidence = collectEvidence(lab, results);
-  // The course publishes neither digests nor events, so comparing them implies Assay's rules.
+  // The course publishes no digests or events, so a program that prints them is held to Assay's
+  // rules.
   const mayHaveOtherRules =
     lab.course?.fixes === "published-scenarios" && !results.some(({ result }) => result.listing);
   const search = await searchCause(evidence, results, mayHaveOtherRules, driver);
@@ -110,8 +119,8 @@ export async function chooseCause(
   };
   let diagnosis = await weigh(cause.diagnosis);
   const later = openEvidence && !driver.isOver() && (await driver.searchLonger?.(openEvidence));
-  // A longer search can find, confirm or refute a cause of all runs. If neither search has one, the
-  // first diagnosis stays, because it may have a cause of some runs.
+  // Use the longer search's result if either search found a cause that reproduces all runs.
+  // Otherwise keep the first diagnosis, which may explain some of them.
   if (later && (reproducesAll(later) || reproducesAll(diagnosis))) diagnosis = await weigh(later);
   if (!mayFollowCourse) return { ...cause, diagnosis };
   const isPublishedExam = results.every(({ scenario }) => scenario.published !== null);
@@ -129,9 +138,8 @@ interface SearchResult extends ExamCause {
 }
 
 /**
- * Checks for these in order, and stops at the first match: a simulation that never ran, an ignored
- * flag, a known bug, a divergence. If there is neither a cause nor a wrong event, it looks for a
- * known bug that explains just the shortest runs.
+ * Runs the checks that follow the one for nondeterminism. If they find a wrong state but no cause,
+ * looks for a known bug that explains just the shortest runs.
  */
 async function searchCause(
   evidence: Evidence,
@@ -146,7 +154,7 @@ async function searchCause(
   const ignored = isUnexplained ? {} : await findIgnored(evidence, mayHaveOtherRules, driver);
   if (driver.isOver()) return {};
   if (ignored.ignored_flags) {
-    // Reporting a wrong event, or a mutation with the same effect, would distract from the flag.
+    // Keep only a known bug. A wrong event or an equivalent mutation would distract from the flag.
     const suiteDiagnosis = await lookUp(evidence);
     const diagnosis =
       suiteDiagnosis === null || isKnownBug(suiteDiagnosis)
@@ -167,7 +175,7 @@ async function searchCause(
   const search = await driver.findDivergences();
   const { timer_fits } = search;
   const [divergence] = search.divergences;
-  // Shorter runs compare hashes, which say nothing about the state if they don't match the dump.
+  // Shorter runs compare hashes, so ignore them if the program's hash doesn't match its dump.
   const hasOtherHash = results.some(({ result }) => result.dump_fault === "other-hash");
   const shorterRuns = hasOtherHash ? [] : search.shorterRuns;
   const allEvidence = {
@@ -198,8 +206,8 @@ async function searchCause(
 }
 
 /**
- * Finds flags that the program ignores. The expected hashes reveal those only if it follows Assay's
- * rules, so a program that may not is also run without each required flag.
+ * Finds flags that the program ignores. Comparing with expected hashes works only if it follows
+ * Assay's rules, so a program that may not is also rerun without each required flag.
  */
 async function findIgnored(
   evidence: Evidence,

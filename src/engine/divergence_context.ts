@@ -19,13 +19,13 @@ import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";
 
-/** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
+/** Gathers the possible causes of a program's first wrong event or field, using the correct run. */
 
 export type FieldPredicate = (field: string) => boolean;
 
 /**
- * Returns a predicate for the sender's fields that could explain a wrong message: its role or, if the wrong value is copied from its
- * state, all other fields. Null if no field in the dump could.
+ * Returns a predicate for the sender's fields that could explain a wrong message: its role or, if
+ * the wrong value is copied from its state, all other fields. Null if no field in the dump could.
  */
 export function causeFieldFilter(
   { lab }: Scenario,
@@ -36,20 +36,23 @@ export function causeFieldFilter(
   const [node, name] = [`nodes[${wrong["from"]}].`, member?.member.split(".")[1]];
   const isRole: FieldPredicate = (field) => field === node + lab.scope.state;
   if (name === undefined || typeof member?.expected === "boolean") return isRole;
-  // A message calls `current_term` just `term`.
+  // Match by suffix, because a message's `term` is the node's `current_term`.
   const isCopy = lab.scope.columns.some((column) => `_${column.name}`.endsWith(`_${name}`));
   if (!isCopy && !contentRuleOf(lab, first)?.isDumped) return null;
   return (field) => field.startsWith(node) && !isRole(field);
 }
 
-/** Makes a wrong field that satisfies `isCause` the report's first divergence. Null if the first wrong node has no such field. */
+/**
+ * Makes a wrong field that satisfies `isCause` the report's first divergence. Null if the first
+ * wrong node has no such field.
+ */
 export function reportOnField(report: Report, isCause: FieldPredicate): Report | null {
   const { first_divergence: first, differences } = report;
   if (first === null) return null;
   if (isCause(first.field) || first.shift !== undefined) return report;
   const causeField = differences?.groups
     .flatMap(({ node, fields }) => (node === first.node ? fields : []))
-    // The list also has fields that were only shifted.
+    // Skip fields that merely shifted, which the list also includes.
     .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
     .find((difference) => isCause(difference.field));
   if (causeField === undefined) return null;
@@ -57,7 +60,10 @@ export function reportOnField(report: Report, isCause: FieldPredicate): Report |
   return { ...report, first_divergence: shown, alignment: null };
 }
 
-/** The node's actions before a message that reveals state which isn't in the dump; null for other events. */
+/**
+ * For a wrong message that reveals state outside the dump, lists what its sender did beforehand.
+ * Returns null for other events.
+ */
 export function intervalBeforeEvent(
   scenario: Scenario,
   first: EventDifferenceDocument,
@@ -67,7 +73,10 @@ export function intervalBeforeEvent(
   return finished(intervalBefore(scenario, wrongEvent(first), column));
 }
 
-/** Collects context for the first wrong field: its node's state and actions in that step, and any timer that may be the cause. */
+/**
+ * Collects context for the first wrong field: its node's state and actions in that step, and any
+ * timer that may be the cause.
+ */
 export function findStateContext(
   scenario: Scenario,
   { first_divergence: first, after }: Report,
@@ -75,7 +84,8 @@ export function findStateContext(
 ): StateContext {
   const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
   const hasEvents = capabilities["events"] === "offered";
-  // Assay's own flags act through messages. In a lab without those, no event shows how they were read.
+  // Assay's own flags affect messages. In a lab without messages, no event shows whether the flags
+  // were parsed correctly.
   const hasHiddenFlags =
     scenario.lab.scope.message_types.length === 0 && assayFlagsOf(scenario).length > 0;
   const visibility = { hasEvents, areInputsSeen: hasEvents && !hasHiddenFlags };
@@ -85,7 +95,7 @@ export function findStateContext(
   const of = { step: after, node: Number(node ?? 0), column };
   const { before: known, causes } = finished(stateCauses(scenario, of));
   const isUnchanged = String(first?.actual_value) === known;
-  // Events would show a wrong timer directly.
+  // Infer a wrong timer only if there are no events, which would show it directly.
   const timer = !hasEvents
     ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
     : null;
@@ -110,7 +120,10 @@ export function findStateContext(
   };
 }
 
-/** The deadline that may have changed a value: its timer runs out in that step, or an idle node has begun an election. */
+/**
+ * Finds a deadline that may explain a wrong value: that of a timer that expires in this step, or
+ * the election deadline of a node that should have been idle.
+ */
 function deadlineBehind(
   scenario: Scenario,
   { step, node, column }: WatchedValue,
@@ -125,7 +138,8 @@ function deadlineBehind(
   if (timer?.deadline === undefined) return null;
   const actions = finished(actionsBefore(scenario, { node, tick: step, timer: timer.name }));
   const deadline = deadlineAfter(timer, actions);
-  // An idle node can only have missed a reset if there was one.
+  // For an idle node, report the deadline only if an event reset it, since the program may have
+  // missed that reset.
   return expired || deadline?.cause.event ? deadline : null;
 }
 

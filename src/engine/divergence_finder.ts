@@ -1,3 +1,16 @@
+/**
+ * Finds where a program first goes wrong, using only its own output. Causes are left to the
+ * diagnosis.
+ *
+ * For each of a few short failing runs, it reads the first wrong event (--events) and the first
+ * wrong step (--digests), and keeps whichever comes first. For a wrong state, it then fetches the
+ * dump (--dump-after) to find the field. If no step is identified this way, it reruns the program
+ * with fewer steps, which needs only hashes (shorter_runs/).
+ *
+ * One bug appears in many runs, so divergences are grouped by kind, and each group keeps its
+ * clearest example. The `divergences` getter ranks the groups.
+ */
+
 import { LIMITS } from "../base/limits.ts";
 import { type CaseEvidence, caseEvidence } from "../diagnose/program/evidence.ts";
 import { likeliestRules } from "../diagnose/rules/suspect.ts";
@@ -44,7 +57,6 @@ import {
 } from "./verdict/capabilities.ts";
 import { searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
-/** A run with its first wrong event, and the first step with a wrong digest. */
 interface ObservedRun extends WrongRun {
   readonly event: EventDifferenceDocument | null;
   readonly step: number | null;
@@ -58,7 +70,7 @@ interface DivergenceGroup
   readonly seenIn: Set<string>;
   /** The flags of the scenarios in which this is the first divergence. */
   readonly firstIn: Set<string>;
-  /** Whether at least one scenario proves this divergence. */
+  /** Whether at least one scenario confirms the suspected cause. */
   readonly isCertain: boolean;
 }
 
@@ -72,19 +84,17 @@ function countCandidatePlaces(divergence: DivergenceDescription | undefined): nu
   return divergence?.layoutPlaces ?? actions ?? 0;
 }
 
-/** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
 export class DivergenceFinder {
   private readonly probe: ProgramProbe;
-  /** Used to avoid requesting outputs that the program doesn't support. */
   private capabilities: Capabilities;
   private readonly groupsByKind = new Map<string, DivergenceGroup>();
   /** The timer constants that fit the event logs, repeated for each log that they fit. */
   private readonly fits: string[] = [];
   /** Whether the program supports --events, but prints its own format. */
   private hasOwnLog = false;
-  /** The first impossible state among the dumps that were checked. */
+  /** The first invariant violation in any dump that was checked. */
   private broken: RunDivergence["broken"];
-  /** The flags of the dumps that were correct. */
+  /** The flags of each command whose dump was correct. */
   private readonly correct = new Set<string>();
   private readonly compared = new Map<string, CaseEvidence>();
 
@@ -105,10 +115,14 @@ export class DivergenceFinder {
     this.capabilities = capabilities;
   }
 
-  /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
+  /**
+   * The divergences found so far, most useful first: low-level and layout bugs, then confirmed
+   * ones, then those whose rule may explain the most scenarios.
+   */
   get divergences(): readonly RunDivergence[] {
     const allGroups = [...this.groupsByKind.values()];
-    // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
+    // If the timer constants are wrong, drop the other timer findings, which assume the expected
+    // constants.
     const isRetimed = allGroups.some(({ timer }) => timer?.constants);
     const groups = allGroups.filter(
       ({ timer, deadline }) => !isRetimed || !(timer || deadline) || timer?.constants,
@@ -181,7 +195,6 @@ export class DivergenceFinder {
     return this.capabilities["events"] === "offered";
   }
 
-  /** The hashes of the shorter runs made while searching for the first wrong step. */
   get shorterRuns(): readonly CaseEvidence[] {
     return [...this.compared.values()];
   }
@@ -196,7 +209,7 @@ export class DivergenceFinder {
 
   /**
    * Searches the failing runs of an exam or a job. It works in stages, so that a job can be asked
-   * for all the executions of a stage at once.
+   * for all of a stage's executions at once.
    */
   async searchSuite(wrong: readonly WrongRun[], { without }: FlagSettings): Promise<void> {
     const { runContext, isPending = () => false, prepare } = this.probe;
@@ -374,7 +387,7 @@ export class DivergenceFinder {
     const { scenario, step } = run;
     if (lacks(this.capabilities, step === null ? "dump" : "dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
-    // A digest may cover several dumps.
+    // A digest may cover several dumps, such as one per replica, so check each.
     for (const dumpScenario of dumpsOfDigest(scenario, step)) {
       const { row_name } = scenario.lab.scope;
       const rowNumber = dumpScenario.parameters[row_name];
@@ -397,7 +410,8 @@ export class DivergenceFinder {
   ): Promise<ReproducibleDivergence | null> {
     if (!this.correct.has(`${scenario.flags} --dump-after ${step}`)) return null;
     const shift = await findShift?.();
-    // If the digest covers several dumps, the wrong one may be one that the program never printed.
+    // If the digest covers several dumps, don't blame the hashing: one that the program never
+    // printed may be wrong.
     if (shift === undefined && scenario.start().digestParts().length > 1) return null;
     const command = `${this.probe.program} ${scenario.flags} --digests`;
     return { divergence: digestDivergence(scenario.lab, step, shift), command };
@@ -432,7 +446,7 @@ export class DivergenceFinder {
       return divergence && { divergence, command, state: scenario };
     };
     const located = await checkUntil("place");
-    // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
+    // Aligning inserted, missing or swapped elements is slow, so do it once per kind of divergence.
     if (located === null || this.groupsByKind.has(located.divergence.kind)) return located;
     return (await checkUntil("bugs")) ?? located;
   }

@@ -2,12 +2,18 @@ import { Problem } from "../base/errors.ts";
 import { type Expected, simulate, toExpected } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 
-/** Simulates a scenario, and returns its dump with the hash. Throws a Problem if that contradicts a published hash. */
+/**
+ * Simulates a scenario, and returns its dump and hash. Throws a Problem if the result contradicts a
+ * published hash.
+ */
 export function expected(scenario: Scenario): Promise<Expected> {
   return toExpected(scenario, simulate(scenario));
 }
 
-/** The expected hash, without a simulation if a suite has it; null if the run is beyond the simulation's limits. */
+/**
+ * Returns the expected hash, simulating only if no suite lists it; null if the run exceeds the
+ * simulation's limits.
+ */
 export async function expectedHash(scenario: Scenario): Promise<string | null> {
   try {
     return scenario.listed?.sha256 ?? (await expected(scenario)).sha256;

@@ -5,7 +5,10 @@ import { computeVersions } from "../labs/version.ts";
 import { explainResponse } from "../report/explain/explain_document.ts";
 import type { ExplainResponse } from "../report/explain/explain_schema.ts";
 
-/** Finds the bug that explains all run outputs of a program, or the scenarios to run next. `origin` is the server URL, if any. */
+/**
+ * Finds the bug that explains all of a program's output, or the scenarios to run next. `origin` is
+ * the server URL, if any.
+ */
 export async function explain(
   lab: Lab,
   runOutputs: readonly RunOutput[],

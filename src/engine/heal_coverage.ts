@@ -5,11 +5,10 @@ import type { Case, Exam } from "../report/exam/exam.ts";
 import type { ExaminedScenario } from "./shared_property.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";
 
-/** Says how much of a lab's catch-up an exam has tested. */
-
 /**
- * The member of an exam that compared no follower at the moment of a heal; none for any other. `probeResults` is what the probes showed. Other
- * runs can't show the flag for a follower, because all replicas are equal after a heal.
+ * Builds the exam's `untested_heal` field, unless a follower was compared right after a heal.
+ * Support for the replica flag comes from `probeResults`. Healed runs can't reveal it, because all
+ * their replicas are equal.
  */
 export function findUntestedHeal(
   lab: Lab,
@@ -43,7 +42,7 @@ export function findUntestedHeal(
   return { untested_heal: { procedure, followers_seen, flag_names, needs_flags } };
 }
 
-/** A digest covers every replica. */
+/** Whether digests were compared. A digest covers every replica, including followers. */
 function hasDigests({ listing, cross }: Case): boolean {
   return (
     listing !== undefined || !!cross?.outputs?.some((output) => output.digests_command !== null)

@@ -10,7 +10,10 @@ import { absentMembers, parseCompareSettings } from "./files/field_selection.ts"
 import { OptionError } from "./files/option_error.ts";
 import { withProto } from "./files/with_proto.ts";
 
-/** The comparison settings from a lab's own options. Throws a LabFileError if they are invalid. */
+/**
+ * Builds the comparison settings from a custom lab's options. Throws a LabFileError if they are
+ * invalid.
+ */
 export async function labSettings(
   lab: RecordedLab,
   runContext?: RunContext,
@@ -59,13 +62,16 @@ function mergeOptions(labOptions: CompareOptions, userOptions: CompareOptions): 
   return { ...labOptions, ...Object.fromEntries(set), ignore };
 }
 
-/** Throws a LabFileError if a lab's options can't be used. A mistyped name among several of `only` would hide differences. */
+/**
+ * Throws a LabFileError if a lab's options are invalid, or if an `only` name is in no expected
+ * dump. Such a typo would hide differences.
+ */
 export async function checkLabOptions(lab: RecordedLab): Promise<void> {
   const { only = [] } = await labSettings(lab);
   if (lab.layout !== null || only.length < 2) return;
   let absent = only;
   for (const testCase of lab.cases.filter(({ isRejected }) => !isRejected)) {
-    // A dump that is still to be recorded may have the name.
+    // Give up if a dump hasn't been recorded yet, since it may contain the name.
     const golden = await readGoldenDump(lab, testCase).catch((error) => {
       if (error instanceof LabFileError) return null;
       throw error;

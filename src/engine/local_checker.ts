@@ -14,7 +14,6 @@ import type { Report } from "../report/schema.ts";
 import { expected } from "./expected.ts";
 import { hashReport, subjectOfScenario } from "./suite/hash_report.ts";
 
-/** A remote oracle, as its reports name it. */
 interface NamedOracle {
   readonly origin: string;
   readonly versions: Versions;
@@ -27,14 +26,20 @@ export class LocalChecker {
   private readonly runContext: RunContext | undefined;
   private readonly oracle: NamedOracle | undefined;
 
-  /** `assay` begins the commands in reports. With `oracle`, they have its address and versions instead. */
+  /**
+   * Commands in reports start with `assay`. If `oracle` is set, reports use its URL and versions
+   * instead.
+   */
   constructor(assay?: string, runContext?: RunContext, oracle?: NamedOracle) {
     this.oracle = oracle;
     this.assay = assay;
     this.runContext = runContext;
   }
 
-  /** `onPlace` receives an early report that locates the difference, before the search for the cause. */
+  /**
+   * `onPlace` receives an early report that locates the difference, before the search for the
+   * cause.
+   */
   async onHash(
     scenario: Scenario,
     sha256: string,
@@ -53,14 +58,13 @@ export class LocalChecker {
     return this.report(scenario, dump, until, onPlace);
   }
 
-  /** The expected dump of a scenario, cached per scenario object. */
   expected(scenario: Scenario): Promise<Expected> {
     const known = this.cache.get(scenario) ?? expected(scenario);
     this.cache.set(scenario, known);
     return known;
   }
 
-  /** A suite has its hashes, so a correct one needs no simulation. */
+  /** Builds the passing report for a hash that matches the suite's, without simulating. */
   async onKnownHash(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
     const { assay = "assay", oracle } = this;
     const submission = { kind: "hash", sha256: listed.sha256 } as const;

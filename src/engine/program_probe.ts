@@ -6,23 +6,29 @@ import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { answersAsWithoutFlag, isSameOutput } from "./verdict/answers.ts";
 import { type Execution, sizeOfOutput } from "./verdict/outputs.ts";
 
-/** Gets more output of a program, by starting it or from a CI job. */
+/** Gets more output from a program, either by running it or by asking the curl job to. */
 export interface ProgramProbe extends HashProbe {
   readonly program: string;
-  /** The oracle's address, for links; missing on the command line. */
+  /** The oracle's URL, for links. Absent on the command line. */
   readonly origin?: string;
-  /** Whether a job must first send more, so that results would be thrown away. */
+  /** Whether the job must post more results first, so that further analysis would be discarded. */
   isPending?(): boolean;
-  /** Runs the program with one more flag, or with none. Undefined if a job must first do that. */
+  /**
+   * Runs the program with one extra flag, or none if `flag` is empty. Undefined if the job has yet
+   * to run it.
+   */
   execute(scenario: Scenario, flag: string): Promise<Execution | undefined>;
   firstEvent(scenario: Scenario): Promise<FirstEvent>;
-  /** The output with --dump or --dump-after; null if there is none. */
+  /** Runs the program with --dump or --dump-after; null if it gives no dump. */
   dump(scenario: Scenario, flag: string): Promise<Uint8Array | null>;
-  /** null if the dump can't be checked. */
+  /** Compares a dump with the expected one; null if it can't be checked. */
   check(scenario: Scenario, dump: Uint8Array, until: "place" | "bugs"): Promise<Report | null>;
 }
 
-/** The first wrong event; null if there is none. `none`: the program has no event log. `empty`: a run without events can't tell. */
+/**
+ * The first wrong event; null if all are correct. `none` means that the program has no event log.
+ * `empty` means that the run has no events, so support is unknown.
+ */
 export type FirstEvent = EventDifferenceDocument | "none" | "empty" | null;
 
 export function toFirstEvent({ listing, first_difference }: EventsReport): FirstEvent {
@@ -30,12 +36,13 @@ export function toFirstEvent({ listing, first_difference }: EventsReport): First
   return first_difference === null ? "empty" : "none";
 }
 
-/** Whether a program without Assay's events prints something else for --events, and so has that flag. */
+/** Whether a program supports --events, but prints a format other than Assay's. */
 export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Promise<boolean> {
   const run = (flag: string) => probe.execute(scenario, flag);
   const execution = await run("--events");
   if (execution?.kind !== "output" || sizeOfOutput(execution) === 0) return false;
-  // Most programs that ignore the flag print their hash, and that execution is already known.
+  // Most programs that ignore the flag print their hash. Check that first, since it needs no extra
+  // run.
   if (isSameOutput(execution, await run(""))) return false;
   return !(await answersAsWithoutFlag(run, "--events", execution));
 }
@@ -43,6 +50,6 @@ export async function printsOwnLog(probe: ProgramProbe, scenario: Scenario): Pro
 export interface ReproducibleDivergence {
   readonly divergence: DivergenceDescription;
   readonly command: string;
-  /** The state whose dump or hash is wrong; missing for a wrong event or digest. */
+  /** The state whose dump or hash is wrong. Absent for a wrong event or digest. */
   readonly state?: Scenario;
 }

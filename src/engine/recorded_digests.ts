@@ -6,7 +6,10 @@ import type { RecordedLab } from "../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../report/runs/digests_report.ts";
 import { recordedVersions } from "./check_recorded.ts";
 
-/** Compares submitted digests, which are `stride` steps apart, with a part of the recorded ones. A digest may be any word. */
+/**
+ * Compares submitted digests, which are `stride` steps apart, with a range of the recorded ones. A
+ * digest may be any word.
+ */
 export function recordedDigestsReport(
   lab: RecordedLab,
   { name }: RecordedCase,

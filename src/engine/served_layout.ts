@@ -9,16 +9,16 @@ import type { ParsedDump } from "../files/formats/kaitai/walk/parsed_dump.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../labs/lab_entry.ts";
 
-/** The layout of a served lab that replaces a built-in one. */
+/** The layout of a custom lab that replaces a built-in one. */
 export interface ServedLayout {
-  /** `myzab/layout.ksy`, for commands. */
+  /** The path to use in commands, such as `myzab/layout.ksy`. */
   readonly path: string;
   readonly layout: LayoutFile;
 }
 
 /**
- * The first served layout that fits one of the dumps. Null if none does, or if it has the fields of the built-in layout, which
- * knows more about them.
+ * Finds the first served layout that fits one of the dumps. Returns null if none does, or if its
+ * fields equal the built-in layout's, which gives better reports.
  */
 export async function findServedLayout(
   served: readonly LabWithSource[],
@@ -29,7 +29,7 @@ export async function findServedLayout(
     if (layout === null || source === null) continue;
     const candidate = { path: `${id}/${layout.main.file}`, layout };
     for (const dump of dumps) {
-      // The beginning bounds the work for large files, which may be of any other kind.
+      // Parse only the start, to limit the work on large files that may not be dumps at all.
       const head = dump.subarray(0, LIMITS.diagnosed_dump_bytes);
       const read = await runInSlices(readDumpInSlices(new FieldKinds(layout), head), runContext);
       if (read.wrongConstant !== null) continue;
@@ -44,7 +44,6 @@ export async function findServedLayout(
   return null;
 }
 
-/** Whether a layout has found fields of the same names at the same offsets as the lab's own. */
 function hasBuiltInFields(read: ParsedDump, { field_map }: Lab): boolean {
   const rows = Array.from({ length: read.size }, (_, row) => row).filter((row) => {
     const { leaf, field } = read.kind(row);

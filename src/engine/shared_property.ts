@@ -2,31 +2,36 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import type { Case, Exam, SharedProperty } from "../report/exam/exam.ts";
 
 /**
- * Looks for a property that all failing cases share, and most passing ones lack. It needs no run and none of a protocol's rules, so it can
- * point to mistakes of porting that lie outside the simulation.
+ * Looks for a property that all failing cases share and most cases lack, such as a large seed. It
+ * needs no extra runs or protocol rules, so it can point to porting bugs outside the simulation.
  */
 
 export interface ExaminedScenario {
   readonly scenario: Scenario;
   readonly result: Case;
-  /** The size of its expected dump, if a suite lists it. */
+  /** The size of the expected dump, if a suite lists it. */
   readonly size_bytes?: number | undefined;
 }
 
-/** A property, and its value in a case that has it. The value is null if the case lacks it, and undefined if that is unknown. */
+/**
+ * A property to test. `valueIn` returns the case's relevant value if it has the property, null if
+ * it doesn't, and undefined if that is unknown.
+ */
 interface Property {
   readonly what: Pick<SharedProperty, "kind" | "flag" | "bits">;
   valueIn(testCase: ExaminedScenario): string | null | undefined;
 }
 
-/** Where integers of 32 and 64 bits, signed or not, and doubles end. */
+/** The powers of two at which numbers overflow or lose precision: i32, u32, double and i64. */
 const BOUNDS = [31, 32, 53, 63];
-/** In a dump of such a length modulo 64, SHA-256's padding just fits its block, or needs another. */
+/**
+ * If a dump's length modulo 64 is 55 or more, SHA-256's padding only just fits the last block, or
+ * needs an extra one.
+ */
 const PADDED = { block: 64, from: 55 };
-/** Fewer values may share a property by chance. */
+/** The fewest distinct failing values to accept. Fewer may share a property by chance. */
 const MIN_VALUES = 3;
 
-/** The member of an exam; none if its failures share no property. */
 export function findSharedProperty(
   lab: Lab,
   examined: readonly ExaminedScenario[],
@@ -36,7 +41,7 @@ export function findSharedProperty(
   const hasWrongDump = failing.some(({ result }) => showsWrongDump(result));
   const [sharedProperty] = [...largeNumbers(lab), ...(hasWrongDump ? [] : [DUMP_LENGTH])]
     .flatMap((property) => weigh(property, examined, failing) ?? [])
-    // The sort is stable, so the lowest of equal bounds stays first.
+    // Prefer the rarest property. The sort is stable, so the lowest bound wins a tie.
     .sort((a, b) => a.having - b.having);
   return sharedProperty === undefined ? {} : { shared_property: sharedProperty };
 }
@@ -69,7 +74,7 @@ function largeNumbers({ parameters }: Lab): Property[] {
 const DUMP_LENGTH: Property = {
   what: { kind: "dump-length" },
   valueIn({ result: { report, cross }, size_bytes }) {
-    // Ports with other rules have dumps of other lengths.
+    // If no port matches Assay's dump, their dumps' lengths are unknown.
     if (cross !== undefined && !cross.baseline?.agreeing.length) return undefined;
     const size = size_bytes ?? report?.expected.size_bytes;
     if (size == null) return undefined;

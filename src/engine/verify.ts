@@ -43,7 +43,6 @@ export interface VerifyContext {
   readonly earlier?: Findings | null;
 }
 
-/** Checks a dump or a hash against the expected dump of a scenario. */
 export async function verify(
   expected: Expected,
   actual: DumpOrHash,
@@ -80,7 +79,8 @@ export async function verifyWithFindings(
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
     earlier.submission.sha256 === submission.sha256;
-  // Align before the early report: its first line may then blame a field's width instead of its value.
+  // Align before the early report, whose first line may then blame a field's width instead of its
+  // value.
   const stage = until === "place" ? until : "alignment";
   const located = isKnown
     ? earlier
@@ -105,7 +105,7 @@ function detectPostedHash(
   submission: Submission,
   hashIn: (bytes: Uint8Array) => string | null,
 ): Submission {
-  // If the body is really a hash, it already differs from the expected dump in the first field.
+  // Only a body that differs in the very first field can be a hash.
   if (submission.kind === "hash" || submission.comparison.first?.field_offset !== 0)
     return submission;
   const sha256 = submission.bytes && hashIn(submission.bytes);

@@ -5,7 +5,9 @@ import type { Scenario } from "../labs/lab.ts";
 import { computeVersions } from "../labs/version.ts";
 import { type DigestsReport, digestsReport } from "../report/runs/digests_report.ts";
 
-/** Checks a stream of digests, and finds the first wrong step. `origin` is the server URL, if any. */
+/**
+ * Checks a stream of digests, and finds the first wrong step. `origin` is the server URL, if any.
+ */
 export async function verifyDigests(
   scenario: Scenario,
   range: StepRange,

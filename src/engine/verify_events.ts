@@ -9,7 +9,6 @@ import { type EventsReport, eventsReport } from "../report/runs/events_report.ts
 interface EventsContext extends EventsOptions {
   /** The server URL for the report's commands. */
   readonly origin?: string | null;
-  /** The command of the user's program, if it is known. */
   readonly program?: string;
 }
 
@@ -24,7 +23,10 @@ export async function verifyEvents(
   return eventsReport(findings, await computeVersions(scenario.lab), origin, program);
 }
 
-/** Whether an event log is correct. Quicker than {@link verifyEvents} for a wrong one, because it explains nothing. */
+/**
+ * Whether an event log is correct. Faster than {@link verifyEvents} on a wrong log, because it
+ * explains nothing.
+ */
 export async function eventsMatch(
   scenario: Scenario,
   range: EventRange,

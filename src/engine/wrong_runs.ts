@@ -6,20 +6,19 @@ import type { Report } from "../report/schema.ts";
 import { showsWrongDump } from "./shared_property.ts";
 import { scenarioSize } from "./shorter_runs/choose_runs.ts";
 
-/** The failing runs in which to look for a first divergence. */
-
-/** A run that went wrong, with what is already known about it. */
 export interface WrongRun {
   readonly scenario: Scenario;
-  /** The name of its case, in an exam. */
+  /** The case's name, if the run is part of an exam. */
   readonly name?: string;
-  /** Whether its digests were compared, and are wrong. */
   readonly hasWrongDigests?: boolean;
-  /** The first step with a wrong digest; null if none is known. Only called if it matters. */
+  /** Finds the first step with a wrong digest; null if unknown. Called only when needed. */
   readonly firstWrongStep: () => Promise<number | null>;
-  /** By how many steps all digests from that one on are shifted, if they are. Only called if it matters. */
+  /**
+   * Finds by how many steps the digests are shifted from there on, if at all. Called only when
+   * needed.
+   */
   readonly findShift?: () => Promise<DigestsCheck["shift"]>;
-  /** Whether its final dump was seen to be wrong, and not just its hash. */
+  /** Whether the final dump is known to be wrong, not just its hash. */
   readonly hasWrongDump?: boolean;
   /** Whether the digest of every step is known. */
   readonly hasDigests?: boolean;
@@ -41,12 +40,18 @@ export function wrongRunOfCase(scenario: Scenario, result: Case): WrongRun {
   };
 }
 
-/** Limits the failing runs that an exam searches: their count, and their total {@link scenarioSize} without the first. */
+/**
+ * Limits the failing runs to search: their count, and their total {@link scenarioSize}, not
+ * counting the first.
+ */
 const SEARCHED_RUNS = { count: 12, size: 20_000 };
-/** The same for the runs that follow if those leave a wrong timer unexplained. */
+/** The limits for the extra runs that are searched if a wrong timer remains unexplained. */
 export const TIMER_RUNS = { count: 12, size: 60_000 };
 
-/** The failing runs that an exam looks into. Digests show more than a short run does. A small budget allows only one. */
+/**
+ * Selects the failing runs to search: by {@link compareByCut}, then wrong digests first, then the
+ * shortest. A small budget allows only one.
+ */
 export function searchedRuns<Run extends WrongRun>(
   wrong: readonly Run[],
   runContext: RunContext | undefined,

@@ -11,7 +11,10 @@ export interface EncodedFile {
   readonly decoded: Uint8Array | null;
 }
 
-/** Whether files that look like hex or base64 are already in the binary format. For example, `cabc` is CBOR for "abc". */
+/**
+ * Whether files that look like hex or base64 are already in the binary format. For example, `cabc`
+ * is CBOR for "abc".
+ */
 export async function areAlreadyBinary(
   files: readonly EncodedFile[],
   row: BinaryRow,

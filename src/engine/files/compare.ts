@@ -41,15 +41,25 @@ export interface CompareContext {
   /** How the rerun command invokes Assay. */
   readonly assay?: string;
   readonly runContext?: RunContext | undefined;
-  /** Step limit for parsing a file with a layout. Servers set it because other requests are waiting. */
+  /**
+   * Step limit for parsing a file with a layout. Servers set it because other requests are waiting.
+   */
   readonly layoutSteps?: number;
-  /** How many differences are listed without `details`. */
+  /** How many differences to list without `details`. */
   readonly listed?: number;
-  /** The user didn't say which file is expected. If either is a lab's known correct dump, it becomes the expected side. */
+  /**
+   * The user didn't say which file is expected. If either is a lab's known correct dump, it becomes
+   * the expected side.
+   */
   readonly isUnordered?: boolean;
-  /** Implies `isUnordered`. If neither file fits its lab's layout, they are compared without the layout. */
+  /**
+   * Implies `isUnordered`. If neither file fits its lab's layout, they are compared without the
+   * layout.
+   */
   readonly arePeers?: boolean;
-  /** Drop invalid `ignore` names instead of throwing. The front end shows which names were dropped. */
+  /**
+   * Drop invalid `ignore` names instead of throwing. The front end shows which names were dropped.
+   */
   readonly isLenient?: boolean;
 }
 
@@ -66,14 +76,15 @@ export async function compare(
   return report;
 }
 
-/** Compares pairs of files with the same options. Decides whether field names come from a layout, a lab or the files. */
+/**
+ * Compares pairs of files with the same options. Field names come from a layout, a built-in lab or
+ * the files' format.
+ */
 export class Comparer {
   readonly layout: LayoutFile | null;
   private readonly lab: Lab | null;
-  /** The reader for the user's .proto file, if any. */
   private readonly reader: BinaryFormat | null;
   private readonly options: CompareOptions;
-  /** The format that the user specified, if any. */
   private readonly format: string | undefined;
   private readonly context: CompareContext;
   private readonly only: OnlyNameChecker;
@@ -101,7 +112,10 @@ export class Comparer {
     return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);
   }
 
-  /** Like {@link of}, but takes the layout of a served lab that fits the files, unless the options say how to read them. */
+  /**
+   * Like {@link of}, but uses a served lab's layout if one fits the files and no option says how to
+   * parse them.
+   */
   static async forFiles(
     files: readonly NamedFile[],
     rawOptions: CompareOptions,
@@ -152,7 +166,10 @@ export class Comparer {
     return mayBeOutdated && !isDumpOf(detectedLab, dumps[0] as Uint8Array) ? null : detectedLab;
   }
 
-  /** The served lab that replaces a built-in one. The built-in hashes then don't say which file is correct. */
+  /**
+   * Finds the custom lab that replaces a built-in one. If there is one, the built-in hashes can't
+   * say which file is correct.
+   */
   replacementOf({ id }: Lab): LabWithSource | null {
     return this.context.served?.find(({ source }) => source?.lab.id === id) ?? null;
   }
@@ -172,7 +189,9 @@ export class Comparer {
     return compared;
   }
 
-  /** Adds a hint to the report if differing files look like encoded bytes, such as hex or base64. */
+  /**
+   * Adds a hint to the report if differing files look like encoded bytes, such as hex or base64.
+   */
   private async hintAtBytes(
     compared: ComparedPair,
     inputFiles: readonly NamedFile[],
@@ -201,7 +220,7 @@ export class Comparer {
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
     const lab = await this.detectLab(dumps);
-    // Identical files match, whatever their format.
+    // Skip format detection for identical files, which match anyway.
     const mustDetectFormat =
       lab === null && layout === null && needsFormat(this.options) && !areEqual(...dumps);
     const hasFormat =
@@ -277,7 +296,6 @@ export class Comparer {
     return this.layout === null && this.lab === null && !isDecoding(this.options.as);
   }
 
-  /** Compares two texts of any length, up to the first difference. */
   async compareLong(a: LongText, b: LongText): Promise<Report> {
     const { compareLong, readBlocks } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
@@ -288,7 +306,10 @@ export class Comparer {
     return report;
   }
 
-  /** Call before reporting that all pairs match. Throws if a mistyped `only` name may have hidden a difference. */
+  /**
+   * Call before reporting that all pairs match. Throws if a mistyped `only` name may have hidden a
+   * difference.
+   */
   confirmMatch(): void {
     const { mistyped } = this.only;
     if (mistyped === null) return;
@@ -308,7 +329,10 @@ export class Comparer {
 
 type FileToCompare = Omit<DecodedFile, "form">;
 
-/** Records in the report how each file was decoded. Uses `notes` if the report has no `files`, as for a lab's dumps. */
+/**
+ * Records in the report how each file was decoded. Uses `notes` if the report has no `files`, as
+ * for a lab's dumps.
+ */
 function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
   const [expected = null, actual = null] = files.map(({ form }) => form);
   if (report.files !== undefined) report.files.decoded_from = { expected, actual };
@@ -321,7 +345,10 @@ function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
   }
 }
 
-/** Parses the layout, if any. The parser is imported on demand, because it is half of all comparison code. */
+/**
+ * Parses the layout, if any. The parser is imported on demand, because it is half of all comparison
+ * code.
+ */
 async function loadLayout(
   files: readonly OptionFile[],
   runContext?: RunContext,

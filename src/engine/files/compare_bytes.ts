@@ -15,7 +15,6 @@ interface BytesToCompare {
   readonly dumps: TwoFiles;
   readonly layout: LayoutFile | null;
   readonly settings: CompareSettings;
-  /** The command that compares them. */
   readonly command: string;
 }
 
@@ -33,7 +32,7 @@ export async function compareInMemory(
   const findings = await compareFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
-  // Known corruption is a better explanation than a pattern in the differing bytes.
+  // Drop the byte pattern if known corruption fits, because that is the better explanation.
   const report = reportOfFiles(
     damage === null ? findings : { ...findings, observation: null },
     files,
@@ -50,7 +49,10 @@ export async function compareInMemory(
 /** Larger dumps aren't checked for corruption, because trying each kind copies the dump. */
 const MAX_DAMAGED_BYTES = 256 * 1024;
 
-/** Finds a transport corruption that turns `expected` into exactly `actual`, or null. Skips text, which has its own checks. */
+/**
+ * Finds corruption in transit that turns `expected` into exactly `actual`, or null. Skips text,
+ * which has separate checks.
+ */
 async function detectDamage([expected, actual]: TwoFiles): Promise<Bug | null> {
   if (Math.max(expected.length, actual.length / 4) > MAX_DAMAGED_BYTES || isText(expected)) {
     return null;

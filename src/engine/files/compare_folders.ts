@@ -6,31 +6,29 @@ import { type CompareContext, Comparer } from "./compare.ts";
 import { type CompareOptions, listItems } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
-/** The files that the options leave to compare in two folders. */
+/** The files to compare in two folders, after applying `ignore` and `only`. */
 export interface FolderPlan {
   readonly pairs: readonly {
     readonly names: readonly [a: string, b: string];
     readonly comparer: Comparer;
   }[];
-  /** The files that only one folder has. */
   readonly unpaired: PairedNames["only"];
-  /** The files that the options leave out. */
   readonly leftOut: readonly string[];
   /** Call before reporting that the folders match. Throws like {@link Comparer.confirmMatch}. */
   confirmMatch(): void;
 }
 
-/** A value of `ignore` or `only`. */
+/** One parsed value of `ignore` or `only`. */
 interface FileRule {
-  /** The files that it is about; null for all. */
+  /** Selects the files that the rule applies to; null for all files. */
   readonly files: readonly KeyStep[] | null;
-  /** The path inside these files; null for the whole files. */
+  /** The field path inside those files; null for whole files. */
   readonly inner: string | null;
 }
 
 /**
- * Applies `ignore` and `only` to the files of two folders, as to the entries of archives. A value that names no file applies inside
- * each one. Throws an OptionError.
+ * Applies `ignore` and `only` to the files in two folders, as for entries in archives. A value that
+ * matches no file name is a field path inside every file. Throws an OptionError.
  */
 export async function planFolders(
   paired: PairedNames,
@@ -70,7 +68,7 @@ export async function planFolders(
   };
 }
 
-/** Reads `run.log`, `lib/`, `[name="a.json"]` or `[name="a.json"].content.hp`. */
+/** Parses `run.log`, `lib/`, `[name="a.json"]` or `[name="a.json"].content.hp`. */
 function fileRuleOf(text: string, names: readonly string[]): FileRule {
   const files = entrySteps(text);
   if (selectsAny(files, names)) return { files, inner: null };
@@ -87,7 +85,10 @@ function selectsAny(steps: readonly KeyStep[], names: readonly string[]): boolea
   return names.some((name) => steps.some((step) => fitsKey(JSON.stringify(name), step)));
 }
 
-/** The options inside a file that has one of these names in each folder; null if it is left out. */
+/**
+ * Returns the `ignore` and `only` paths that apply inside a file; null if the whole file is
+ * excluded. `names` has the file's name in each folder.
+ */
 function selectionIn(
   names: readonly string[],
   ignored: readonly FileRule[],

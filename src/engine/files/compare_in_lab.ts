@@ -20,11 +20,13 @@ interface LabDumps {
   readonly spans: readonly ByteSpan[];
   /** If false, a known correct dump becomes the expected side even if it comes second. */
   readonly isOrdered: boolean;
-  /** The command that compares these two files, in this order or in the other. */
   commandFor(isSwapped: boolean): string;
 }
 
-/** Compares two dumps of a lab, by the names of its fields. Throws a Problem if neither is such a dump. */
+/**
+ * Compares two dumps using a built-in lab's field names. Throws a Problem if neither is a valid
+ * dump.
+ */
 export async function compareInLab(
   lab: Lab,
   { names, dumps, spans, isOrdered, commandFor }: LabDumps,
@@ -70,7 +72,10 @@ export async function compareInLab(
   return { findings, report };
 }
 
-/** Removes the differences within `spans` from the findings. Also returns the spans that had differences. */
+/**
+ * Removes the differences within `spans` from the findings. Also returns the spans that had
+ * differences.
+ */
 async function excludeSpans(
   spans: readonly ByteSpan[],
   whole: DumpPairFindings,

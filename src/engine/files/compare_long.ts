@@ -1,3 +1,11 @@
+/**
+ * Compares text files that are too long to hold in memory.
+ *
+ * Both files are read in blocks with equal numbers of entries (non-empty lines), and each pair of
+ * blocks is compared like a pair of short files. The first block that differs is bisected to find
+ * its first wrong entry. The report covers only the entries around that one.
+ */
+
 import { areEqual, concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { compareFiles } from "../../files/diff/compare_files.ts";
@@ -8,7 +16,7 @@ import type { Report } from "../../report/schema.ts";
 import { shorten } from "../../report/text_parts/visible.ts";
 import { absentMembers, type FilePart } from "./field_selection.ts";
 
-/** How many entries after the first difference are compared, to see whether one was inserted or lost. */
+/** How many entries to compare after the first difference, to detect an inserted or missing one. */
 const ENTRIES_AFTER = 20;
 /** A block ends when it reaches either limit. */
 const [BLOCK_ENTRIES, BLOCK_BYTES] = [4096, 1 << 20];
@@ -16,7 +24,6 @@ const [BLOCK_ENTRIES, BLOCK_BYTES] = [4096, 1 << 20];
 const MAX_LINES = 1000;
 const SHOWN_CHARACTERS = 200;
 
-/** A text that is too long to be held in memory. */
 export interface LongText {
   readonly name: string;
   open(): TextLines;
@@ -31,7 +38,10 @@ export interface TextLines {
   close(): void;
 }
 
-/** A line and the empty lines before it. JSON ignores empty lines, so they must not misalign the two files. */
+/**
+ * A line and the empty lines before it. JSON ignores empty lines, so they must not misalign the two
+ * files.
+ */
 interface Entry {
   readonly lines: readonly Uint8Array[];
   /** The entry's position: how many lines and bytes precede it. */
@@ -42,7 +52,6 @@ interface Entry {
 /** Corresponding ranges of the two files. */
 type Block = readonly [expected: readonly Entry[], actual: readonly Entry[]];
 
-/** Compares two texts of any length block by block, as short files are compared, up to the first difference. */
 export async function compareLong(
   [a, b]: readonly [LongText, LongText],
   settings: CompareSettings,
@@ -115,7 +124,10 @@ class BlockComparer {
     return true;
   }
 
-  /** Bisects a block for its first wrong entry, and reports on the entries around it. `longer` is the block plus lookahead. */
+  /**
+   * Bisects a block for its first wrong entry, and reports on the entries around it. `longer` is
+   * the block plus lookahead.
+   */
   async reportOnFirst(block: Block, longer: Block): Promise<Report> {
     const cut = ([expectedEntries, actualEntries]: Block, from: number, until: number): Block => [
       expectedEntries.slice(from, until),
@@ -143,7 +155,10 @@ class BlockComparer {
     ]);
   }
 
-  /** Throws if the difference may be an artefact of streaming: a block has no CSV header, and lines are paired by position. */
+  /**
+   * Throws if the difference may be an artefact of streaming: a block has no CSV header, and lines
+   * are paired by position.
+   */
   private async confirmDifference(block: Block): Promise<void> {
     const { text } = await this.check(block);
     const { ignoredPaths, only = [], as } = this.settings;
@@ -160,7 +175,9 @@ class BlockComparer {
     }
   }
 
-  /** The report on a block, with the sizes of the whole files and all that was ignored before. */
+  /**
+   * Builds the report for a block, with the whole files' sizes and every difference ignored so far.
+   */
   async reportOn(block: Block, notes: readonly string[]): Promise<Report> {
     const [expectedFile, actualFile] = this.files;
     const names = { expected: expectedFile.name, actual: actualFile.name, layout: null };
@@ -198,14 +215,14 @@ class BlockComparer {
 
   private check([expectedEntries, actualEntries]: Block) {
     const { line = 0, offset = 0 } = actualEntries[0] ?? {};
-    // Ignored byte ranges only apply while the offsets agree. Ignored members of different lengths shift them.
+    // Apply ignored byte ranges only while both files are at the same offset. Ignored fields of
+    // different lengths shift the offsets.
     const spans = (expectedEntries[0]?.offset ?? 0) === offset ? this.settings.spans : [];
     const settings = { ...this.settings, start: { line, offset }, spans };
     return compareFiles([bytesOf(expectedEntries), bytesOf(actualEntries)], null, settings);
   }
 }
 
-/** Reads a long file one block at a time. */
 export function* readBlocks(text: LongText): Generator<FilePart> {
   const file = text.open();
   try {
@@ -245,7 +262,7 @@ function takeEntries(
   return all;
 }
 
-/** The lines and bytes of the file up to the end of these entries. */
+/** Counts the file's lines and bytes up to the end of these entries. */
 function endOf(entries: readonly Entry[]): Pick<Entry, "line" | "offset"> {
   const { lines = [], line = 0, offset = 0 } = entries.at(-1) ?? {};
   return {

@@ -14,7 +14,6 @@ import type { PairDifference } from "./group_outputs.ts";
 
 type ComparedPeers = PairDifference & { readonly report: Report };
 
-/** Compares two files of which neither is known to be correct. */
 export async function comparePeers(
   comparer: Comparer,
   a: NamedFile,
@@ -26,7 +25,10 @@ export async function comparePeers(
   return { report: compared.report, is_swapped: isSwapped || isSwappedByLab };
 }
 
-/** Neither program is known to be correct, but a dump that breaks an invariant is wrong by any rules. */
+/**
+ * Finds an invariant that only one of two dumps violates. It must also hold under the course's
+ * rules, since neither program is known to follow Assay's.
+ */
 export function findBrokenInOne(
   lab: Lab,
   pair: readonly { readonly name: string; readonly dump: Uint8Array | null }[],
@@ -46,7 +48,10 @@ export function differenceIn(compared: ComparedPeers): PairDifference | null {
   return compared.report.verdict === "match" ? null : compared;
 }
 
-/** Finds the files that equal the expected dump of a built-in scenario. Returns {} if none do, or if they match different dumps. */
+/**
+ * Finds the files that equal the expected dump of a built-in scenario. Returns {} if none do, or if
+ * they match different dumps.
+ */
 export async function baselineOfPeers(
   comparer: Comparer,
   files: readonly NamedFile[],
@@ -63,7 +68,10 @@ export async function baselineOfPeers(
   return { baseline: { provenance, sha256, agreeing, scenario } };
 }
 
-/** Whether only `b` parses with the layout. It should then be the expected side, which supplies the field names. */
+/**
+ * Whether only `b` parses with the layout. It should then be the expected side, which supplies the
+ * field names.
+ */
 export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint8Array): boolean {
   return (
     layout !== null &&
@@ -72,7 +80,10 @@ export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint
   );
 }
 
-/** Numbers the files if a name occurs twice. Throws a Problem if there are too many files to compare every pair. */
+/**
+ * Numbers the files if a name occurs twice. Throws a Problem if there are too many files to compare
+ * every pair.
+ */
 export function namePeers<File extends { readonly name: string }>(files: readonly File[]): File[] {
   if (files.length > LIMITS.grouped_files) {
     const detail = `too many files (${files.length}); pass at most ${LIMITS.grouped_files}, or two folders`;

@@ -7,7 +7,6 @@ import { describePlace } from "../../report/files/difference_messages.ts";
 import { orderDocument } from "../../report/files/order_messages.ts";
 import { compareLabDumps } from "../check_recorded.ts";
 
-/** How many names a sentence lists. */
 const LISTED_NAMES = 8;
 
 /** Whether two dumps are equal, apart from fields that may differ. */
@@ -16,14 +15,16 @@ function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Arr
   return layout !== null && haveSameValues(layout, expected, actual);
 }
 
-/** Describes the output that varies between runs of one command. */
 export interface RunVariation {
   readonly what: string;
   /** Selects the advice. For example, a layout can't ignore JSON values. */
   readonly kind: "fields" | "json" | "order" | "leftover";
 }
 
-/** Compares the dumps from two runs of one command. Returns null if they differ at most in ignored fields. */
+/**
+ * Compares the dumps from two runs of one command. Returns null if they differ at most in ignored
+ * fields.
+ */
 export async function changedBetween(
   layout: LayoutFile | null,
   dump: Uint8Array,

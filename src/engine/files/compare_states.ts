@@ -8,13 +8,12 @@ import { pathText } from "../../trees/path.ts";
 import { compareLabDumps } from "../check_recorded.ts";
 import { absentMembers } from "./field_selection.ts";
 
-/** How two states differ. */
 export interface StateDifference {
-  /** `form`: the values are equal, and only the order of JSON members or the line endings differ. */
+  /** `form` means that only the order of JSON fields or the line endings differ. */
   readonly kind: "values" | "form";
-  /** The JSON members whose values differ. Empty unless there are also differences of form. */
+  /** The JSON fields whose values differ. Empty unless the form differs too. */
   readonly only: readonly string[];
-  /** The number of the first wrong line in the actual text; null for anything else. */
+  /** The first wrong line in the actual text; null if the files aren't compared by line. */
   readonly line: number | null;
 }
 

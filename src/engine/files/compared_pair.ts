@@ -5,22 +5,22 @@ import type { LabEntry } from "../../labs/lab_entry.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { Report } from "../../report/schema.ts";
 
-/** A report with its findings, for a front end that draws the files. */
+/** A report with its findings, for front ends that display the files. */
 export type ComparedPair = {
   readonly report: Report;
-  /** The names that were ignored: all given ones, unless the context `isLenient`. */
+  /** The `ignore` names that were applied. With `isLenient`, invalid ones are left out. */
   readonly ignored: readonly string[];
 } & (
   | {
       readonly lab: null;
       readonly findings: FilesFindings;
-      /** The transport corruption that turns the expected file into exactly the actual file. */
+      /** The corruption in transit that turns the expected file into exactly the actual file. */
       readonly damage: Bug | null;
     }
   | {
       readonly lab: Lab;
       readonly findings: DumpPairFindings;
-      /** The labs of the files, if they aren't the same. */
+      /** Each file's lab, if they are from different labs. */
       readonly apart: readonly LabEntry[] | null;
     }
 );

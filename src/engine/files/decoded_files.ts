@@ -8,17 +8,16 @@ import type { EncodedFile } from "./already_binary.ts";
 export interface NamedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** The user pasted this text instead of giving a file, so it is always decoded. */
+  /** Whether the user pasted this as text. Pasted text is always decoded. */
   readonly isPasted?: boolean;
 }
 
-/** A file after any decoding, ready to compare. */
 export interface DecodedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
   /** The text encoding that was decoded, such as hex; null if the file is used unchanged. */
   readonly form: string | null;
-  /** For a pasted text, the argument that gives the same bytes on a command line. */
+  /** For pasted text, a command-line argument that decodes to the same bytes. */
   readonly argument?: string;
 }
 
@@ -28,9 +27,12 @@ export function isDecoding(as: string | undefined): boolean {
 }
 
 /**
- * Decodes one or two files as `as` requires. If it names an encoding, every text is decoded. If it names a binary format, texts are
- * decoded that look encoded and aren't already in that format.
- * Throws a Problem with an item for each invalid text. Its parameter is `expected` for the first file, else `actual`.
+ * Decodes one or two files according to `as`. If it names an encoding, every text file is decoded.
+ * If it names a binary format, files are decoded only if they look encoded and aren't already in
+ * that format.
+ *
+ * Throws a Problem with an item for each invalid file, whose parameter is `expected` for the first
+ * file and `actual` for the second.
  */
 export async function decodeFiles<const Files extends readonly NamedFile[]>(
   files: Files,
@@ -60,7 +62,8 @@ async function decode(
   const textOf = ({ bytes, isPasted }: NamedFile): string | null => {
     if (isPasted) return new TextDecoder().decode(bytes);
     const text = isDecoding(as) ? reader.textIn(bytes) : null;
-    // A protobuf message with a hash in its first field begins with 0a and a length, which looks like white space or a digit.
+    // Don't decode what may be a protobuf message with a hex hash in its first field. Its tag (0a)
+    // and length look like a newline and a space or digit.
     return encoding === undefined && text?.startsWith("\n") && !text.endsWith("\n") ? null : text;
   };
   const texts: (string | null)[] = [];

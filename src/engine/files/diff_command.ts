@@ -1,7 +1,6 @@
 import { fileWord, shellWord } from "../../base/text/shell_word.ts";
 import { type CompareOptions, givenValues } from "./compare_options.ts";
 
-/** The command line that compares two files with these options. */
 export function diffCommand(
   names: readonly string[],
   options: CompareOptions,

@@ -19,8 +19,9 @@ function refuse(option: FilterOption, text: string, issue: string): never {
 }
 
 /**
- * Parses `ignore`, `only`, `tolerance` and `as`. Values to ignore are byte ranges (FROM..TO) or names. A name is a field of the
- * layout or, without a layout, a path in the files' format. Dumps of built-in labs only accept ranges. Throws an OptionError.
+ * Parses `ignore`, `only`, `tolerance` and `as`. Values to ignore are byte ranges (FROM..TO) or
+ * names. A name is a field of the layout or, without a layout, a path in the files' format. Dumps
+ * of built-in labs only accept ranges. Throws an OptionError.
  */
 export function parseCompareSettings(
   {
@@ -49,7 +50,8 @@ export function parseCompareSettings(
   for (const text of ignoredPaths) check("ignore", text);
   for (const text of only) check("only", text);
   const [first] = only;
-  // Only the files can tell whether `line` is all lines or a member of each.
+  // Leave `line` out of this check. Without the files, it could mean all lines or a field named
+  // `line`.
   const certain = ignoredPaths.filter((name) => namedBy !== null || !/(^|\.)line$/.test(name));
   const { hidden } = selectionOf({ ignoredPaths: certain, only });
   if (first !== undefined && hidden.length === only.length) {
@@ -59,7 +61,7 @@ export function parseCompareSettings(
   return { ignoredPaths, only, spans, ...bounds, ...format };
 }
 
-/** The format that `as` names, if any, without an encoding. Throws an OptionError. */
+/** Returns the format in `as`, if any, without the encoding. Throws an OptionError. */
 export function formatIn(as: string | undefined): string | undefined {
   const { format } = splitAs(as);
   if (format === undefined || FORMAT_NAMES.includes(format)) return format;
@@ -67,7 +69,7 @@ export function formatIn(as: string | undefined): string | undefined {
   throw new OptionError("as", as ?? null, `is not a format; expected ${expected}`);
 }
 
-/** Whether the options need files whose parts have names and types. */
+/** Whether the options require a format with named, typed fields. */
 export function needsFormat(options: CompareOptions): boolean {
   const ignore = options.ignore?.filter((text) => readSpan(text) === null);
   return givenValues({ ...options, ignore }).some(([{ selects }]) => selects);
@@ -121,7 +123,10 @@ function nameError(
   return `needs field names, but a file has an unknown binary format; pass a layout or --as FORMAT${bytes}`;
 }
 
-/** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
+/**
+ * Explains what is wrong with a value that looks like a byte range but can't be used as one.
+ * Returns null for other values.
+ */
 function rangeError(option: FilterOption, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
   if (option === "only") return "is a byte range; ranges work only with ignore";
@@ -140,7 +145,10 @@ export interface FilePart {
   readonly linesBefore?: number;
 }
 
-/** Returns the names that no part has as a member or column. Stops reading once all names are found. */
+/**
+ * Returns the names that aren't a field or column in any of `parts`. Stops reading once all are
+ * found.
+ */
 export async function absentMembers(
   names: readonly string[],
   parts: Iterable<FilePart>,
@@ -161,7 +169,10 @@ export async function absentMembers(
 
 type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }>>;
 
-/** Detects a typo among several --only names. Without a layout, the valid names are only known from the files. */
+/**
+ * Detects a typo among several --only names. Without a layout, the valid names are only known from
+ * the files.
+ */
 export class OnlyNameChecker {
   private readonly requestedNames: readonly string[];
   /** The names not yet found in any file. */
@@ -174,8 +185,8 @@ export class OnlyNameChecker {
   }
 
   /**
-   * Records which names occur in a matching pair. `parts` is the content of either file, since both have the same selected members.
-   * For a binary format, pass `notes` instead.
+   * Records which names occur in a matching pair. `parts` is the content of either file, since both
+   * have the same selected fields. For a binary format, pass `notes` instead.
    */
   async take(
     { verdict, expected, actual }: Hashes & { readonly verdict: string },
@@ -193,7 +204,10 @@ export class OnlyNameChecker {
           );
   }
 
-  /** A name found in no file, provided that some pair matched despite different bytes; otherwise null. */
+  /**
+   * A name found in no file, provided that some pair matched despite different bytes; otherwise
+   * null.
+   */
   get mistyped(): string | null {
     // If no name was found, the files are plain text, and all their lines were compared.
     const hasNames = this.absent.length < this.requestedNames.length;
@@ -203,7 +217,10 @@ export class OnlyNameChecker {
 
 const SPAN = /^(0x[0-9a-f]+|\d+)\.\.(0x[0-9a-f]+|\d+)$/i;
 
-/** Parses `16..23` or `0x10..0x17`; null for anything else. Doesn't check that the bounds are in order. */
+/**
+ * Parses `16..23` or `0x10..0x17`; null for anything else. Doesn't check that the bounds are in
+ * order.
+ */
 function readSpan(text: string): ByteSpan | null {
   const [, from, until] = SPAN.exec(text) ?? [];
   return from === undefined ? null : { from: Number(from), until: Number(until) };

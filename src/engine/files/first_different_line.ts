@@ -3,9 +3,8 @@ import { characterStart } from "../../base/text/excerpt.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import type { TextLines } from "./compare_long.ts";
 
-/** How many equal lines before the difference are kept. */
 const CONTEXT_LINES = 3;
-/** A longer line is cut, around the first difference if it has one. */
+/** Longer lines are truncated, keeping the part around the first difference. */
 const MAX_LINE_BYTES = 240;
 const BYTES_BEFORE = 160;
 
@@ -13,11 +12,14 @@ export interface DifferentLine {
   /** Counted from 1. */
   readonly line: number;
   readonly before: string[];
-  /** That line in each text; null where the text has ended. */
+  /** The differing line in each file; null if that file has ended. */
   readonly sides: [string | null, string | null];
 }
 
-/** Reads two texts up to the first line in which they differ, and holds only a few lines. null if they are equal. */
+/**
+ * Finds the first line at which two texts differ, keeping only a few lines in memory. Returns null
+ * if they are equal.
+ */
 export function firstDifferentLine(a: TextLines, b: TextLines): DifferentLine | null {
   const before: Uint8Array[] = [];
   for (let line = 1; ; line++) {
@@ -35,7 +37,7 @@ export function firstDifferentLine(a: TextLines, b: TextLines): DifferentLine | 
   }
 }
 
-/** A line without its ending, which depends on the system and on whether it is the last. */
+/** Strips the line ending, which varies by platform and may be absent from the last line. */
 function contentOf(line: Uint8Array | null): Uint8Array | null {
   if (line?.at(-1) !== 0x0a) return line;
   return line.subarray(0, line.at(-2) === 0x0d ? -2 : -1);

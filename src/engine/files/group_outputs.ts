@@ -1,13 +1,13 @@
 import type { GroupDifference, Grouping } from "../../report/exam/exam.ts";
 
-/** How two outputs differ. */
 export type PairDifference = Omit<GroupDifference, "name" | "from">;
 
 /**
- * Groups the outputs of programs by a comparison of two, which returns null if they agree. Names must be unique.
+ * Groups the outputs that agree. `compare` returns null for two that do. Names must be unique.
  *
- * Agreement isn't transitive: with a tolerance, B may be near A and C while those are far apart. So an output only joins a group if
- * it agrees with every member, and there is one group only if every pair agrees.
+ * Agreement isn't transitive: with a tolerance, B may be near A and C while those are far apart. So
+ * an output joins a group only if it agrees with every member, and there is a single group only if
+ * every pair agrees.
  */
 export async function groupOutputs<Output extends { readonly name: string }>(
   outputs: readonly Output[],
@@ -50,7 +50,10 @@ export async function groupOutputs<Output extends { readonly name: string }>(
   };
 }
 
-/** Flips a difference. Used for a pair that differs in only one direction, which still counts as different. */
+/**
+ * Flips a difference. Used for a pair that differs in only one direction, which still counts as
+ * different.
+ */
 function reversed(difference: PairDifference): PairDifference {
   return { ...difference, is_swapped: !difference.is_swapped };
 }

@@ -9,7 +9,10 @@ import { LabFileError } from "../../recorded/lab_files.ts";
 import { parseLayoutTexts } from "../../recorded/load_layout.ts";
 import type { OptionFile } from "./compare_options.ts";
 
-/** Reads a layout with its imports; null if there are no files. Throws a Problem that names the wrong file and line. */
+/**
+ * Parses a layout and its imports; null if there are no files. Throws a Problem with the invalid
+ * file and line.
+ */
 export function parseLayoutOption(files: readonly [OptionFile]): Work<LayoutFile>;
 export function parseLayoutOption(files: readonly OptionFile[]): Work<LayoutFile | null>;
 export function* parseLayoutOption(files: readonly OptionFile[]): Work<LayoutFile | null> {

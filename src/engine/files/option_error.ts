@@ -1,7 +1,10 @@
 import { Problem } from "../../base/errors.ts";
 import type { CompareOptionName } from "./compare_options.ts";
 
-/** An invalid option. Exposes the parts of its message, so that the command line can rephrase it with flag names. */
+/**
+ * An invalid option. Exposes the parts of its message, so that the command line can rephrase it
+ * with flag names.
+ */
 export class OptionError extends Problem {
   readonly option: CompareOptionName;
   /** The invalid value; null if the error is about the option as a whole. */

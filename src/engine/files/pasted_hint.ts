@@ -9,7 +9,10 @@ import type { NamedFile } from "./decoded_files.ts";
 
 type Compare = (a: NamedFile, b: NamedFile) => Promise<ComparedPair>;
 
-/** Builds a hint from comparing the decoded files. Null if they can't be decoded, or aren't clearly encoded bytes. */
+/**
+ * Builds a hint from comparing the decoded files. Null if they can't be decoded, or aren't clearly
+ * encoded bytes.
+ */
 export async function pastedHint(
   files: readonly NamedFile[],
   compare: Compare,
@@ -29,7 +32,6 @@ export async function pastedHint(
   return { hint, suggested_as: as };
 }
 
-/** Null for a text that can't be decoded. */
 function tryDecode(file: NamedFile) {
   const text = textIn(file.bytes);
   if (text === null)
@@ -43,11 +45,11 @@ function tryDecode(file: NamedFile) {
 /** A single word that decodes to at most this many bytes may be a number, a checksum or an id. */
 const NUMBER_BYTES = 8;
 
-/** Whether a text is almost certainly encoded bytes. */
+/** Whether `text` is almost certainly encoded bytes. */
 function isEvident(text: string, form: ByteNotation, size: number): boolean {
   if (!/\s/.test(text) && (size <= NUMBER_BYTES || DIGEST_BYTES.includes(size))) return false;
   if (form.name === "base64") return /[A-Z]/.test(text) && /\d.*\d|[+=]/s.test(text);
-  // A column or a row of numbers.
+  // Several lines of plain numbers are more likely a table than encoded bytes.
   if (/^\w{3,19}([\s,]+\w+)*$/.test(text.slice(0, 64).trimEnd()) && text.includes("\n"))
     return false;
   return form.name !== "hex" || /[a-fx]|\b0\d\b/i.test(text);

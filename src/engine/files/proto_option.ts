@@ -25,10 +25,12 @@ export interface ParsedProtoOption {
   readonly main: OptionFile;
 }
 
-/** Maximum number of message names listed in an error. */
 const MAX_LISTED_MESSAGES = 20;
 
-/** Reads a .proto file with its imports, for files that hold the message `name`. Throws a Problem that names the wrong file or name. */
+/**
+ * Builds a reader for the message type `name` from a .proto file and its imports. Throws a Problem
+ * if a file or the name is invalid.
+ */
 export function* parseProtoOption(
   files: readonly OptionFile[],
   name: string | undefined,
@@ -39,7 +41,7 @@ export function* parseProtoOption(
     const main = yield* findMainFile(files);
     const definitions = yield* parseWithImports(main, (path, from) => {
       if (main.open === undefined) return resolveImport(path, from, files);
-      // Imports begin at a root, which is the main file's folder or one above it.
+      // Import paths are relative to a root, which may be the main file's folder or any ancestor.
       const imported = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
       if (imported !== null) checkSize(imported, maxFields);
       return imported;
@@ -69,7 +71,10 @@ function* findMainFile(files: readonly OptionFile[]): Work<OptionFile> {
   throw new ProtoError(`${issue}; pass one main file and its imports`);
 }
 
-/** Resolves an import among the supplied files. Also matches by suffix, because browsers and curl omit folders. */
+/**
+ * Resolves an import among the supplied files. Also matches by suffix, because browsers and curl
+ * omit folders.
+ */
 function resolveImport(
   path: string,
   from: ProtoFile,
@@ -83,7 +88,10 @@ function resolveImport(
   );
 }
 
-/** Finds a message type by name. The package and outer messages may be omitted if the rest is unambiguous. */
+/**
+ * Finds a message type by name. The package and outer messages may be omitted if the rest is
+ * unambiguous.
+ */
 function findMessageType(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
   const mainTypes = all.filter(({ filename }) => filename === main.name);
   const messages = new Set<unknown>(all);

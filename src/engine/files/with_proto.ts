@@ -8,7 +8,10 @@ import { OptionError } from "./option_error.ts";
 
 const PROTOBUF = "protobuf";
 
-/** If a .proto file is given, builds its reader and sets the format to protobuf. The parser is imported on demand. */
+/**
+ * If a .proto file is given, builds its reader and sets the format to protobuf. The parser is
+ * imported on demand.
+ */
 export async function withProto(
   options: CompareOptions,
   runContext?: RunContext,

@@ -5,16 +5,16 @@ import type { OutputTraits } from "../../recorded/case_output.ts";
 import { type FlagSettings, OUTPUT_FLAGS } from "../verdict/capabilities.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
 
-/** Reads --require and --without. */
-
 type Option = "require" | "without";
 
-/** A custom lab. */
 interface CustomLab {
   readonly cases: readonly OutputTraits[];
 }
 
-/** Throws a Problem for a name that no exam of the lab checks or can do without. */
+/**
+ * Parses --require and --without. Throws `invalid-parameters` if a name isn't valid for this lab or
+ * appears in both.
+ */
 export function readFlagSettings(
   valuesOf: (option: Option) => readonly string[] | undefined,
   lab: Lab | CustomLab,
@@ -35,7 +35,8 @@ export function readFlagSettings(
 
 function namesInBuiltInLab({ parameters }: Lab): Record<Option, readonly string[]> {
   const optional = Object.values(parameters).filter(({ required }) => !required);
-  // No fixed suite has an opt-in parameter, but `auto` probes every view.
+  // An opt-in parameter can't be required, because no fixed suite uses it. Views are the exception,
+  // since `auto` probes them all.
   const checked = optional.filter(({ is_opt_in, is_view }) => !is_opt_in || is_view);
   const namesOf = (some: typeof optional) => some.map(({ flag }) => flag.slice(2));
   return {

@@ -10,7 +10,10 @@ import type { PlannedCase } from "../verdict/case_executions.ts";
 import { OUTPUT_NAMES } from "../verdict/outputs.ts";
 import type { LabCase } from "./suite_case.ts";
 
-/** Chooses the cases of an exam and their outputs, for every command and for the job. execution_plan.ts then plans each case. */
+/**
+ * Chooses an exam's cases and the outputs to compare, for every command and the curl job.
+ * execution_plan.ts then plans each case.
+ */
 
 /** The suite that the user asked for, as built by suite_request.ts. */
 export interface SuiteRequest<One extends LabCase = LabCase> extends FlagSettings {
@@ -62,7 +65,8 @@ export function planSuite<TCase extends LabCase>(
   const isUnmet = (flag: string) => required.includes(flag) && lacks(capabilities, flag);
   for (const testCase of checks) {
     const flags = assayFlagsOf(testCase.scenario);
-    // An ignored required flag may show only in a probe that has other flags too, so keep that one.
+    // If a required flag is unsupported, keep its probe even if that has other flags too. It may be
+    // the only case that shows the problem.
     if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(testCase);
   }
   return planOutputs(
@@ -71,7 +75,6 @@ export function planSuite<TCase extends LabCase>(
   );
 }
 
-/** Every case that a plan for this request could include. */
 export function listCandidateCases<TCase extends LabCase>({
   selected,
   checks,
@@ -79,7 +82,6 @@ export function listCandidateCases<TCase extends LabCase>({
   return [...new Set([...selected, ...checks])];
 }
 
-/** Whether a program supports a random scenario with these parameters. */
 export function takesParameters(
   lab: Lab,
   parameters: ReadonlyMap<string, string>,
@@ -107,7 +109,8 @@ export function comparesEveryOutput({ part }: LabCase): boolean {
 
 function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): boolean {
   const has = (name: string): boolean => capabilities[name] === "offered";
-  // A program that produced no final state would only repeat its errors in the extra cases.
+  // If the program produced no final state, run only the published cases. The rest would repeat the
+  // same error.
   if (!has("hash") && !has("dump")) return part === "published";
   if (part === "thorough" && !hasAssayFlag(scenario.lab, capabilities)) return false;
   if (part === "recovery" && has("digests")) return false;
@@ -120,7 +123,10 @@ function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): 
   return assayFlagsOf(scenario).every((name) => has(name) || mayHave(name));
 }
 
-/** A program with none of Assay's own flags may also refuse values beyond the published ranges. */
+/**
+ * Whether the program supports any of Assay's own flags. If not, it may also reject values beyond
+ * the published ranges.
+ */
 function hasAssayFlag(lab: Lab, capabilities: Capabilities): boolean {
   return assayFlagsIn(lab, Object.keys(lab.parameters)).some(
     (flag) => capabilities[flag] === "offered",

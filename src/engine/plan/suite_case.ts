@@ -5,12 +5,11 @@ import type { AutoPart } from "../../report/exam/exam.ts";
 
 /** A case in a built-in lab. */
 export interface LabCase {
-  /** `zab/A` */
+  /** For example, `zab/A`. */
   readonly name: string;
   readonly scenario: Scenario;
-  /** Its stored hashes. Random scenarios and those of a suite file have none. */
+  /** The scenario's stored hashes. Absent for random scenarios and those from a suite file. */
   readonly listed?: SuiteScenario;
-  /** Its place in the suite `auto`. */
   readonly part?: AutoPart;
   /** Whether it is the lab's large run, in which only the final state is compared. */
   readonly is_large?: boolean;
@@ -20,10 +19,10 @@ export interface ListedCase extends LabCase {
   readonly listed: SuiteScenario;
 }
 
-/** Parsing the parameters would take most of a passing request's time. */
+/** Caches cases, because parsing their parameters would take most of a passing request's time. */
 const parsed = new WeakMap<SuiteScenario, ListedCase>();
 
-/** The cases of a lab's own suite. A scenario is the same object in every suite. */
+/** Returns a built-in suite's cases. Suites that share a scenario get the same case object. */
 export function casesOf(lab: Lab, { scenarios }: Pick<Suite, "scenarios">): ListedCase[] {
   return scenarios.map((listed) => {
     const known = parsed.get(listed);

@@ -8,7 +8,10 @@ import { hashWithout } from "../verdict/ignored_flags.ts";
 import { comparesEveryOutput, type SuiteRequest, usesAnyFlag } from "./plan_suite.ts";
 import { casesOf, type LabCase, type ListedCase } from "./suite_case.ts";
 
-/** Adds to a selection the cases that its plan may need. `auto` is null for a fixed suite. */
+/**
+ * Builds a suite request: the selected cases, the probes, and cases that test what --require lists.
+ * `auto` is null for a fixed suite.
+ */
 export async function requestSuite<TCase extends LabCase>(
   lab: Lab,
   auto: AutoSuite | null,
@@ -26,7 +29,7 @@ export async function requestSuite<TCase extends LabCase>(
   };
   if (required.length === 0) return request;
 
-  // Whether `auto` runs its other cases depends on the program.
+  // The cases that are sure to run. Whether `auto` runs its other cases depends on the program.
   const certain = selected.filter(
     (testCase) =>
       !testCase.is_large &&
@@ -43,7 +46,7 @@ export async function requestSuite<TCase extends LabCase>(
     const taken = [...certain, ...checks.filter(comparesEveryOutput)];
     const candidates = [taken, spare].flatMap((some) => some.filter(hasFlag).sort(bySimplicity));
     const dependentCase = await firstDependingOn(parameter, candidates);
-    // Some flags change a hash only together with others. Then the probes show whether the program takes them.
+    // Some flags affect a hash only in combination with others. Test those with the probes.
     checks.push(...(dependentCase ? [dependentCase] : (await loadProbes(lab)).filter(hasFlag)));
   }
   if (required.includes("dump") || required.includes("digests")) {
@@ -52,7 +55,7 @@ export async function requestSuite<TCase extends LabCase>(
       (testCase.scenario.steps > 0 || !required.includes("digests"));
     checks.push(...[...certain, ...checks, ...spare].filter(hasOutputs).slice(0, 1));
   }
-  // A probe with several flags doesn't show which of them a program lacks, so all probes run.
+  // Run all probes, because one with several flags doesn't show which of them is unsupported.
   const flagProbes = checks.some(({ part }) => part === "probes") ? await loadProbes(lab) : [];
   return { ...request, checks, probes: probes ?? flagProbes };
 }
@@ -61,7 +64,9 @@ function bySimplicity({ scenario: a }: LabCase, { scenario: b }: LabCase): numbe
   return a.query.length - b.query.length || a.steps - b.steps;
 }
 
-/** A program that ignores the parameter fails that case. */
+/**
+ * Finds the first case whose hash depends on `parameter`, so that a program that ignores it fails.
+ */
 async function firstDependingOn<TCase extends LabCase>(
   parameter: string,
   cases: readonly TCase[],

@@ -6,19 +6,25 @@ import { expectedHash } from "../expected.ts";
 import { type Capabilities, lacks } from "../verdict/capabilities.ts";
 import type { HashProbe } from "./wrong_length.ts";
 
-/** Chooses failing runs that can be shortened. */
-
-/** Several runs tell apart the events that share a wrong step. More than this many add little. */
+/**
+ * Searching several runs helps to tell apart events in the same wrong step. More than this add
+ * little.
+ */
 const MAX_RUNS = 4;
-/** The {@link scenarioSize} of all runs together, unless the first alone is larger. It keeps a job's search short. */
+/**
+ * Limits the total {@link scenarioSize} of the chosen runs, to keep a job's search short. The first
+ * run may exceed it.
+ */
 const MAX_TOTAL_SIZE = 1_500;
-/** How many failing runs lend their faults to similar ones, and the longest that gets a command in each step. */
+/**
+ * Similar runs are derived from at most this many failing runs, each of at most `MAX_VARIED_STEPS`.
+ */
 const VARIED_RUNS = 3;
 const MAX_VARIED_STEPS = 1_000;
 
 /**
- * Chooses the smallest of `failing` that can be shortened, preferring runs without a cut. If there
- * are none, looks for one other run that fails and can be shortened.
+ * Chooses the smallest of `failing` that can be shortened, ordered first by {@link compareByCut}.
+ * If there are none, looks for another run that fails and can be shortened.
  */
 export async function chooseRuns(
   failing: readonly Scenario[],
@@ -43,7 +49,7 @@ export async function chooseRuns(
   return chosen.length > 0 ? chosen : findOtherRun(sorted, capabilities, probe);
 }
 
-/** Steps times nodes: few of both make a step easy to read. */
+/** Steps times nodes. The smaller a run, the easier its wrong step is to read. */
 export function scenarioSize({ steps, parameters }: Scenario): number {
   return steps * Number(parameters["nodes"] ?? 1);
 }
@@ -51,14 +57,17 @@ export function scenarioSize({ steps, parameters }: Scenario): number {
 function canShorten(scenario: Scenario, capabilities: Capabilities): boolean {
   const assayFlags = assayFlagsOf(scenario);
   const isUsable = (flag: string) => assayFlags.includes(flag) || capabilities[flag] === "offered";
-  // One length may keep the commands' ticks by chance.
+  // Try three lengths, because one might leave the commands' ticks unchanged by chance.
   return [scenario.steps - 1, scenario.steps - 2, scenario.steps >> 1].every((steps) => {
     const shorter = scenario.shortened(Math.max(0, steps));
     return shorter !== null && assayFlagsOf(shorter).every(isUsable);
   });
 }
 
-/** A run that may fail. If it has flags that the program wasn't seen to take, it must give the same hash as `original`. */
+/**
+ * A run that may fail. If `original` is set, the run restates it with flags that the program may
+ * not support, so it counts only if both give the same hash.
+ */
 interface Candidate {
   readonly scenario: Scenario;
   readonly expected?: string;
@@ -104,7 +113,10 @@ async function fails(
   return actual !== other;
 }
 
-/** The same runs with their schedule spelled out, similar runs with a steady one, and the short runs of `auto`; the smallest first. */
+/**
+ * Lists runs that may fail and can be shortened, smallest first: the failing runs with an explicit
+ * schedule, similar runs with a steady schedule, and the short runs of `auto`.
+ */
 async function candidatesFor(
   failing: readonly Scenario[],
   capabilities: Capabilities,
@@ -130,7 +142,10 @@ async function candidatesFor(
   );
 }
 
-/** A run that has healed is wrong if it ends in the step that its digests name. null if the program can't take that run. */
+/**
+ * Shortens a run to end at `step`, its first wrong digest, so that a run that later recovers has a
+ * wrong hash. Returns null if the program doesn't support the shortened run.
+ */
 export function endedInStep(
   scenario: Scenario,
   step: number | null,

@@ -8,14 +8,20 @@ import type { Capabilities } from "../verdict/capabilities.ts";
 import { chooseRuns } from "./choose_runs.ts";
 import { findWrongRunLength, type HashProbe } from "./wrong_length.ts";
 
-/** Finds the step in which two programs part, by shorter runs. Neither has to follow Assay's specification. */
+/**
+ * Finds the step at which two programs diverge, by rerunning them with fewer steps. Neither has to
+ * follow Assay's specification.
+ */
 
 export interface PeerProbe extends HashProbe {
   readonly name: string;
   readonly program: string;
 }
 
-/** `differing` are runs in which their final hashes differ. `compare` runs both again, with their dumps. null if no step was found. */
+/**
+ * Finds the step; null if it can't. `differing` lists runs whose final hashes differ, and `compare`
+ * reruns both programs to compare their dumps.
+ */
 export async function findSplit(
   peers: readonly [PeerProbe, PeerProbe],
   differing: readonly Scenario[],
@@ -44,7 +50,10 @@ export async function findSplit(
   return null;
 }
 
-/** Assay's events only say something about a program that has had Assay's state in every step. */
+/**
+ * Finds the program that matches Assay's state after every step, if any. Only then do Assay's
+ * events describe what it did.
+ */
 async function findSpecifiedSide(
   peers: readonly PeerProbe[],
   scenario: Scenario,

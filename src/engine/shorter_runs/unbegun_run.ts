@@ -3,8 +3,8 @@ import type { RunDivergence } from "../../report/explain/explain_schema.ts";
 import type { HashedScenario } from "../verdict/ignored_flags.ts";
 
 /**
- * The finding for a program that ends every run in its initial state; null for any other. Some bugs do that too, but an unfinished
- * program is far likelier. A single case says too little.
+ * Detects a program that dumps its initial state in every run, given at least two. Some bugs do
+ * that too, but an unfinished program is far likelier.
  */
 export async function findUnbegunRun(
   program: string,
@@ -15,7 +15,7 @@ export async function findUnbegunRun(
     .map(({ scenario }) => scenario);
   const [shortest] = wrong.sort((a, b) => a.steps - b.steps);
   if (shortest === undefined || hashedRuns.length < 2) return null;
-  // The diagnosis will name that bug, which says the same and has a fix.
+  // If the lab has a known bug with this effect, let the diagnosis report it, along with its fix.
   if (shortest.lab.bugs.some(({ skips_run }) => skips_run)) return null;
   for (const { scenario, final } of hashedRuns) {
     const run = scenario.start();

@@ -3,39 +3,59 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 
-/** A shorter run shows an earlier state, even of a program that prints only its hash. This finds the length at which a run turns wrong. */
+/**
+ * Finds the number of steps at which a run goes wrong. A shorter run reveals an earlier state, even
+ * if the program prints only its final hash.
+ *
+ * A run can recover, so the search doesn't bisect. Coarse rounds sample evenly spaced lengths to
+ * find the first wrong sample, then a fine round checks every length in a window before it. A
+ * round's lengths are known in advance, so the curl job can run them all between two requests.
+ */
 
-/** Gets a program's final hashes in further scenarios. */
+/** Gets a program's final hash for additional scenarios. */
 export interface HashProbe {
   readonly runContext?: RunContext | undefined;
-  /** null if the program gave none. */
+  /** null if the program printed no hash. */
   hash(scenario: Scenario): Promise<string | null>;
-  /** Another program's hash, which then is the expected one instead of the simulation's. */
+  /** A second program's hash, to compare with instead of the simulation's. */
   peerHash?(scenario: Scenario): Promise<string | null>;
-  /** Announces the hashes that may be needed next. False if they aren't to be had: a job must first run them, or the time is over. */
+  /**
+   * Announces the hashes that may be needed next. Returns false if they are unavailable, because
+   * the job must run them first or time has run out.
+   */
   prepare(scenarios: readonly Scenario[]): boolean;
-  /** Is told each run that was compared. */
   onRun?(scenario: Scenario, sha256: string, agrees: boolean): void;
-  /** Lets a job with a small budget do each part of a search in only one of its requests. `find` returns null if it needs another. */
+  /**
+   * Caches the result of `find` across a job's requests, so that a small budget isn't spent on
+   * repeating it. `find` returns null if it needs another request.
+   */
   remember?(key: string, find: () => Promise<number | null>): Promise<number | null>;
 }
 
-/** A run with a wrong hash, which is correct if it is one step shorter. */
+/** A run whose hash is wrong, but correct with one step fewer. */
 export interface WrongRunLength {
   readonly wrong: Scenario;
-  /** null if even a run without steps is wrong, or wasn't answered. */
+  /**
+   * The run with one step fewer; null if `wrong` has no steps, or the program gave no hash for it.
+   */
   readonly right: Scenario | null;
   readonly sha256: string;
-  /** Whether all shorter runs were checked. Runs can heal, so otherwise an earlier state may be wrong too. */
+  /**
+   * Whether all shorter runs were checked. If not, an earlier state may be wrong too, since runs
+   * can recover.
+   */
   readonly isFirst: boolean;
 }
 
-/** At least this many lengths before a wrong one are all checked. */
+/** The fine round checks at least this many lengths before the wrong sample. */
 const MIN_WINDOW = 24;
-/** The most lengths in a coarse round. One such round and a fine one suffice for a run of its square. */
+/** The most samples in a coarse round. One coarse and one fine round cover about 64 × 64 steps. */
 const MAX_SAMPLES = 64;
 
-/** `scenario` must be wrong at its full length. null if the search can't go on, or the program contradicts that. */
+/**
+ * Finds a length at which `scenario` goes wrong. It must be wrong at full length. Returns null if
+ * hashes are unavailable or inconsistent.
+ */
 export async function findWrongRunLength(
   scenario: Scenario,
   probe: HashProbe,
@@ -59,7 +79,7 @@ export async function findWrongRunLength(
   return wrong && sha256 ? { wrong, right, sha256, isFirst: from === 0 } : null;
 }
 
-/** Both ends are included. */
+/** Both ends are inclusive. */
 interface Lengths {
   readonly from: number;
   readonly until: number;
@@ -81,7 +101,10 @@ async function firstWrongOf(
     : null;
 }
 
-/** One simulation gives the expected hashes of all lengths. */
+/**
+ * Returns the first of the lengths whose hash is wrong. One simulation supplies all the expected
+ * hashes.
+ */
 async function compareLengths(
   scenario: Scenario,
   { from, until, stride }: Lengths,
@@ -100,7 +123,7 @@ async function compareLengths(
     for (const shorterRun of shorter) {
       const actual = await probe.hash(shorterRun);
       const expected = actual && (await (probe.peerHash ?? simulatedHash)(shorterRun));
-      // A program may refuse a run without steps.
+      // Tolerate a missing hash only for zero steps, which a program may reject.
       if (expected === null && shorterRun.steps > 0) return null;
       if (actual === null || expected === null) continue;
       probe.onRun?.(shorterRun, actual, actual === expected);

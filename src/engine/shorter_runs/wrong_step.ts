@@ -21,7 +21,9 @@ import { type Capabilities, lacks } from "../verdict/capabilities.ts";
 import { chooseRuns } from "./choose_runs.ts";
 import { findWrongRunLength, type WrongRunLength } from "./wrong_length.ts";
 
-/** The step in which each of a few failing runs turns wrong, found by running it shorter. */
+/**
+ * Finds the step at which each of a few failing runs goes wrong, by rerunning it with fewer steps.
+ */
 export async function findWrongSteps(
   failing: readonly Scenario[],
   capabilities: Capabilities,
@@ -76,7 +78,7 @@ async function describeStep(
   const source = ofField && !isPrinted ? " Assay inferred this from your hash." : "";
   const commandOf = ({ flags }: Scenario) =>
     `${probe.program} ${flags}${lacks(capabilities, "hash") ? " --dump" : ""}`;
-  // Other causes fit one short dump by chance.
+  // Diagnose only reordered keys. Other causes could fit one short dump by chance.
   const diagnosis = reordered && diagnoseOrder(wrong, step.after, reordered);
   const event_rule = steps === 0 ? null : findFirstRule(lab, step, node);
   const shorter_runs = {
@@ -100,7 +102,7 @@ async function describeStep(
   return { divergence, command: shorter_runs.wrong, state: wrong };
 }
 
-/** The cause for a hash that is that of `expected` with its keys in the order of `actual`. */
+/** Builds the diagnosis for a dump, `actual`, that is `expected` with its keys reordered. */
 function diagnoseOrder(
   { lab, steps }: Scenario,
   expected: Uint8Array,

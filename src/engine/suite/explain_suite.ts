@@ -38,11 +38,14 @@ import {
 } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
-/** Finds where and why a posted suite fails. It adds to the reports of the cases, and never changes an outcome. */
+/**
+ * Finds where and why a posted suite fails. It adds to the cases' reports, but never changes an
+ * outcome.
+ */
 
 type Explanation = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">>;
 
-/** The note that records that no known bug fits, so that later requests skip that search. */
+/** This note records that no known bug fits, so that later requests skip that search. */
 const UNEXPLAINED = "unexplained";
 
 /** Diagnoses a suite that didn't pass. `exam` has the verdicts for `results`, but no conclusion. */
@@ -97,7 +100,7 @@ export async function explainSuite(
   const stage = cause?.bugs[0]?.kind === "protocol" || !diagnoses ? "place" : "alignment";
   const hasWrongStep = !!divergence?.shorter_runs?.step && !chosenCause.isPublishedExam;
   for (const caseResult of new Set([...wrong, ...(broken ? [broken] : [])])) {
-    // Transport corruption and byte patterns are only detected by diagnosing the dump itself.
+    // Corruption in transit and byte patterns are only detected by diagnosing the dump itself.
     const needsOwnCause =
       diagnoses && cause === undefined && caseResult === leadingFailure && !hasWrongStep;
     await locateWrongField(caseResult, needsOwnCause ? "bugs" : stage, results, context);
@@ -190,7 +193,10 @@ async function locateWrongField(
   };
 }
 
-/** Reruns the shortest failing case in which no two executions are known to agree. */
+/**
+ * Checks for nondeterminism by rerunning the shortest failing case that doesn't already have two
+ * matching executions.
+ */
 function checkDeterminism(
   sorted: readonly ScenarioResult[],
   { posted }: SimulatedContext,
@@ -234,7 +240,10 @@ function narrowDiagnosis(
   return diagnosisDocument(lab, { ...diagnosis, findings });
 }
 
-/** Whether a finding about one dump may hold for the suite. The suite's diagnosis has already excluded single bugs and mutations. */
+/**
+ * Whether a finding about one dump could hold for the whole suite. Single bugs and mutations can't,
+ * because the suite's diagnosis has ruled them out.
+ */
 function fitsSuite(lab: Lab, finding: Finding, passed: ReadonlySet<string>): boolean {
   const { certainty, bugs } = finding;
   if (certainty === "likely") return true;

@@ -3,7 +3,6 @@ import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { SCHEMA_VERSION } from "../../labs/version.ts";
 import type { Report } from "../../report/schema.ts";
 
-/** An expected dump as its suite lists it. */
 export type KnownDump = Report["expected"];
 
 type Subject = Pick<
@@ -31,7 +30,7 @@ export function subjectOfScenario(scenario: Scenario): Omit<Subject, "versions" 
   };
 }
 
-/** The report on a hash. It needs neither a simulation nor the expected dump. */
+/** Builds the report on a hash, without a simulation or the expected dump. */
 export function hashReport(
   { lab, scenario, parameters, step_name, provenance, beyond_course, versions, reproduce }: Subject,
   expected: KnownDump,

@@ -5,7 +5,10 @@ import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { checkedDigests, failedOutput, type Output } from "../verdict/outputs.ts";
 
-/** A note is one word with the result for an output, and a job sends it back. Changing it affects only that job's own answer. */
+/**
+ * Encodes an output's result as a one-word note, which the job sends back in later requests.
+ * Tampering with a note affects only that job's report.
+ */
 
 export function formatNote(output: Output | undefined): string {
   return fieldsOf(output)
@@ -50,7 +53,10 @@ export function parseNote(word: string): Output | undefined {
   });
 }
 
-/** A finding is any JSON. The Worker has no schemas to check it by, so a checksum shows damage. */
+/**
+ * Encodes any JSON value as a note. A checksum detects corruption, because the Worker has no schema
+ * to validate it with.
+ */
 export function formatFinding(finding: unknown): string {
   const text = toBase64Url(utf8Bytes(JSON.stringify(finding)));
   return `${textKey(text)},${text}`;

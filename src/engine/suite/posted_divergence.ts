@@ -26,7 +26,6 @@ import type { ExecutionRequest, PostedSuite } from "./posted_suite.ts";
 import { decidingDump, type ScenarioCase, type ScenarioResult } from "./scenario_outputs.ts";
 import type { SimulatedContext } from "./suite_exam.ts";
 
-/** Finds the first wrong event or state of a posted suite, as an exam does. */
 export async function findDivergence(
   results: readonly ScenarioResult[],
   capabilities: Capabilities,
@@ -34,7 +33,8 @@ export async function findDivergence(
 ): Promise<DivergenceFinder> {
   const { posted, runContext } = context;
   const failed = results.filter(({ result }) => result.outcome === "failed");
-  // A client that isn't a job can't be asked for more, and may post the events of some cases only.
+  // Clients other than the curl job can't be asked for more, so prefer cases whose events they
+  // posted.
   const logged = posted.isJob
     ? []
     : failed.filter((caseResult) => posted.has(requestFor(caseResult, "events")));
@@ -44,7 +44,7 @@ export async function findDivergence(
   }));
   for (const { caseResult } of searchedRuns(wrong, runContext)) {
     await addFirstWrongStep(caseResult, caseResult.result, context);
-    // The log shows the final dump of whichever case has the clearest divergence.
+    // Request each searched case's final dump, since the log may show any of them.
     if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
   }
   const finder = new DivergenceFinder(
@@ -55,7 +55,10 @@ export async function findDivergence(
   return finder;
 }
 
-/** Compares the digests of healed runs with a correct final dump, because their last line shows whether all replicas converged. */
+/**
+ * Compares the digests of healed runs whose final dump is correct. Their last digest shows whether
+ * all replicas converged.
+ */
 export async function compareHealedDigests(
   failed: readonly ScenarioResult[],
   context: SimulatedContext,
@@ -82,7 +85,10 @@ export function createPostedProbe(
   const { posted, runContext, origin } = context;
   const indexes = new Map(results.map(({ flags, index }) => [flags, index]));
   const numbered = ({ flags }: Scenario) => ({ flags, index: indexes.get(flags) ?? 0 });
-  /** A case of the suite isn't run again. */
+  /**
+   * Reuses a suite case's execution name if it has the same flags, so that the job doesn't rerun
+   * it.
+   */
   const requestOf = (scenario: Scenario, output: "hash" | "dump"): ExecutionRequest => {
     const [testCase, { flags }] = [numbered(scenario), scenario];
     const request =
@@ -109,7 +115,8 @@ export function createPostedProbe(
       return output?.kind === "given" ? output.sha256 : null;
     },
     async remember(key, find) {
-      // The runs of a repeated search are evidence for a cause.
+      // With a full budget, repeat the search: the diagnosis uses the runs that it compares as
+      // evidence.
       if (runContext.diagnosis_work === undefined) return find();
       const name = `${textKey(key)}.found`;
       const note = posted.note(name) ?? "";
@@ -126,7 +133,7 @@ export function createPostedProbe(
     },
     async firstEvent(scenario) {
       const request = requestFor(numbered(scenario), "events");
-      // Event logs are large, so a job sends one only once its size is known.
+      // Event logs are large, so check how the execution ended before requesting the upload.
       const execution = posted.execute(request);
       if (execution === undefined || toExecution(execution).kind === "trouble") return "none";
       const firstEvent = await posted.analyseOnce(request, async (events) => {
@@ -143,7 +150,8 @@ export function createPostedProbe(
       const testCase = numbered(scenario);
       const request = requestFor(testCase, `state${textKey(`${testCase.flags} ${flag}`)}`, flag);
       const postedExecution = posted.execute(request);
-      // A program that doesn't know the flag prints a message, or the same as without it.
+      // Skip the upload if the flag seems unsupported: the output is text, or the same as without
+      // it.
       const plain = posted.find(executionName(testCase.index, "hash"))?.output?.sha256;
       return postedExecution &&
         (!isBinary(toExecution(postedExecution)) || postedExecution.output?.sha256 === plain)
@@ -155,7 +163,10 @@ export function createPostedProbe(
   };
 }
 
-/** The verdict only needed the hash of the digests. This compares their lines. */
+/**
+ * Compares a case's digests line by line to find the first wrong step. The verdict used only their
+ * hash.
+ */
 export async function addFirstWrongStep(
   testCase: ScenarioCase,
   result: Case,
@@ -181,7 +192,9 @@ export async function addFirstWrongStep(
   if (digestsCheck && !posted.isPending) result.listing = { ...listing, ...digestsCheck };
 }
 
-/** Output that can't be read or is too long explains nothing, but the verdicts still hold. */
+/**
+ * Returns null for output that is malformed or too long, so that the verdicts are still reported.
+ */
 function unlessUnreadable<T>(report: Promise<T>): Promise<T | null> {
   return report.catch((error) => {
     if (error instanceof Problem && error.code !== "too-many-requests") return null;

@@ -23,7 +23,6 @@ import type { ExecutionRequest, PostedExecution, PostedSuite } from "./posted_su
 
 /** Requests and reads the executions that an exam needs, in any kind of lab. */
 
-/** A case by its position in the suite. */
 export interface NumberedCase extends Pick<ExecutionRequest, "flags" | "input">, OutputTraits {
   readonly index: number;
 }
@@ -51,7 +50,7 @@ export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): E
   return { ...requestFor(testCase, "dump", flag), readsFile: writesFile(program, testCase) };
 }
 
-/** A command that the user can paste to repeat an execution. */
+/** Builds a command that the user can paste to repeat an execution. */
 export function formatExecutionCommand(
   { program }: PostedSuite,
   request: Omit<ExecutionRequest, "name">,
@@ -61,7 +60,7 @@ export function formatExecutionCommand(
   return request.input ? withInputFile(command, copyName(request.input)) : command;
 }
 
-/** `stdout` may be only the beginning of the output. */
+/** Converts a posted execution. The result's `stdout` may be only the start of the output. */
 export function toExecution(
   { code, stderr, output }: PostedExecution,
   caseKind: CaseKind = {},
@@ -93,7 +92,6 @@ export function expectedHashIn(
   return { kind: "given", sha256, isExpected: true, text: sha256 };
 }
 
-/** Builds the job instruction for a planned execution. */
 export function plannedRequest(
   posted: PostedSuite,
   numbered: NumberedCase,
@@ -107,7 +105,10 @@ export function plannedRequest(
   return { ...request, name: executionName(testCase.index, name), isPerturbed };
 }
 
-/** A client that isn't a job chooses its parts itself, so it offers each that it posts. */
+/**
+ * Clients other than the curl job post only outputs that they support, so treat a failed output as
+ * a failure, never as a declined flag.
+ */
 export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): CaseOutputs {
   if (posted.isJob) return outputs;
   const [hash, dump, digests] = OUTPUT_NAMES.map((name) => {
@@ -118,8 +119,8 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
 }
 
 /**
- * Has a job repeat an execution with and without perturbed memory. Returns report fields, or none
- * if all runs agree, including the one that failed.
+ * Has the job repeat an execution with and without perturbed memory. Returns the `differing_runs`
+ * field, unless all runs match the original one.
  */
 export function findDifferingJobRuns(
   posted: PostedSuite,

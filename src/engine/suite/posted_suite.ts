@@ -6,7 +6,6 @@ import { SHELL } from "../verdict/ending.ts";
 import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
 import { formatFinding, formatNote, parseFinding, parseNote } from "./output_note.ts";
 
-/** An execution of the program that the exam needs. */
 export interface ExecutionRequest {
   /** Unique in the suite, and usable as a file name: `3.dump`. */
   readonly name: string;
@@ -15,7 +14,7 @@ export interface ExecutionRequest {
   readonly isPerturbed?: boolean;
   /** Whether `{dump}` in the flags is literal text instead of a placeholder. */
   readonly hasFormerRules?: boolean | undefined;
-  /** Whether the output is the file at `{dump}`, not standard output. */
+  /** Whether the output is the file at `{dump}`, not stdout. */
   readonly readsFile?: boolean;
 }
 

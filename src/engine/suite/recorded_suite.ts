@@ -56,7 +56,10 @@ import { requireSameSuite, type SuiteContext } from "./suite_exam.ts";
 type StateName = "hash" | "dump";
 type SuiteCase = RecordedCase & NumberedCase;
 
-/** The exam of a posted suite in a custom lab; null if it needs another request. `known` has the expected dumps by name. */
+/**
+ * Runs the exam on the results posted for a custom lab. Returns null if another request is needed.
+ * `known` has the expected hashes by case name.
+ */
 export async function verifyRecordedSuite(
   lab: RecordedLab,
   suite: string,
@@ -85,7 +88,7 @@ export async function verifyRecordedSuite(
     if (dump !== null) result.report = await reader.compare(testCase, dump);
   }
   const suspect = results.find(({ result }) => mayBeUninitialised(result));
-  // Runs may differ in ignored fields.
+  // Skip the determinism check if fields are ignored, since runs may then differ legitimately.
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
   const differing =
     repeats &&
@@ -105,7 +108,10 @@ export async function verifyRecordedSuite(
   });
 }
 
-/** Reads posted outputs, and compares them with the recorded ones. Reading a lab's file is a subrequest, so hashes go first. */
+/**
+ * Compares posted outputs with the recorded ones. Compares hashes first, because reading a lab's
+ * file costs a subrequest.
+ */
 class CaseReader {
   private readonly lab: RecordedLab;
   private readonly known: ReadonlyMap<string, KnownDump>;
@@ -154,7 +160,10 @@ class CaseReader {
     return expectationOf(lab, testCase)?.digests_sha256 !== null;
   }
 
-  /** The hash of a case that needs nothing else, if it is the expected one. */
+  /**
+   * A fast path for a case that needs only its hash. Returns that output if it is correct,
+   * otherwise null.
+   */
   private lookUpHash({ name, index, printsHash }: SuiteCase): Output | null {
     const { posted, isBrief } = this.context;
     const expected = printsHash && isBrief && posted.isJob ? this.known.get(name) : undefined;
@@ -179,7 +188,10 @@ class CaseReader {
       : { execution: toExecution(postedExecution, testCase), output };
   }
 
-  /** The execution that gives the final state: as `output`, or else in the case's usual form. */
+  /**
+   * Builds the request for a case's final state: a hash if `output` or the case calls for one,
+   * otherwise a dump.
+   */
   stateRequest(testCase: SuiteCase, output?: OutputName | null): ExecutionRequest {
     const request =
       output === "hash" || this.asPosted(testCase).printsHash
@@ -193,7 +205,10 @@ class CaseReader {
     return !testCase.printsHash && this.known.get(testCase.name)?.size_bytes !== null;
   }
 
-  /** A lab that has only hashes also takes a dump that is posted by hand. */
+  /**
+   * If the client posted a dump for a case that stores only a hash, treats the case as taking a
+   * dump.
+   */
   private asPosted(testCase: SuiteCase): SuiteCase {
     const isDump = testCase.printsHash && this.context.posted.has(requestFor(testCase, "dump"));
     return isDump ? askingFor("dump", testCase) : testCase;
@@ -250,7 +265,8 @@ class CaseReader {
       if (compared?.kind !== "given") return compared;
       isExpected = compared.isExpected === true;
     }
-    // A case with wrong digests fails with the report on its correct dump.
+    // A brief log needs no report for a correct state, unless the case could still fail on its
+    // digests.
     if (isExpected && this.context.isBrief && !this.wantsDigests(testCase))
       return { ...dump, isExpected };
     const { lab } = this;
@@ -284,7 +300,8 @@ class CaseReader {
   ): Promise<Output | undefined> {
     const { posted } = this.context;
     const request = requestFor(testCase, "digests");
-    // An older manifest doesn't say whether a case has digests.
+    // An older manifest has no hash of the digests, so `listed` may be undefined even if the case
+    // has them.
     const listed = this.lab.manifest?.cases.get(testCase.name)?.digests_sha256;
     const postedExecution = listed || posted.has(request) ? posted.execute(request) : undefined;
     if (listed && postedExecution === undefined) return undefined;

@@ -34,7 +34,7 @@ import {
 } from "./posted_executions.ts";
 import type { ExecutionRequest, PostedSuite } from "./posted_suite.ts";
 
-/** Reads the posted outputs of a built-in suite, and compares them with the suite's hashes. Simulates nothing. */
+/** Compares the posted outputs of a built-in suite with the suite's hashes, without simulating. */
 
 export interface ScenarioCase extends NumberedCase, ListedCase {}
 
@@ -47,7 +47,7 @@ export interface ScenarioResult extends ReadCase {
   readonly result: Case;
 }
 
-/** The shortest run first. One without steps shows little, so it is last. */
+/** Sorts the shortest run first. Runs with no steps reveal little, so they go last. */
 export function byLength(
   a: Pick<ScenarioCase, "scenario">,
   b: Pick<ScenarioCase, "scenario">,
@@ -62,7 +62,6 @@ export function hashRequest(testCase: ScenarioCase): ExecutionRequest {
   return requestFor(testCase, "hash", "");
 }
 
-/** The execution whose dump decided a case. */
 function decidingRequest(posted: PostedSuite, testCase: ScenarioCase): ExecutionRequest {
   const request = dumpRequest(posted, testCase);
   const perturbed = { ...request, name: executionName(testCase.index, "perturbed") };
@@ -73,7 +72,7 @@ export function decidingDump(posted: PostedSuite, testCase: ScenarioCase): Uint8
   return posted.requestBytes(decidingRequest(posted, testCase));
 }
 
-/** The size of that dump, without asking for its bytes; null if it is unknown. */
+/** Returns the deciding dump's size without requesting its bytes; null if unknown. */
 export function decidingDumpSize(posted: PostedSuite, testCase: ScenarioCase): number | null {
   return posted.find(decidingRequest(posted, testCase).name)?.output?.size ?? null;
 }
@@ -89,8 +88,9 @@ export class ScenarioReader {
   private readonly done = new Map<ListedCase, ReadCase>();
   private readonly posted: PostedSuite;
   /**
-   * Digests with another hash may only have other line ends. So they are read in full until one output has exactly the contract's
-   * form. From then on, another hash means wrong digests.
+   * Whether the program prints digests in exactly the contract's format. A wrong hash of the output
+   * might only mean different line endings, so outputs are read in full until one proves `exact`.
+   * After that, a wrong hash means wrong digests.
    */
   private form: "unknown" | "awaited" | "exact" | "other" = "unknown";
 
@@ -101,9 +101,10 @@ export class ScenarioReader {
     this.collector = new OutputCollector({ isAtOnce: true, without });
   }
 
-  /** Returns the cases in the plan's order, without those that a hanging program doesn't get. */
+  /** Returns the cases in plan order. Skips the remaining cases once too many have timed out. */
   async readAll(plan: SuitePlan<ListedCase>): Promise<ReadCase[]> {
-    // The first case also gets an unknown flag, so it should be short, and have no flag that the program may refuse.
+    // Start with a short case that has few flags for the program to reject, because the first case
+    // is also run with an unknown flag.
     const sorted = [...plan].sort(
       ([a], [b]) => a.scenario.query.length - b.scenario.query.length || byLength(a, b),
     );
@@ -121,7 +122,10 @@ export class ScenarioReader {
     return [...plan.keys()].flatMap((testCase) => this.done.get(testCase) ?? []);
   }
 
-  /** The outputs of a case that needs only its hash, if that is the expected one. */
+  /**
+   * A fast path for a case that needs only its hash. Returns its outputs if the hash is correct,
+   * otherwise null.
+   */
   private lookUp({ index, listed, scenario }: ScenarioCase, plan: CasePlan): CaseOutputs | null {
     const hash =
       plan.outputs.length === 1 ? expectedHashIn(this.posted, index, listed.sha256) : null;
@@ -206,7 +210,6 @@ export class ScenarioReader {
   }
 }
 
-/** Whether the first bytes already show that an output can't be read as digests. */
 function beginsWrongly(head: Uint8Array): boolean {
   const digests = new PrintedDigests();
   digests.push(head);

@@ -18,21 +18,22 @@ import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
 import { decideCase } from "../verdict/decide_case.ts";
 import { digestsByHash } from "../verdict/read_outputs.ts";
 
-/** A program's hashes for a scenario, in lower case: of the dump, and of the output of --digests if it is known. */
+/**
+ * A program's lower-case hashes for a scenario: of the dump, and of the --digests output if known.
+ */
 export interface SubmittedHashes {
   readonly sha256: string;
   readonly digests_sha256: string | null;
 }
 
-/** A scenario of a suite with a program's hashes. */
 export interface ScoredScenario {
   readonly scenario: SuiteScenario;
   readonly verdict: Exclude<ScenarioVerdict, "not-asked">;
-  /** The submitted hash of the dump; null if there is none. */
   readonly actual: string | null;
-  /** The submitted hash of the digests; null if there is none. */
   readonly actual_digests: string | null;
-  /** The findings about a wrong dump; null if it is correct, or after LIMITS.diagnosed_cases. */
+  /**
+   * The findings for a wrong hash; null if it is correct, or if too many were already diagnosed.
+   */
   readonly findings: Findings | null;
 }
 
@@ -43,10 +44,9 @@ export interface CheckedSuite {
   readonly diagnosis: Diagnosis | null;
 }
 
-/** A program's hashes by the scenarios' ids; null where it gave none. */
+/** A program's hashes by scenario id; null where it gave none. */
 export type HashesOfSuite = ReadonlyMap<string, SubmittedHashes | null>;
 
-/** Checks a program's hashes for a suite. */
 export async function checkHashes(
   lab: Lab,
   suite: Suite,
@@ -56,7 +56,8 @@ export async function checkHashes(
 ): Promise<CheckedSuite> {
   const scenarios: ScoredScenario[] = [];
   let diagnosed = 0;
-  // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
+  // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the
+  // whole request, so only diagnose one.
   const max = runContext?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
   for (const scenario of suite.scenarios) {
     const submitted = hashes.get(scenario.id) ?? null;
@@ -71,7 +72,8 @@ export async function checkHashes(
     scenarios.push({ scenario, verdict, actual, actual_digests, findings });
   }
   const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
-  // With a small budget, the index would remove diagnoses of single scenarios that clients of `score` read.
+  // Skip the cause index. With a small budget, using it would drop the per-scenario diagnoses that
+  // clients of `score` read.
   const diagnosis = await diagnoseSuite(scoredEvidence(lab, scenarios), {
     runContext,
     usesIndex: false,
@@ -79,7 +81,6 @@ export async function checkHashes(
   return { scenarios, score: scoreVerdicts(suite, lab.bugs, verdicts), diagnosis };
 }
 
-/** The hashes for all scenarios as evidence. */
 function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
   const cases = scored.flatMap(({ scenario, actual, actual_digests }) => {
     if (actual === null) return [];
@@ -100,7 +101,7 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
   return { lab, cases };
 }
 
-/** If the hash of the digests is known, a program also fails if its run is wrong for a while but ends in the correct state. */
+/** Decides one scenario. Wrong digests fail it even if the final state is correct. */
 function verdictOf(
   { sha256, digests_sha256 }: SuiteScenario,
   submitted: SubmittedHashes | null,

@@ -6,15 +6,12 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import type { FlagSettings } from "../verdict/capabilities.ts";
 import type { PostedSuite } from "./posted_suite.ts";
 
-/** Code shared by the exams of posted suites. */
-
 export interface SuiteContext extends FlagSettings {
   readonly posted: PostedSuite;
-  /** How many failures get their first wrong field. */
+  /** How many failures to locate down to the first wrong field. */
   readonly located: number;
-  /** Whether the answer is the job's short log, which needs no report on a passed case. */
+  /** Whether the response is the job's short log, which needs no reports for passed cases. */
   readonly isBrief?: boolean;
-  /** Whether to look for the cause. */
   readonly diagnoses: boolean;
   readonly origin: string;
   readonly runContext: RunContext;
@@ -26,8 +23,8 @@ export interface SimulatedContext extends SuiteContext {
 }
 
 /**
- * Executions are named by position, so results from another version of the suite would be
- * attributed to the wrong cases.
+ * Throws if the suite changed during a job. Executions are named by position, so their results
+ * would be attributed to the wrong cases.
  */
 export function requireSameSuite(posted: PostedSuite, version: string): void {
   posted.keepNote("suite", version);

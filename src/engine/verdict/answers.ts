@@ -5,16 +5,19 @@ import { describeProcessEnd, isErrorExit } from "./ending.ts";
 import { type Execution, HEAD_BYTES, sizeOfOutput } from "./outputs.ts";
 
 /**
- * The two ways in which a program shows that it doesn't have a flag: it plainly refuses it, or it answers as it does to an unknown
- * flag. Both need only the size and the first bytes of its output, which is all that a CI job sends at first.
+ * Detects that a program doesn't support a flag: it either refuses the flag outright, or treats it
+ * like an unknown flag. Both checks need only the output's size and first bytes, which is all that
+ * the curl job sends at first.
  */
 
-/** A flag that no program has. */
 export const UNKNOWN_FLAG = "--no-such-flag";
 
 const NOT_IMPLEMENTED = /not ?(yet )?implemented|unimplemented/i;
 
-/** An error exit with no part of an output and no crash. A panic or exception that says "not implemented" is one too. */
+/**
+ * Whether the program exited with an error, without crashing or starting its output. A panic or
+ * exception that says "not implemented" counts too.
+ */
 export function isPlainRefusal(execution: Execution): boolean {
   if (execution.kind === "output" || execution.ending === undefined || hasPartOfOutput(execution))
     return false;
@@ -24,16 +27,21 @@ export function isPlainRefusal(execution: Execution): boolean {
   return crash !== "sanitizer" && NOT_IMPLEMENTED.test(errorSummary(stderr));
 }
 
-/** Whether a program printed more than a message, such as its usage. */
+/** Whether a program printed real output, rather than nothing or a message such as its usage. */
 export function hasPartOfOutput(execution: Execution): boolean {
   return sizeOfOutput(execution) !== 0 && (isBinary(execution) || !isProse(outputHead(execution)));
 }
 
-/** A hash as programs get it wrong: hex digits of any number, an address, base64, or a list of bytes. */
+/**
+ * Matches a badly formatted hash: hex digits of any length, a memory address, base64, or a list of
+ * bytes.
+ */
 const LIKE_A_HASH =
   /\b(0x)?(?=\d{0,32}[a-f])[0-9a-f]{8}|[a-z0-9+]{32}|[\w+/-]{43}=|(\b(0x)?[0-9a-f]{1,3}[ ,:-]{1,3}){12}/i;
 
-/** Whether a text has words for people, and nothing like a hash, digests or events. */
+/**
+ * Whether a string is a human-readable message, with nothing resembling a hash, digests or events.
+ */
 export function isProse(text: string): boolean {
   const hasWords = /[a-z]{2}|[A-Z]{2}:? /.test(text) || text.trim() === "";
   return hasWords && !/^\s*(\d+[\s,]+\S+\s*(\n|$)|\{"kind")/.test(text) && !LIKE_A_HASH.test(text);
@@ -45,7 +53,7 @@ export function isBinary(execution: Execution): boolean {
   return hasNul || !isText(execution.stdout?.subarray(0, length) ?? new Uint8Array());
 }
 
-/** The first bytes of the output. They end before a NUL, which a shell can't hold. */
+/** Returns the start of the output, up to the first NUL, which a shell variable can't hold. */
 export function outputHead({ stdout }: Execution): string {
   return stdout ? (latin1Text(stdout.subarray(0, HEAD_BYTES)).split("\0", 1)[0] as string) : "";
 }
@@ -62,7 +70,7 @@ export function isSameOutput(a: Execution, b: Execution | undefined): boolean {
  * {@link UNKNOWN_FLAG}, apart from the flag names.
  */
 export function isSameAnswer(execution: Execution, flag: string, unknown: Execution): boolean {
-  // Go's `flag` names a flag with one dash.
+  // Mask the names without their dashes, because Go's `flag` package prints only one.
   const mask = (text: string) =>
     text.replaceAll(UNKNOWN_FLAG.slice(2), "FLAG").replaceAll(flag.slice(2), "FLAG");
   if (mask(describeAnswer(execution)) !== mask(describeAnswer(unknown))) return false;
@@ -75,7 +83,7 @@ export function isSameAnswer(execution: Execution, flag: string, unknown: Execut
     mask(outputHead(compared)).replace(/[0-9a-f]{12,}/g, (digits) => "0".repeat(digits.length)),
   );
   if (unknownSize <= HEAD_BYTES) return head === unknownHead;
-  // The head may end within a name or a hash, which then isn't masked.
+  // Ignore the end of the head, which may cut off a name or hash and so leave it unmasked.
   return head.startsWith(
     unknownHead.slice(0, Math.max(1, unknownHead.length - UNKNOWN_FLAG.length)),
   );
@@ -98,7 +106,7 @@ export async function answersAsWithoutFlag(
   return execution.kind === "output" && isSameOutput(execution, await run(""));
 }
 
-/** Ids of threads and processes, and addresses. */
+/** Matches what varies between runs: thread ids, process ids and addresses. */
 const VARYING = /\(\d+\)|==\d+==|0x[0-9a-f]+/g;
 
 function describeAnswer(execution: Execution): string {

@@ -25,7 +25,6 @@ export interface FlagSettings {
 
 export const NO_SETTINGS: FlagSettings = { required: [], without: [] };
 
-/** Builds the report fields that echo the settings. */
 export function buildSettingsFields({
   required = [],
   without,
@@ -65,14 +64,14 @@ export function commonCapabilities(all: readonly Capabilities[]): Capabilities {
   return Object.fromEntries(common);
 }
 
-/** Updates the capabilities with the evidence from one more case. */
 export function updateCapabilities(before: Capabilities, outputs: CaseOutputs): Capabilities {
   let capabilities = before;
   const { flags = [], refusesFlags } = outputs;
   const declined = hasState(outputs) ? "ignored" : "missing";
   for (const name of refusesFlags === undefined ? [] : flags)
     capabilities = withSupport(capabilities, name, refusesFlags ? declined : "offered");
-  // Without a final state, the program may have failed before it reached its output code.
+  // Without a final state, learn nothing about output flags: the program may have failed before
+  // reaching them.
   if (!hasState(outputs) || refusesFlags) return capabilities;
   for (const name of OUTPUT_NAMES) {
     const output = outputs[name];
@@ -82,7 +81,6 @@ export function updateCapabilities(before: Capabilities, outputs: CaseOutputs): 
   return capabilities;
 }
 
-/** Records whether the program supported a flag in one execution. */
 export function withFlagResult(
   capabilities: Capabilities,
   name: string,
@@ -102,7 +100,6 @@ export function lacks(capabilities: Capabilities, name: string): boolean {
   return capabilities[name] === "missing" || capabilities[name] === "ignored";
 }
 
-/** Each distinct combination of scenario flags that a program refused. */
 export type Refusals = readonly Required<Pick<CaseOutputs, "flags" | "assayFlags">>[];
 
 export function addRefusal(refusals: Refusals = [], outputs: CaseOutputs): Refusals {

@@ -21,23 +21,31 @@ import {
 
 export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "assumesDumpFlag"> {
   readonly flags: string;
-  /** The outputs to ask for, with the required one. */
+  /** The outputs to ask for, including the required one. */
   readonly outputs: readonly OutputName[];
-  /** Whether to ask for the dump too if the hash is wrong. */
   readonly dumpsIfWrong?: boolean;
-  /** Whether the case is to show if the program has the scenario's optional flags. It may also ignore them. */
+  /**
+   * Whether the case tests if the program supports, rejects or ignores the scenario's optional
+   * flags.
+   */
   readonly isProbe?: boolean;
-  /** Missing in a custom lab. */
+  /** Absent in a custom lab. */
   readonly scenario?: Scenario;
-  /** Whether the command or the flags have `{dump}`. The program may then send all output there, as `sim > {dump}` does. */
+  /**
+   * Whether the command or the flags have `{dump}`. The program may then send all output there, as
+   * `sim > {dump}` does.
+   */
   readonly writesFile?: boolean;
-  /** Whether a crash without --dump only shows that the program has no hash. */
+  /**
+   * Whether the program may require --dump, so that failing without it only means that it prints no
+   * hash.
+   */
   readonly mayNeedDump?: boolean | undefined;
-  /** Whether the program may refuse the case for its size. */
+  /** Whether this is the large run, which the program may reject. */
   readonly isLarge?: boolean | undefined;
 }
 
-/** A case of a custom lab. A program gets no flags for an input file, so it has no digests there. */
+/** Plans a case in a custom lab. A case with an input file takes no flags, so it has no digests. */
 export function planRecordedCase(
   testCase: RecordedCase,
   wantsDigests: boolean,
@@ -58,7 +66,10 @@ export function planRecordedCase(
   };
 }
 
-/** Repeats of the hash execution. Two runs of a nondeterministic program may agree by chance. */
+/**
+ * Repeats of the hash execution. There are several, because two runs of a nondeterministic program
+ * may agree by chance.
+ */
 export const REPEATS = ["again", "again2", "again3", "again4"] as const;
 
 export type ExecutionName =
@@ -68,7 +79,10 @@ export type ExecutionName =
   | "perturbed"
   /** With a flag that no program has. */
   | "unknown"
-  /** Without the scenario's optional flags: plain, with --dump, and with an unknown flag that has a value. */
+  /**
+   * Without the scenario's optional flags: plain, with --dump, and with an unknown flag that has a
+   * value.
+   */
   | "bare"
   | "bare-dump"
   | "bare-unknown";
@@ -104,7 +118,8 @@ export function deriveCaseOutputs(
         answersAsToUnknownFlag(testCase, executions, name, other),
       );
     const isRedirected = testCase.writesFile && name === "digests" && isEmpty(result?.execution);
-    // The program may have a flag of that name for another purpose, such as saving a file.
+    // If the flag leaves stdout unchanged, treat it as declined. The program may use it for
+    // something else, such as saving a file.
     const changesNothing =
       result &&
       executions.hash?.output?.kind === "given" &&
@@ -140,13 +155,19 @@ export function deriveCaseOutputs(
       };
 }
 
-/** After a malformed hash, the dump may still show a wrong field. After a crash, it would only crash again. */
+/**
+ * Whether to ask for the dump. After a malformed hash it may still reveal a wrong field, but after
+ * a crash the program would only crash again.
+ */
 export function isDumpDue({ required }: PlannedCase, hash: Output | undefined): boolean {
   if (hash?.kind !== "failed") return true;
   return hash.isDeclined ? required === "either" : hash.failure.kind === "bad-output";
 }
 
-/** Whether an answer to an optional flag may be what the program does for any unknown flag, such as a panic or its usage. */
+/**
+ * Whether the response to an output flag, such as a panic or usage text, might be how the program
+ * treats any unknown flag.
+ */
 export function isDoubtful(
   testCase: PlannedCase,
   executions: CaseExecutions,
@@ -157,7 +178,8 @@ export function isDoubtful(
   if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
   if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
   const hash = executions.hash?.output;
-  // In a custom lab, a dump may be text, from a program that ignores --dump.
+  // A custom lab's dump may legitimately be text, so don't doubt it unless the program also printed
+  // a hash.
   if (testCase.scenario === undefined && hash?.kind !== "given") return false;
   return !isBinary(execution) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
 }
@@ -176,7 +198,8 @@ function answersAsToUnknownFlag(
       isSameOutput(result.execution, executions.hash?.execution) &&
       isSameOutput(unknown, probed.hash?.execution)
     );
-  // In a custom lab, a program that ignores a flag may print something new in each run, such as the time.
+  // In a custom lab, don't require identical output: a program that ignores the flag may print a
+  // timestamp.
   const acceptsUnknown = unknown.kind === "output" && sizeOfOutput(unknown) !== 0;
   return acceptsUnknown && result.output?.kind === "failed" && result.output.isUnrelated === true;
 }
@@ -187,7 +210,10 @@ function declined(name: OutputName, output: Output | undefined): Output {
   return failedOutput(badOutput(message), true);
 }
 
-/** A program that declines --digests and prints its final state has no digests. They aren't unreadable. */
+/**
+ * Marks --digests as ignored, rather than malformed, if the program just printed its hash or dump
+ * again.
+ */
 function withIgnoredDigests(
   executions: CaseExecutions,
   output: Output | undefined,
@@ -214,7 +240,8 @@ function hashOf(testCase: PlannedCase, executions: CaseExecutions): Output | und
     return other?.kind === "given" ? { ...output, varies: true } : (other ?? output);
   }
   if (testCase.mayNeedDump && mayBeMissingFlag(execution)) return declined("hash", output);
-  // A program that always writes its dump has no hash, however wrong that dump is.
+  // If the program writes its dump even without --dump, it has declined the hash, whether or not
+  // the dump is correct.
   if (isSameOutput(execution, executions.dump?.execution) && isBinary(execution))
     return declined("hash", output);
   return testCase.isLarge ? withRefusedSize(executions.hash, output) : output;
@@ -225,7 +252,10 @@ function withRefusedSize(result: ExecutionResult | null | undefined, output: Out
   return failedOutput({ ...output.failure, kind: "refused" }, true);
 }
 
-/** Whether a program without a final state declines the scenario's optional flags, and does run without them. */
+/**
+ * Whether a program that gave no final state declined the scenario's optional flags. Undefined if
+ * it also fails without them.
+ */
 function refusesFlags(executions: CaseExecutions, flags: readonly string[]): boolean | undefined {
   const bare = [executions.bare, executions["bare-dump"]].flatMap(
     (result) => result?.execution ?? [],
@@ -253,7 +283,10 @@ function refusesFlags(executions: CaseExecutions, flags: readonly string[]): boo
   );
 }
 
-/** Whether the scenario's optional flags have the effect of an unknown one, which is none. */
+/**
+ * Whether the program prints the same with the scenario's optional flags as with an unknown flag
+ * instead.
+ */
 function ignoresFlags({
   hash,
   dump,

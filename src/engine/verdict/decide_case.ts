@@ -45,7 +45,6 @@ export interface ProgramTraits extends FlagSettings {
    * expected hash to reveal that.
    */
   readonly ignored?: readonly string[];
-  /** The capabilities that the probes detected. */
   readonly probeResults: Capabilities;
   /** Whether the program accepted a valid input; null if it was given none. */
   readonly acceptsInput: boolean | null;
@@ -104,7 +103,6 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
   return { ...PASSED, report: state.report ?? null, note: noteOnPass(outputs), ...listing };
 }
 
-/** Converts a verdict to a case in the report. */
 export function verdictToCase(name: string, command: string, verdict: CaseVerdict): Case {
   const { shownBy, outcome, ...findings } = verdict;
   const output = findings.trouble && shownBy && { trouble_in: shownBy };
@@ -119,7 +117,6 @@ export function commandForVerdict(command: string, { trouble, shownBy }: CaseVer
   return trouble === null || shownBy === "hash" ? command : `${command} --${shownBy}`;
 }
 
-/** Why the program didn't give an output that it was asked for. */
 function failureIn(outputs: CaseOutputs, name: OutputName): RunFailure | null {
   const output = outputs[name];
   return output?.kind === "failed" ? output.failure : null;
@@ -183,13 +180,17 @@ function decideRejection(dump: Output | undefined, { acceptsInput }: ProgramTrai
   }
   const failure = dump?.kind === "failed" ? dump.failure : NO_ANSWER;
   if (failure.kind !== "rejected") return runFailure("dump", failure);
-  // An interpreter that can't find its script "rejects" every input.
+  // A rejection doesn't count if every valid input failed too: an interpreter that can't find its
+  // script "rejects" everything.
   if (acceptsInput !== false) return PASSED;
   const message = `${failure.message}, but it didn't accept any valid input either`;
   return runFailure("dump", { ...failure, message });
 }
 
-/** The verdict on a wrong final state; null if hash and dump are as expected, and agree with each other. */
+/**
+ * Decides a case whose final state is wrong. Returns null if the hash and dump are correct and
+ * consistent.
+ */
 function decideState(
   outputs: CaseOutputs,
   capabilities: Capabilities,
@@ -243,7 +244,7 @@ function noteOnWrongDump({ hash, digests, required }: CaseOutputs): string | nul
   for (const output of [hash, digests]) {
     if (output?.kind === "failed" && !output.isDeclined) return output.failure.message;
   }
-  // In a built-in lab, the diagnosis says what the digests show.
+  // Only custom labs get a note on the digests. In a built-in lab, the diagnosis covers them.
   if (digests?.kind !== "given" || required !== "dump") return null;
   const step = digests.check?.first_step ?? null;
   if (step !== null) return `the first wrong digest is at step ${step}`;
@@ -252,7 +253,10 @@ function noteOnWrongDump({ hash, digests, required }: CaseOutputs): string | nul
     : null;
 }
 
-/** Says why an output wasn't compared, unless the program refused its flag with exit code 2, or ignored it. */
+/**
+ * Says why an output wasn't compared, unless the program rejected its flag with exit code 2, or
+ * ignored it.
+ */
 function noteOnPass(outputs: CaseOutputs): string | null {
   const ending = endingWithFlag(outputs.dump);
   const endsAlike = ending !== undefined && ending === endingWithFlag(outputs.digests);

@@ -11,9 +11,8 @@ import { groupOutputs, type PairDifference } from "../files/group_outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput, type Output } from "./outputs.ts";
 
-/** The rule that decides a case in which programs are compared with each other. */
+/** Decides a case in which programs are compared with each other. */
 
-/** A program's outputs in one case. */
 export interface PeerOutputs {
   readonly name: string;
   readonly outputs: CaseOutputs;
@@ -24,7 +23,7 @@ export interface PeerOutputs {
 
 export type DecidedPeer<P extends PeerOutputs> = P & {
   readonly verdict: CaseVerdict;
-  /** The printed hash, or else that of the dump. */
+  /** The printed hash, or else the dump's hash. */
   readonly sha256: string;
 };
 
@@ -36,7 +35,7 @@ export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" |
   readonly hasSpecifiedDigests: boolean;
   /** Compares the final states; null if no difference counts. */
   compare(a: DecidedPeer<P>, b: DecidedPeer<P>): Promise<PairDifference | null>;
-  /** Which programs match the lab's own dump and digests. It doesn't change the outcome. */
+  /** Finds the programs that match the lab's dump and digests. This doesn't affect the outcome. */
   baselineOf(peers: readonly DecidedPeer<P>[]): Promise<Cross["baseline"]>;
   commandOf(peer: DecidedPeer<P>): string;
   digestsCommandOf(peer: DecidedPeer<P>): string;
@@ -44,11 +43,11 @@ export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" |
 
 export interface CrossVerdict {
   readonly result: Case;
-  /** Whether two programs computed their digests differently, so that those weren't compared. */
+  /** Whether two programs compute digests differently, so that they couldn't be compared. */
   readonly hasOtherDigests: boolean;
 }
 
-/** A case passes if every program passes it alone, and every pair agrees. */
+/** A case passes if every pair of programs agrees, and none fails individually. */
 export async function decideCross<P extends PeerOutputs>(
   peers: readonly P[],
   rules: CrossRules<P>,
@@ -88,7 +87,8 @@ export async function decideCross<P extends PeerOutputs>(
     ...(baseline && { baseline }),
   };
   const shown = outputs.find(({ name }) => name === grouping.differences[0]?.name) ?? outputs[0];
-  // A program's note guesses why its hash isn't its dump's. Drop it if another program shows why.
+  // Drop a program's note, which guesses why its hash doesn't match its dump, if another program's
+  // identical dump settles the question.
   const notes = decided
     .filter(
       (peer) => !own_failures.some(({ name, same_dump_as }) => name === peer.name && same_dump_as),
@@ -101,14 +101,17 @@ export async function decideCross<P extends PeerOutputs>(
   return { result, hasOtherDigests: incomparable.size > 0 };
 }
 
-/** Without an expected output, a program that answers can fail alone in only these two ways. */
+/**
+ * Without an expected output, a program that gives a result can fail individually in only these two
+ * ways.
+ */
 function classifyIndividualFailure({ dump_fault }: CaseVerdict): "other-hash" | "ignored-flag" {
   return dump_fault === "other-hash" ? "other-hash" : "ignored-flag";
 }
 
 /**
- * For a program whose hash isn't its dump's, finds a program whose hash is. The two then reach the
- * same state, so only the first one's hashing is wrong.
+ * For a program whose hash doesn't match its dump, finds a passing program with the same dump. Both
+ * then reach the same state, so only the hashing is wrong.
  */
 function findSameDump<P extends PeerOutputs>(
   { verdict, outputs }: DecidedPeer<P>,
@@ -128,13 +131,19 @@ function decidePeer<P extends PeerOutputs>(peer: P): DecidedPeer<P> {
   return { ...peer, verdict: decideCase(outputs, traits), sha256 };
 }
 
-/** Once another program shows that a case has steps, an empty answer to --digests counts. */
+/**
+ * Counts empty --digests output as a result. Called once another program has shown that the case
+ * has steps.
+ */
 function withEmptyDigests<P extends PeerOutputs>(peer: P): P {
   const { digests = peer.emptyDigests } = peer.outputs;
   return { ...peer, outputs: { ...peer.outputs, digests } };
 }
 
-/** Compares the final states and the digests. Adds a note to `incomparable` if the digests couldn't be compared. */
+/**
+ * Compares the final states and the digests. Adds a note to `incomparable` if the digests couldn't
+ * be compared.
+ */
 async function comparePair<P extends PeerOutputs>(
   a: DecidedPeer<P>,
   b: DecidedPeer<P>,
@@ -153,7 +162,9 @@ async function comparePair<P extends PeerOutputs>(
   return { report: null, is_swapped: false, ...atEnd, digests };
 }
 
-/** The first step whose digests differ, or that only one list has; null if the lists are equal. */
+/**
+ * Finds the first step whose digests differ or that only one list has; null if the lists are equal.
+ */
 export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecified: boolean) {
   const check = await compareDigests(a, b);
   if (check.verdict === "match") return null;
@@ -163,7 +174,10 @@ export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecifi
   return check.first_step ?? a.first + Math.min(a.words.length, b.words.length);
 }
 
-/** The result of a failed case that was run again for its dumps. A nondeterministic program may agree the second time. */
+/**
+ * Chooses between a failed case and its rerun with dumps. Keeps the first result if programs that
+ * differed now agree, as nondeterministic ones may.
+ */
 export function afterSecondRun(first: Case, second: Case | null): Case {
   if (second?.outcome !== "failed") return first;
   const agreedBefore = (names: readonly string[]) =>
@@ -172,8 +186,8 @@ export function afterSecondRun(first: Case, second: Case | null): Case {
 }
 
 /**
- * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
- * pass alone, and agree.
+ * Merges the programs' outcomes for one case, after applying the known-failing list. The failure is
+ * known if the unlisted programs agree and none fails individually.
  */
 export function mergeOutcomes(row: readonly (Case | null)[], names: readonly string[]): Case {
   const find = (outcome: Case["outcome"]) => row.find((testCase) => testCase?.outcome === outcome);

@@ -70,7 +70,6 @@ export function createTally(
   };
 }
 
-/** The capabilities learned from both the probes and the cases, for planning more executions. */
 export function knownCapabilities({ probeResults, capabilities }: SuiteTally): Capabilities {
   return { ...probeResults, ...capabilities };
 }
@@ -186,7 +185,10 @@ export function classifyLargeRun(
 
 export type SuiteOutcome = "passed" | "failed" | "trouble";
 
-/** The outcome of a whole suite. A run failure takes precedence over a mismatch. An empty or unfinished suite never passes. */
+/**
+ * Decides a whole suite. `trouble` takes precedence over `failed`. An empty or unfinished suite
+ * never passes.
+ */
 export function suiteOutcome(
   totals: Partial<Exam["totals"]> & { readonly stale_entries?: number },
   isUnfinished = false,

@@ -11,9 +11,12 @@ export interface ProcessEnd {
 
 export type CaseKind = Pick<RecordedCase, "input" | "isRejected" | "rejectionCodes">;
 
-/** The exit code with which a program refuses a flag (conformance/README.md). */
+/** The exit code with which a program rejects a flag (conformance/README.md). */
 export const USAGE_EXIT_CODE = 2;
-/** The exit codes of `timeout` and of shells. A program that a signal killed gets 128 plus the signal's number. */
+/**
+ * The exit codes of `timeout` and of shells. A program killed by a signal gets 128 plus the
+ * signal's number.
+ */
 export const SHELL = { timedOut: 124, notExecutable: 126, notFound: 127, signal: 128 };
 const MAX_SIGNAL = 64;
 /** The signals that have the same number on Linux and macOS. */
@@ -34,10 +37,10 @@ const SIGNALS: Readonly<Record<string, number>> = {
   SIGXFSZ: 25,
 };
 
-/** `go run` ends with 1 for any error, and prints the program's own exit code. */
+/** `go run` exits with 1 for any error, and prints the program's real exit code. */
 export const GO_RUN_REFUSAL = /^exit status 2\s*$/m;
 
-/** Why a process gave no output to compare; null if it ended well. */
+/** Says why a process gave no output to compare; null if it succeeded. */
 export function classifyRunFailure(
   end: ProcessEnd,
   stderr: string,
@@ -45,7 +48,8 @@ export function classifyRunFailure(
 ): RunFailure | null {
   const failure = (kind: RunFailure["kind"], message: string) => ({ kind, message, stderr });
   const { code } = end;
-  // Some sanitizers let the program go on, and end with 0.
+  // Check this before the exit code, because some sanitizers let the program continue and exit with
+  // 0.
   if (crashIn(stderr) === "sanitizer") {
     return failure(
       "crashed",
@@ -73,16 +77,19 @@ export function classifyRunFailure(
   return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);
 }
 
-/** Whether the program itself chose to end with an error, as opposed to a signal, a timeout, a panic or a sanitizer. */
+/**
+ * Whether the program chose to exit with an error, as opposed to a signal, timeout, panic or
+ * sanitizer report.
+ */
 export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
   if (code === null || [0, SHELL.timedOut, SHELL.notExecutable, SHELL.notFound].includes(code))
     return false;
   const isSignal = code < 0 || (code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL);
-  // Many parsers reject an input with an exception.
+  // An uncaught exception counts as an error exit, because many parsers reject input that way.
   return !isSignal && [null, "exception"].includes(crashIn(stderr));
 }
 
-/** `was killed by SIGSEGV`, or `ended with exit code 3`. */
+/** For example, `was killed by SIGSEGV` or `exited with code 3`. */
 export function describeProcessEnd({ code, signal }: ProcessEnd): string {
   if (code !== null && code < 0) return `was killed by a signal (exit code ${code})`;
   const name =
@@ -101,7 +108,6 @@ function describeRejection({ rejectionCodes }: CaseKind, stderr: string): string
     : "a rejection";
 }
 
-/** The exit code that a shell would report. */
 function shellCodeOf({ code, signal }: ProcessEnd): number {
   return code ?? SHELL.signal + (SIGNALS[signal ?? ""] ?? MAX_SIGNAL);
 }

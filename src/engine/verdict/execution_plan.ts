@@ -90,12 +90,12 @@ function* followingExecutions(
     yield name;
     if (isDoubtful(testCase, executions, name) && !isDeclined(outputs[name])) yield "unknown";
   }
-  // Custom labs skip this: there, every execution for the final state has perturbed memory, and the
+  // Custom labs skip these extra runs. They perturb memory in every final-state execution, and the
   // exam reruns failures itself.
   if (testCase.scenario && dump?.kind === "given" && dump.isExpected) {
     // Only the hash execution has perturbed memory, so a program without a hash needs an extra one.
     if (isDeclined(hash)) yield "perturbed";
-    // A nondeterministic program's dump may be correct by chance.
+    // Repeat a wrong hash, because a nondeterministic program's dump may be correct by chance.
     if (hash?.kind === "given" && !hash.isExpected && !hash.varies) yield* REPEATS;
   }
   if (hash?.kind !== "failed" || hasState(outputs) || flags.length === 0 || testCase.isLarge)

@@ -7,14 +7,20 @@ import { readDumpOutput } from "./read_outputs.ts";
 
 /** Verdicts on cases that 0.8.0 may have recorded. See src/recorded/execution_rules.ts. */
 
-/** Whether a program may have failed only because it needs --dump. A sanitizer's report is a bug anyway. */
+/**
+ * Whether a program may have failed only because it needs --dump. A sanitizer report is always a
+ * bug.
+ */
 export function mayBeMissingFlag(execution: Execution): boolean {
   if (execution.kind !== "trouble") return false;
   const { kind, stderr } = execution.trouble;
   return (kind === "crashed" || kind === "refused") && crashIn(stderr) !== "sanitizer";
 }
 
-/** Turns a mismatch into an error if the program gives what 0.8.0 would expect. It never makes a pass. */
+/**
+ * Turns a mismatch into an error if the program's output is what 0.8.0 would expect. Never produces
+ * a pass.
+ */
 export async function withDoubtOnRules(
   manifest: Manifest | null,
   testCase: RecordedCase,

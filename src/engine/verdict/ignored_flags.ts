@@ -4,12 +4,11 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { expectedHash } from "../expected.ts";
 import type { HashProbe } from "../shorter_runs/wrong_length.ts";
 
-/** A scenario with the final hash that a program gave for it. */
 export type HashedScenario = Pick<CaseEvidence, "scenario" | "final">;
 
 /**
- * The fewest optional flags that a program must ignore to give these hashes: each is that of its scenario without the flags. The
- * result is a part of a report, and empty if there are no such flags.
+ * Finds the smallest set of optional flags whose removal from each scenario gives the program's
+ * hashes. Returns them as the report's `ignored_flags` field, or {} if there is no such set.
  */
 export async function findIgnoredFlags(
   lab: Lab,
@@ -25,7 +24,8 @@ export async function findIgnoredFlags(
     const usesOne = ({ scenario }: HashedScenario) =>
       scenario.query.some(([name]) => names.includes(name));
     if (!wrong.every(usesOne)) continue;
-    // The short failures come first, so that another bug costs few simulations.
+    // Check the short failures first, so that few simulations are wasted if the cause is something
+    // else.
     const passed = hashedRuns.filter((run) => run.final?.agrees && usesOne(run));
     if (await areHashesWithout(names, [...wrong, ...passed]))
       return { ignored_flags: some.map(([, { flag }]) => flag) };
@@ -43,7 +43,10 @@ async function areHashesWithout(
   return true;
 }
 
-/** The hash of a scenario without some of its parameters; null if that is no valid scenario. */
+/**
+ * Returns a scenario's expected hash with some parameters removed; null if that scenario is
+ * invalid.
+ */
 export async function hashWithout(
   names: readonly string[],
   scenario: Scenario,
@@ -56,12 +59,16 @@ function scenarioWithout(names: readonly string[], { lab, query }: Scenario): Sc
   return tryScenario(lab, new Map(query.filter(([name]) => !names.includes(name))));
 }
 
-/** With other rules, a flag may change nothing in a few scenarios by chance, but not in this many. */
+/**
+ * Under different rules, a flag may have no effect in a few scenarios by chance, but not in this
+ * many.
+ */
 const MAX_TRIED_SCENARIOS = 8;
 
 /**
- * The required flags of scenarios that a program ignores, whatever its rules: it gives the same hash without the flag, in scenarios
- * where Assay doesn't. `knownHashes` are the hashes of the exam, and `program` is run for more.
+ * Finds the required scenario flags that a program ignores, whichever rules it follows. A flag is
+ * ignored if removing it changes Assay's hashes but never the program's. `knownHashes` has the
+ * exam's hashes, and `program` supplies more.
  */
 export async function findIgnoredRequirements(
   lab: Lab,
@@ -77,7 +84,7 @@ export async function findIgnoredRequirements(
       query.some(([parameter]) => parameter === name),
     );
     const telling = await findTellingRuns(name, candidates);
-    // Assay's own hash shows the flag's effect without another run.
+    // If the program already matched Assay's hash, the flag works, and no extra run is needed.
     let hasEffect =
       telling.length === 0 ||
       telling.some(({ scenario, sha256 }) => knownHashes.get(scenario) === sha256);
@@ -93,7 +100,10 @@ export async function findIgnoredRequirements(
   return ignored;
 }
 
-/** The first scenarios whose expected hash depends on a parameter, each with the scenario that lacks it. */
+/**
+ * Finds the first few scenarios whose expected hash depends on a parameter, and pairs each with its
+ * version without it.
+ */
 async function findTellingRuns(name: string, scenarios: readonly Scenario[]) {
   const tellingRuns: { scenario: Scenario; plain: Scenario; sha256: string | null }[] = [];
   for (const scenario of scenarios) {

@@ -2,9 +2,12 @@ import { joinList } from "../../base/text/lists.ts";
 import type { CaseVerdict, ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput } from "./outputs.ts";
 
-/** A program may use the name of one of Assay's flags for something else. This only advises --without, and changes no verdict. */
+/**
+ * Suggests --without if a program seems to use one of Assay's flag names for something else. This
+ * never changes a verdict.
+ */
 
-/** The flags that never work, in a program that does work without them. */
+/** Finds the flags that never work, although the program works without them. */
 export function findUnusableFlags(
   cases: readonly CaseOutputs[],
   verdicts: readonly CaseVerdict[],
@@ -42,7 +45,10 @@ export function findUnusableFlags(
   return [...outputs, ...flags].filter((name) => !required.includes(name));
 }
 
-/** The course fixes some states that only Assay's flags show, such as a follower's after a heal. Leaving out the flag would hide a bug. */
+/**
+ * Whether a mismatch is also wrong under the course's rules, like a follower's state after a heal.
+ * Suggesting --without would then hide a bug.
+ */
 function isWrongByCourse(verdict: CaseVerdict | undefined): boolean {
   return verdict?.report?.verdict === "mismatch" && !verdict.report.beyond_course;
 }

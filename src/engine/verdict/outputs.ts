@@ -2,7 +2,9 @@ import type { DigestsCheck, OutputName, RunFailure } from "../../report/exam/exa
 import type { Report } from "../../report/schema.ts";
 import type { ProcessEnd } from "./ending.ts";
 
-/** The outputs that a runner collects. read_outputs.ts makes them, and decide_case.ts says what they mean. */
+/**
+ * The outputs that a runner collects. read_outputs.ts parses them, and decide_case.ts judges them.
+ */
 
 /** The result of one execution of a program. `ending` is missing if the runner stopped it. */
 export type Execution<Bytes = Uint8Array> = SuccessfulExecution<Bytes> | FailedExecution;
@@ -11,9 +13,9 @@ interface SuccessfulExecution<Bytes> {
   readonly kind: "output";
   readonly stdout: Bytes;
   readonly stderr: string;
-  /** A CI job sends the hash of the output. */
+  /** The hash of the whole output, if the curl job posted it. */
   readonly sha256?: string | undefined;
-  /** The size of the output, if `stdout` may be only its beginning; null if a client gave only the hash. */
+  /** The full size, if `stdout` may be truncated; null if a client posted only the hash. */
   readonly size?: number | null;
 }
 
@@ -21,19 +23,18 @@ export interface FailedExecution {
   readonly kind: "trouble";
   readonly trouble: RunFailure;
   readonly ending?: ProcessEnd | undefined;
-  /** The beginning and the size of what the program printed before it ended. */
+  /** The start and the size of whatever the program printed before it failed. */
   readonly stdout?: Uint8Array;
   readonly size?: number | null;
 }
 
-/** Every runner keeps this much of the beginning of an output. */
+/** Every runner keeps at least this many bytes of an output. */
 export const HEAD_BYTES = 80;
 
 export function sizeOfOutput({ stdout, size = stdout?.length ?? 0 }: Execution): number | null {
   return size;
 }
 
-/** Whether the program ended well, and printed nothing. */
 export function isEmpty(execution: Execution | undefined): boolean {
   return execution?.kind === "output" && sizeOfOutput(execution) === 0;
 }
@@ -42,18 +43,20 @@ export function isCut(execution: Execution): boolean {
   return sizeOfOutput(execution) !== (execution.stdout?.length ?? 0);
 }
 
-/** A hash, a dump or digests that the program gave. */
 export interface GivenOutput {
   readonly kind: "given";
   /** The printed hash, or the hash of the dump or digests. */
   readonly sha256: string;
   /** null if nothing is expected, as with --cross. */
   readonly isExpected: boolean | null;
-  /** Its first characters, if it is text. */
+  /** The start of the output, if it is text. */
   readonly text?: string;
   /** Whether another execution with the same flags gave different output. */
   readonly varies?: boolean;
-  /** The comparison in detail, if the runner asked for one: `report` for a hash or dump, `check` for digests. */
+  /**
+   * The comparison in detail, if the runner asked for one: `report` for a hash or dump, `check` for
+   * digests.
+   */
   readonly report?: Report;
   readonly check?: DigestsCheck;
 }
@@ -61,11 +64,16 @@ export interface GivenOutput {
 export interface FailedOutput {
   readonly kind: "failed";
   readonly failure: RunFailure;
-  /** Whether the program answered as one that doesn't have the output. That only excuses it if it does so in every case. */
+  /**
+   * Whether the program behaved as if it doesn't support this output. That is allowed only if it
+   * does so in every case.
+   */
   readonly isDeclined: boolean;
-  /** In a custom lab: whether it printed something that isn't even an attempt at digests. */
+  /** In a custom lab, whether the output isn't even an attempt at digests. */
   readonly isUnrelated?: boolean;
-  /** Whether it declined --digests by printing its final state again, so that there is no output to complain about. */
+  /**
+   * Whether the program ignored --digests and printed its final state, which needs no complaint.
+   */
   readonly isIgnored?: boolean;
   /** Set if an execution with an output flag failed: how it ended, without mentioning the flag. */
   readonly endingWithFlag?: string;
@@ -81,25 +89,27 @@ export type Output = GivenOutput | FailedOutput | SkippedOutput;
 
 export const OUTPUT_NAMES: readonly OutputName[] = ["hash", "dump", "digests"];
 
-/** A program's outputs in one case. An output that it wasn't asked for is missing. */
+/** A program's outputs in one case. Outputs that weren't requested are absent. */
 export interface CaseOutputs extends Readonly<Partial<Record<OutputName, Output | undefined>>> {
   /** The output that the program must give. The others are optional. */
   readonly required: "hash" | "dump" | "either";
-  /** Missing if the case is a line of flags. */
+  /** Absent unless the case has an input file. */
   readonly input?: "valid" | "invalid" | undefined;
   /** Whether a custom lab added --dump to the flags, which `lab.yaml` can turn off. */
   readonly assumesDumpFlag?: boolean | undefined;
   /** The optional flags of the scenario, without dashes. */
   readonly flags?: readonly string[];
-  /** Those of them that Assay adds to the published flags. Set only without a final state. */
+  /**
+   * Those of `flags` that Assay defines and the course doesn't. Set only if there is no final
+   * state.
+   */
   readonly assayFlags?: readonly string[];
-  /** Whether the case is there to try those flags. */
+  /** Whether the case exists to test support for `flags`. */
   readonly isProbe?: boolean | undefined;
-  /** Whether the program declined one of them. Missing if the case doesn't show that, because the program fails without them too. */
+  /** Whether the program declined one of `flags`. Undefined if it also fails without them. */
   readonly refusesFlags?: boolean | undefined;
 }
 
-/** An output of a case; undefined if the program didn't give it. */
 export function givenOutput(outputs: CaseOutputs, name: OutputName): GivenOutput | undefined {
   const output = outputs[name];
   return output?.kind === "given" ? output : undefined;
@@ -113,7 +123,6 @@ export function isDeclined(output: Output | undefined): boolean {
   return output?.kind === "failed" && output.isDeclined;
 }
 
-/** The run failure for unusable output. */
 export function badOutput(message: string, stderr = ""): RunFailure {
   return { kind: "bad-output", message, stderr };
 }
@@ -122,7 +131,10 @@ export function failedOutput(failure: RunFailure, isDeclined = false): FailedOut
   return { kind: "failed", failure, isDeclined };
 }
 
-/** For an output that the oracle or the reference couldn't check. It may be wrong, so the case can't pass. */
+/**
+ * Builds the result for an output that the oracle or the reference couldn't check. It may be wrong,
+ * so the case can't pass.
+ */
 export function uncheckedOutput(message: string): FailedOutput {
   return failedOutput({ kind: "oracle", message, stderr: "" });
 }

@@ -1,6 +1,9 @@
 import type { Case, Exam } from "../../report/exam/exam.ts";
 
-/** With this variable, glibc fills allocated and freed memory, which is otherwise often zero by chance. */
+/**
+ * With this variable, glibc fills allocated and freed memory, which is otherwise often zero by
+ * chance.
+ */
 export const PERTURBATION = { name: "MALLOC_PERTURB_", value: "165" };
 
 /**
@@ -9,7 +12,6 @@ export const PERTURBATION = { name: "MALLOC_PERTURB_", value: "165" };
  */
 export const SWITCHES = [false, true, true, true, false, true, false, false];
 
-/** The finding for a command whose output follows the switches. */
 export function uninitialisedMemory(command: string): NonNullable<Exam["differing_runs"]> {
   const { name, value } = PERTURBATION;
   return {

@@ -6,12 +6,12 @@ import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Execution } from "./outputs.ts";
 import { type ReadDigests, readFailedExecution, unreadableDigests } from "./read_outputs.ts";
 
-/** The UTF-8 bytes, read as Latin-1. */
+/** The UTF-8 BOM, decoded as Latin-1. */
 const BYTE_ORDER_MARK = "\xef\xbb\xbf";
 
 /**
- * Reads the output of --digests in a built-in lab, in chunks of any size. Tolerates CR LF, other separators and empty lines;
- * `assay contract` reports those.
+ * Reads the output of --digests in a built-in lab, in chunks of any size. Tolerates CR LF, other
+ * separators and empty lines; `assay contract` reports those.
  */
 export class PrintedDigests {
   lines = 0;
@@ -19,7 +19,7 @@ export class PrintedDigests {
   parseError: string | null = null;
   private readonly splitter = new LineSplitter((line, index) => this.take(line, index));
   private read: string[] = [];
-  /** The end of the latest line in the contract's format: a space and the digest. */
+  /** The previous line without its step number: a space and the digest. */
   private ending: string | null = null;
 
   /** Returns the lines that this chunk completes, in the contract's format. */
@@ -39,7 +39,7 @@ export class PrintedDigests {
 
   private take(whole: string, index: number): void {
     if (this.parseError !== null) return;
-    // Most steps don't change the state, and such a line needn't be parsed.
+    // A fast path for a repeated digest, since most steps don't change the state.
     if (this.ending !== null && whole === `${this.lines}${this.ending}`) {
       this.lines++;
       this.read.push(`${whole}\n`);
@@ -58,7 +58,7 @@ export class PrintedDigests {
   }
 }
 
-/** Reads a whole output. Its hash is that of the lines in the contract's format. */
+/** Parses a complete output, and hashes it after normalising it to the contract's format. */
 export async function readPrintedDigests(execution: Execution): Promise<ReadDigests> {
   if (execution.kind === "trouble")
     return { output: readFailedExecution(execution, "--digests"), list: null };
@@ -72,7 +72,6 @@ export async function readPrintedDigests(execution: Execution): Promise<ReadDige
   };
 }
 
-/** Extracts the fields of a digests report that are stored in the case's result. */
 export function locateWrongDigests({
   first_divergence: first,
   steps,

@@ -4,31 +4,34 @@ import { dumpParseError } from "../../dumps/layout/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
 
-/** The result of parsing a program's output as a hash. */
 export type PrintedHash =
   | { readonly kind: "hash"; readonly sha256: string }
   | {
       readonly kind: "bad-output";
-      /** What is wrong, and what was expected. */
       readonly message: string;
-      /** Set if the output contains a hash: the predicate of `message`, such as "must be printed alone". */
+      /**
+       * Set if the output contains a hash: the predicate of `message`, such as "must be printed
+       * alone".
+       */
       readonly requirement?: string;
       /**
-       * The intended hash, so that it can still be checked: the digits in the output, or the hash of a printed dump. null if there
-       * is neither.
+       * The hash that the program meant, so that it can still be checked: the digits in the output,
+       * or the hash of a printed dump. null if there is neither.
        */
       readonly intended: { readonly sha256: string; readonly as: "digits" | "dump" } | null;
     };
 
 const EXPECTED = "expected exactly 64 lower-case hex digits";
-/** Line ends that programs print after a hash, with their names. */
 const LINE_ENDS: Readonly<Record<string, string>> = {
   "\n": "newline",
   "\r\n": "CR LF",
   "\r": "carriage return (CR)",
 };
 
-/** Reads the 64 hex digits that a program must print, or finds out what it printed instead. `scenario` is null in a recorded lab. */
+/**
+ * Parses the 64 hex digits that a program must print, or describes what it printed instead.
+ * `scenario` is null in a custom lab.
+ */
 export async function readPrintedHash(
   scenario: Scenario | null,
   stdout: Uint8Array,

@@ -30,7 +30,9 @@ import { readPrintedHash } from "./printed_hash.ts";
 
 /** Parses the output of an execution as a hash, a dump or digests. */
 
-/** `flag` is the optional flag that the program was started with. */
+/**
+ * Converts a failed execution to an output. `flag` is the output flag that it was run with, if any.
+ */
 export function readFailedExecution(execution: FailedExecution, flag?: string): FailedOutput {
   let { trouble } = execution;
   if (trouble.kind === "refused" && hasPartOfOutput(execution)) {
@@ -43,7 +45,10 @@ export function readFailedExecution(execution: FailedExecution, flag?: string): 
   return { ...output, failure, endingWithFlag: trouble.message };
 }
 
-/** `isCorrect` checks the hash in output of a wrong form, so that the message can say whether only the form is wrong. */
+/**
+ * Parses a printed hash. For malformed output, `isCorrect` checks the intended hash, so that the
+ * message can say whether only the format is wrong.
+ */
 export async function readHash(
   execution: Execution,
   scenario: Scenario | null,
@@ -81,7 +86,10 @@ export async function readDumpOutput(execution: Execution): Promise<GivenOutput 
   };
 }
 
-/** An empty dump is a failure, unless the case has an input. `flag` asked for the dump; null if none did. */
+/**
+ * Turns an empty dump into a failure, unless the case has an input file. `flag` is the flag that
+ * requested the dump, if any.
+ */
 export function requireDump<Bytes extends Uint8Array>(
   execution: Execution<Bytes>,
   caseKind: CaseKind,
@@ -101,7 +109,7 @@ export function requireDump<Bytes extends Uint8Array>(
   return { kind: "trouble", trouble: badOutput(message) };
 }
 
-/** Reads the answer to --dump of a program that may have only a hash. */
+/** Reads the --dump output of a program that may support only a hash. */
 export async function readOptionalDump(execution: Execution): Promise<GivenOutput | FailedOutput> {
   if (execution.kind === "trouble") return readFailedExecution(execution, "--dump");
   if (isCut(execution)) return readDumpOutput(execution);
@@ -132,15 +140,16 @@ export async function readState(
   return failedOutput(badOutput(message, execution.stderr), true);
 }
 
-/** `list` is null unless the output was given. */
+/** `list` is null if the output couldn't be parsed. */
 export interface ReadDigests {
   readonly output: GivenOutput | FailedOutput;
   readonly list: DigestList | null;
 }
 
 /**
- * Reads digests in a custom lab, where a digest is any word and steps may begin anywhere. `dump` is the case's dump, which a
- * program may print again if it ignores --digests. `steps` is the number of steps, if known.
+ * Parses digests in a custom lab, where a digest is any word and steps may start at any number.
+ * `dump` is the case's dump, which a program that ignores --digests may print again. `steps` is the
+ * step count, if known.
  */
 export async function readDigestList(
   execution: Execution,
@@ -151,7 +160,7 @@ export async function readDigestList(
     return { output: readFailedExecution(execution, "--digests"), list: null };
   const { stdout } = execution;
   const isUtf8 = encodingOf(stdout) === "utf-8";
-  // A character for each byte, so that every byte of a digest is preserved.
+  // Decode as Latin-1, so that every byte of a digest is preserved.
   const text = isUtf8
     ? latin1Text(stdout).replace(/^\xef\xbb\xbf/, "")
     : new InputText(stdout).text;
@@ -167,7 +176,7 @@ export async function readDigestList(
   };
 }
 
-/** Digests that were compared by the hash of all lines, which doesn't show the first wrong step. */
+/** Compares digests by the hash of the whole output, which doesn't reveal the first wrong step. */
 export function digestsByHash(expected_sha256: string, actual_sha256: string): GivenOutput {
   const verdict = actual_sha256 === expected_sha256 ? "match" : "mismatch";
   return checkedDigests({

@@ -1,7 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type CaseOutputs, OUTPUT_NAMES } from "./outputs.ts";
 
-/** Ends the exam of a hanging program in a built-in lab, so that a CI job has time left to write its reports. */
+/**
+ * Stops a built-in lab's exam once too many cases time out, so that a CI job still has time to
+ * write its reports.
+ */
 export class TimeoutLimit {
   private cases = 0;
 
