@@ -235,7 +235,7 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
   // The state is correct, so treat this as malformed output, like a newline after the hash.
   const message = `the program printed the hash ${hash.sha256}, but its dump hashes to ${dump.sha256}, which is correct`;
   const failure = badOutput(
-    hash.sha256 === EMPTY_SHA256 ? `${message}; it hashed 0 bytes` : message,
+    hash.sha256 === EMPTY_SHA256 ? `${message}; the printed one is the hash of 0 bytes` : message,
   );
   return { ...runFailure("hash", failure), dump_fault: "other-hash" };
 }
