@@ -58,7 +58,7 @@ describe("the number of known bugs", () => {
     expect(scoreLine(passingScore(kv)).join()).not.toMatch(/course|assuming/);
   });
 
-  test("isn't confused with the number of causes that explain tried", () => {
+  test("isn't confused with what explain tried, which includes course differences", () => {
     const response = { tried: { bugs: 71, changes: 9, sets: 0 }, explanations: [], left_out: [] };
     const [tried] = triedBlocks(response as unknown as ExplainResponse);
     expect(tried?.lines).toEqual(["71 known causes and 9 mutations"]);
