@@ -11,6 +11,8 @@ export type NamedScenario = Pick<SuiteScenario, "id" | "parameters">;
 
 /** The scenario name of `Lab.large`. */
 export const LARGE = "large";
+/** The fixed suite that ends with the large run, as `auto` does. */
+export const SUITE_WITH_LARGE_RUN = "thorough";
 
 /** The flag for a scenario's name. In some labs, it also sets an ordinary parameter. */
 export const SCENARIO_FLAG = "--scenario";

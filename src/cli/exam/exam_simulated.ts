@@ -3,7 +3,7 @@ import { summarizeCaseOutcomes } from "../../engine/case_findings.ts";
 import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownCapabilities } from "../../engine/verdict/decide_suite.ts";
-import { LARGE } from "../../labs/expand_scenario.ts";
+import { LARGE, SUITE_WITH_LARGE_RUN } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { loadLabOption, type OptionName, parseJobs, readCommandLine } from "../options.ts";
 import { batchOracleOf, checkerOf } from "../oracles/oracles.ts";
@@ -18,7 +18,6 @@ import {
   largeCaseOf,
   namedSuite,
   rejectCaseOfOtherSuite,
-  SUITE_WITH_LARGE_RUN,
   type SuiteCase,
   suiteCases,
 } from "./cases.ts";

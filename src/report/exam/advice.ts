@@ -1,5 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { SUITE_WITH_LARGE_RUN } from "../../labs/expand_scenario.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport } from "../cause.ts";
 import { autoCommand, crossCommand, describeNextExams } from "../course/next_steps.ts";
@@ -44,7 +45,7 @@ export function suggestNextOutput(
 }
 
 /** Reports on other suites also have `large_run: "not-run"`, although they can't include it. */
-const SUITES_WITH_LARGE_RUN = [AUTO, EXPLANATION, "thorough"];
+const SUITES_WITH_LARGE_RUN = [AUTO, EXPLANATION, SUITE_WITH_LARGE_RUN];
 
 /**
  * Lists the outputs that a passing exam compared, such as `hash and dump in 6 cases; not compared:
