@@ -38,7 +38,10 @@ const lab = join(folder, "tank");
 mkdirSync(lab);
 write(lab, "cases.tsv", "--steps 40\tlong\n");
 
-/** `change` is a line of shell that may change `level`, `spare`, `digest` or `form` in step `t`. */
+/**
+ * Writes a program. `change` is shell code that may set `level`, `spare`, `digest` or `form` in
+ * step `t`.
+ */
 const tank = (name: string, change: string) =>
   script(
     folder,

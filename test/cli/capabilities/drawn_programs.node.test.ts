@@ -39,10 +39,11 @@ test("an exam passes every correct program and no wrong one, and agrees with the
     const answers = answersOf(program);
     const [exam, job] = [await byExam(answers), await byJob(answers)];
     const offered = offeredBy(program);
-    // Only the job takes a dump instead of the hash.
+    // An exam requires the hash. Only the curl job accepts a dump instead.
     expect(comparedInPass(exam)).toEqual(offered?.includes("hash") ? offered : null);
     if (job.tally.compared.hash < CASES) return;
-    // The job reads only the first digests in full, so it calls later unreadable ones wrong.
+    // Only compare pass or fail for digests: the job parses just the first ones, so it reports
+    // later malformed digests as wrong.
     const comparable = (result) =>
       outcomesOf(result).map((outcome, i) =>
         job.verdicts[i].listing ? outcome === "passed" : outcome,

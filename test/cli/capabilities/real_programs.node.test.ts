@@ -8,7 +8,10 @@ import { ErrorExcerpt } from "../../../src/cli/program/error_excerpt.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 
-/** Real runtimes through an exam and the job. Each program has only the hash; with BROKEN set, it also has a broken --dump. */
+/**
+ * Tests Go, Python, Rust and C++ programs in an exam and the curl job. Each prints only the hash,
+ * and also has a broken --dump if BROKEN is set.
+ */
 
 const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
 const folder = temporaryFolder();

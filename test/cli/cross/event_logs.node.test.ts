@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { script, temporaryFolder, write } from "../support.ts";
 import { crossing, reported } from "./support.ts";
 
-/** Programs that differ show the first line in which their event logs do. */
+/** Tests that --cross shows the first line where the programs' event logs differ. */
 
 const folder = temporaryFolder();
 const lab = temporaryFolder();

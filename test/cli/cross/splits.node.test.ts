@@ -10,7 +10,7 @@ import { renderExamText } from "../../../src/report/exam/exam_text.ts";
 import { BRIEF } from "../efforts.ts";
 import { run, runCli, script, temporaryFolder } from "../support.ts";
 
-/** Ports that are compared with each other, and needn't follow Assay's specification. */
+/** Tests --cross with ports that needn't follow Assay's specification. */
 
 const GO = PORTS.find(({ name }) => name === "go");
 const ports: Record<number, string> = {};
@@ -25,7 +25,7 @@ beforeAll(async () => {
   }
 });
 
-/** Only the timeout 150 is Assay's. */
+/** Returns a port for each election timeout. Only 150 follows Assay's specification. */
 const withTimeouts = (kind, ...all: number[]) =>
   all.map((ticks) => asKind(zab, ports[ticks], kind));
 
@@ -87,7 +87,7 @@ test("the JSON has Assay's events only for a port that has had its states", asyn
     name: "cpp",
     events: expect.arrayContaining([expect.any(String)]),
   });
-  // All three leave Assay's run for one early tick.
+  // Make all three ports differ from Assay's run in one early tick.
   const detour = script(
     temporaryFolder(),
     "detour.sh",
@@ -105,7 +105,7 @@ test("beside a port with Assay's rules, the odd one gets the plain exam's answer
     expect(renderExamText(exam, { isDetailed: true })).toMatch(
       /^odd .*^logs .*^split .*^groups /ms,
     );
-    // Two programs are shown in their own order, and three with the majority first.
+    // Sort the log lines, because their order depends on the number of programs.
     const [{ line, lines }] = exam.cross.logs;
     return [exam.cross.odd[0].conclusion.first_fault.sentence, line, lines.toSorted()];
   };
@@ -128,7 +128,7 @@ test("swapped fields are named, and so is an invariant that only one port breaks
   );
   const edit = { file: "internal/zab/dump.go", from: current + accepted, to: accepted + current };
   const swapped = await buildBroken(GO, zab, temporaryFolder(), edit);
-  // With one round less, neither has Assay's hash.
+  // Run one round fewer, so that neither port prints the expected hash.
   const longer = script(
     temporaryFolder(),
     "longer.sh",

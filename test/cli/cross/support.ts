@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { type Case, examSchema } from "../../../src/report/exam/exam.ts";
 import { runCli, temporaryFolder } from "../support.ts";
 
-/** Runs a command, and reads its JSON report too. */
+/** Runs a command, and returns both its text output and its JSON report. */
 export async function reported(command: string, ...args: readonly string[]) {
   const file = join(temporaryFolder(), "report.json");
   const ended = await runCli([

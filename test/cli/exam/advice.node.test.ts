@@ -35,7 +35,7 @@ testRows(1, [
   ["explain"],
 ])("assay %s names the refused flags once", async (command: string, ...more: string[]) => {
   const { code, stdout } = await assay(command, PLAIN, ...more);
-  // explain chooses its own scenarios, so it leaves those out.
+  // explain still passes, because it skips scenarios that need the rejected flags.
   expect(code).toBe(command === "explain" ? 0 : 2);
   expect(stdout.match(/need --[^:]*/g)).toEqual([
     "need --cut, --cut-from, --cut-until and --replica",

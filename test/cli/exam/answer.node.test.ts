@@ -12,7 +12,7 @@ import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli, script, temporaryFolder, write } from "../support.ts";
 import { linesAt, routesOf } from "./routes.ts";
 
-/** Real programs on each route. test/report/answer/ holds the laws for drawn ones. */
+/** Tests real programs in an exam and the curl job. test/report/answer/ tests random ones. */
 
 let oracle: MiniflareOracle;
 let splitBrain: string;
@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** It has the published hashes, but two rules of the course, so no single cause fits. */
+/** Matches the published hashes, but follows two of the course's rules, so no single cause fits. */
 const OTHER_RULES = mutantProgram("zab delay-by-tick+links-not-fifo");
 const shell = (body: string) => script(temporaryFolder(), "program.sh", body);
 const refusing = (flags: string) =>

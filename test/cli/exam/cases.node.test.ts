@@ -56,7 +56,7 @@ describe("a pattern for case names", () => {
   }
 
   test("matches in quadratic time even with many stars", () => {
-    // Backtracking would never end here.
+    // A backtracking matcher would never finish these.
     expect(globMatcher(`zab/${"*a".repeat(2000)}y`)("zab/".padEnd(20_000, "a"))).toBe(false);
     expect(globMatcher(`*${"*".repeat(10_000)}y`)("a".repeat(10_000))).toBe(false);
   });
@@ -325,7 +325,7 @@ describe.each(LABS)("random scenarios of $id", (lab) => {
     const cases = randomCases(lab, new Draws({ hi: 0, lo: 3 }), 300);
     for (const [name, { required, is_opt_in }] of Object.entries(lab.parameters)) {
       const given = cases.map(({ scenario }) => new Map(scenario.query).get(name));
-      // A program need not know an opt-in flag, so no random scenario may have one.
+      // Random scenarios never use an opt-in flag, because a program needn't support it.
       expect(new Set(given).size > 1, name).toBe(!is_opt_in);
       expect(given.includes(undefined), name).toBe(!required);
     }

@@ -9,7 +9,10 @@ import { testRows } from "../../support/deep.ts";
 import { script, temporaryFolder } from "../support.ts";
 import { linesAt, routesOf } from "./routes.ts";
 
-/** A log names a cause that fits, quotes the rule of a wrong event, and only lists suspects for a wrong state. */
+/**
+ * Tests that a log claims only what its evidence supports: a cause if one fits, a rule for a wrong
+ * event, and only suspects for a wrong state.
+ */
 
 const NODE = "internal/zab/node.go";
 
@@ -94,14 +97,14 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
   });
 });
 
-// The shortest failing runs of the second have no events.
+// With the second bug, the shortest failing runs have no events.
 testRows(0, ["a late Vote restarts the timer", "a leader commits too much, even alone"])(
   "with events, an exam and the job quote the same rule if %s",
   async (name) => {
     const answers = [];
     for (const route of Object.keys(ROUTES)) {
       const log = await logOf(route, name, "everything");
-      // Only an oracle's log links to the rule.
+      // Remove the rule's URL, which only the job's log has.
       const quoted = log.replace(/^ +http:.*\/specification\/.*\n/m, "");
       answers.push(["wrong", "rule", "shows in"].map((label) => linesAt(label, quoted)));
     }

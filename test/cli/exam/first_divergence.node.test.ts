@@ -19,7 +19,7 @@ function states(wrong: number): Uint8Array[] {
   return Array.from({ length: run.steps }, (_, tick) => {
     run.step();
     const dump = Uint8Array.from(run.dump());
-    // The node's role.
+    // Byte 0x10 is the node's role.
     if (tick >= wrong) dump[0x10] = 7;
     return dump;
   });
@@ -32,7 +32,7 @@ interface Powers {
   readonly before?: string;
 }
 
-/** A program that prints these states. It refuses the outputs that `Powers` leaves out. */
+/** A program that prints these states. It rejects any output that `Powers` turns off. */
 function programOf(
   all: readonly Uint8Array[],
   { digests = true, dumps = true, before = "" }: Powers = {},
@@ -210,7 +210,7 @@ test("compares a short run tick by tick, and so finds a state that becomes corre
   );
 });
 
-/** Shell code that changes the output for --digests by a sed expression. */
+/** Shell code that filters a mutant's --digests output through sed. */
 const withDigestsBy = (mutant: string, expression: string) =>
   `case "$*" in *--digests) ${mutantProgram(mutant)} "$@" | sed '${expression}'; exit 0;; esac`;
 
@@ -249,7 +249,7 @@ describe("if a digest covers several dumps", () => {
   });
 
   test("reports the first wrong dump", async () => {
-    // Only replica 3 has the state of another seed, and the digests are wrong from then on.
+    // Replica 3 dumps another seed's state, and the digests are wrong from operation 7 on.
     const other = mutantProgram("kv none");
     const program = script(
       temporaryFolder(),
@@ -268,7 +268,7 @@ describe("if a digest covers several dumps", () => {
   });
 });
 
-/** An oracle for scenario D with the routes that a bisection needs, and the paths that were requested. */
+/** Serves the routes that bisecting scenario D needs. Returns the URL and the requested paths. */
 async function oracle(answers: (asked: string) => string | null = () => null) {
   const asked: string[] = [];
   const local = stateOracleOf(undefined);

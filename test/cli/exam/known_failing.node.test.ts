@@ -5,7 +5,7 @@ import { findLab } from "../../../src/labs/index.ts";
 import type { Case } from "../../../src/report/exam/exam.ts";
 import { caseOf, mismatch, runFailure } from "../../report/exams.ts";
 
-/** `mismatch`, the report of every failure here, diverges in this field. */
+/** The first wrong field in `mismatch`, the report used for failures here. */
 const FIELD = "nodes[0].last_committed.epoch";
 const KIND = "nodes[].last_committed.epoch";
 const ELSEWHERE = "nodes[0].role";
@@ -37,7 +37,7 @@ const ANY = new Map(Object.entries({ seed: "1", nodes: "1", rounds: "1", proposa
 
 const [A, B, C] = ["zab/A", "zab/B", "zab/C"] as const;
 
-/** A list, the cases, their outcomes, stale entries, and the corrected list (null if nothing changes). */
+/** `corrected` is the updated list, or null if it doesn't change. */
 const TABLE: readonly (readonly [
   title: string,
   list: string,
@@ -268,7 +268,7 @@ describe("a known-failing list", () => {
   });
 });
 
-/** A list, rows of rust and go, their outcomes, stale entries, and the corrected list (null if nothing changes). */
+/** Like `TABLE`, but each result row has one case for rust and one for go. */
 const PROGRAMS_TABLE: readonly (readonly [
   title: string,
   list: string,

@@ -13,7 +13,7 @@ import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 
 const raft = findLab("raft");
 const large = largeCaseOf(raft) as SuiteCase;
-/** For a program that hangs, so that any timeout gives the same result. */
+/** A tiny timeout, to keep tests of hanging programs fast. */
 const IMPATIENT = { ...BRIEF, largeRunSeconds: 0.01 };
 
 let hashing: Promise<string> | undefined;

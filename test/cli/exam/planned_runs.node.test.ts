@@ -8,7 +8,7 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { BRIEF } from "../efforts.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
 
-/** Every route follows the plan whose laws test/engine/plan has. */
+/** Checks that exam, random and the curl job all follow the plan tested in test/engine/plan. */
 
 const go = PORTS.find(({ name }) => name === "go");
 const FULL = programOf(go, "zabctl");
@@ -51,7 +51,7 @@ const ROUTES = {
   },
 };
 
-/** A program that logs its starts before `body`. */
+/** A program that logs its arguments, then runs `body`. */
 function logging(body: string) {
   const folder = temporaryFolder();
   const program = script(folder, "program.sh", `echo "$*" >>${folder}/starts; ${body}`);

@@ -5,7 +5,7 @@ import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 const folder = temporaryFolder();
 
 const CORRECT = mutantProgram("kv none");
-/** Takes 1 for a seed of more than ten digits. */
+/** Replaces any seed of more than ten digits with 1. */
 const WRONG = script(
   folder,
   "wrong",

@@ -10,9 +10,15 @@ import { BRIEF } from "../efforts.ts";
 import { BIN_COMMAND, mutantProgram, run, runCli, script, temporaryFolder } from "../support.ts";
 import { linesAt, routesOf } from "./routes.ts";
 
-/** The suite `auto`, shorter runs and the printed commands, for each kind of program, by an exam and by the job. */
+/**
+ * Tests the `auto` suite, shorter runs and printed commands for each kind of program, in an exam
+ * and the curl job.
+ */
 
-/** A Put keeps a value with that remainder modulo 4. No known bug or mutation does that; with 4, the program is correct. */
+/**
+ * Makes Put keep the old value if its first byte is REMAINDER modulo 4. No known bug or mutation
+ * does this. A REMAINDER of 4 gives a correct program.
+ */
 const EDIT = {
   file: "internal/kv/replica.go",
   from: "\t\tr.stateMachine[op.Key] = op.Value\n",
@@ -49,7 +55,7 @@ async function expectedHashOf(command: string): Promise<string> {
   return (await assay("expected", "--lab=kv", ...flags)).stdout.trim();
 }
 
-/** Runs the commands of a report on a wrong program. */
+/** Checks that the commands in a failure report behave as the report says. */
 async function expectFollowable(report: string): Promise<void> {
   const [[passes], [fails, expected], rerun] = ["passes", "fails", "rerun"].map((label) =>
     linesAt(label, report),
@@ -97,7 +103,8 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
         expect.stringContaining("commit_to"),
       ]);
       expect(linesAt("passes", stdout)).toHaveLength(kind === "everything" ? 0 : 1);
-      // With --dump alone, the log has the bytes of a published case, and then a shorter run.
+      // Allow more lines with only --dump: the log shows a published case's bytes, then a shorter
+      // run.
       expect(stdout.split("\n").length, stdout).toBeLessThanOrEqual(kind === "dump" ? 34 : 28);
       expect(stderr.match(/^request$/gm)?.length ?? 0).toBeLessThanOrEqual(8);
       await expectFollowable(stdout);

@@ -17,7 +17,7 @@ import {
   write,
 } from "../support.ts";
 
-/** Several programs in one exam. */
+/** Tests exams of several programs. */
 
 const folder = temporaryFolder();
 const ALL = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
@@ -118,7 +118,7 @@ test("Ctrl-C ends all programs and reports the cases that didn't run", async () 
   const quick = script(folder, "quick.sh", `echo "$*" >> ${folder}/runs; exec ${RIGHT} "$@"`);
   const ended = exam([quick, slow], "--jobs", "2", "--names", "right,slow");
   const pid = await waitForPid(`${folder}/pid`);
-  // The first case has been checked by the time the second begins.
+  // Wait until the second case starts, which means that the first has been checked.
   const { flags } = published("B");
   await eventually(() => expect(readFileSync(`${folder}/runs`, "utf8")).toContain(flags));
   process.emit("SIGINT");

@@ -19,7 +19,7 @@ import {
 } from "../support.ts";
 import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
 
-/** Checks that every way of using Assay names every published bug. */
+/** Checks that every way of using Assay reports every published bug. */
 
 let oracle: Promise<MiniflareOracle> | undefined;
 afterAll(async () => (await oracle)?.stop());
@@ -49,7 +49,10 @@ async function outputOfFailure(command: Promise<CommandResult>): Promise<string>
   return stdout;
 }
 
-/** The report on one dump. In an unpublished scenario, only its details may name the bug. */
+/**
+ * Renders the report on one dump, with details if the scenario is unpublished and the cause
+ * ambiguous.
+ */
 async function reportOnDump(
   { lab, scenario }: PublishedBug,
   render: (isDetailed: boolean) => Promise<string>,
@@ -59,7 +62,7 @@ async function reportOnDump(
   return !isPublished && /\bcause +ambiguous/.test(short) ? render(true) : short;
 }
 
-/** The name needs neither a smaller scenario nor a proof. The last test has both. */
+/** Skips shrinking and the proof, which aren't needed to identify a bug. The last test has both. */
 const ONLY_NAMING = { ...BRIEF, shrinkAttempts: 0 };
 
 /** The ways of using Assay. Each returns the text that the user sees. */

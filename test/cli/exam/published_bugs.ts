@@ -2,7 +2,7 @@ import { buildEdited } from "../../../scripts/planted/edited_port.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { mutantProgram, script, temporaryFolder } from "../support.ts";
 
-/** A bug that a lab's original page names, with a program that has it. */
+/** A bug that the course describes, with a program that has it. */
 export interface PublishedBug {
   readonly lab: string;
   readonly name: string;
@@ -10,11 +10,13 @@ export interface PublishedBug {
   readonly scenario: string;
   /** Returns the program's command. */
   readonly build: () => Promise<string>;
-  /** The line of a report that names the bug. */
+  /** Matches the report line that identifies the bug. */
   readonly expected: RegExp;
 }
 
-/** Where bugs give the same bytes, the report lists the others below the cause. */
+/**
+ * Matches the cause line, or an alternative listed below it when several bugs give the same bytes.
+ */
 function namesCause(words: string): RegExp {
   return new RegExp(`^ *(cause|could be|or(.*\\n {9})?) .*${words}`, "m");
 }
@@ -47,7 +49,7 @@ export const PUBLISHED_BUGS: readonly PublishedBug[] = [
   },
   knownBug("zab", "role-leading-first", "A"),
   knownBug("zab", "role-from-one", "A"),
-  // accepted_epoch is never below current_epoch, so the missing max() only shows this way round.
+  // Only using current_epoch alone reveals the missing max(): accepted_epoch is never smaller.
   knownBug("zab", "epoch-from-current", "K04"),
   knownBug("zab", "counter-not-reset", "K04"),
   knownBug("zab", "counter-from-zero", "A"),
@@ -55,7 +57,7 @@ export const PUBLISHED_BUGS: readonly PublishedBug[] = [
   knownBug("zab", "propose-no-try-commit", "D"),
   knownBug("zab", "propose-filter-off", "K03"),
   knownBug("zab", "newleader-keeps-history", "K03"),
-  // Many timing bugs give the same dump. In K04, this one is listed only in the details.
+  // Use K03: in K04, so many timing bugs give the same dump that only the details list this one.
   knownBug("zab", "peers-descending", "K03"),
   knownBug("kv", "heal-aliased-log", "T06"),
   {

@@ -2,7 +2,10 @@ import { join } from "node:path";
 import { BRIEF } from "../efforts.ts";
 import { ROOT, run, runCli } from "../support.ts";
 
-/** The two ways to examine a program. `oracle` gives the URL, once it is known. The job writes `request` to stderr for each. */
+/**
+ * Runs a program through `assay exam` or the curl job. `oracle` is a function because the URL isn't
+ * known until the server starts. The job logs `request` to stderr for each curl call.
+ */
 export function routesOf(LAB: string, oracle: () => string, cwd?: string) {
   return {
     exam: (program: string, suite: string, ...required: string[]) =>

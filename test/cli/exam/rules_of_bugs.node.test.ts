@@ -14,7 +14,10 @@ const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
   [...streamEventLog(scenario, whole(scenario), { options })].join("");
 
-/** The place of the rule that is quoted for a bug's first wrong event; null if no listed scenario shows one. */
+/**
+ * The location of the rule quoted for a bug's first wrong event; null if no listed scenario shows
+ * one.
+ */
 async function placeOf(lab: Lab, bug: string): Promise<string | null> {
   const scenarios = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
   for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps)) {
@@ -28,7 +31,7 @@ async function placeOf(lab: Lab, bug: string): Promise<string | null> {
   return null;
 }
 
-/** Whether the specification mentions a bug at the rule that the place names. */
+/** Whether the specification mentions the bug in the rule at `place`. */
 function isMarkedAt(place: string, lab: Lab, bug: string): boolean {
   return stepsOfBug(lab.id, bug)
     .flatMap((step) => findRule(step) ?? [])

@@ -25,7 +25,7 @@ async function quoteFor(id: string, edit: (eventLog: string) => string, areState
     .replace(/ +/g, " ");
 }
 
-/** Sets a number in the first message of a type. */
+/** Sets a field to 77 in the first message of this type. */
 const withValue = (type: string, member: string) => (eventLog: string) =>
   eventLog.replace(new RegExp(`("type":"${type}".*${member}":)\\d+`), "$177");
 
@@ -83,7 +83,8 @@ test.each([
   [2, 'raft.md, "AppendReply{term, ok, match, n}"', /runs out\.$/],
 ])("a wrong next_index in AppendEntries %i leads to %s", async (nth, name, sentence) => {
   const lab = findLab("raft");
-  // The command waits for the first leader, so its message follows the first one before any reply.
+  // The proposal waits for the first leader, which therefore sends two AppendEntries before any
+  // reply.
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 2 --rounds 300 --proposals 1");
   const range = { from: 0, until: scenario.steps };
   let count = 0;

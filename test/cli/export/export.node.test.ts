@@ -17,7 +17,7 @@ const exported = (...words: string[]) => runCli(["export", ...words]);
 const record = (lab: string, program: string, ...words: string[]) =>
   runCli(["record", "--lab", lab, "--program", program, ...words]);
 
-/** The rows of one kind in a lab's table of offsets. */
+/** The rows of one kind in a lab's offsets.tsv. */
 function rowsOf(lab: string, kind: string): string[][] {
   const rows = read(lab, "golden/offsets.tsv")
     .split("\n")

@@ -3,7 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run, runCli, temporaryFolder, write } from "../support.ts";
 
-/** Each language's stub is filled in to return the .actual file next to the input, or to fail if that is missing. Go and Rust panic on p.bad. */
+/**
+ * `filled` replaces the stub with code that returns the input's .actual file, or fails if it is
+ * missing. Go and Rust panic on p.bad.
+ */
 const LANGUAGES = [
   {
     name: "go",
@@ -170,7 +173,7 @@ test("go test repeats no cached pass after a lab outside the module has changed"
   }
   write(module, "go.mod", "module port\n\ngo 1.21\n");
   const goTest = async (...words: string[]) => {
-    // Go caches nothing while a file is new.
+    // Backdate the files, because Go doesn't cache a test that reads recently changed ones.
     for (const path of readdirSync(cwd, { recursive: true }))
       utimesSync(join(cwd, `${path}`), 1, 1);
     return (await run("go", ["test", "./...", ...words], { cwd: module })).stdout;

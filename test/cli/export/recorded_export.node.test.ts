@@ -9,7 +9,9 @@ import { withSource } from "../../../src/diagnose/served/lab_source.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { published, ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 
-/** An exported lab that a team records with its own program. Here, that gives the dump of scenario D for the flags of C. */
+/**
+ * Tests re-recording an exported lab with a program that returns scenario D's dump for C's flags.
+ */
 
 const folder = temporaryFolder();
 const dumpFile = (name: string) => join(ROOT, `conformance/ports/testdata/zab/golden/${name}.bin`);

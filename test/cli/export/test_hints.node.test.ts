@@ -29,11 +29,16 @@ const rust = (edition: number) => ({
 type Compiler = typeof GO;
 
 const A = published("A");
-/** A published scenario, and two that the course doesn't fix. Their seeds name the files that the program prints. */
+/**
+ * One published scenario and two whose results the course doesn't specify. The program prints the
+ * file named after the seed.
+ */
 const SEEDS = { A: 42, own: 5, other: 6 };
 type Damages = Partial<Record<keyof typeof SEEDS, Damage>>;
 
-/** Builds a test of ZAB, by default a new one. Returns a function that runs it on damaged dumps. */
+/**
+ * Builds an exported ZAB test, or the one in `source`. Its `runWith` runs it on corrupted dumps.
+ */
 async function builtTest({ language, file, build }: Compiler, source?: string) {
   const cwd = temporaryFolder();
   const rows = Object.entries(SEEDS).map(
@@ -77,7 +82,7 @@ const PROTOCOL =
   "The discovery handshake: the leader's new epoch must also be above its current_epoch.";
 const MOVED = `${HINTS.moved} ${HINTS.widths} nodes[0].role. ${HINTS.otherwise} ${PROTOCOL}`;
 
-/** The damage, its hint, and whether the course may excuse it. */
+/** Each row has a corruption, its hint, and whether the course's rules could explain it. */
 const FAILURES: readonly (readonly [Damage, unknown, boolean])[] = [
   [flip(EPOCH), PROTOCOL, true],
   [splice(ROLE + 1, 0, 0, 0, 0), MOVED, false],
@@ -89,7 +94,7 @@ const FAILURES: readonly (readonly [Damage, unknown, boolean])[] = [
   [() => new Uint8Array(0), HINTS.short, false],
   [(dump) => Uint8Array.of(...dump, 10), expect.stringMatching(/newline.*nodes\[2\]/), false],
   [flip(7), expect.stringMatching(/^The magic/), false],
-  // A count of 0 begins with a NUL too, but nothing has moved.
+  // A count of 0 also starts with a NUL, but must not be reported as an inserted byte.
   [(dump) => dump.subarray(0, 12).with(NODE_COUNT, 0), expect.stringContaining("--nodes"), true],
 ];
 

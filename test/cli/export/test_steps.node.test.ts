@@ -23,9 +23,12 @@ interface Layout {
   /** Where the test is exported to. */
   readonly folder: string;
   readonly files: Files;
-  /** The files that the steps add to. */
+  /** The files that the printed steps tell the user to edit. */
   readonly edits: readonly string[];
-  /** A usual command that must run the test too. Without one, `export` must warn. */
+  /**
+   * The project's usual test command, which must run the exported test. If absent, `export` must
+   * warn.
+   */
   readonly usual?: string;
 }
 

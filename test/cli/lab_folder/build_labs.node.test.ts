@@ -17,7 +17,7 @@ import { orchardFiles, writeOrchard } from "../../support/orchard.ts";
 import { temporaryFolder } from "../support.ts";
 import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
 
-/** Tests how a fork's own labs are deployed with the web UI. */
+/** Tests how a fork's custom labs are deployed with the web UI. */
 
 test("only files that the oracle reads are deployed, including shared layouts", async () => {
   const [labs, page] = [temporaryFolder(), temporaryFolder()];
@@ -38,7 +38,7 @@ test("only files that the oracle reads are deployed, including shared layouts", 
   ).toEqual(["cases.tsv", "index.json", "layout.ksy", "manifest.json", "spring.bin", "tree.ksy"]);
   const { labs: served } = JSON.parse(readFileSync(join(page, "labs/index.json"), "utf8"));
   expect(served).toEqual([{ id: "orchard", version: expect.stringMatching(/^[0-9a-f]{64}$/) }]);
-  // After the labs are removed, none is deployed.
+  // Rebuilding without labs removes the deployed ones.
   await buildLabs(temporaryFolder(), page);
   expect(readdirSync(page)).toEqual([]);
 });

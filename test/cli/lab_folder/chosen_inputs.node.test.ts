@@ -11,7 +11,7 @@ import { openRecordedLab } from "../../../src/recorded/recorded_lab.ts";
 import { runCli, temporaryFolder, write } from "../support.ts";
 import { type Files, writeLab } from "./input_lab.ts";
 
-/** Which files of a folder are cases, and what is said about the others. */
+/** Tests which files in a lab's folder become cases, and the warnings about the others. */
 
 const empty = (paths: string): Files =>
   Object.fromEntries(paths.split(" ").map((path) => [path, ""]));
@@ -101,7 +101,7 @@ test.each(["t/a", "t/new", "layout.ksy"])(
     onTestFinished(() => void vi.useRealTimers());
     const first = await watched.current();
     expect(await watched.current()).toBe(first);
-    // The clock of files has coarse steps.
+    // Wait, because file timestamps are coarse.
     await setTimeout(20);
     write(watched.folder, path, "meta: {id: a}\nseq: [{id: b, type: u1}]");
     expect((await watched.current()).sha256).not.toBe(first.sha256);

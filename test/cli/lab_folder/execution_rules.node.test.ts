@@ -7,7 +7,7 @@ import { startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 
-/** Labs whose manifest names no rules, as 0.8.0 and 0.9.0 wrote it. */
+/** Tests labs recorded by 0.8.0 and 0.9.0, whose manifests have no `rules` field. */
 
 const sha256 = (text: string) => hash("sha256", text);
 const programOf = (text: string) =>

@@ -5,7 +5,7 @@ import { examSchema } from "../../../src/report/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 import { COPY, EXIT_CASES, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
 
-/** Labs with a lab.yaml, on the command line. post_dumps.node.test.ts serves them. */
+/** Tests labs with a lab.yaml on the command line. post_dumps.node.test.ts tests them over HTTP. */
 
 const folder = temporaryFolder();
 const copy = script(folder, "copy.sh", COPY);

@@ -27,7 +27,7 @@ export const FILES: Files = {
   "bad/no.in": "no",
 };
 
-/** A script that copies its file, or else standard input, but rejects "no". */
+/** A script that prints its file argument or stdin, but rejects input containing "no". */
 export const COPY = `copy=$0.$$; cat "$@" >"$copy" && ! grep -q no "$copy" && cat "$copy"`;
 
 /** Ways for a program to exit, and whether each counts as rejecting the input. */

@@ -6,11 +6,17 @@ import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
 import { readGoldenDigests, readGoldenDump } from "../../../src/recorded/recorded_lab.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 
-/** Breaks each write of a command in turn. After a kill, no later write has an effect, not even a cleanup. */
+/**
+ * Makes each of a command's writes fail in turn. To simulate a kill, all later writes fail too,
+ * including cleanup.
+ */
 
 const FAULTS = ["fails", "is killed"] as const;
 
-/** Returns the exit code; null if the command has fewer writes. */
+/**
+ * Runs a command with write number `at` broken. Returns its exit code, or null if it made too few
+ * writes.
+ */
 async function runBroken(words: string[], lab: string, at: number, fault: (typeof FAULTS)[number]) {
   let count = 0;
   const spies = (["writeFileSync", "renameSync", "rmSync"] as const).map((name) => {
@@ -33,7 +39,7 @@ async function runBroken(words: string[], lab: string, at: number, fault: (typeo
   }
 }
 
-/** All that programs are compared with, or the reason for a refusal. */
+/** Serialises the lab's dump hashes and digests, or returns the error from reading them. */
 async function stateOf(folder: string): Promise<string> {
   try {
     const lab = await openLabFolder(folder);

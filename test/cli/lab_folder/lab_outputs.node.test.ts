@@ -9,7 +9,10 @@ import { examSchema } from "../../../src/report/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 
-/** Tables of hashes, and the ways in which a program gives its state, on each route. The correct state is `new`. */
+/**
+ * Tests hashes in cases.tsv and each kind of program output, in the CLI and the curl job. The
+ * correct dump is `new`.
+ */
 
 const folder = temporaryFolder();
 const sha256 = (state: string) => hash("sha256", state);

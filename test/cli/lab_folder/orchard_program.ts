@@ -12,7 +12,7 @@ export function orchardFolder(folder: string, name = "orchard"): string {
   return lab;
 }
 
-/** The program of the orchard; `bug` is a line of shell that may change `day` or `height`. */
+/** Writes a program for the orchard lab. `bug` is shell code that may change `day` or `height`. */
 export function orchardProgram(folder: string, name: string, bug = ""): string {
   return script(
     folder,

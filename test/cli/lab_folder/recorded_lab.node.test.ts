@@ -5,7 +5,7 @@ import { examSchema } from "../../../src/report/exam/exam.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
 
-/** Tests commands with a recorded lab. */
+/** Tests commands with a custom lab. */
 
 const folder = temporaryFolder();
 const reference = orchardProgram(folder, "reference");
@@ -92,7 +92,7 @@ test.each([
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
 });
 
-/** Too high from day 20 on. */
+/** A program whose height is 1 too large from day 20 on. */
 const late = orchardProgram(folder, "late", '[ "$day" -gt 19 ] && height=$((height + 1))');
 
 /** Wrong after step 11, but its final state is correct. */

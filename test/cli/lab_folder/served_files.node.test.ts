@@ -46,7 +46,10 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** A proxy that lists the requests for the files of cases. It may refuse batches with a status. */
+/**
+ * Starts a proxy that logs requests for case files. It rejects batches with status `refusal`, if
+ * set.
+ */
 async function proxy(refusal?: number) {
   const asked: string[] = [];
   const server = createServer(async (request, response) => {

@@ -57,7 +57,7 @@ test("a lab that isn't there, and flags that a shell would run, are refused", as
   const none = await runCli(["expected", "--endpoint", url, "--lab", "meadow"]);
   expect([none.code, none.stderr]).toEqual([2, `assay expected: ${url}: there is none\n`]);
   files.set("cases.tsv", "--days 90; echo gone\tspring\n");
-  // As if an earlier version had recorded it.
+  // Put the same flags in the manifest, as an earlier version that used a shell would have.
   const manifest = String(files.get("golden/manifest.json"));
   files.set("golden/manifest.json", manifest.replace("--days 90", "--days 90; echo gone"));
   const odd = await runCli(["exam", "--endpoint", url, "--lab", "orchard", "--program", "true"]);

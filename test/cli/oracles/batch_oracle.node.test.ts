@@ -22,7 +22,10 @@ import {
   write,
 } from "../support.ts";
 
-/** Tests `exam --endpoint` with the real oracle, behind a proxy that counts requests and may change the answers to batches. */
+/**
+ * Tests `exam --endpoint` with the real oracle, behind a proxy that counts requests and can alter
+ * batch responses.
+ */
 
 let oracle: MiniflareOracle;
 beforeAll(async () => {
@@ -30,7 +33,7 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** Returns another answer, or the status of an error. */
+/** Returns a replacement response, or an HTTP error status. */
 type Change = (answer: Verdicts) => Verdicts | number;
 
 async function proxy(change: Change = (answer) => answer, route = (path: string) => path) {

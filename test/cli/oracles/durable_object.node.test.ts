@@ -11,7 +11,7 @@ import { writeLab } from "../lab_folder/input_lab.ts";
 import { standIn } from "../mock_oracle.ts";
 import { flip, mutantProgram, program, published, ROOT, run, temporaryFolder } from "../support.ts";
 
-/** The default deployment, whose Worker forwards to a Durable Object, beside the local oracle. */
+/** Compares the default deployment, which uses a Durable Object, with the local oracle. */
 
 const MAX_SUBREQUESTS = 50;
 const LARGE = "/v1/labs/zab/expected?seed=7&nodes=5&rounds=300000&proposals=100000";
@@ -20,7 +20,10 @@ const scenarios = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 const RIGHT = program(folder, "right", scenarios);
 const WRONG = program(folder, "flipped", scenarios, flip(0x1d));
 
-/** Each output differs in the order of its members, so the oracle must read the expected one. */
+/**
+ * Writes a lab whose outputs differ in field order, which forces the oracle to read each expected
+ * file.
+ */
 function inputLab(name: string, length: number): string {
   const text = `"text":"${"x".repeat(99)}"`;
   const files = Array.from({ length }, (_, n) => [
@@ -76,7 +79,7 @@ test("20 jobs at once get the logs of single ones", async () => {
   );
 });
 
-/** Runs the job in a user's lab, and counts the files that each request reads. */
+/** Runs the curl job on a custom lab, and checks how many files each request reads. */
 async function expectFewReads(LAB: string, PROGRAM: string, totals: string) {
   let maxReads = 0;
   const url = await standIn((incoming, response) => {
@@ -153,7 +156,7 @@ test("the rate limit tells clients apart", async () => {
     await response.text();
     return response.status;
   };
-  // The limit's period may end once in between.
+  // Allow extra requests, because the rate limit may reset once during the loop.
   while (seed < 1_000 && (await statusFor("192.0.2.1")) === 200);
   expect(seed).toBeGreaterThan(300);
   expect(seed).toBeLessThan(1_000);

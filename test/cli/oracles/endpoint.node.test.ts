@@ -85,7 +85,7 @@ const answer =
   (_, __, response) =>
     response.writeHead(status, { "Retry-After": "0" }).write(text);
 
-/** An origin whose server has ended. */
+/** Returns an origin on which nothing is listening. */
 async function vacant(): Promise<string> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -311,7 +311,7 @@ describe("an oracle over HTTP", () => {
       const { url, login } = await guarded();
       const message = expect.stringContaining(`leads to ${login.url}/login. ${advice}`);
       await expect(answerWith(url, headers)).rejects.toMatchObject({ message });
-      // The headers must go only to the oracle, so with them no redirect is followed.
+      // Redirects aren't followed when headers are set, so that only the oracle sees them.
       expect(login.asked).toHaveLength(headers === "" ? 1 : 0);
     });
 
@@ -351,7 +351,7 @@ describe("--endpoint", () => {
       versions: { engine: "9.9.9" },
       cases: [{ report: { first_divergence: { offset: 0x1d } } }],
     });
-    // The refused batch, then one request each for the hash, the dump and the diagnosis.
+    // The rejected batch, then one request each for the hash, the dump and the diagnosis.
     expect(asked).toHaveLength(4);
   });
 

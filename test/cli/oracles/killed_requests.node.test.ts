@@ -3,7 +3,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
 /**
- * Kills requests in workerd, as the CPU limit does, and compares later responses with those of an undisturbed oracle.
+ * Kills requests in workerd, as the CPU limit does, and compares later responses with those of an
+ * undisturbed oracle.
  *
  * @module-tag deep
  */
@@ -51,7 +52,7 @@ test.each([
     });
     return { status: response.status, text: (await response.text()).replaceAll(url, "") };
   };
-  // If the body is still under way, the connection breaks.
+  // A broken connection also counts as a kill; it happens if the body is still being sent.
   const isKilledAt = (turn: number) =>
     ask(disturbed, turn, { "Kill-At": String(turn) }).then(
       ({ status }) => status === 500,

@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
-/** The scheduler in workerd as it is deployed, over real connections. */
+/** Tests the scheduler in workerd, over real connections. */
 
 const longRun = (seed: number, ops = 1_000_000) =>
   `/v1/labs/kv/digests?seed=${seed}&ops=${ops}&keys=9&workload=default&from=${ops - 1_000}`;
@@ -48,7 +48,7 @@ test("concurrent requests get the same responses as single ones, even behind a d
 });
 
 test("concurrent wrong dumps that don't fit into the pool together are all diagnosed", async () => {
-  // The run's log may need 35 MB, but its dump is small enough for a diagnosis, which takes the lock.
+  // This run's log may need 35 MB, yet its dump is small enough to diagnose, which takes the lock.
   const large = (seed: number) => `kv/verify?seed=${seed}&ops=700000&keys=9&workload=default`;
   const responses = [large(1), large(2), "zab/verify?scenario=A", large(3)].map((path) =>
     fetch(`${oracle.url}/v1/labs/${path}&diagnosis=bugs`, { method: "POST", body: "wrong" }),

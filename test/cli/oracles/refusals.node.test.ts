@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 
-/** The local server's refusals reach a client that writes its whole body before it reads. */
+/** Checks that error responses reach a client that writes its whole body before reading. */
 
 let oracle: MiniflareOracle;
 beforeAll(async () => {
@@ -14,15 +14,18 @@ beforeAll(async () => {
 afterAll(() => oracle.stop());
 
 const VERIFY = "POST /v1/labs/zab/verify?scenario=A";
-/** More than every limit for a body in memory, and than the buffers of two sockets. */
+/** Exceeds every in-memory body limit, and the buffers of both sockets. */
 const LARGE = 24 * 1024 * 1024;
 
-/** Writes all chunks, and only then reads. Returns the response's status and error code. Throws if a write fails. */
+/**
+ * Writes all chunks, and only then reads. Returns the response's status and error code. Throws if a
+ * write fails.
+ */
 async function refusalOf(request: string, headers: string[], chunks: (string | Uint8Array)[]) {
   const { hostname, port, host } = new URL(oracle.url);
   const socket = connect({ host: hostname, port: Number(port) }).pause();
   onTestFinished(() => void socket.destroy());
-  // The write's callback gets the error too.
+  // Ignore error events, because the write callback receives the same error.
   socket.on("error", () => {});
   const head = [`${request} HTTP/1.1`, `Host: ${host}`, ...headers, "", ""].join("\r\n");
   for (const chunk of [head, ...chunks]) {
@@ -72,7 +75,7 @@ test.each([
 
 test("a client over the rate limit gets 429", async () => {
   const ask = () => sized(`${VERIFY}Z`, ["CF-Connecting-IP: 192.0.2.1"]);
-  // A new period may begin between two requests.
+  // Send three requests, because the rate limit may reset between two.
   const refusals = [await ask(), await ask(), await ask()];
   expect(refusals).toContainEqual([429, "too-many-requests"]);
 });

@@ -52,7 +52,7 @@ interface Action {
 }
 
 const action: Action = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
-/** The annotation with the cause of the failures, or with the bugs that are ruled out. */
+/** The summary annotations: `ANSWER` after a failure, `CONCLUSION` after a pass. */
 const ANSWER = /^::notice title=Assay%3A the answer::1 of 1 case /;
 const CONCLUSION = /^::notice title=Assay%3A conclusion::/;
 const SCRIPT = readFileSync(join(ROOT, "scripts/action.sh"), "utf8");
@@ -96,7 +96,10 @@ describe("action.yml", () => {
   });
 });
 
-/** A release writes both its version and its tarball's hash into action.yml. Otherwise both are absent. */
+/**
+ * A release writes both its version and its tarball's hash into action.yml. Otherwise both are
+ * absent.
+ */
 test("the action installs the package of its own version by its hash, or runs the checkout", () => {
   const { package: spec, integrity } = action.inputs;
   const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
@@ -177,12 +180,15 @@ describe.concurrent("scripts/action.sh", () => {
   const RIGHT = program(folder, "right", PUBLISHED);
   const WRONG = program(folder, "wrong", PUBLISHED, flip(0x1d));
 
-  /** Runs the script in a folder that has an installed `assay`, and returns everything that it wrote. */
+  /**
+   * Runs the script in a folder that has an installed `assay`, and returns everything that it
+   * wrote.
+   */
   async function act(inputs: Readonly<Record<string, string>>, launcher?: string) {
     const root = temporaryFolder();
     for (const name of ["bin", "scripts", "temp", "work"]) mkdirSync(join(root, name));
     copyFileSync(join(ROOT, "scripts/action.sh"), join(root, "scripts/action.sh"));
-    // The script asks for the version first; skip starting Node for that.
+    // Answer the script's initial --version call without starting Node.
     const assay = `#!/bin/sh\n[ "$*" = --version ] || exec ${BIN_COMMAND} "$@"\n`;
     chmodSync(write(root, "bin/assay", launcher ?? assay), 0o755);
     const output = write(root, "output", "");
@@ -208,7 +214,7 @@ describe.concurrent("scripts/action.sh", () => {
     const outputs: Record<string, string> = Object.fromEntries(
       lines.map((line) => line.split(/=(.*)/s)),
     );
-    // GitHub runs commands only outside the lines between the stop marks.
+    // GitHub ignores workflow commands between the stop-commands markers.
     const [before = "", stopped = "", after = ""] = ended.stdout.split(
       /^::(?:stop-commands::)?[0-9a-f]{32}(?:::)?\n/m,
     );
@@ -242,7 +248,7 @@ describe.concurrent("scripts/action.sh", () => {
       [/^::error title=zab\/D%3A trouble%3A not-started::/, ANSWER],
     ],
   ])("reports a program that is %s", async (_, command, code, outcome, totals, errors) => {
-    // A single line of `programs` is like `program`.
+    // `programs` with a single line must behave like `program`.
     const given = command === RIGHT ? { programs: `\n${RIGHT}\n` } : { program: command };
     const acted = await act({ ...given, scenario: "D" });
     expect(acted).toMatchObject({ code, outputs: { outcome, "exit-code": String(code) } });
@@ -275,7 +281,8 @@ describe.concurrent("scripts/action.sh", () => {
     const acted = await act({ program: counting, scenario: "D", "known-failing": list });
     expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
     expect(acted.log).toContain("1 known failing");
-    // However many formats are written: one run for each of the four outputs, two for uninitialised memory, two for an own event log.
+    // The run count doesn't depend on the formats: one for each of the four outputs, two to check
+    // for uninitialised memory, and two for a custom event log.
     expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(8));
   });
 

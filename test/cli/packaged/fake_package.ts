@@ -7,8 +7,8 @@ import { afterAll } from "vitest";
 import { BIN_COMMAND, temporaryFolder, write } from "../support.ts";
 
 /**
- * Makes every npm as strict as version 12, which installs nothing from a URL unless it is allowed to. It also can't run git, so
- * that a path that npm takes for a repository's name fails at once.
+ * Makes every npm reject URL installs by default, as version 12 does. Also disables git, so that a
+ * path mistaken for a repository name fails immediately.
  */
 export const STRICT_NPM = { npm_config_allow_remote: "none", npm_config_git: "false" };
 

@@ -9,8 +9,8 @@ import packageJson from "../../../package.json" with { type: "json" };
 import { temporaryFolder, write } from "../support.ts";
 
 /**
- * Serves an npm registry until the test ends, and returns the environment that makes npm use it. Its only package re-exports this
- * checkout's Miniflare, which saves a download of 200 MB.
+ * Serves an npm registry until the test ends, and returns the environment that makes npm use it.
+ * Its only package re-exports this checkout's Miniflare, which saves a download of 200 MB.
  */
 export async function serveMiniflareRegistry(): Promise<Record<string, string>> {
   const version = packageJson.devDependencies.miniflare;

@@ -7,7 +7,7 @@ import { EXHAUSTIVE, sampleOf } from "../../support/deep.ts";
 import { HASH_OF_A, run, temporaryFolder, write } from "../support.ts";
 import { copyOfCheckout } from "./checkout_copy.ts";
 
-/** Tests a fresh clone: `npm install` from a git repository, which npm clones and builds, and bin/assay. */
+/** Tests `npm install` from a git repository, and bin/assay in a fresh clone. */
 
 const AUTHOR = ["-c", "user.name=test", "-c", "user.email=test@localhost"];
 
@@ -21,7 +21,10 @@ async function commitAll(repository: string): Promise<void> {
   }
 }
 
-/** Installs a repository in a new folder, as docs/reference/commands.md says. Returns the path of its `assay`. */
+/**
+ * Installs a repository in a new folder, as docs/reference/commands.md says. Returns the path of
+ * its `assay`.
+ */
 async function installed(repository: string, PATH = process.env["PATH"] ?? ""): Promise<string> {
   const folder = temporaryFolder();
   const args = ["install", "--allow-git=root", `git+file://${repository}`];
@@ -31,7 +34,7 @@ async function installed(repository: string, PATH = process.env["PATH"] ?? ""): 
   return join(folder, "node_modules/.bin/assay");
 }
 
-/** Writes a repository with our npm scripts and a very fast build, whose `assay` prints its arguments. */
+/** Writes a repository with our npm scripts and a trivial build, whose `assay` prints "built". */
 function smallRepository(): string {
   const repository = temporaryFolder();
   const { name, version, type, bin, files, scripts } = packageJson;
@@ -59,7 +62,7 @@ test("npm builds the package when it installs it from git, but not at npm instal
   const here = await run("npm", ["install", ...options], { cwd: repository });
   expect(here.code, here.stderr).toBe(0);
   expect(here.stdout).not.toContain("building");
-  // For example, a container image may install dependencies before it copies the sources.
+  // postprepare must succeed without the sources, which a container image may copy only later.
   const { postprepare } = packageJson.scripts;
   expect(await run("sh", ["-c", postprepare], { cwd: temporaryFolder() })).toMatchObject({
     code: 0,
@@ -67,10 +70,12 @@ test("npm builds the package when it installs it from git, but not at npm instal
 });
 
 const NPM_VERSIONS = [10, 11, 12];
-/** Every npm installs the build's tools and starts the build. The build itself is the same with all, so only one runs it in full. */
+/**
+ * Only one npm version runs the full build, which is the same for all. The others just start it.
+ */
 const BUILDING_VERSIONS = sampleOf(NPM_VERSIONS, 1);
 
-/** Replaces the build: it loads the bundler, and takes dist/ from the tarball. */
+/** A fake build that imports the bundler, then unpacks dist/ from the tarball. */
 const UNPACKING_BUILD = `import { execFileSync } from "node:child_process";
 import "vite";
 execFileSync("tar", ["-xzf", ${JSON.stringify(inject("tarball"))}, "--strip-components=1", "package/dist"]);
@@ -105,10 +110,10 @@ test.each(NPM_VERSIONS)(
       expect(answered).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
     }
 
-    // scripts/package/pack_try.ts tests the package with this Node version.
+    // Check that this npm can install Node 22, as scripts/package/pack_try.ts does.
     const node = installNode(22, base, { ...process.env, PATH });
     expect((await run(node, ["--version"])).stdout).toMatch(/^v22\./);
-    // This folder is so large that the usual cleanup hook would time out.
+    // Remove this large folder here, because the cleanup hook would time out.
     rmSync(base, { recursive: true });
   },
 );

@@ -20,7 +20,10 @@ import {
 } from "../support.ts";
 import { serveMiniflareRegistry } from "./fake_registry.ts";
 
-/** Tests `assay/miniflare` and the examples of docs/local.md, in a project that has installed the tarball. */
+/**
+ * Tests `assay/miniflare` and the examples of docs/local.md, in a project that has installed the
+ * tarball.
+ */
 
 const PAGE = readFileSync(join(ROOT, "docs/local.md"), "utf8");
 const exampleWith = (text: string) =>
@@ -38,7 +41,7 @@ beforeAll(() => {
 
 const node = (args: string[], cwd = project) => run(process.execPath, args, { cwd });
 
-/** Starts Node directly, because `run` would end a workerd that is left behind. */
+/** Runs a module with spawnSync, because `run` would hide a leaked workerd by killing it. */
 function runModule(body: string, cwd = project) {
   const file = write(cwd, "main.mjs", `import { serve } from "assay/miniflare";\n${body}`);
   const {
@@ -51,7 +54,10 @@ function runModule(body: string, cwd = project) {
 
 const expectStopped = (url: string) => eventually(() => expect(fetch(url)).rejects.toThrow());
 
-/** A folder that stands in for a clone. It links to this checkout, so the package is not built again. */
+/**
+ * A folder that stands in for a clone. It links to this checkout, so the package is not built
+ * again.
+ */
 function linkedClone(): string {
   const clone = join(temporaryFolder(), "clone");
   mkdirSync(clone);

@@ -28,7 +28,7 @@ describe("Debian 12's Node 18 and npm 9", () => {
     checkout = copyOfCheckout(join(temporaryFolder(), "a clone"));
   });
 
-  // This folder is so large that the usual cleanup would time out.
+  // Remove this large folder here, because the usual cleanup would time out.
   afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
   test("a fresh clone installs and builds itself", async () => {

@@ -21,13 +21,13 @@ import { type CommandResult, ROOT, run, temporaryFolder, write } from "../suppor
 
 /** Tests the tarball as a user installs it, without this repository. */
 
-/** Our own bound, which shows files that were packed by accident. Raise it if the product grows. */
+/** Catches files that were packed by accident. Raise it if the product grows. */
 const MAX_TARBALL_BYTES = 5_500_000;
 
 const packageJson = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 let tarball = "";
 let folder = "";
-/** The folder in which the commands run. It isn't that of the installation. */
+/** The commands' working directory, outside the installation. */
 let elsewhere = "";
 
 beforeAll(() => {

@@ -11,7 +11,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT, run, temporaryFolder, write } from "../support.ts";
 
-/** A fake npm. Like the real one, it deletes the old packages, takes a while, and writes its package list last. */
+/**
+ * A fake npm. Like the real one, it deletes the old packages, takes a while, and writes its package
+ * list last.
+ */
 const NPM = `#!/bin/bash
 echo "$*" >> runs
 rm -rf node_modules
@@ -178,7 +181,7 @@ test("a build stays valid until a source's contents change, regardless of timest
     ["a", now - 99, now],
     ["a", now + 99, now],
     ["b", now + 99, now],
-    // The clock was set back after the build.
+    // Simulate a clock that was set back after the build.
     ["b", now - 99, now + 999],
     ["c", now - 99, now + 999],
   ] as const) {

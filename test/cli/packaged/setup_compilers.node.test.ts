@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT, run, temporaryFolder, write } from "../support.ts";
 
-/** Tests scripts/support/setup_compilers.sh on a PATH that has only fake compilers and a fake apt. */
+/**
+ * Tests scripts/support/setup_compilers.sh on a PATH that has only fake compilers and a fake apt.
+ */
 
 const APT = { "apt-get": 'echo "apt-get $*" >>"$HOME/calls"' };
 const SUDO = { sudo: 'echo "sudo $*" >>"$HOME/calls"' };

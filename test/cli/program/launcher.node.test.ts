@@ -4,7 +4,7 @@ import { startProgram } from "../../../src/cli/program/launcher.ts";
 import { plainWords } from "../../../src/cli/program/program_command.ts";
 import { ROOT, run, temporaryFolder, write } from "../support.ts";
 
-/** program.node.test.ts tests how Assay reads and ends a program under exam. */
+/** program.node.test.ts covers reading a program's output and stopping it. */
 
 test("programs that run at once get their own output, environment and folder", async () => {
   const folders = Array.from({ length: 8 }, temporaryFolder);
@@ -57,7 +57,7 @@ test("a launcher that fails to start is reported with its stderr, and replaced",
 });
 
 test("a launcher that dies during a run isn't reported as the program's crash", async () => {
-  // More output than a pipe holds, so the program goes on only once Assay is reading it.
+  // Overfill the pipe, so that the kill happens only once Assay is reading.
   const command = "head -c 200000 /dev/zero; kill -KILL $PPID; sleep 600";
   expect(await runWithLauncher(process.execPath, command)).toMatchObject([
     { kind: "not-started", message: expect.stringContaining("launcher was killed by SIGKILL") },

@@ -17,7 +17,7 @@ import {
   write,
 } from "../support.ts";
 
-/** Time limits in milliseconds: one that no program here reaches, and one for programs that should time out. */
+/** Timeouts in milliseconds: one that no program here reaches, and one meant to expire. */
 const PATIENCE = 30_000;
 const IMPATIENCE = 150;
 
@@ -29,13 +29,13 @@ function timed(program: string, timeoutMilliseconds = PATIENCE) {
 
 const HOUR = 3_600_000;
 
-/** From now on, a program's time passes only when the test says so. */
+/** Fakes the timers, so that a program times out only when the test advances them. */
 function stopClock(): void {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
 }
 
-/** Runs a script, and lets its time run out once it has written a process id to the file `$1`. */
+/** Runs a script, and makes it time out once it has written a pid to the file `$1`. */
 async function timeOut(body: string) {
   stopClock();
   const folder = temporaryFolder();
@@ -317,7 +317,7 @@ describe("a program that times out", () => {
   });
 
   test("has its standard error reported", async () => {
-    // More than a pipe holds, so the first line has been read when the script goes on.
+    // Overfill the pipe, so that the first line has been read before the timeout.
     const { result } = await timeOut(
       "yes stuck | head -c 2000000 >&2; echo $$ > $1; exec sleep 600",
     );

@@ -5,7 +5,10 @@ import { build, PORTS, programOf } from "../../../scripts/exam/ports.ts";
 import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli, script, temporaryFolder } from "../support.ts";
 
-/** Every command that runs a program takes --without. test/cli/exam/planned_runs.node.test.ts has the suites of a built-in lab. */
+/**
+ * Tests --without in every command that runs a program. planned_runs.node.test.ts covers the
+ * built-in suites.
+ */
 
 const go = PORTS.find(({ name }) => name === "go");
 const FULL = programOf(go, "zabctl");
@@ -24,14 +27,16 @@ async function exportedLab(): Promise<string> {
   return lab;
 }
 
-/** A program that logs its starts before `body`. */
+/** A program that logs its arguments, then runs `body`. */
 function logging(body: string) {
   const folder = temporaryFolder();
   const program = script(folder, "program.sh", `echo "$*" >>${folder}/starts; ${body}`);
   return { program, words: () => readFileSync(join(folder, "starts"), "utf8").split(/\s/) };
 }
 
-/** Runs a command with a logging program. `tried` has the flags of `without` that the program got. */
+/**
+ * Runs a command with --without. `tried` lists the excluded flags that the program still received.
+ */
 async function runWithout(without: string, body: string, [name = "", ...args]: readonly string[]) {
   const { program, words } = logging(body);
   const { code, stdout, stderr } = await runCli(

@@ -26,7 +26,7 @@ async function recordLab(table: string | Uint8Array = TABLE): Promise<string> {
   return lab;
 }
 
-/** The reference runs `whileRecording` only under the lab's lock. */
+/** Runs `assay random --keep`. The reference runs `whileRecording` only while the lab is locked. */
 function keep(lab: string, whileRecording = ":", flag = "--n") {
   const reference = programWith(
     `[ ! -e ${lab}/.assay-record ] || { ${whileRecording}; }; ${CORRECT}`,

@@ -16,7 +16,7 @@ function compiled(compiler: string, file: string, source: string): string {
   return program;
 }
 
-/** An environment whose gdb refuses Python, as a minimal build does. */
+/** An environment whose gdb lacks Python, like a minimal build. */
 function withoutPython(): Record<string, string> {
   const bin = temporaryFolder();
   const script = `#!/bin/sh
@@ -60,7 +60,10 @@ const compared = (text: string) => [...fieldsIn(text).fields].filter(([, one]) =
 const comparedPaths = (text: string) => compared(text).map(([path]) => path);
 const bitsOf = ({ offset, width }) => Array.from({ length: width }, (_, i) => offset + i);
 
-/** verify.sh needs no compilers, so these run with the slow tests. There a skipped test counts as failed. */
+/**
+ * Tagged deep, because verify.sh must run without compilers. The deep run fails if they are
+ * skipped.
+ */
 const NEEDS_TOOLS = { tags: "deep" };
 
 describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", NEEDS_TOOLS, () => {
@@ -78,7 +81,8 @@ describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", NEEDS_TOOLS, () => {
     const places = compared(exact).map(([path, { offset, width }]) => [path, { offset, width }]);
     expect(Object.fromEntries(places)).toEqual(Object.fromEntries(data));
 
-    // A layout from gdb's text output may compare more bytes, but never fewer, and misplaces no field.
+    // A layout from gdb's text output may compare more bytes, but never fewer, and misplaces no
+    // field.
     const cautious = await layoutOf(program, "All", withoutPython());
     const bits = new Set(compared(cautious).flatMap(([, field]) => bitsOf(field)));
     expect(data.filter(([, place]) => bitsOf(place).some((bit) => !bits.has(bit)))).toEqual([]);
