@@ -2,8 +2,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-/** Checks that every file named in docs/architecture.md exists. */
-
 const ROOT = join(import.meta.dirname, "..");
 const text = readFileSync(join(ROOT, "docs/architecture.md"), "utf8");
 const named = [...text.matchAll(/`([\w/]+\.ts)`/g)].map(([, path]) => path as string);

@@ -103,7 +103,7 @@ describe("in a copy of the checkout", { tags: "deep" }, () => {
     const { read, edit, node } = copyCheckout();
     edit("src/labs/kv/index.ts", PUBLISHED, OTHER_HASH);
     edit(SUITES, /(?<="K01 \d+ )\w+/, OTHER_HASH);
-    // No lab loads with the results of a bug that it lacks.
+    // Add results for a bug that doesn't exist. The lab can't load until they are removed.
     edit(SUITES, '"kills": {', '"kills": { "removed": "a",');
     const edited = read(SUITES);
 
@@ -126,7 +126,7 @@ describe("in a copy of the checkout", { tags: "deep" }, () => {
 
   test("an interrupted search leaves the suites whole", async () => {
     const { cwd, read, edit } = copyCheckout();
-    // The script prints a line about this hash, before it computes the suites.
+    // A wrong hash makes the script print a line before it computes the suites. Kill it then.
     edit("src/labs/kv/index.ts", PUBLISHED, OTHER_HASH);
     const child = spawn(process.execPath, ["scripts/suites/main.ts", "keep", "src/labs/kv"], {
       cwd,

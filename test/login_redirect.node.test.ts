@@ -13,7 +13,9 @@ import { expect, onTestFinished, test } from "vitest";
 const PAGE = join(import.meta.dirname, "../docs/reference/deployment.md");
 const DOCUMENTED_ORIGIN = "https://assay.SUBDOMAIN.workers.dev";
 
-/** Starts a mock oracle that responds with `status`. Like a real one, its login page returns 200. */
+/**
+ * Starts a mock oracle that responds with `status`. Like a real one, its login page returns 200.
+ */
 async function startMock(status: number): Promise<{ origin: string; requests: unknown[] }> {
   const requests: unknown[] = [];
   const server = createServer(async (request, response) => {
@@ -30,7 +32,7 @@ async function startMock(status: number): Promise<{ origin: string; requests: un
 /** Runs the documented command against `origin`, and returns its exit code. */
 async function runDocumentedCommand(origin: string): Promise<number> {
   const [, command = ""] = /^```sh\n(curl [^`]*)^```$/m.exec(readFileSync(PAGE, "utf8")) ?? [];
-  // Any other address would escape the replacement below, and send a request over the network.
+  // Fail on any other URL: it wouldn't be replaced below, so curl would use the real network.
   expect(command.match(/https?:\/\/[^/]+/g)).toEqual([DOCUMENTED_ORIGIN]);
 
   const folder = mkdtempSync(join(tmpdir(), "assay-login-"));

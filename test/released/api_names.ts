@@ -1,5 +1,3 @@
-/** The names in an OpenAPI document that users' programs may contain. */
-
 interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly required?: readonly string[];
@@ -25,9 +23,11 @@ interface ApiDocument {
 type Names = Map<string, Set<string>>;
 
 /**
- * Collects names under three kinds of keys. An operation such as `GET /v1/labs/zab/expected` has its parameters, their values and its
- * media types. An object such as `Report.expected` has its members; optional ones end with `?`. A member such as `Report.verdict` has
- * its values.
+ * Collects names under three kinds of keys:
+ * - An operation (`GET /v1/labs/zab/expected`) has its parameters, their values and its media
+ *   types.
+ * - An object (`Report.expected`) has its fields. Optional ones end with `?`.
+ * - A field (`Report.verdict`) has its values.
  */
 export function apiNames({ paths, components }: ApiDocument): Names {
   const names: Names = new Map();
@@ -64,9 +64,10 @@ function addMembers(names: Names, path: string, schema: Schema): void {
   names.set(path, known);
   for (const value of valuesOf(schema)) known.add(value);
   for (const [name, member] of Object.entries(properties)) {
-    // A required member also satisfies programs that expect an optional one.
+    // Add every field as optional too: a required field satisfies programs that expect either.
     known.add(`${name}?`);
-    // Only a request leaves a member with a default optional, and programs may still send it.
+    // Count a field with a default as required: only requests may omit it, and they can still send
+    // it.
     if (required.includes(name) || "default" in member) known.add(name);
     addMembers(names, `${path}.${name}`, member);
   }

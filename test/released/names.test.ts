@@ -9,7 +9,7 @@ import * as library from "../../src/library.ts";
 import { parseFragment } from "../../src/report/page_url.ts";
 import { apiNames } from "./api_names.ts";
 
-/** Names that users rely on since a release. Only add names: removing one breaks somebody's program. */
+/** Names from past releases. Only add names: removing one breaks somebody's program. */
 
 const ROOT = join(import.meta.dirname, "../..");
 const textOf = (path: string): string => readFileSync(join(ROOT, path), "utf8");

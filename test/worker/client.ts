@@ -5,8 +5,9 @@ const ORIGIN = "https://oracle.test";
 let latest: Promise<unknown> = Promise.resolve();
 
 /**
- * Sends a request to the Worker's fetch handler in workerd, after earlier ones have been answered. Cloudflare's plugin for vitest
- * turns off the waking of one request by another, which the scheduler needs; test/cli/oracles/many_requests.node.test.ts sends several at once.
+ * Sends a request to the Worker in workerd, once all earlier ones have finished. They can't
+ * overlap, because Cloudflare's Vitest plugin doesn't let one request wake another, which the
+ * scheduler needs. test/cli/oracles/many_requests.node.test.ts tests concurrent requests.
  */
 export function call(path: string, init: RequestInit = {}): Promise<Response> {
   const response = latest.then(() => exports.default.fetch(new Request(`${ORIGIN}${path}`, init)));
@@ -30,13 +31,11 @@ export async function post(
   return call(path, { method: "POST", body, headers });
 }
 
-/** The expected dump for a lab and a query, for example `zab` and `scenario=A`. */
 export async function dumpOf(lab: string, query: string): Promise<Uint8Array<ArrayBuffer>> {
   const response = await call(`/v1/labs/${lab}/expected?${query}&format=dump`);
   return new Uint8Array(await response.arrayBuffer());
 }
 
-/** The body of an error. */
 export interface ProblemBody {
   readonly type: string;
   readonly title: string;

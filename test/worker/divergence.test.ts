@@ -9,8 +9,6 @@ import { testRows } from "../support/deep.ts";
 import { publishedDigests } from "../support/published_digests.ts";
 import { call, type ProblemBody, post } from "./client.ts";
 
-/** Finds the first wrong tick over HTTP, from digests and by bisection. */
-
 const OF_A = await publishedDigests("zab", "A");
 const OF_KV_B = await publishedDigests("kv", "B");
 const NOBODY = "0".repeat(64);

@@ -104,7 +104,7 @@ describe("a submitted event log", () => {
     expect(errors[0]?.detail).toContain(words);
   });
 
-  // event_comparator.test.ts has a quick test of this.
+  // event_comparator.test.ts has a quick test of the same limit.
   test("with too many lines is rejected", { tags: "deep" }, async () => {
     const line = JSON.stringify({ kind: "timer", tick: 0, node: 0, timer: "election" });
     const body = `${line}\n`.repeat(LIMITS.verified_events + 1);

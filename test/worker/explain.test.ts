@@ -19,7 +19,7 @@ async function explained(lab: string, observations: unknown): Promise<ExplainRes
   return explainResponseSchema.parse(await response.json());
 }
 
-/** Acts like a client: sends everything it has seen, and runs what is asked next. */
+/** Acts as a client: runs the scenarios that /explain asks for, and resends all results so far. */
 async function conversation(labId: string, options: RunOptions): Promise<ExplainResponse> {
   const lab = findLab(labId);
   const seen = new Map<string, object>();

@@ -6,6 +6,6 @@ import { setup as build } from "../web/global_setup.ts";
 /** Builds the Worker and its assets as they are deployed. */
 export async function setup(): Promise<void> {
   await build();
-  // A deployment may have added labs; the tests only expect the built-in ones.
+  // Remove custom labs left by a deployment, because the tests expect only the built-in ones.
   rmSync(join(WEB_UI_FOLDER, "labs"), { recursive: true, force: true });
 }

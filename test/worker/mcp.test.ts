@@ -262,7 +262,7 @@ describe("an invalid MCP request", () => {
     expect(allowed?.split(",")).toEqual(
       expect.arrayContaining(["accept", "content-type", "mcp-protocol-version", "mcp-method"]),
     );
-    // Errors too: the client must be able to read them.
+    // Error responses need CORS headers too, so that the client can read them.
     for (const [body, status] of [
       [rpc("tools/list"), 200],
       ["{", 400],
@@ -320,7 +320,7 @@ describe("/llms.txt", () => {
     expect(response.headers.get("Content-Type")).toBe("text/markdown; charset=utf-8");
     const text = await response.text();
     expect(text).toMatch(/^# Assay\n\n> .+\n/);
-    // Its sections are lists of links with optional notes.
+    // Each section must be a list of links with optional notes.
     for (const section of text.split(/^## .+\n/m).slice(1)) {
       for (const line of section.trim().split("\n")) {
         expect(line).toMatch(/^- \[[^\]]+\]\(https:\/\/[^)\s]+\)(: .+)?$/);

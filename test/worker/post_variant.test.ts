@@ -6,7 +6,7 @@ const FORM = { "Content-Type": "application/x-www-form-urlencoded" };
 const JSON_TYPE = { "Content-Type": "application/json" };
 const QUERY = "seed=1&nodes=5&rounds=300&proposals=9&partition=0,1";
 
-/** Every link of the largest cluster and the highest number of outages: too much for a URL. */
+/** Every link in the largest cluster. Together with `OUTAGES`, this is too long for a URL. */
 const LINKS = Array.from({ length: 64 * 64 }, (_, i) => [i >> 6, i & 63])
   .filter(([src, dst]) => src !== dst)
   .join();

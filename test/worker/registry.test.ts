@@ -6,8 +6,6 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
 import type { ProblemBody } from "./client.ts";
 
-/** An application with only one of the labs. */
-
 const only = LABS.at(-1) as Lab;
 const others = LABS.slice(0, -1).map(({ id }) => id);
 const app = createApp(registryOf([only]));

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { call } from "./client.ts";
 
 /**
- * Requests that worked in a release, as scripts and CI jobs send them, with the part of the response that those read.
- * Only add rows: if one fails, the change breaks somebody's script.
+ * Requests that worked in a release, with the parts of each response that scripts rely on. Only add
+ * rows: a failing row means that a change breaks somebody's script.
  */
 
 const ZAB = "/v1/labs/zab";
@@ -22,7 +22,7 @@ const digests = () => linesOf(`${ZAB}/digests?scenario=D`);
 const events = () => linesOf(`${ZAB}/events?scenario=D`);
 const WRONG_LINE = `100 ${"0".repeat(64)}`;
 
-/** Request bodies by name. Any other text is sent as it is. */
+/** Request bodies by name. A body that isn't listed here is sent literally. */
 const BODIES: Readonly<Record<string, () => Promise<BodyInit>>> = {
   "a right dump": dump,
   "a wrong dump": async () => (await dump()).fill(0, 33, 41),
@@ -43,8 +43,8 @@ const BODIES: Readonly<Record<string, () => Promise<BodyInit>>> = {
 const OCTETS = "application/octet-stream";
 
 /**
- * Each row has the request (method, path and, for a body, its type and its name or text), the status, and the expected response (a
- * prefix, a pattern, or some members).
+ * Each row has a request (`METHOD PATH [CONTENT_TYPE BODY]`), its status, and the expected
+ * response: a prefix, a pattern, or a subset of its JSON fields.
  */
 // biome-ignore format: a row is a line
 const REQUESTS: readonly [string, number, string | RegExp | object][] = [
@@ -171,7 +171,7 @@ test("coding agents still have the released tools", async () => {
   }
 });
 
-/** The paths of the members of `wanted` that a value lacks. Elements of a list may be in any order. */
+/** Lists the paths in `wanted` that `value` doesn't match. Array elements may be in any order. */
 function missingIn(value: unknown, wanted: unknown, path = ""): string[] {
   if (wanted instanceof RegExp) return wanted.test(String(value)) ? [] : [path];
   if (typeof wanted !== "object" || wanted === null) return value === wanted ? [] : [path];

@@ -7,7 +7,6 @@ import { call, dumpOf, post } from "./client.ts";
 const EXPECTED = "/v1/labs/zab/expected?scenario=C";
 const VERIFY = "/v1/labs/zab/verify?scenario=C";
 
-/** The header that a client sends with a body whose size it knows. */
 const sized = ({ length }: Uint8Array) => ({ "Content-Length": String(length) });
 
 async function whole(response: Response): Promise<unknown> {
@@ -85,7 +84,7 @@ test.each([
   const chunk = new Uint8Array(70_000);
   let at = 0;
   for (const size of sizes) {
-    // The buffer is reused, like that of a reader.
+    // Reuse one buffer for all chunks, as a stream reader does.
     chunk.set(all.subarray(at, at + size));
     await digest.write(chunk.subarray(0, size));
     at += size;

@@ -8,7 +8,7 @@ import { compareDroppedFiles } from "../../src/web/engine/compare_files.ts";
 import { groupFiles } from "../../src/web/engine/group_files.ts";
 import { assetsOf, copyOf, dumpOfListed } from "../support/served_copy.ts";
 
-/** With a lab that replaces a built-in one, the web UI compares dumps as that oracle's /v1/diff does. */
+/** When a custom lab replaces a built-in one, the web UI must compare dumps as /v1/diff does. */
 
 const LABS = await loadLabs(REGISTRY);
 const app = createApp();
@@ -30,7 +30,7 @@ function serve(files: ReadonlyMap<string, string>): void {
 }
 afterEach(() => vi.unstubAllGlobals());
 
-/** The web UI's result, after checking it against the oracle's. */
+/** Compares two dumps in the web UI and with /v1/diff, and checks that the results agree. */
 async function compareOnBoth(a: Uint8Array, b: Uint8Array) {
   const body = new FormData();
   body.set("expected", new File([a], "0.bin"));
@@ -45,7 +45,7 @@ async function compareOnBoth(a: Uint8Array, b: Uint8Array) {
 
 const withLastByteWrong = (dump: Uint8Array) => dump.with(-1, (dump.at(-1) as number) ^ 1);
 const A = dumpOfListed(zab, 0);
-/** `nodes[0].current_epoch`. */
+/** The offset of `nodes[0].current_epoch`. */
 const EPOCH_AT = 17;
 
 test.for(LABS)("a copy of $id keeps its fields and rows, but not its hashes", async (lab) => {

@@ -7,7 +7,7 @@ import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
 import { renderText } from "../../src/report/text.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
 
-/** An oracle that serves a changed ZAB never lets the built-in one answer for it. */
+/** When a custom lab replaces ZAB, the oracle must never silently fall back to the built-in ZAB. */
 
 const app = createApp();
 const LABS = {

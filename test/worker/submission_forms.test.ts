@@ -16,12 +16,12 @@ import type { Report } from "../../src/report/schema.ts";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";
 import { dumpOf, type ProblemBody } from "./client.ts";
 
-/** Both routes read a dump in every form that clients send, for built-in and served labs. */
+/** Tests that both verify routes accept every request encoding, for built-in and custom labs. */
 
 const app = createApp();
 const text = (content: string) => new TextEncoder().encode(content);
 
-/** The files of a lab without a layout, with these dumps by case. */
+/** Builds the files of a custom lab with one case per dump, and no layout. */
 async function labWith(dumps: Record<string, Bytes>) {
   const lab = new Map<string, string | Uint8Array>();
   const cases = new Map();
@@ -36,7 +36,7 @@ async function labWith(dumps: Record<string, Bytes>) {
     .set("golden/manifest.json", manifestText({ ...facts, cases }));
 }
 
-/** Dumps that look like a wrapping, or that a wrapping damages. */
+/** Dumps that could be mistaken for a form, a hash or JSON, or that a wrong encoding corrupts. */
 const ODD = {
   signed: text(`sha256=${"1".repeat(64)}`),
   listed: text("sha256=none&size=3"),
@@ -78,7 +78,9 @@ const json = (value: unknown) => typed("application/json", JSON.stringify(value)
 const urlEncoded = (body: BodyInit) => typed("application/x-www-form-urlencoded", body);
 const base64 = (bytes: Bytes) => btoa(String.fromCharCode(...bytes));
 
-/** A part is its parameters in Content-Disposition, and its content. */
+/**
+ * Builds a multipart form. Each part is given as its Content-Disposition parameters and content.
+ */
 function form(...parts: readonly [string, string | Bytes][]): Sent {
   const pieces = parts.flatMap(([parameters, content]) => [
     `--cut\r\nContent-Disposition: form-data; ${parameters}\r\n\r\n`,
@@ -122,7 +124,7 @@ describe.each([
   ["orchard", "/v1/labs/orchard/verify?scenario=spring", orchard],
   ["orchard", "/v1/verify", orchard],
 ])("a dump of %s at %s", (lab, path, expectedDump) => {
-  // A wrong dump of orchard identifies no case.
+  // Without a scenario in the URL, the oracle can't tell which orchard case a wrong dump is from.
   const isRecognised = lab === "zab" || path !== "/v1/verify";
   const verdicts = isRecognised ? ["match", "trailing-bytes"] : ["match"];
   test.each(verdicts)("gets the same report in every form: %s", async (verdict) => {

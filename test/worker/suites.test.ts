@@ -136,7 +136,7 @@ describe("the score of a suite", () => {
       const text = await (await post(`${path}&format=text`, given.join(""), TEXT)).text();
       expect(text).toContain(`version ${suite.version} also has ${suite.scenarios[size]?.id}`);
       expect((await post(path, given.slice(1).join(""), TEXT)).status).toBe(422);
-      // A newer scenario's id, even without a hash, shows that the program ran the current suite.
+      // Listing a newer scenario, even without a hash, makes the oracle score the current version.
       const crashed = `${given.join("")}${suite.scenarios.at(-1)?.id}\n`;
       expect((await post(path, crashed, TEXT)).status).toBe(422);
     },

@@ -3,7 +3,9 @@ import { kv } from "../../src/labs/kv/index.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
-/** A suite that is posted by hand. test/cli/post_dumps.node.test.ts has the job. */
+/**
+ * Tests posting a suite's results directly. test/cli/post_dumps.node.test.ts tests the curl job.
+ */
 
 type Parts = [string, string | Blob][];
 
@@ -47,7 +49,7 @@ test("a wrong dump gets its first divergence", async () => {
 });
 
 test("the report quotes the rule of the first wrong event", { tags: "deep" }, async () => {
-  // No known bug explains an event log that lacks a line.
+  // Remove one line from the event log, so that no known bug explains it.
   const events = await (await call("/v1/labs/zab/events?scenario=A")).text();
   const form = new FormData();
   form.append("A", ZERO);

@@ -9,7 +9,7 @@ import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { call, getJson, type ProblemBody, post } from "./client.ts";
 
-/** Under /0.2, responses have the shape of version 0.2.0, whose command line rejects unknown members. */
+/** Responses under /0.2 keep the shape of version 0.2.0, whose CLI rejects unknown fields. */
 
 const wrongDump = dumpWith(published(findLab("zab"), "D"), {
   bug: "propose-no-try-commit",
@@ -23,7 +23,7 @@ async function wrongDigests(): Promise<string[]> {
   return right.split("\n").map((line, i) => (i === step ? `${step} ${actual_sha256}` : line));
 }
 
-/** The names of all members at any depth. For a list, those of its first element. */
+/** Reduces a JSON value to its nested field names. An array keeps only its first element. */
 function shapeOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.slice(0, 1).map(shapeOf);
   if (typeof value !== "object" || value === null) return "value";

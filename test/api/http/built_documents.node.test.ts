@@ -4,8 +4,6 @@ import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { ring } from "../../support/ring/index.ts";
 
-/** Tests the documents that are built with the web UI, using labs other than the built-in ones. */
-
 test("the OpenAPI document only has the labs that it is built for", async () => {
   const only = LABS.at(-1) as Lab;
   const document = (await builtDocuments([only])).get("/openapi.json") as string;
@@ -46,7 +44,7 @@ test("no documented header is one that OpenAPI tools ignore", async () => {
     .flatMap(({ parameters = [] }) => parameters)
     .flatMap(({ in: place, name }) => (place === "header" ? [name.toLowerCase()] : []));
   expect(headers).toContain("origin");
-  // OpenAPI 3.1.1, "Parameter Object", name.
+  // OpenAPI 3.1.1 ("Parameter Object") tells tools to ignore these three headers.
   for (const ignored of ["accept", "authorization", "content-type"]) {
     expect(headers).not.toContain(ignored);
   }

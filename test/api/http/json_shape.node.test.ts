@@ -72,7 +72,7 @@ const postedCase = object(
   },
 );
 
-/** The shapes that the Worker checks, their declared schemas, and valid bodies. */
+/** Each row has a name, the Worker's validator, the zod schema, and a generator of valid bodies. */
 const BODIES: readonly [string, BodyShape<unknown>, z.ZodType, fc.Arbitrary<unknown>][] = [
   [
     "a hash or a dump",
@@ -121,7 +121,7 @@ const STRAY_VALUES = [
   ...[0, -1, 0.5, 2 ** 53, null, true, [], {}],
 ];
 
-/** All copies of `value` in which one value is replaced, one member is missing, or one is added. */
+/** Lists every copy of `value` that has one value replaced, one field removed, or one added. */
 function damaged(value: unknown): unknown[] {
   if (Array.isArray(value)) {
     const inner = value.flatMap((entry, i) => damaged(entry).map((one) => value.with(i, one)));
@@ -135,7 +135,7 @@ function damaged(value: unknown): unknown[] {
   return [...STRAY_VALUES, { ...value, more: HASH }, ...inner];
 }
 
-/** The paths of all members, such as `.cases[].name`. */
+/** The paths of all fields, such as `.cases[].name`. */
 function memberPaths(value: unknown, path = ""): string[] {
   if (Array.isArray(value)) return value.flatMap((entry) => memberPaths(entry, `${path}[]`));
   return Object.entries(isObject(value) ? value : {}).flatMap(([name, member]) => [
@@ -144,7 +144,7 @@ function memberPaths(value: unknown, path = ""): string[] {
   ]);
 }
 
-/** A shape reads a missing member as null, where a schema without a default leaves it out. */
+/** Drops null fields, because a validator reads a missing field as null, whereas zod omits it. */
 function withoutNulls(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value, (_, member) => member ?? undefined));
 }
@@ -158,7 +158,7 @@ function validate(shape: BodyShape<unknown>, body: unknown) {
 const { components } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
 const ajv = new Ajv2020({ strict: false }).addSchema({ components }, "openapi");
 
-/** Asks the schema as openapi.json has it, since the conversion may change what it admits. */
+/** Validates against the schema in openapi.json, since the conversion from zod may change it. */
 function isPublishedAsValid(schema: z.ZodType, body: unknown): boolean {
   return ajv.validate(`openapi#/components/schemas/${schema.meta()?.id}`, body);
 }
@@ -180,7 +180,7 @@ describe.each(BODIES)("%s", (_, shape, schema, valid) => {
       }),
       { numRuns: RUNS },
     );
-    // Any two validators agree on bodies that are all invalid, or all valid.
+    // Require plenty of both valid and invalid bodies, or the agreement would prove little.
     expect(counts.accepted).toBeGreaterThan(RUNS / 4);
     expect(counts.refused).toBeGreaterThan(RUNS / 4);
   });

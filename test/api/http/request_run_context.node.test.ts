@@ -36,9 +36,14 @@ function watched(promise: Promise<unknown>): { state: string } {
 }
 
 const pass = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds);
-/** Lets a turn be handed over. That takes two timers of 0 ms, and a fake clock gives the second one 1 ms. */
+/**
+ * Waits for the scheduler to pass on a turn. That takes two 0 ms timers, and the fake clock delays
+ * the second by 1 ms.
+ */
 const handOver = () => pass(1);
-/** Large work takes one turn for its memory, and another for the lock. */
+/**
+ * Begins a large request, and advances the clock for its two turns: for memory and for the lock.
+ */
 const begin = (runContext: RequestRunContext) => Promise.all([runContext.begin(), pass(5)]);
 const never = () => new Promise<void>(() => {});
 

@@ -17,8 +17,8 @@ interface Request {
 }
 
 /**
- * Runs requests on a simulated clock. Like real computation, a time slice advances the clock without firing timers.
- * Returns the request and start time of each slice, and the peak memory use.
+ * Runs requests on a simulated clock. Like real computation, a time slice advances the clock
+ * without firing timers. Returns the request and start time of each slice, and the peak memory use.
  */
 async function simulate(requests: readonly Request[]) {
   const scheduler = new Scheduler();
@@ -76,7 +76,8 @@ test("it is never idle while a request can run, and never gives out more memory 
   await fc.assert(
     fc.property(fc.array(request, { minLength: 1, maxLength: 30 }), async (requests) => {
       const { slices, max } = await simulate(requests);
-      // Without idling, a slice begins when the one before it has ended, or else when its request arrives.
+      // Each slice must start when the previous one ends, or when its request arrives if that is
+      // later.
       const arrivals = requests
         .flatMap(({ at, slices }) => Array(slices).fill(at))
         .sort((a, b) => a - b);
@@ -132,7 +133,8 @@ test.each(["goes on", "leaves"])(
     ask("second", second);
     if (then === "leaves") scheduler.leave(first);
     else ask("first", first);
-    // workerd has read the new request when the first timer runs, but begins it only after that.
+    // Send the new request after the first timer: workerd reads it earlier, but only starts it
+    // then.
     await vi.advanceTimersByTimeAsync(0);
     ask("new", new Task());
     await vi.advanceTimersByTimeAsync(SLICE_MS);

@@ -35,7 +35,10 @@ const sdk = createMcpHandler(
   { keepAliveMs: 0, maxSubscriptions: 0 },
 );
 
-/** The parts of a response that a client acts on: everything except the text of errors and instructions. */
+/**
+ * The parts of a response that a client acts on: everything except the text of errors and
+ * instructions.
+ */
 async function gistOf(response: Response) {
   const text = await response.text();
   const { result, error, id } = JSON.parse(text.replace(/^event: message\ndata: /, "") || "{}");
@@ -172,7 +175,7 @@ test.each<[string, Arguments[], string]>([
     return Promise.all(events.map((event) => gistOf(new Response(event || null, response))));
   };
   const expected = await gistsOf(await sdk.fetch(request(), { parsedBody: batch }));
-  // The SDK answers in any order.
+  // Ignore the order, because the SDK's responses may come in any order.
   const answers = await gistsOf(await byAssay(request(), batch));
   expect(answers).toHaveLength(expected.length);
   expect(answers).toEqual(expect.arrayContaining(expected));
