@@ -46,7 +46,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   const all = { from: 0, until: long.steps, stride: 1 };
   const run = runScenarioSync(ofKv("seed=1&ops=100000&keys=4294967295&workload=default"));
   function* manyKeys(): Work<number> {
-    // The keys are sorted on the first call.
+    // The first call of `lastDump` sorts the keys.
     const dump = yield* (run.lastDump as () => Work<Uint8Array>)();
     return dump.reduce((sum, byte) => (Math.imul(sum, 31) + byte) | 0, 0);
   }
@@ -83,7 +83,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     await expect(work(new Stopping())).rejects.toThrow("stopped");
   });
 
-  // A lab without a simulated network, and one with it.
+  // kv has no simulated network, and zab has one.
   testRows(1, [kv, zab])(
     "a diagnosis in $id, even if another for the same dump runs at the same time",
     async (lab) => {
@@ -148,7 +148,7 @@ describe("a step with too many events throws an error early", () => {
   test("too many rows throw an error before anything runs", () => {
     const all = { changes: false, events: false };
     const work = traceLines(long, { from: 300_000, until: 400_000, stride: 1 }, all);
-    // If the run had begun, it would pause before the error.
+    // The first slice must throw. If the run had started, it would pause instead.
     expect(() => work.next()).toThrow(
       "more than 100000 rows (the limit was reached at step 320000)",
     );

@@ -97,7 +97,8 @@ describe("the planted bugs", () => {
     expect(strange).toEqual([]);
   });
 
-  // Starting git once per patch would take longer than all the core tests.
+  // Match the hunks directly: starting git once per patch would take longer than all the core
+  // tests.
   test("still apply to the current ports", () => {
     const stale = PLANTS.flatMap((plant) =>
       hunksOf(plant).flatMap(({ file, sizes, lines }) => {

@@ -8,7 +8,10 @@ import { dumpWith } from "../support/bugs.ts";
 import { FIXTURES } from "../support/files.ts";
 import { scenarioOfArguments } from "../support/scenarios.ts";
 
-/** What independent programs with each bug printed: the bug's variant, a scenario, and the dump's size and hash. */
+/**
+ * The results of independent programs with each bug. A row has the bug, its variant, the flags, and
+ * the dump's size and hash.
+ */
 const tableOf = (lab: string): string => FIXTURES[`fixtures/${lab}/bugs.tsv`] as string;
 
 describe.each(LABS)("the known bugs of $id", (lab) => {

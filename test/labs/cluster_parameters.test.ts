@@ -7,7 +7,6 @@ import {
 } from "../../src/labs/cluster/cluster_parameters.ts";
 import { readParameters, u32 } from "../../src/labs/parts/parameter_types.ts";
 
-/** The cluster parameters, plus one lab-specific parameter. */
 const declaration = {
   ...clusterDeclaration,
   lease: {
@@ -25,7 +24,6 @@ const REQUIRED = { seed: "1", nodes: "3", rounds: "10", proposals: "2" };
 const resolved = (given: Record<string, string>) =>
   resolveCluster(readParameters(declaration, new Map(Object.entries({ ...REQUIRED, ...given }))));
 
-/** The details of the Problem that a call throws. */
 function problemsOf(call: () => unknown): string[] {
   try {
     call();

@@ -108,7 +108,7 @@ describe("the cut switch", () => {
       const [a, b] = [nodes - 2, nodes - 1];
       const both = all(raft(nodes), unplug(a, first), unplug(b, second));
       const isOff = `900: node ${b} is cut off from all others`;
-      // Two nodes have one link.
+      // Skip this for two nodes: unplugging either one cuts their only link.
       if (nodes > 2) {
         expect(reported(both)).toEqual([
           `${first} to 900: node ${a} is cut off from all others`,
@@ -173,7 +173,7 @@ describe("the cut switch", () => {
     expect(reported(back)).toEqual(["10 to 20: replica 0 is cut off"]);
     const both = switched(off, { node: 3, other: null, at: 10, isCut: true });
     expect(reported(both)).toEqual(["10 to 40: replicas 0 and 3 are cut off"]);
-    // A second cut would replace the first.
+    // kv allows only one cut per run, so a second one is rejected.
     expect(() => switched(back, { node: 2, other: null, at: 30, isCut: true })).toThrow(
       "Replica 0 is cut off in operations 10 to 19, and a run can have only one cut; undo that one first",
     );

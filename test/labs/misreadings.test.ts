@@ -82,7 +82,10 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
   });
 });
 
-/** By lab: runs the simulation that supports misreadings with none enabled, and returns the final dump. */
+/**
+ * For each lab, runs its misreading simulation with no misreading enabled, and returns the final
+ * dump.
+ */
 const RIGHT: Readonly<Record<string, (values: never) => Uint8Array>> = {
   zab(values) {
     const parameters = resolveCluster(values);
@@ -136,7 +139,10 @@ test.each(Object.keys(RIGHT))(
   },
 );
 
-/** Whether the bug changes the cluster itself. The others change the run around it, so they work with any cluster. */
+/**
+ * Whether the bug is in the cluster itself. Other bugs change only the code that drives the
+ * cluster, so they work with any cluster class.
+ */
 function isBugOfCluster({ id }) {
   const rules = rulesWith(KV, protocolBugs, [{ bug: id, variant: 0 }]);
   return Object.keys(RULES_OF_RUN).every((name) => rules[name] === KV[name]);

@@ -20,7 +20,6 @@ function dumpAfter(run: Run, steps = run.steps): Uint8Array {
   return run.dump();
 }
 
-/** The commands that leaders get in a run. */
 function injectedIn(scenario: Scenario, options: RunOptions = {}): LocalEvent[] {
   const events: LocalEvent[] = [];
   const run = scenario.start(options);
@@ -70,7 +69,7 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     expect(ticksIn(`${BASE} --request 5,450`, { bugs })).toEqual([300, 450, 600]);
     const mutations = (await mutationsOf(lab)) as Mutations;
     expect(dumpAfter(mutations.start(of(flags), 0))).toEqual(dumpAfter(of(flags).start()));
-    // With this change the lab's own commands never fall due.
+    // With this mutation, scheduled proposals never fall due, so only the requests remain.
     const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
     const idle = numbers.find((number) => /ProposalSchedule\.advance/.test(mutations.idOf(number)));
     const alone = of(flags.replace("--proposals 2", "--proposals 0"));

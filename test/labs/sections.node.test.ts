@@ -4,9 +4,10 @@ import { expect, test } from "vitest";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
 
-/** Checks the sections of the specification that labs refer to. */
-
-/** The text of `raft.md, "Handlers"` with its subsections, in lower case and without links; empty if there is no such section. */
+/**
+ * Returns a section such as `raft.md, "Handlers"` with its subsections, in lower case and without
+ * links. Returns "" if it doesn't exist.
+ */
 function textOf(reference: string | null): string {
   const [, name, title] = /^(\w+\.md), "(.+)"$/.exec(reference ?? "") ?? [];
   if (name === undefined) return "";
@@ -16,9 +17,12 @@ function textOf(reference: string | null): string {
   return text.replace(/\]\([^)]*\)/g, "]").toLowerCase();
 }
 
-/** What a section must say for these words of a cause. It must contain any other word as it is. */
+/**
+ * Maps a cause's key word to the text that its section must contain. Any other word must appear
+ * literally.
+ */
 const KEY_TERMS: Readonly<Record<string, string>> = {
-  // Each lab has its own formula.
+  // Match only the start, because each lab has its own formula.
   delay: "at = t + 1 + splitmix64(",
   step: "for each",
   nodes: "node",
@@ -33,7 +37,8 @@ test.each(LABS)("every section that a cause in $id cites has the rule's key term
   }
   for (const hypothesis of (await hypothesesOf(lab)).changes) {
     const changes = await hypothesis.describe();
-    // The switch of a known bug is reported as that bug, which has a mark at its rule.
+    // Skip mutations of the RIGHT switches. Each is reported as a known bug, which the
+    // specification marks at its rule.
     cited.push(...changes.filter(({ rule }) => rule?.breaks !== "RIGHT"));
     const delays = changes.filter(({ of, word }) => of === "misreading" && word === "delay");
     for (const { section } of delays) expect(section).toBe(arrival);

@@ -65,7 +65,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
 
   test("fails exactly the bugs in its table, in every variant", () => {
     const bugVariants = bugVariantsOf(lab);
-    // Only a sample of a large suite runs.
+    // In a large suite, run only every sixth scenario.
     const isLarge = suite.scenarios.length > 12;
     const indices = [...suite.scenarios.keys()].filter((i) => !isLarge || i % 6 === 5);
     const columns = indices.map((i) => {
@@ -210,7 +210,7 @@ describe("a lab can't have", () => {
       start: (_, options) => scenarioById(lab, "A").start(options),
       suites: [published, { ...catalogue, scenarios, kills: rowsOf(catalogue, scenarios.length) }],
     });
-  /** Cuts or extends each row to the number of scenarios. */
+  /** Truncates or pads each row of the suite's `kills` to `length` scenarios. */
   const rowsOf = ({ kills }: Suite, length: number): Suite["kills"] =>
     Object.fromEntries(
       Object.entries(kills).map(([bug, rows]) => [

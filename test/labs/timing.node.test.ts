@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { EXPECTED_TIMING } from "../../src/labs/cluster/timing.ts";
 import { LABS } from "../../src/labs/index.ts";
 
-// Each node declares its own constants, so that mutations can change them. Users store the ids of those mutations.
+// Each node declares its own constants, so that mutations can change them. Users store the ids of
+// those mutations.
 test.each(LABS.filter((lab) => lab.timer_constants))(
   "$id/node.ts has the same timers as cluster/timing.ts",
   ({ id }) => {

@@ -9,7 +9,10 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { FIXTURES } from "../support/files.ts";
 import { published, runToEnd, scenarioOfArguments } from "../support/scenarios.ts";
 
-/** The results of independent programs by file: sizes and hashes of final dumps, or hashes of the whole --digests output. */
+/**
+ * A lab's fixture files called `name`. They hold the results of independent programs: sizes and
+ * hashes of final dumps, or hashes of the whole --digests output.
+ */
 const fixturesOf = ({ id }: Lab, name: string): [file: string, text: string][] =>
   Object.entries(FIXTURES).filter(([file]) => file.startsWith(`fixtures/${id}/${name}`));
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 
-/** Values that CBOR and MessagePack both hold. */
+/** Generates values that both CBOR and MessagePack can represent. */
 export const anyValue = fc.letrec((tie) => ({
   value: fc.oneof(
     { depthSize: "small" },
@@ -15,7 +15,7 @@ export const anyValue = fc.letrec((tie) => ({
   ),
 })).value;
 
-/** A value as `readAs` gives it. `nothing` is the format's word for null. */
+/** Converts a value to the form that `readAs` returns. `nothing` is the format's word for null. */
 export function asRead(value, nothing) {
   if (value === null || typeof value === "boolean") return `${value ?? nothing}`;
   if (Array.isArray(value)) return value.map((one) => asRead(one, nothing));

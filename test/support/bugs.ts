@@ -20,7 +20,10 @@ export function variants(lab: Lab, kind?: Bug["kind"]): BugVariant[] {
     .flatMap(variantsOf);
 }
 
-/** Known bugs that only `thorough` detects. Users have saved the scenarios of `catalogue`, so new bugs don't extend it. */
+/**
+ * Known bugs that only `thorough` detects. Users have saved the scenarios of `catalogue`, so new
+ * bugs don't extend it.
+ */
 export const ONLY_IN_THOROUGH: Record<string, string[]> = {
   kv: ["heal-aliased-log"],
   raft: [
@@ -32,7 +35,7 @@ export const ONLY_IN_THOROUGH: Record<string, string[]> = {
   ],
 };
 
-/** The known bugs that no fixed suite shows, by lab. */
+/** The known bugs that no fixed suite catches, by lab. */
 export const ONLY_IN_AUTO: Readonly<Record<string, readonly string[]>> = {
   kv: ["heal-forgotten", "heal-live-log"],
 };

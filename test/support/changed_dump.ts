@@ -6,7 +6,10 @@ import {
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith } from "./bugs.ts";
 
-/** The wrong dump of the first mutation of kind `of` whose description matches `sentence`. Skips mutations that equal a known bug. */
+/**
+ * The wrong dump of the first mutation of kind `of` whose description matches `sentence`. Skips
+ * mutations that equal a known bug.
+ */
 export async function changedDump(
   scenario: Scenario,
   of: MutationDescription["of"],

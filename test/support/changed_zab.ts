@@ -4,7 +4,7 @@ import { runScenarioSync } from "../../src/labs/expected.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
-/** The lab myzab: ZAB's suite `catalogue`, by a specification whose dumps have one more byte. */
+/** The custom lab myzab has ZAB's `catalogue` scenarios, with one extra byte in each dump. */
 
 export const sha256Of = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 

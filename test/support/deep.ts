@@ -17,7 +17,10 @@ export interface Samples {
   readonly seed: number;
 }
 
-/** A property that needs many samples. The quick tests try a tenth; `npm run deep` tries all, with another seed. */
+/**
+ * A property that needs many samples. The quick tests try a tenth; `npm run deep` tries all, with
+ * another seed.
+ */
 export function sampled(
   name: string,
   numRuns: number,
@@ -29,5 +32,8 @@ export function sampled(
   );
 }
 
-/** The options of a test of generated data that uses `sampleOf`. `npm run nightly` runs these tests again, on all data. */
+/**
+ * The options of a test of generated data that uses `sampleOf`. `npm run nightly` runs these tests
+ * again, on all data.
+ */
 export const EXHAUSTIVE = { tags: ["deep", "exhaustive"] };

@@ -2,7 +2,7 @@ import { diff } from "../../src/library.ts";
 
 type Text = string | Uint8Array;
 
-/** The report on two files, which are called `a` and `b` with this ending. */
+/** Compares two files named `a` and `b`. `ending` is their file extension. */
 export function reportOn(expected: Text, actual: Text, options = {}, ending = "") {
   const file = (name: string, text: Text) => ({
     name: name + ending,
@@ -11,7 +11,10 @@ export function reportOn(expected: Text, actual: Text, options = {}, ending = ""
   return diff(file("a", expected), file("b", actual), options);
 }
 
-/** Each difference as `[what or form, path, expected, actual]`, and its count if that is above 1. Empty for a match. */
+/**
+ * Each difference as `[what or form, path, expected, actual]`, and its count if that is above 1.
+ * Empty for a match.
+ */
 export async function differences(...given: Parameters<typeof reportOn>) {
   const { verdict, files } = await reportOn(...given);
   if (verdict !== "match" && !files?.differences?.length) throw new Error(`only a ${verdict}`);

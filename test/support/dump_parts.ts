@@ -1,16 +1,16 @@
 import { fieldsOf } from "../../src/dumps/layout/fields.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
-/** A field of a dump, or a list. A list or a text has its count or length in the part before it. */
+/** A field or a list in a dump. The preceding part holds a list's count or a string's length. */
 export interface Part {
   bytes: number[];
   readonly isText: boolean;
-  /** Whether any value leaves the dump well-formed. */
+  /** Whether the dump stays well-formed whatever value this part has. */
   isFree: boolean;
   readonly elements?: Part[][];
 }
 
-/** Takes a dump of a lab apart, so that tests can change it. */
+/** Splits a dump into editable parts. */
 export function partsOf({ field_map }: Lab, dump: Uint8Array): Part[] {
   const root: Part[] = [];
   for (const { path, leaf, bytes } of fieldsOf(field_map, dump) ?? []) {

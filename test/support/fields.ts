@@ -2,7 +2,6 @@ import { hex } from "../../src/base/hex.ts";
 import type { FieldMap, Leaf } from "../../src/dumps/layout/field_map.ts";
 import { decodeValue, type FieldValue } from "../../src/dumps/layout/value.ts";
 
-/** The fields of a dump: offset, bytes in hex, path and value. */
 export function fieldsOf(
   map: FieldMap,
   dump: Uint8Array,

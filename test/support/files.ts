@@ -1,6 +1,6 @@
 /**
- * The fixtures as text, by their path such as `fixtures/zab/bugs.tsv`. Node reads them from the disk; for workerd they are bundled with
- * the tests.
+ * The fixtures as text, by their path such as `fixtures/zab/bugs.tsv`. Node reads them from the
+ * disk; for workerd they are bundled with the tests.
  */
 export const FIXTURES: Readonly<Record<string, string>> =
   navigator.userAgent === "Cloudflare-Workers"
@@ -19,7 +19,10 @@ function bundled(files: Readonly<Record<string, string>>): Record<string, string
   );
 }
 
-/** The text of all files under a folder, by their path from the root of the repository. Only works in Node. */
+/**
+ * The text of all files under a folder, by their path from the root of the repository. Only works
+ * in Node.
+ */
 export async function filesUnder(folder: string): Promise<Record<string, string>> {
   const { readdirSync, readFileSync } = await import("node:fs");
   const { join, relative } = await import("node:path");

@@ -5,7 +5,6 @@ import { diffTrees } from "../../src/trees/differ.ts";
 import type { Diff } from "../../src/trees/difference.ts";
 import { pathText } from "../../src/trees/path.ts";
 
-/** Parses two JSON texts. Throws if either is invalid. */
 export function jsonTrees(expected: string, actual: string, names: Partial<FormatSettings> = {}) {
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;

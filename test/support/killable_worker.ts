@@ -2,8 +2,8 @@ import { createApp } from "../../src/api/app.ts";
 import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
 
 /**
- * The oracle with a simulated CPU limit: the header `Kill-At: N` kills a request when it is granted turn N, counted from 0. Like the
- * real limit, `abort` runs no `finally` and no timer.
+ * The oracle with a simulated CPU limit: the header `Kill-At: N` kills a request when it is granted
+ * turn N, counted from 0. Like the real limit, `abort` runs no `finally` and no timer.
  */
 
 const app = createApp();

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { manifestText } from "../../src/recorded/manifest.ts";
 
-/** The layout of a small user-defined lab: trees with their heights. */
+/** The layout of a small custom lab: trees with their heights. */
 export const ORCHARD_LAYOUT = `
 meta: {id: orchard, endian: le}
 seq:
@@ -35,7 +35,6 @@ export function orchardFiles(): Map<string, string | Uint8Array> {
   ]);
 }
 
-/** Writes the lab into a folder. */
 export function writeOrchard(folder: string, files = orchardFiles()): void {
   for (const [path, content] of files) {
     const file = join(folder, path);

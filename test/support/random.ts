@@ -6,7 +6,6 @@ import { zab } from "../../src/labs/zab/index.ts";
 
 const u64 = fc.bigInt({ min: 0n, max: 0xffff_ffff_ffff_ffffn }).map(String);
 
-/** Any scenario from the lab's own generator. */
 export function anyScenario(lab: Lab): fc.Arbitrary<Scenario> {
   return fc
     .nat(0xffff_ffff)
@@ -25,7 +24,10 @@ const cutOff = fc.record({
   oneWay: fc.boolean(),
 });
 
-/** A network that splits several times, in one direction or both, and works in the end. */
+/**
+ * Random zab scenarios whose network splits several times, in one direction or both, and then
+ * heals.
+ */
 export const zabWithFaults: fc.Arbitrary<Scenario> = fc
   .record({
     seed: u64,

@@ -21,8 +21,9 @@ typedef void (*Callback)(int);
 `;
 
 /**
- * A C++ program with the struct `All`, which holds `count` random structs. It prints a line for each leaf: its kind, its path, and
- * its offset and width in bits. Offsets come from offsetof; a bit field is found by setting its bits.
+ * Generates a C++ program whose struct `All` holds `count` random structs. The program prints each
+ * leaf's kind, path, and offset and width in bits. Offsets come from offsetof; a bit field is
+ * located by setting its bits.
  */
 export async function randomStructs(seed: number, count: number): Promise<string> {
   const numbers = await fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 60 * count });

@@ -3,7 +3,10 @@ import type { CompareSettings } from "../../src/files/diff/files_findings.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
-/** Compares two texts without a layout. Returns the report's first line without the verdict, and the findings below it without rows of bytes. */
+/**
+ * Compares two text files without a layout. Returns the report's first line without the verdict,
+ * then its findings without the hex rows.
+ */
 export async function reportLines(
   expected: string,
   actual: string | Uint8Array,

@@ -1,6 +1,5 @@
 import type { FieldMap, Leaf } from "../../src/dumps/layout/field_map.ts";
 
-/** A field of a dump that may be written differently. */
 export interface WrittenField {
   readonly path: string;
   readonly kind: string;
@@ -19,7 +18,6 @@ export function writtenFields(map: FieldMap, dump: Uint8Array): WrittenField[] {
   return fields;
 }
 
-/** Rewrites some fields of a dump. The function also gets the neighbours of a field. */
 export function rewrite(
   map: FieldMap,
   dump: Uint8Array,

@@ -3,7 +3,6 @@ import type { Run, Scenario } from "../../src/labs/lab.ts";
 
 export { scenarioById as published, scenarioOfFlags as scenarioOfArguments };
 
-/** Runs a scenario to its end, and calls `afterStep` after each step. */
 export function runToEnd(scenario: Scenario, afterStep: (run: Run) => void = () => {}): Run {
   const run = scenario.start();
   while (run.step_index < run.steps) {

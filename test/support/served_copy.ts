@@ -5,7 +5,7 @@ import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
-/** Labs as `assay export` writes them, with nothing recorded. */
+/** Helpers for serving a copy of a lab, as `assay export` writes it, with nothing recorded. */
 
 export const dumpOfListed = (lab: Lab, index: number) =>
   runScenarioSync(instantiateScenario(lab, listedScenarios(lab)[index]))

@@ -1,15 +1,18 @@
 import { hash } from "node:crypto";
 
-/** A `kv` as one writes it from the course, with real logs. It shares no code with the lab, and has slips that the lab can't simulate. */
+/**
+ * A `kv` program based on the course, with real logs. It shares no code with the lab, and can have
+ * bugs that the lab can't simulate.
+ */
 
 const MASK = 2n ** 64n - 1n;
 
 export interface SimpleStore {
-  /** Its optional flags, without dashes. */
+  /** The optional flags that the program supports, without dashes. */
   readonly has: readonly string[];
   readonly ignoresUnknown?: boolean;
   readonly cut?: readonly number[];
-  /** The cut begins at ops divided by this. */
+  /** The cut begins at operation `ops / cutDivisor`. */
   readonly cutDivisor?: number;
   readonly slip?:
     | keyof typeof SLIPS
@@ -17,7 +20,7 @@ export interface SimpleStore {
     | "the stop comes after the proposal"
     | "the cut isn't cleared"
     | "proposals stop at a quorum";
-  /** Replaces the replay, in the form of SLIPS. */
+  /** A custom heal(), with the same signature as the functions in SLIPS. */
   readonly heal?: (healed, leader) => void;
   readonly porting?: Porting;
 }
@@ -25,7 +28,7 @@ export interface SimpleStore {
 /** Replacements for the code around the simulation. */
 interface Porting {
   number?(flag: string, text: string): bigint;
-  /** The keys in the order of the dump. They come sorted. */
+  /** Reorders the sorted keys for the dump. */
   order?(keys: string[]): string[];
   dump?(correct: Buffer): Buffer;
   sha256?(dump: Buffer): string;
@@ -44,7 +47,7 @@ function replay(replica, { log, commit }) {
   commitTo(replica, commit);
 }
 
-/** What heal() does to the followers that were cut off. */
+/** Wrong versions of heal(). Each gets the followers that were cut off, and the leader. */
 export const SLIPS = {
   "nobody is replayed": () => undefined,
   "only the first is replayed": ([first], leader) => replay(first, leader),
@@ -57,7 +60,7 @@ export const SLIPS = {
   },
 };
 
-/** Mistakes within the replay, in the same form. */
+/** More wrong versions of heal(), whose bugs are within the replay. */
 export const WRONG_REPLAYS = {
   "applies nothing": (healed, { log, commit }) => {
     for (const replica of healed)
@@ -86,7 +89,7 @@ function snapshotOf({ commit, state }, order = (keys: string[]) => keys) {
   return dump;
 }
 
-/** The store's answer to a command line. */
+/** Runs the store with a command line, and returns its output. */
 export function runStore(store: SimpleStore, line: string) {
   const { has, ignoresUnknown, cut = [3, 4], cutDivisor = 4, slip } = store;
   const known = ["seed", "ops", "keys", "scenario", ...has];

@@ -1,6 +1,6 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** Files that take a minute or more. If one began last, all cores but one would wait for it. */
+/** Test files that take a minute or more. If one started last, the other cores would sit idle. */
 const SLOW_FILES = [
   "test/cli/verdict_table.node.test.ts",
   "test/cli/exam/published_bugs.node.test.ts",
@@ -12,7 +12,9 @@ const SLOW_FILES = [
 const isSlow = ({ moduleId }: TestSpecification) =>
   SLOW_FILES.some((file) => moduleId.endsWith(file));
 
-/** In a fresh clone vitest knows no durations, and would begin each project with its largest files. */
+/**
+ * Starts SLOW_FILES first. In a fresh clone, Vitest knows no durations and would sort by file size.
+ */
 export class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const byProject = Map.groupBy(await super.sort(files), ({ project }) => project);

@@ -13,7 +13,10 @@ interface Rule {
 /** In these sections, each procedure has a paragraph that begins with its name. */
 const PROCEDURE_SECTIONS = ["Node state", "Operations", "Ticks and messages"];
 
-/** The rules of a lab's page and of kernel.md. A rule uses another one if its text contains the other's name. */
+/**
+ * The rules of a lab's page and of kernel.md. A rule uses another one if its text contains the
+ * other's name.
+ */
 export class SpecificationRules {
   private readonly rules: readonly Rule[];
   private readonly lab: string;
@@ -23,12 +26,15 @@ export class SpecificationRules {
     this.rules = ["kernel", lab].flatMap((name) => rulesOf(`${name}.md`));
   }
 
-  /** Whether a known bug breaks a rule in a section, such as `zab.md, "Vote{l}"`, or a rule that the section uses. */
+  /**
+   * Whether a known bug breaks a rule that a section, such as `zab.md, "Vote{l}"`, contains or
+   * uses.
+   */
   isBrokenIn(bug: string, section: string): boolean {
     return this.usedBy(section).some(({ text }) => this.isMarked(text, bug));
   }
 
-  /** The rules with a mark for a known bug. */
+  /** The rules that link to a known bug. */
   brokenBy(bug: string): string[] {
     const marked = this.rules.filter(({ text }) => this.isMarked(text, bug));
     return marked.map(({ section, name }) => (name === null ? section : `${section}: ${name}`));

@@ -65,7 +65,9 @@ function apply(
   );
 }
 
-/** Checks that the ranges cover both dumps without gaps, and that each range's bytes fit its kind. */
+/**
+ * Checks that the ranges cover both dumps without gaps, and that each range's bytes fit its kind.
+ */
 function expectTiling(
   stretches: readonly AlignedRange[],
   expected: Uint8Array,
@@ -208,7 +210,7 @@ describe("the limit on steps bounds the work for", () => {
     ]) {
       meter.steps = 0;
       const script = alignBytes(expected, actual, of, limits, meter);
-      // The last step may still compare one range of equal bytes.
+      // Allow SIZE extra steps, because the last step may compare a whole run of equal bytes.
       expect(meter.steps).toBeLessThanOrEqual(limits.steps + SIZE);
       if (script !== null) expect(costOf(script, of)).toBeLessThanOrEqual(limits.cost);
     }

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { detectNotations, inOneLine, readPasted } from "../../../src/base/pasted/read_pasted.ts";
 
-/** The notation of each text, and its bytes in hex or its parse error. */
+/** For each pasted string, returns its notation and either its bytes in hex or its parse error. */
 function read(texts: string[], named?) {
   return detectNotations(texts, named).map((form, i) => {
     const bytes = form && readPasted(texts[i], form, 1000);

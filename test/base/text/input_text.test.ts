@@ -3,7 +3,7 @@ import { LIMITS } from "../../../src/base/limits.ts";
 import { InputText } from "../../../src/base/text/input_text.ts";
 import { SubmittedLines } from "../../../src/base/text/submitted_lines.ts";
 
-/** The ways in which Windows, editors and PowerShell save a text. */
+/** The ways in which Windows, editors and PowerShell save a text file. */
 const SAVED: readonly (readonly [name: string, save: (text: string) => Uint8Array])[] = [
   ["UTF-8", utf8],
   ["UTF-8 with a byte-order mark", (text) => utf8(`\ufeff${text}`)],

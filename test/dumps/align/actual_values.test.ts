@@ -9,7 +9,9 @@ import { buildDumpPairReport } from "../../../src/report/build.ts";
 const zab = findLab("zab");
 const expected = simulate(scenarioById(zab, "D"));
 const VERSIONS = { engine: "", specification: "", suite_sha256: "" };
-/** Offsets of the first entry's payload length, the first entry's end, and the last entry's counter. */
+/**
+ * Offsets of the first entry's payload length, the first entry's end, and the last entry's counter.
+ */
 const [LENGTH, END, COUNTER] = [0x35, 0x3e, 0x75];
 const wrong = expected.with(COUNTER, 9);
 

@@ -18,13 +18,12 @@ import { published, runToEnd } from "../../support/scenarios.ts";
 const aligned = (...given: Parameters<typeof align.alignFields>) =>
   finished(align.alignFields(...given));
 
-/** The alignment in the form of a report. */
 const alignFields = (...given: Parameters<typeof aligned>) => alignmentDocument(aligned(...given));
 
 type Alignment = NonNullable<ReturnType<typeof alignFields>>;
 type AlignedEdit = Alignment["edits"][number];
 
-/** The number of non-zero bytes. If there are few, a shortened dump resembles nearly anything. */
+/** Counts the non-zero bytes. A shortened dump with few of them resembles nearly anything. */
 const weight = (dump: Uint8Array): number => dump.filter((byte) => byte !== 0).length;
 
 /** The published dumps with enough non-zero bytes. */
@@ -54,7 +53,6 @@ test("if both dumps parse, only whole elements are reported as missing or extra"
 
 type Rule = (field: WrittenField, index: number, all: readonly WrittenField[]) => Iterable<number>;
 
-/** The alignment with the dump of a program that writes some fields differently. */
 function alignRewritten(lab: Lab, id: string, rule: Rule): Alignment | null {
   const dump = simulate(published(lab, id));
   return alignFields(lab.field_map, dump, rewrite(lab.field_map, dump, rule));
@@ -72,7 +70,7 @@ const u32 = (value: number) => new Uint8Array(Uint32Array.of(value).buffer);
 const bigEndian = ({ type, bytes }: WrittenField) =>
   type === "bytes" ? bytes : bytes.toReversed();
 
-/** The descriptions as a report lists them: one for each pattern, change of order and other edit. */
+/** The descriptions that a report lists: one per pattern, reordering, swap and other edit. */
 function lines(alignment: Alignment | null): string[] {
   if (alignment === null) return ["null"];
   const { patterns, reordered, swapped, edits } = alignment;
@@ -394,7 +392,8 @@ describe("finds no alignment", () => {
     "if all integers have the other byte order: $lab.id $id",
     ({ lab, id, dump }) => {
       expect(alignRewritten(lab, id, bigEndian)).toBeNull();
-      // The dump of a quiet cluster has just 20 non-zero bytes, so shifted zeros would explain an inserted byte as well.
+      // Skip a quiet cluster's dump. With only 20 non-zero bytes, it would align well enough by
+      // shifting its zeros.
       if (weight(dump) <= 20) return;
       const actual = rewrite(lab.field_map, dump, (field) =>
         field.kind === "magic" ? [...field.bytes, 0] : bigEndian(field),
@@ -518,7 +517,7 @@ test("finds insertions at five places of a large dump, reading each byte only a 
   expect(meter.steps).toBeLessThan(4 * dump.length);
 });
 
-/** Applies the edits to the expected dump. If some edits aren't listed, returns the submission. */
+/** Applies the edits to the expected dump. Returns `actual` if the list of edits is incomplete. */
 function apply({ edits, edits_total }: Alignment, expected: Uint8Array, actual: Uint8Array) {
   if (edits.length < edits_total) return actual;
   const parts: Uint8Array[] = [];

@@ -18,7 +18,7 @@ const SUBJECTS = LABS.flatMap((lab) =>
 function compare(lab: Lab, expected: Uint8Array, actual: Uint8Array, cuts: readonly number[] = []) {
   const comparator = new Comparator(lab.field_map, expected);
   let from = 0;
-  // All chunks are passed in the same buffer, which is then overwritten: the comparator must not keep it.
+  // Reuse and overwrite one buffer, to check that the comparator keeps no reference to a chunk.
   const shared = new Uint8Array(actual.length);
   for (const cut of [
     ...cuts.map((n) => n % (actual.length + 1)).toSorted((a, b) => a - b),

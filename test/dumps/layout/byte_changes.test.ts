@@ -18,7 +18,6 @@ interface State {
   readonly keys: readonly string[];
 }
 
-/** Small enough to write out: "M", a mood, a count, and the keys with their lengths. */
 const layout: Layout<State> = [
   magic("M"),
   enum8("mood", ["Calm", "Glad", "Sad"], ({ mood }) => mood),
@@ -41,7 +40,7 @@ const RIGHT =
     "",
   );
 
-/** The state as written with the change `id`. */
+/** Encodes the state with the byte change `id`, and returns it in hex. */
 function written(id: string, state = STATE): string {
   const change = byteChangesOf(layout as Layout<never>).find((one) => one.id === id);
   if (change === undefined) throw new Error(`there is no change ${id}`);

@@ -27,7 +27,7 @@ interface Table {
   readonly cells: readonly Cell[];
 }
 
-/** A layout with nesting, empty repeats and empty texts. */
+/** A layout with nesting, empty repeats and empty strings. */
 const layout: Layout<Table> = [
   magic("MAGIC"),
   u64le("big", ({ big }: Table) => big),

@@ -26,7 +26,6 @@ import {
 import { compareKeys } from "../../../src/dumps/layout/value.ts";
 import { fieldsOf } from "../../support/fields.ts";
 
-/** The path and value of every field. */
 function read<T>(layout: Layout<T>, value: T) {
   const dump = encode(layout, value);
   const fields = fieldsOf(new FieldMap(layout), dump);

@@ -37,7 +37,10 @@ import { changesBetween } from "../../../src/labs/trace/changes.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_messages.ts";
 import { formatFieldValue } from "../../../src/report/text_parts/format_value.ts";
 
-/** A lab whose layout has field types that no published lab uses. Every reader of fields must support them. */
+/**
+ * This layout has field types that no published lab uses. All code that reads fields must support
+ * them.
+ */
 interface Sensor {
   readonly name: string;
   readonly offset: number;

@@ -19,7 +19,9 @@ types:
   pair: {seq: [{id: a, type: u2}]}
 `;
 
-/** Mostly the same few values, so that files have much in common. Some are text. */
+/**
+ * Only seven byte values occur, so that two files have much in common. Some files are valid text.
+ */
 const bytes = fc
   .uint8Array({ maxLength: 120, max: 255 })
   .map((all) => all.map((one) => (one % 7) * 41));

@@ -4,7 +4,7 @@ import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { reportLines } from "../../support/reported.ts";
 
-/** Each character of the texts stands for one byte. */
+/** Compares two files, given as strings with one character per byte. */
 async function reportOn(expected: string, actual: string) {
   const bytesOf = (text: string) => Uint8Array.from(text, (one) => one.charCodeAt(0));
   const files = [bytesOf(expected), bytesOf(actual)] as const;

@@ -261,7 +261,7 @@ describe("another spelling of the same value", () => {
     ['"é"', String.raw`"e\u0301"`],
     ['"\ufffd"', String.raw`"\ud83d"`],
     [String.raw`"\\u0041"`, String.raw`"\u0041"`],
-    // The second case is invalid JSON, though some programs write it.
+    // In the remaining rows, the second value is invalid JSON, though some programs write it.
     ...["01", "+1", "1.", "1e", ".1e1", "1e0e0"].map((wrong) => ["1", wrong]),
     [String.raw`"\t"`, '"\t"'],
     [String.raw`"\\x"`, String.raw`"\x"`],

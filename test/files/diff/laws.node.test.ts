@@ -5,7 +5,7 @@ import { COMPARE_OPTIONS } from "../../../src/engine/files/compare_options.ts";
 import { verdictOn } from "../../support/binary.ts";
 import { testRows } from "../../support/deep.ts";
 
-// A sample. `node scripts/laws/main.ts` checks 100,000 pairs.
+// This checks a small sample. `node scripts/laws/main.ts` checks 100,000 pairs.
 testRows(3, Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", async (format) => {
   const seed = Object.keys(LAW_FORMATS).indexOf(format);
   const results = [];
@@ -16,7 +16,10 @@ testRows(3, Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", asyn
   );
 });
 
-/** For each option of the selection, a value that excuses a small change of x; false if the format has none. A new option needs a row. */
+/**
+ * For each selection option, a value that hides a small change in the field x, or false if the
+ * format doesn't support the option. Add an entry for each new option.
+ */
 const EXCUSES = {
   ignore: ({ path }) => path({ column: "x" }),
   only: ({ path, lacksOnly }) => !lacksOnly && path({ column: "hp" }),

@@ -17,7 +17,10 @@ testRows(
   expect(first && (await describeSmallestSample(subject, first))).toBeUndefined();
 });
 
-/** Rare samples: switches whose cases share a path, names with an index, keys that look like something else. */
+/**
+ * Seeds and sample numbers of rare cases: switch cases that share a path, names with an index, and
+ * keys that look like something else.
+ */
 const RARE = [
   ["dumps", 5005, [6110, 14938, 44677, 117334, 156780]],
   ["dumps", 5, [8972]],

@@ -27,7 +27,9 @@ interface Arrival {
   readonly sent: number;
 }
 
-/** A naive reference: all messages in one list, sorted by (at, src, seq) as the specification says. */
+/**
+ * A naive reference: all messages in one list, sorted by (at, src, seq) as the specification says.
+ */
 class NaiveQueue {
   private readonly messages: Arrival[] = [];
   private readonly seed: U64;
@@ -66,7 +68,6 @@ const plan = fc.record({
   ),
 });
 
-/** Contents that are different for every message. */
 const contentsOf = (seq: number, words: number): number[] =>
   Array.from({ length: words }, (_, k) => (k % 2 === 0 ? seq * 31 + k : ~(seq * 31 + k)));
 

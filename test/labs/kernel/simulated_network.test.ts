@@ -6,7 +6,9 @@ import { SimulatedNetwork } from "../../../src/labs/kernel/simulated_network.ts"
 const NODES = 3;
 const plain = { seed: { hi: 0, lo: 5 }, nodes: NODES, partition: [], outage: [] };
 
-/** Every node sends to every other in ticks 0 .. 9. Returns what arrives, and what the watcher sees. */
+/**
+ * Every node sends to every other in ticks 0 .. 9. Returns what arrives, and what the watcher sees.
+ */
 function exchange(parameters: typeof plain | object, isWatched: boolean) {
   const network = new SimulatedNetwork({ ...plain, ...parameters }, { contentWords: 4 });
   const received: string[] = [];

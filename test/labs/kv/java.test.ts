@@ -4,7 +4,7 @@ import { kv } from "../../../src/labs/kv/index.ts";
 import type { Run } from "../../../src/labs/lab.ts";
 import { published } from "../../support/scenarios.ts";
 
-/** Hashes of the dumps of Java programs with one mistake each. */
+/** The dump hashes of Java programs with one bug each. */
 const PRINTED = [
   [
     "a HashMap instead of a TreeMap",

@@ -8,7 +8,7 @@ const PLACES = {
     new Set(numbers.map((number) => number >> 1)).size === numbers.length,
 };
 
-/** A scenario that reveals each mutation in `alone`, and the mutations in `pair` only together. */
+/** A fake scenario that reveals each mutation in `alone`, and those in `pair` only together. */
 function scene(alone: readonly number[], pair: readonly number[]) {
   return {
     isSeen(numbers: readonly number[]): boolean {

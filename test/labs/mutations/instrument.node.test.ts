@@ -15,7 +15,6 @@ import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.t
 
 const PAGE = `# A lab\n\n## Timers\n\n**\`reset_timer(t)\`**: …\n\n### Commit{e}\n`;
 
-/** The mutations of a source, and the instrumented source. */
 function instrumented(text: string): { mutations: readonly InstrumentedMutation[]; code: string } {
   const source = parse("labs/some/node.ts", text);
   const signatures = new Map<string, (string | null)[][]>();

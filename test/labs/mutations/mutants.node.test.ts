@@ -109,7 +109,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     let made = work.next();
     for (; made.done !== true; made = work.next()) {
       slices++;
-      // The code that this run executes must not count for the other one.
+      // Run another scenario during the pause. Its coverage must not count for the paused run.
       mutations.reach(small(lab));
     }
     expect(slices).toBeGreaterThan(1);
@@ -158,7 +158,8 @@ describe.each(LABS)("the mutations of $id", (lab) => {
   test("give the suites the scores in the table", async ({ skip }) => {
     const mutations = await ofLab(lab);
     const table = readMutationTable(lab.id) as MutationTable;
-    // A suite that is newer than the last `node scripts/mutants/main.ts classify` isn't in the table yet.
+    // Skip if the suites have scenarios that `node scripts/mutants/main.ts classify` hasn't added
+    // to the table yet.
     const listed = listedScenarios(lab).map(({ id }) => id);
     skip(table.scenarios.length < listed.length, "the table is older than the suites");
     expect(table.scenarios).toEqual(listed);

@@ -38,7 +38,10 @@ function renamed(source: string, names: ReadonlySet<string>): string {
   return source.replace(tokens, (word) => (names.has(word) ? `${word}_Renamed` : word));
 }
 
-/** Edits of a source. `shared` are the constants, functions, types and members of the simulation, its kernel included. */
+/**
+ * Source edits that must not affect any mutation. `shared` holds the names of the constants,
+ * functions, types and members in the simulation and its kernel.
+ */
 const EDITS: Record<string, (path: string, shared: ReadonlySet<string>) => string> = {
   "every constant, function and member is another": (path, shared) =>
     renamed(sourceOf(path), shared),

@@ -11,7 +11,7 @@ const BUG = "votes-kept-on-election";
 const raft = LABS.find(({ id }) => id === "raft") as Lab;
 const table = readMutationTable(raft.id) as MutationTable;
 
-/** Updates a table of raft. With a single known bug, only a few classes must run. */
+/** Updates raft's mutation table. Only one known bug is kept, so that few classes have to run. */
 async function update(before: MutationTable, bug: string): Promise<MutationTable> {
   const lab = { ...raft, bugs: raft.bugs.filter(({ id }) => id === bug) };
   return updateTable(lab, (await mutationsOf(raft)) as Mutations, before, { progress: () => {} });

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Accepts } from "../../../src/labs/paxos/accepts.ts";
 
-/** A naive reference: a map, copied completely whenever it must be remembered. */
+/** A naive reference: a map that is copied in full for each snapshot. */
 type Twin = ReadonlyMap<number, number>;
 
 const action = fc.record({
@@ -11,7 +11,10 @@ const action = fc.record({
   ticks: fc.nat(3),
 });
 
-/** A Promise arrives at most this many ticks after its Prepare, so older remembered accepts aren't needed. */
+/**
+ * A Promise arrives at most this many ticks after its Prepare, so older snapshots of the accepts
+ * aren't needed.
+ */
 const ASKED_WITHIN = 6;
 
 test("remembered accepts equal a copy for as long as a Promise may be under way", async () => {

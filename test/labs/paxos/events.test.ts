@@ -19,7 +19,10 @@ const wordsOf = (events: readonly RunEvent[]): string[] =>
       : [`${event.tick}: ${kind.words(event as never)}`];
   });
 
-/** Node 2 decides slot 1 but is cut off before any Accept for slot 0 arrives. Then node 1 becomes leader. */
+/**
+ * Node 2 decides slot 1 but is cut off before any Accept for slot 0 arrives. Then node 1 becomes
+ * leader.
+ */
 const GAP = "--seed 1498 --nodes 3 --rounds 450 --proposals 5 --outage 176,450,2,0,176,450,2,1";
 
 test("scenario A has the events described in its documentation", () => {

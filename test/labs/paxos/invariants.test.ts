@@ -12,12 +12,15 @@ import { NO_OP } from "../../../src/labs/paxos/pvalues.ts";
 import { sampled } from "../../support/deep.ts";
 import { scenarioOfArguments } from "../../support/scenarios.ts";
 
-/** A cluster of up to nine nodes settles within this many ticks after the last fault, says the specification. */
+/** By the specification, up to nine nodes settle within this many ticks after the last fault. */
 const SETTLING = 800;
-/** Values scheduled in the last few ticks may not have been learned everywhere: a heartbeat may have to repeat them. */
+/**
+ * Values scheduled in this many final ticks may not be learned everywhere yet, because a heartbeat
+ * may have to repeat them.
+ */
 const UNDER_WAY = 10;
 
-/** The lab's random outages, without a partition, so that all faults end. */
+/** Draws a random scenario and drops its permanent partition, so that all faults end. */
 function faultsOf(seed: number): PaxosParameters {
   const given = paxos.random(new Draws({ hi: 0, lo: seed }));
   const lasting = new Map([...given].filter(([name]) => name !== "partition"));
@@ -28,7 +31,7 @@ function faultsOf(seed: number): PaxosParameters {
 }
 
 const faults = fc.nat(0xffff_ffff).map(faultsOf);
-/** Few runs decide a no-op, so the samples may have none. This one does. */
+/** A fixed run that decides a no-op. Such runs are rare, so the random samples may have none. */
 const WITH_NO_OP = faultsOf(35);
 
 function expectSettled(cluster: Cluster, scheduledBefore: number): void {
@@ -38,7 +41,8 @@ function expectSettled(cluster: Cluster, scheduledBefore: number): void {
   const [leader] = leaders as [Node];
   expect(ballots.proposer(leader.my_ballot)).toBe(leader.id);
   for (const { promised } of nodes) expect(promised).toBe(leader.my_ballot);
-  // All nodes have learned the slots below the first gap of the slowest one. Only values under way may be missing.
+  // Nodes must agree below the slowest node's first gap. Only values still in flight may be
+  // missing.
   const min = Math.min(...nodes.map(({ learned }) => learned.first_gap));
   const underWay = cluster.scheduled - scheduledBefore;
   for (const { learned } of nodes) {
@@ -76,7 +80,7 @@ describe("under faults", () => {
         }),
         { ...samples, examples: [[WITH_NO_OP]] },
       );
-      // The test only means something if leaders change while values are under way.
+      // Check that the samples include leader changes while values are in flight.
       expect(recovered).toBeGreaterThan(samples.numRuns / 4);
       expect(noOps).toBeGreaterThan(0);
     },

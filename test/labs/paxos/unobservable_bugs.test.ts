@@ -3,7 +3,10 @@ import { compareBytes } from "../../../src/base/bytes.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
 
-/** The random faults of this lab aim at leaders, so there are many elections and late answers. */
+/**
+ * How many random scenarios to run. Their faults target leaders, so they have many elections and
+ * late replies.
+ */
 const SCENARIOS = 20;
 
 const UNSEEN = paxos.bugs.filter(({ is_observable }) => !is_observable).map(({ id }) => id);

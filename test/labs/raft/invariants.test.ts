@@ -15,9 +15,12 @@ import { type RaftParameters, resolve } from "../../../src/labs/raft/parameters.
 import { sampled } from "../../support/deep.ts";
 import { scenarioOfArguments } from "../../support/scenarios.ts";
 
-/** A cluster without faults must converge within this many ticks: far more than the longest series of elections seen. */
+/**
+ * A cluster without faults must converge within this many ticks, which is far longer than any
+ * series of elections seen.
+ */
 const PATIENCE = 30_000;
-/** After this many ticks, all timers that were running have run out, and their effects are over. */
+/** After this many ticks, every running timer has expired and its effects are over. */
 const SETTLED_TICKS = 320;
 
 function isConverged({ nodes, logs }: Cluster): boolean {
@@ -35,7 +38,7 @@ function isConverged({ nodes, logs }: Cluster): boolean {
   );
 }
 
-/** The lab's random outages, without a partition, so that all faults end. */
+/** Random scenarios without their permanent partition, so that all faults end. */
 const faults: fc.Arbitrary<RaftParameters> = fc.nat(0xffff_ffff).map((seed) => {
   const given = raft.random(new Draws({ hi: 0, lo: seed }));
   const lasting = new Map([...given].filter(([name]) => name !== "partition"));

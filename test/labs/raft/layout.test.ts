@@ -19,7 +19,10 @@ test("the dump of scenario D, a node that has done nothing, has exactly these by
   expect(dump.length).toBe(45);
 });
 
-/** Node 0, the first leader, proposes cmd-0 while it is cut off. Node 2 becomes leader and replaces that entry by a no-op. */
+/**
+ * Node 0, the first leader, proposes cmd-0 while it is cut off. Node 2 becomes leader and replaces
+ * that entry by a no-op.
+ */
 const STRAY = "--seed 0 --nodes 3 --rounds 900 --proposals 1 --outage 448,700,0,1,448,700,0,2";
 
 test("a node with a no-op has exactly these bytes", () => {

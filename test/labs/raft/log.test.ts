@@ -29,7 +29,10 @@ function read(tree: LogTree, last: EntryId): Twin {
   }));
 }
 
-/** Actions on three logs: append a new entry, take over another log's entries from an index on, or cut a log off. */
+/**
+ * Actions on three logs: append a new entry, take over another log's entries from an index on, or
+ * cut a log off.
+ */
 const action = fc.record({
   kind: fc.constantFrom("append", "append", "merge", "extend", "cut"),
   on: fc.nat(2),

@@ -17,7 +17,7 @@ test("the scope of raft agrees with the dump", async () => {
         const length = Number(of("log_len"));
         const vote = of("voted_for");
         const votes = raft.scope.columns.findIndex(({ name }) => name === "votes");
-        // The dump doesn't have the votes.
+        // Skip the votes column, which isn't in the dump.
         expect(row.toSpliced(votes, 1)).toEqual([
           String(of("role")).split(" ")[0],
           Number(of("current_term")),

@@ -3,7 +3,10 @@ import { compareBytes } from "../../../src/base/bytes.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 
-/** The random faults of this lab aim at leaders, so there are many elections, stray tails and late messages. */
+/**
+ * How many random scenarios to run. Their faults target leaders, so they have many elections,
+ * conflicting log tails and late messages.
+ */
 const SCENARIOS = 20;
 
 test.each(raft.bugs.filter(({ is_observable }) => !is_observable))(
@@ -23,7 +26,8 @@ test.each(raft.bugs.filter(({ is_observable }) => !is_observable))(
       while (right.step_index < right.steps) {
         right.step();
         wrong.step();
-        // While a state doesn't change, its dump is the same array.
+        // A run returns the same array while its state is unchanged, so skip pairs already
+        // compared.
         const dumps = [right.dump(), wrong.dump()];
         if (dumps[0] === compared[0] && dumps[1] === compared[1]) continue;
         const [a, b] = dumps as [Uint8Array, Uint8Array];

@@ -19,7 +19,7 @@ const CLUSTERS = {
 } as const;
 type Cluster = keyof typeof CLUSTERS;
 
-/** Checks the claims of a run's episodes against its trace. */
+/** A run's trace, against which the claims in its episodes are checked. */
 class Witness {
   readonly lines: readonly TraceLine[];
   readonly nodes: readonly number[];
@@ -50,7 +50,7 @@ class Witness {
       });
   }
 
-  /** All candidacies and new leaders, with their number and tick. */
+  /** All candidacies and new leaders, with their term, ballot or epoch, and their tick. */
   candidacies(lab: Cluster): { node: number; number: string; tick: number }[] {
     const { leading, seeking, number } = CLUSTERS[lab];
     return this.lines.flatMap(({ rows, step }) =>
@@ -88,7 +88,10 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
   expect(from).toBeLessThan(until);
 }
 
-/** Checks that each term or ballot occurs once, and that an episode about several of them has the right count. */
+/**
+ * Checks that each term or ballot occurs once, and that an episode about several of them has the
+ * right count.
+ */
 function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness): void {
   const all = seen.candidacies(lab);
   const numbers = [...new Set(all.map(({ number }) => number))].sort(compareDottedNumbers);
@@ -130,7 +133,7 @@ function checkLeadership(
   const { leading } = CLUSTERS[lab];
   const [node = -1] = nodes;
   for (let step = from; step < until; step++) expect(seen.role(node, step)).toBe(leading);
-  // A leader still acts in the tick in which it steps down.
+  // Include tick `until`: a leader can still propose in the tick in which it steps down.
   const commands = seen.commands(node, from, until + 1);
   const [proposes = "", end = ""] = sentences;
   const ends = commands.filter((_, i) => i === 0 || i === commands.length - 1);
@@ -144,7 +147,7 @@ function checkLeadership(
 const byKind = ({ listed }: Episodes, kind: string) =>
   listed.filter((episode) => episode.kind === kind);
 
-/** A leader proposes in the tick in which it steps down, which few random runs have. */
+/** Runs in which a leader proposes in the tick in which it steps down. Few random runs do. */
 const EXAMPLES: Record<Cluster, string[]> = {
   raft: ["--seed 50 --nodes 3 --rounds 487 --proposals 173 --outage 203,744,0,1,203,744,0,2"],
   paxos: [

@@ -76,7 +76,7 @@ describe("a trace", () => {
 
   test.each([
     ["rows", NEITHER, { nodes: "64", rounds: "2000" }, 100_000],
-    // The trace must look at all states to find those with changes.
+    // To find the changes, the trace must examine every state, so a separate limit applies.
     [
       "states to look at",
       { ...NEITHER, changes: true },

@@ -14,7 +14,10 @@ type Twin = readonly Transaction[];
 const compare = (a: Transaction, b: Transaction): number =>
   a.epoch - b.epoch || a.counter - b.counter;
 
-/** Actions on three histories: append a new transaction, take over another history, or adopt its last transaction. */
+/**
+ * Actions on three histories: append a new transaction, take over another history, or adopt its
+ * last transaction.
+ */
 const action = fc.record({
   kind: fc.constantFrom("append", "take", "adopt"),
   on: fc.nat(2),

@@ -32,7 +32,8 @@ describe("under faults", () => {
             ...Array.from({ length: count - 1 }, () => "Following (1)"),
             "Leading (2)",
           ]);
-          // A command that a leader proposed while it was cut off may be lost. All others are committed.
+          // A command that a leader proposed while it was cut off may be lost. All others are
+          // committed.
           expect(perNode.get("last_committed.counter")).toEqual(perNode.get("last_zxid.counter"));
           return true;
         }),

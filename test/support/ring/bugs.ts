@@ -5,10 +5,10 @@ import { layout } from "./layout.ts";
 import { RIGHT, type Ring, type Rules } from "./ring.ts";
 
 /**
- * A known bug has an id that never changes, a title, a description, and its effect, cause and fix. If it can be implemented in
- * several ways, it has a variant for each. Set `is_observable: false` if no scenario can show it.
- *
- * A lab may also list misreadings of its specification that no mutation equals, such as two swapped steps (cluster_misreadings.ts).
+ * A known bug has an id that never changes, a title, a description, and its effect, cause and fix.
+ * If it can be implemented in several ways, it has a variant for each. Set `is_observable: false`
+ * if no scenario can show it. A lab may also list misreadings of its specification that no mutation
+ * covers, such as two swapped steps (cluster_misreadings.ts).
  */
 
 export const protocolBugs: readonly BugDefinition<Rules>[] = [

@@ -2,7 +2,10 @@ import type { DumpInvariant, Invariant } from "../../../src/labs/lab.ts";
 import { dumpInvariant, findInvariant } from "../../../src/labs/parts/dump_invariant.ts";
 import { MOODS } from "./ring.ts";
 
-/** Invariants hold after every step. Dump invariants can be checked on a single dump. Test both on many random runs. */
+/**
+ * Invariants hold after every step. Dump invariants can be checked on a single dump. Test both on
+ * many random runs.
+ */
 
 export const invariants: readonly Invariant[] = [
   { id: "one-holder", statement: "At most one station holds the token." },

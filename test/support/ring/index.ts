@@ -13,21 +13,24 @@ import { MESSAGE_FORMS, MESSAGE_NAMES, MOODS, RIGHT, Ring } from "./ring.ts";
 import { suites } from "./suites.ts";
 
 /**
- * A lab for the tests that differs much from the others, and the model for a new one (CONTRIBUTING.md, "Add a lab"). Write its files in
- * this order: parameters.ts, ring.ts, layout.ts, bugs.ts, dump_invariants.ts, random.ts, this one, suites.ts.
+ * A test lab that is very different from the others, and the template for a new lab
+ * (CONTRIBUTING.md, "Add a lab"). Write its files in this order: parameters.ts, ring.ts, layout.ts,
+ * bugs.ts, dump_invariants.ts, random.ts, this one, suites.ts.
  *
- * `defineLab` puts the parts together, and names everything that doesn't fit. A cluster with links starts from cluster_lab.ts.
+ * `defineLab` puts the parts together, and reports any inconsistencies. A networked cluster starts
+ * from cluster_lab.ts.
  *
- * Every lab has the events `sent`, `delivered`, `lost` and `timer`. Describe messages with message_shapes.ts, and other events with
- * parts/events.ts. A lab may also declare:
+ * Every lab has the events `sent`, `delivered`, `lost` and `timer`. Describe messages with
+ * message_shapes.ts, and other events with parts/events.ts. A lab may also declare:
  * - `tracking`: what the id of a log entry is called, and which entries a message is about;
  * - `directed`: scenarios that `random` rarely draws;
  * - `outcome`: a dump in a few words, such as "nobody leads";
  * - `digestParts`: a digest that covers several dumps;
  * - `views`: a parameter that only selects which dump is shown;
  * - a method `log` of the run, so that the web UI draws the nodes' logs;
- * - episodes (narration.ts), and the links that a user may cut (cut_plan.ts). src/labs/cluster has those that clusters with a leader
- *   share. Every sentence must be true of the run: episodes.test.ts compares episodes with the trace.
+ * - episodes (narration.ts), and the links that a user may cut (cut_plan.ts). src/labs/cluster has
+ *   those that clusters with a leader share. Every sentence must be true of the run:
+ *   episodes.test.ts compares episodes with the trace.
  */
 
 class RingRun implements Run {

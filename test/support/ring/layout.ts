@@ -18,8 +18,8 @@ import {
 import { MOODS, type Ring, type Station } from "./ring.ts";
 
 /**
- * A layout is the encoder, the field map and the documented table in one. Counts and lengths name an earlier field. Keys are written
- * in the order in which you give them, so sort them.
+ * A layout defines the encoder, the field map and the table in the documentation. A count or length
+ * refers to an earlier field by name. Keys are written in the order you give them, so sort them.
  */
 
 interface Visit {
@@ -33,7 +33,10 @@ function meanBalance({ stations }: Ring): number {
   return stations.reduce((total, { balance }) => total + balance, 0) / stations.length;
 }
 
-/** Has kinds of fields that the other labs lack: signed, big-endian, optional, a map by a number, UTF-8, raw bytes, a double. */
+/**
+ * Uses field types that other labs lack: signed and big-endian integers, an optional part, a map
+ * with numeric keys, UTF-8, raw bytes and a double.
+ */
 export const layout: Layout<Ring> = [
   magic("RING"),
   group<Ring>(

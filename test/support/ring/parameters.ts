@@ -11,8 +11,10 @@ import {
 } from "../../../src/labs/parts/parameter_types.ts";
 
 /**
- * Declare each parameter once: type, flag, description, example and default. A cluster with links takes them from cluster_parameters.ts.
- * reserved.ts lists the names that endpoints and options have taken. A bound narrower than the specification's belongs in src/base/limits.ts.
+ * Declare each parameter once, with its type, flag, description, example and default. A networked
+ * cluster takes its parameters from cluster_parameters.ts. reserved.ts lists the names that
+ * endpoints and options already use. Put any limit that is stricter than the specification in
+ * src/base/limits.ts.
  */
 
 export interface RingParameters {

@@ -16,14 +16,16 @@ import {
 import type { RingParameters } from "./parameters.ts";
 
 /**
- * The simulation: a class with a method `step()`. A new object is in the state before the first step. Use no clock, BigInt or fractions,
- * and no randomness but the seed's. Allocate nothing for a message, and make no event if there is no observer.
+ * The simulation: a class with a method `step()`. A new object is in the state before the first
+ * step. Use no clock, BigInt or fractions, and no randomness but the seed's. Don't allocate per
+ * message, and create events only if there is an observer.
  *
- * SimulatedNetwork delivers messages of integers in order, loses them on cut links, and bounds the work. Keep larger contents, such as a
- * log, in a table and send the index; don't change them after sending. src/labs/kernel also has partitions, sets of nodes and due times.
+ * SimulatedNetwork delivers messages of integers in order, loses them on cut links, and bounds the
+ * work. Keep larger contents, such as a log, in a table and send the index; don't change them after
+ * sending. src/labs/kernel also has partitions, sets of nodes and due times.
  *
- * Put each rule that a known bug changes into RIGHT. bugs.ts copies it with one member changed. All copies have the same shape, so a
- * correct run stays fast.
+ * Put each rule that a known bug changes into RIGHT. bugs.ts copies it with one field changed. All
+ * copies have the same shape, so a correct run stays fast.
  */
 
 /** The rules that known bugs break. */
@@ -61,10 +63,15 @@ export const MESSAGE_NAMES = MESSAGES.map(({ name }) => name);
 
 export const MOODS = ["Idle", "Holding"] as const;
 const [IDLE, HOLDING] = [0, 1];
-/** Two notes are sent at the beginning of each period of this many ticks, so close together that one may overtake the other. */
+/**
+ * Each station sends notes in the first two ticks of each period of this length, so that one note
+ * may overtake the other.
+ */
 const NOTE_TICKS = 5;
 
-/** A station. Its fields about the token are only valid while it is Holding. */
+/**
+ * `value`, `lap` and `hops` describe the token, and are only valid while the station is Holding.
+ */
 export interface Station {
   readonly id: number;
   mood: number;
@@ -75,11 +82,14 @@ export interface Station {
   balance: number;
   /** The tick in which the last received note was sent; null if there is none. */
   note: number | null;
-  /** By lap in ascending order: how often the token has arrived. */
+  /** How often the token has arrived in each lap, in ascending lap order. */
   readonly visits: Map<number, number>;
 }
 
-/** Stations in a ring that pass on a token and send notes back. Links aren't FIFO, and some numbers are negative. */
+/**
+ * Stations in a ring that pass on a token and send notes back. Links aren't FIFO, and some numbers
+ * are negative.
+ */
 export class Ring implements Receiver, ArrivalWatcher {
   readonly stations: readonly Station[];
   tick = 0;

@@ -3,23 +3,25 @@ import { suitesOf } from "../../../src/labs/parts/suite_data.ts";
 import found from "./suites.json" with { type: "json" };
 
 /**
- * Give `suitesOf` the published scenarios, or [], and the lab's data/<id>/suites.json. These commands write that file:
+ * Give `suitesOf` the published scenarios, or [], and the lab's data/<id>/suites.json. These
+ * commands write that file:
  *
  *   npm run suites -- catalogue src/labs/<id>
  *   node scripts/mutants/main.ts classify <id> 100
  *   npm run suites -- thorough src/labs/<id> --seconds 1200
  *
- * `catalogue` searches for a few small scenarios that together show every known bug. If it can't show one, the bug, its `is_observable`
- * or random.ts is wrong. `thorough` adds scenarios for the mutations that the others miss; list the sources to mutate as
- * src/labs/zab/simulation.ts does.
+ * `catalogue` searches for a few small scenarios that together catch every known bug. If one can't
+ * be caught, the bug, its `is_observable` or random.ts is wrong. `thorough` adds scenarios for the
+ * mutations that the others miss; list the sources to mutate as src/labs/zab/simulation.ts does.
  *
- * The hashes are only as correct as the simulation, so an independent program confirms them in fixtures/<id>/. A line of
+ * The hashes are only as correct as the simulation, so an independent program confirms them in
+ * fixtures/<id>/. A line of
  * - vectors.tsv has flags, and the size and SHA-256 of the final dump;
  * - listings.tsv has flags, and the SHA-256 of the whole output of --digests;
  * - bugs.tsv has a bug, its variant, flags, size and SHA-256. It covers every observable variant.
  */
 
-/** Fixed examples. The hashes come from the simulation, since none are published. */
+/** These hashes come from the simulation, since none are published. */
 const examples: Suite = {
   id: "examples",
   version: "1",

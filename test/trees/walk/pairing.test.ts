@@ -38,7 +38,7 @@ test("no item has two partners, and only moved items change their order", async 
       const partners = [...pairing.partners];
       const paired = partners.filter((j) => j >= 0);
       expect(partners).toHaveLength(a.length);
-      // Sorted, without repeats, and within b.
+      // The partners must be distinct indexes of b, and ascending unless items have moved.
       const sorted = [...b.keys()].filter((j) => paired.includes(j));
       expect(pairing.isMoved ? paired.toSorted((i, j) => i - j) : paired).toEqual(sorted);
       // If items were only moved, each is paired with an equal item.

@@ -10,7 +10,7 @@ test.each([
   ["msgpack", "parsing", unitsBy(msgpack), ""],
   ["cbor", "magic", ["d9d9f7 01", "d9d9f7 02"], ""],
   ["cbor", "name", ["81 01", "81 02"], ".cbor"],
-  // These have no control bytes, and look like text.
+  // The next three pairs have no control bytes, so they look like text.
   ["cbor", "magic", ["d9d9f7 6161", "d9d9f7 6162"], ".msgpack"],
   ["msgpack", "name", [42, 43].map((age) => msgpack({ name: "Ann", age })), ".msgpack"],
   ["protobuf", "name", ["2841", "2842"], ".pb"],

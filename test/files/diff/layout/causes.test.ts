@@ -39,7 +39,7 @@ interface Ship {
   readonly name: string;
 }
 
-/** Functions that write the parts of a dump. A mistake replaces one of them. */
+/** Functions that write the parts of a dump. Each simulated bug replaces one of them. */
 interface Writer {
   readonly fuel: (at: number) => number[];
   readonly speed: (at: number) => number[];

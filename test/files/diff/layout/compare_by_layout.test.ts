@@ -18,7 +18,7 @@ import { fromHex } from "../../../support/hex.ts";
 
 const NAMES = { expected: "a", actual: "b", layout: null };
 
-/** Both dumps are hex digits. `fields` is the layout without its header. */
+/** Compares two dumps given in hex. `fields` is the layout without its `meta` line. */
 async function checked(fields: string, expected: string, actual: string, ignored: string[] = []) {
   const text = `meta: {id: t, endian: le, encoding: UTF-8}\n${fields}`;
   const layout = readLayout("t.ksy", text, () => null);
@@ -178,7 +178,7 @@ types: {mark: {seq: [{id: bits, type: b3}]}}`;
   });
 });
 
-/** A list of tagged values. Both switch cases name their field `value`. */
+/** A layout for a list of tagged items. The arguments are the fields of its two switch cases. */
 function tagged(one: string, other: string): string {
   return `seq: [{id: items, type: item, repeat: eos}]
 types:

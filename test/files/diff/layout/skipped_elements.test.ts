@@ -42,7 +42,7 @@ function compared(actual, blockBytes) {
   const nothing = { ignoredPaths: [], spans: [] };
   const limits = alignmentLimits(undefined);
   const work = compareByLayout([EXPECTED, actual], actual, layout, nothing, limits, blockBytes);
-  // `at` and `node` are internal row numbers, which never appear in a report.
+  // Zero `at` and `node`: they are internal row numbers, which never appear in a report.
   return JSON.parse(
     JSON.stringify(finished(work), (key, value) => (/^(at|node)$/.test(key) ? 0 : value)),
   );
@@ -59,7 +59,7 @@ test.each([
 
 test("skipping equal elements changes no finding", { tags: "deep" }, async () => {
   const index = fc.nat(SHIPS.length - 2);
-  // Keys stay unique, because duplicates aren't detected in skipped elements.
+  // These changes keep the keys unique, because duplicates aren't detected in skipped elements.
   const change = fc.oneof(
     index.map((i) => (ships) => ships.toSpliced(i, 1)),
     index.map((i) => (ships) => ships.toSpliced(i, 0, SHIPS[i].with(2, 1))),

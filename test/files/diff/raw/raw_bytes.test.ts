@@ -19,7 +19,7 @@ const compareHex = (expected: string, actual: string) =>
 const filesOf = async (expected: string, actual: string) =>
   (await compare(utf8(expected), utf8(actual))).files;
 
-/** No byte is zero or occurs twice, so each edit has only one place. */
+/** No byte is zero or occurs twice, so the position of each edit is unambiguous. */
 const DISTINCT = Array.from({ length: 200 }, (_, i) => i + 1);
 const compareEdited = (actual: readonly number[]) =>
   compare(Uint8Array.from(DISTINCT), Uint8Array.from(actual), "bytes");

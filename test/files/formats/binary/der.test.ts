@@ -14,7 +14,7 @@ import { fromHex } from "../../../support/hex.ts";
 
 const as = "der";
 
-/** Pairs of what asn1js writes and what we must read. */
+/** Generates pairs of an asn1js value and what our parser must read from its encoding. */
 const { item } = fc.letrec((tie) => {
   const list = (make) =>
     fc

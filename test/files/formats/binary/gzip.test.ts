@@ -15,7 +15,7 @@ async function packed(content, method = "gzip") {
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
-/** "hi\n" in a stored block, after a header with the time 1, Unix and the name "a". */
+/** "hi\n" in a stored block. The header has mtime 1, OS Unix and the file name "a". */
 const STORED = "1f8b 08 08 01000000 00 03 6100  01 0300 fcff 68690a  7a7a6fed 03000000";
 const DEFLATED = "1f8b 08 08 01000000 00 03 6100  cbc8e40200  7a7a6fed 03000000";
 const SERVED = { isServed: true, counter: new YieldCounter(), pause: async () => {} };

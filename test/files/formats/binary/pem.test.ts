@@ -15,7 +15,7 @@ function block(digits, { label = "PUBLIC KEY", width = 64 } = {}) {
 }
 
 const files = (...texts) => texts.map((text) => new TextEncoder().encode(text));
-/** The number lands in the second line of base64. */
+/** A PEM key that ends with the byte `number`, which lands in the second line of base64. */
 const key = (number, options) => block(`3037 0432 ${"ff".repeat(50)} 0201 ${number}`, options);
 
 test("the difference is reported in DER, and the first divergence stays a line", async () => {

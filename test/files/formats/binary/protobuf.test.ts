@@ -17,7 +17,7 @@ const as = "protobuf";
 const record = (members) => new Map(Object.entries(members));
 const FORMS = ["value spelling", "member order"];
 
-/** `{ 1: "a", 2: [3, 4], 3: { 1: 5 } }` as @bufbuild/protobuf writes it, unpacked. */
+/** Encodes an object such as `{ 1: "a", 2: [3, 4], 3: { 1: 5 } }`, without packing its lists. */
 function encode(message, writer = new BinaryWriter()) {
   const write = (number, value) => {
     if (typeof value === "string") writer.tag(number, WireType.LengthDelimited).string(value);

@@ -214,7 +214,7 @@ test.each([
   expect(readAs(TAR, tar(broken)).parseError.message).toBe(message);
 });
 
-// A flipped bit alone would only break the header's checksum.
+// Recompute the checksums after each flip, or a changed header would just fail its checksum.
 test.each([
   ["PAX", [pax(["path=a", "mtime=1.0", "uid=0", "k=v"]), A]],
   ["GNU", [entry({ type: "K", magic: GNU }, "b\0"), entry({ type: "2", magic: GNU })]],

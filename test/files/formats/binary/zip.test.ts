@@ -36,14 +36,17 @@ function streamed(entries) {
   return Buffer.concat(chunks);
 }
 
-/** "hi\n" as "a", with the fields in the order of the APPNOTE: Unix times and an owner, a data descriptor, and comments. */
+/**
+ * An archive whose file "a" contains "hi\n", with Unix times, an owner, a data descriptor and
+ * comments. The fields are in APPNOTE order.
+ */
 const PLAIN = `504b0304 1400 0800 0800 00002150 00000000 00000000 00000000 0100 1c00 61
     5554 0900 03 00e10b5e 01e10b5e  7578 0b00 01 04 e8030000 04 64000000
   cbc8e40200  504b0708 7a7a6fed 05000000 03000000
   504b0102 1e03 1400 0800 0800 00002150 7a7a6fed 05000000 03000000 0100 1800 0100 0000 0100 0000a481 00000000 61
     5554 0500 03 00e10b5e  7578 0b00 01 04 e8030000 04 64000000  63
   504b0506 0000 0000 0100 0100 48000000 50000000 0100 7a`;
-/** The same content in zip64, with the times of NTFS. */
+/** The same file in a zip64 archive, with NTFS times. */
 const WIDE = `504b0304 2d00 0000 0000 00002150 7a7a6fed ffffffff ffffffff 0100 1400 61
     0100 1000 0300000000000000 0300000000000000
   68690a

@@ -14,7 +14,10 @@ const each = (value: string, instances = "") =>
   `seq: [{id: a, type: part, repeat: expr, repeat-expr: 1000000}]
 types: {part: {seq: [{id: b, size: 0, if: '${value}'}], instances: {${instances}}}}`;
 
-/** Layouts that would take minutes or years without a work budget, and the expected outcome of parsing. */
+/**
+ * Layouts that would take minutes or years without a work budget. Each has its expected error, or
+ * null if it must parse.
+ */
 const COSTLY: readonly [string, string, RegExp | null][] = [
   [
     "types that double their size 40 times",

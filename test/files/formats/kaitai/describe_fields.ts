@@ -7,7 +7,7 @@ import { DumpWalk } from "../../../../src/files/formats/kaitai/walk/walk_dump.ts
 
 const NO_IMPORTS: ReadImport = () => null;
 
-/** Reads a dump, given as hex digits. Returns its fields, each as `FIRST..END PATH VALUE`, and then the broken rules. */
+/** Parses a hex dump. Returns its fields as `START..END PATH VALUE`, then any failed checks. */
 export function describeFields(layout: string, dump: string, imports = NO_IMPORTS): string[] {
   const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (digits) =>
     Number(`0x${digits}`),

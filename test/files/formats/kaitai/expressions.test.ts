@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { describeFields } from "./describe_fields.ts";
 
-/** A field that is there only if the expression holds. */
+/** Evaluates an expression by using it as a field's `if` condition. */
 function holds(expression: string): boolean {
   const layout = `
 meta: {id: t, endian: le, encoding: UTF-8}

@@ -3,7 +3,6 @@ import { describeFields } from "./describe_fields.ts";
 
 const META = "meta: {id: t, endian: le, encoding: UTF-8}\n";
 
-/** The title, the layout, the dump in hex, and the expected fields. */
 const READ: readonly [string, string, string, readonly string[]][] = [
   [
     "reads numbers in both byte orders",

@@ -76,7 +76,7 @@ test.each([
     ["docks[0].ships[name=b] is missing", "docks[1].ships[name=b] is there, but not expected"],
   ],
   [["b7 a8 c9"], ["b7 a8 c5"], ["docks[0].ships[name=c].hp is 5, expected 9"]],
-  // The keys don't tell the elements apart.
+  // With duplicate keys, no differences are reported by key.
   [["a7 a8 c9"], ["b8 a7 c5"], []],
 ])("%j and %j", async (expected, actual, words) => {
   expect(await found(dumpOf(...expected), dumpOf(...actual))).toEqual(words);

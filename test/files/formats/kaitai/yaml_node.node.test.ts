@@ -36,7 +36,8 @@ test("aliases of aliases count as copies", () => {
   expect(read(lines(70, (one) => one))).toThrow("more than 64 levels");
 });
 
-// Stored layouts were written for the `yaml` package, which is slower and less strict than Assay's parser.
+// Users' layouts were written for the slower, more lenient `yaml` package, so Assay's parser must
+// agree with it.
 test.each(globSync("conformance/**/*.ksy"))(
   "%s parses as with the yaml package, however it is spaced",
   (file) => {
