@@ -25,7 +25,9 @@ import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
 const REMEDY = "run npm run generate -- --force";
 
-/** Reads a stored index file. Returns "" for a lab's directory file, which only the build generates. */
+/**
+ * Reads a stored index file. Returns "" for a lab's directory file, which only the build generates.
+ */
 function stored(path: string): string {
   return existsSync(join(DATA, path)) ? readFileSync(join(DATA, path), "utf8") : "";
 }

@@ -38,8 +38,8 @@ async function observe(bug: Hypothesis, { scenario, listed }: ListedCase): Promi
 async function evidenceOf(lab: Lab, suite: string, bug: Bug) {
   const variant = (await hypothesesOf(lab)).bugs.find(({ bugs }) => bugs[0] === bug);
   const cases = [];
-  for (const one of casesOf(lab, suiteById(lab.suites, suite)))
-    cases.push(await observe(variant, one));
+  for (const testCase of casesOf(lab, suiteById(lab.suites, suite)))
+    cases.push(await observe(variant, testCase));
   return { lab, cases };
 }
 

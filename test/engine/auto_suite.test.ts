@@ -31,7 +31,9 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
   });
 
   test("has the engine's hashes", async () => {
-    for (const { listed, scenario } of auto.cases.filter((one) => one.scenario.listed === null)) {
+    for (const { listed, scenario } of auto.cases.filter(
+      (testCase) => testCase.scenario.listed === null,
+    )) {
       const dump = simulate(scenario);
       expect([await sha256Hex(dump), dump.length], listed.id).toEqual([
         listed.sha256,
@@ -50,7 +52,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     const shortened = plain.flatMap(
       ({ scenario }) => scenario.shortened(Math.max(0, scenario.steps - 3)) ?? [],
     );
-    expect(shortened.filter((one) => assayFlagsOf(one).length === 0).length).toBeGreaterThan(120);
+    expect(shortened.filter((run) => assayFlagsOf(run).length === 0).length).toBeGreaterThan(120);
   });
 
   test("rules out the known bugs that basic does", () => {

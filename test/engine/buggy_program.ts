@@ -6,7 +6,9 @@ import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 
-/** A program with a known bug, or none, that runs in process. It takes all flags of its lab's scenarios. */
+/**
+ * An in-process program with one known bug, or none. It accepts all of its lab's scenario flags.
+ */
 
 const REFUSAL = { code: 2, stderr: "unknown flag" };
 

@@ -8,7 +8,7 @@ const BOTH = ["replica", "stop"];
 const OTHER_CUT = { cut: [1, 2], cutDivisor: 3 };
 const EXCUSES = /may be correct|may differ here|without/i;
 
-/** The job, without the short runs of `auto`, which don't concern a heal. */
+/** Runs the curl job without the `auto` suite's short runs, which don't test heal(). */
 async function examine(store, suite = AUTO, options = {}) {
   const { exam, log } = await examineStore(store, { suite, options, without: "short" });
   return { exam, log, healRuns: exam.auto?.parts.find(({ part }) => part === "heal")?.cases ?? 0 };
@@ -69,7 +69,7 @@ describe("a wrong store", () => {
   test.each(stores)("%j gets its follower from hashes, and no excuse", async (store) => {
     const { exam, log } = await examine(store);
     const { kind, case: name } = exam.conclusion.catch_up;
-    const { replica } = exam.cases.find((one) => one.name === name).report.parameters;
+    const { replica } = exam.cases.find((testCase) => testCase.name === name).report.parameters;
     expect([kind, store.cut ?? [3, 4]]).toEqual(["follower", expect.arrayContaining([replica])]);
     expect(log).toMatch(new RegExp(`^wrong +Replica ${replica} hasn't converged after heal`, "m"));
     expect(log).toMatch(/^check .*heal\(\).*truncate_and_replay/m);

@@ -12,8 +12,8 @@ import { buggyProgram, dumpWithBug } from "./buggy_program.ts";
 import { examineProgram } from "./store_job.ts";
 
 /**
- * No known bug may put the blame on SHA-256, a large flag value or heal(), unless it lies there. The job has no cause index and a small
- * budget, so it treats most of these bugs as it would an unknown one.
+ * A report must not blame SHA-256, a large flag value or heal() unless the bug is there. The job
+ * runs with a small budget and no cause index, so it treats most known bugs as unknown ones.
  */
 
 const QUICK = [

@@ -4,15 +4,14 @@ import { renderExamText } from "../../src/report/exam/exam_text.ts";
 import { examByJob, IN_ONE_TICK } from "../report/answer/drawn_ports.ts";
 import { examineStore } from "./store_job.ts";
 
-/** Mistakes around the simulation, in the job. */
+/** Tests the curl job's reports on bugs outside the simulation, such as in parsing or hashing. */
 
 const EXCUSE = /^course /m;
 
-/** The log's lines with these labels, without the labels. */
 const linesOf = (log: string, labels: string) =>
   log.match(new RegExp(`(?<=^(${labels}) +)\\S.*`, "gm"));
 
-/** Wrong if the padding needs a second block. */
+/** A SHA-256 that is wrong whenever the padding needs a second block. */
 const oneBlockOfPadding = (dump: Buffer) => hash("sha256", dump.length % 64 < 56 ? dump : "x");
 
 test("keys that go through an int lead with their bound, from hashes alone", async () => {

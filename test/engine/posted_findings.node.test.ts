@@ -4,8 +4,8 @@ import { PostedSuite } from "../../src/engine/suite/posted_suite.ts";
 import { jobOf } from "../report/answer/drawn_ports.ts";
 import { playJob } from "./verdict/played_job.ts";
 
-/** A job whose program prints as many bytes as its flags say. The exam reads each of these outputs. */
-function playSizes(sizes: readonly number[], found: unknown) {
+/** Runs a job whose program prints one output of each size. The exam analyses every output. */
+function playSizes(sizes: readonly number[], finding: unknown) {
   return playJob(
     (flags) => ({ stdout: "x".repeat(Number(flags)) }),
     async (posted: PostedSuite) => {
@@ -13,7 +13,7 @@ function playSizes(sizes: readonly number[], found: unknown) {
       for (const [i, size] of sizes.entries()) {
         const request = { name: `${i}.events`, flags: String(size) };
         findings.push(
-          posted.execute(request) && (await posted.analyseOnce(request, async () => found)),
+          posted.execute(request) && (await posted.analyseOnce(request, async () => finding)),
         );
       }
       posted.deliverFindings();
@@ -26,9 +26,9 @@ const LARGE = LIMITS.reposted_bytes + 1;
 
 test.each([[null], ["none"], [{ tick: 3, actual: { key: "ä \n\ud800,", value: null } }]])(
   "a large output is posted once, not in the post that reports repeat, and %j comes back",
-  async (found) => {
-    const { result, posts } = await playSizes([LARGE], found);
-    expect(result).toEqual([found]);
+  async (finding) => {
+    const { result, posts } = await playSizes([LARGE], finding);
+    expect(result).toEqual([finding]);
     expect(posts).toEqual([[], [], ["0.events"], []]);
   },
 );

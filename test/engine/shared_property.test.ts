@@ -12,7 +12,6 @@ const caseOf = (result, seed: bigint, size_bytes = 28) => ({
   size_bytes,
 });
 
-/** Cases with consecutive seeds. */
 const cases = (result, count: number, first = 0n) =>
   Array.from({ length: count }, (_, i) => caseOf(result, first + BigInt(i)));
 

@@ -16,7 +16,10 @@ const ZERO = "0".repeat(64);
 const cluster = (rounds: number, proposals = 0) =>
   scenarioOfFlags(zab, `--seed 1 --nodes 3 --rounds ${rounds} --proposals ${proposals}`);
 
-/** A program whose hash is wrong where `isWrong` says so. `rounds` has the number of starts in each round. */
+/**
+ * A program whose hash is wrong in the scenarios that `isWrong` selects. `rounds` records the
+ * number of executions in each batch.
+ */
 function probeOf(isWrong) {
   const rounds = [];
   return {
@@ -36,8 +39,8 @@ test.each([
   "a run of %i ticks that is wrong from length %i on takes two rounds",
   async (ticks, length, isFirst) => {
     const probe = probeOf(({ steps }) => steps >= length);
-    const found = await findWrongRunLength(cluster(ticks), probe);
-    expect([found.wrong.steps, found.right?.steps ?? -1, found.isFirst]).toEqual([
+    const result = await findWrongRunLength(cluster(ticks), probe);
+    expect([result.wrong.steps, result.right?.steps ?? -1, result.isFirst]).toEqual([
       length,
       length - 1,
       isFirst,
@@ -47,11 +50,11 @@ test.each([
 );
 
 test("a tick isn't called the first if an earlier one healed unseen", async () => {
-  const found = await findWrongRunLength(
+  const result = await findWrongRunLength(
     cluster(900),
     probeOf(({ steps }) => steps === 7 || steps > 500),
   );
-  expect([found.wrong.steps, found.isFirst]).toEqual([501, false]);
+  expect([result.wrong.steps, result.isFirst]).toEqual([501, false]);
 });
 
 test("nothing is found if shorter runs give no hash, or none is wrong", async () => {
@@ -78,15 +81,15 @@ test("only an equal hash reveals a dump", async () => {
   const { offset } = fieldsOf(zab.field_map, step.after).find(
     ({ path }) => path === "nodes[1].accepted_epoch",
   );
-  const found = async (dump) => findDumpOfHash(zab.field_map, step, await sha256Hex(dump));
+  const recoverDump = async (dump) => findDumpOfHash(zab.field_map, step, await sha256Hex(dump));
   for (const dump of [step.before, step.after.with(offset, 2)])
-    expect(await found(dump)).toEqual(dump);
-  expect(await found(step.after.with(offset, 177))).toBeNull();
+    expect(await recoverDump(dump)).toEqual(dump);
+  expect(await recoverDump(step.after.with(offset, 177))).toBeNull();
 });
 
 test("no run has begun only if every case ends in its initial state", async () => {
   const initial = await sha256Hex(simulate(cluster(0)));
-  const seen = [cluster(20), cluster(30)].map((one) => caseEvidence(one, initial, false));
+  const seen = [cluster(20), cluster(30)].map((scenario) => caseEvidence(scenario, initial, false));
   expect(await findUnbegunRun("p", seen)).toMatchObject({ is_foundation: true, rule: null });
   expect(await findUnbegunRun("p", [...seen, caseEvidence(cluster(40), ZERO, false)])).toBeNull();
 });

@@ -18,7 +18,10 @@ export function examineStore(store: SimpleStore, job = {}) {
   return examineProgram(kv, (line) => runStore(store, line), { suite: AUTO, ...job });
 }
 
-/** The job's report and log on a program. `without` is a part of `auto` to leave out. */
+/**
+ * Runs the curl job on a program, and returns its report and log. `without` omits one part of the
+ * `auto` suite.
+ */
 export async function examineProgram(lab, program, { suite, options = {}, without = "" }) {
   const settings = readFlagSettings((name) => options[name], lab);
   const cases = suite.cases?.filter(({ part }) => part !== without) ?? casesOf(lab, suite);

@@ -9,7 +9,7 @@ import { renderExamText } from "../../src/report/exam/exam_text.ts";
 import { buggyProgram } from "./buggy_program.ts";
 import { examineProgram } from "./store_job.ts";
 
-/** An exam's suspects and doubts must fit the runs that fail. */
+/** The suspects and caveats in an exam's log must be consistent with the runs that failed. */
 
 const store = (flags: string) => scenarioOfFlags(kv, `--seed 1 --ops 40 --keys 8 ${flags}`);
 

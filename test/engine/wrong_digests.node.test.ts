@@ -6,7 +6,7 @@ import { examineProgram } from "./store_job.ts";
 
 const correct = buggyProgram(zab, undefined, "all outputs");
 const suite = { ...zab.suites[0], scenarios: zab.scenarios.filter(({ id }) => id === "D") };
-/** The first tick of D that changes the state. */
+/** The first tick of scenario D that changes the state. */
 const FIRST_CHANGE = 33;
 
 function withDigests(change: (digests: string[]) => string[]) {

@@ -49,10 +49,16 @@ const labelsOf = (blocks: readonly Block[]) =>
 const blocksOf = (wrong: RunDivergence | undefined) =>
   findingBlocks({ ...EMPTY_SUMMARY, divergence: wrong ?? null, rule: wrong?.rule ?? null });
 
-/** The log ends before the late timer expires. The node has got two types of message since it set the timer. */
+/**
+ * A run that ends before the late timer expires. The node has received two types of message since
+ * it set the timer.
+ */
 const unexplained = (seed = 0, rounds = 400) =>
   `--seed ${seed} --nodes 5 --rounds ${rounds} --proposals 0 --partition 0,1,0,2,0,3,1,2,2,3,3,4,4,1,4,2,1,3`;
-/** The node has got only RequestVote since. In 800 ticks the timer expires, and so shows when it was set. */
+/**
+ * A run in which the node has received only RequestVote since it set the timer. With 800 rounds the
+ * timer expires, which reveals when it was set.
+ */
 const ofOneType = (rounds: number) =>
   `--seed 0 --nodes 3 --rounds ${rounds} --proposals 0 --partition 0,1,1,2,2,0`;
 
@@ -74,15 +80,15 @@ test("the report on a late timer has its deadline, and blames no rule", async ()
 });
 
 test("an exam names the messages since then, and doesn't quote on_tick", async () => {
-  const found = await divergenceIn([unexplained()]);
-  expect(found?.state_only).toMatchObject({
+  const divergence = await divergenceIn([unexplained()]);
+  expect(divergence?.state_only).toMatchObject({
     place: expect.stringContaining("on_tick"),
     suspects: [
       expect.stringMatching(/^election_deadline.* 160.*RequestVoteReply and RequestVote$/),
     ],
     events_link: null,
   });
-  expect(labelsOf(blocksOf(found))).toEqual(["wrong", "shows in", "or"]);
+  expect(labelsOf(blocksOf(divergence))).toEqual(["wrong", "shows in", "or"]);
 });
 
 test("a likely rule is quoted with the deadline, and a certain one without", async () => {
@@ -97,8 +103,8 @@ test("a likely rule is quoted with the deadline, and a certain one without", asy
 
 test.each([2, 12])("one run that names the handler outweighs %i that don't", async (count) => {
   const short = Array.from({ length: count }, (_, i) => unexplained(0, 390 + i));
-  const found = await divergenceIn([...short, ofOneType(800)]);
-  expect(found?.state_only).toBeUndefined();
-  expect(found?.rule?.section).toMatch(/"RequestVote\{/);
-  expect(found?.command).toContain("--rounds 800");
+  const divergence = await divergenceIn([...short, ofOneType(800)]);
+  expect(divergence?.state_only).toBeUndefined();
+  expect(divergence?.rule?.section).toMatch(/"RequestVote\{/);
+  expect(divergence?.command).toContain("--rounds 800");
 });

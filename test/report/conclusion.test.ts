@@ -5,11 +5,11 @@ import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import type { DiagnosisDocument } from "../../src/report/schema.ts";
 import { caseOf, examOf, mismatch } from "./exams.ts";
 
-/** Two known bugs give the dump of this case. */
+/** Both of these known bugs reproduce the dump in `mismatch`. */
 const [EXCLUDED, LEFT] = ["propose-no-try-commit", "commit-quorum-excludes-self"];
 const own = mismatch.diagnosis as DiagnosisDocument;
 
-/** A conclusion from all cases. Only `bugs` explain all of them. */
+/** Builds an exam's conclusion in which only `bugs` explain all failing cases. */
 function concluding(bugs: readonly string[]): Conclusion {
   const findings = own.findings.filter(({ bug }) => bugs.includes(bug ?? ""));
   const shared = { bugs: findings.length, changes: 0, classes: findings.length };

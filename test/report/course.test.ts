@@ -54,7 +54,7 @@ test("a program has the published hashes only if all were compared, and one wron
   expect(
     courseMarksOfProgram(
       zab,
-      all.map((one, i) => ({ ...one, agrees: i > 0 })),
+      all.map((result, i) => ({ ...result, agrees: i > 0 })),
     ),
   ).toEqual({});
 });

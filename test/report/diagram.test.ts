@@ -24,7 +24,6 @@ interface Element {
   text: string;
 }
 
-/** The elements of an XML document. Fails if it isn't well formed. */
 function elementsOf(xml: string): Element[] {
   const elements: Element[] = [];
   const open: Element[] = [];
@@ -95,8 +94,8 @@ describe("a diagram", () => {
   });
 
   test("colours a node's line by its state", () => {
-    const found = titles(draw(A, 0, 40)).filter((title) => /^node 2: /.test(title));
-    expect(found).toEqual(["node 2: Looking", "node 2: Leading"]);
+    const states = titles(draw(A, 0, 40)).filter((title) => /^node 2: /.test(title));
+    expect(states).toEqual(["node 2: Looking", "node 2: Leading"]);
   });
 
   test("marks a step only if it is in the window", () => {

@@ -71,7 +71,6 @@ test("a wrong state says only that a timer seems to have run out, and not where 
   );
 });
 
-/** The divergence of a program that prints the expected events after `edit` has changed their lines. */
 async function findDivergence(id: string, flags: string, edit: (lines: string[]) => void) {
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, flags);
@@ -79,8 +78,8 @@ async function findDivergence(id: string, flags: string, edit: (lines: string[])
   const lines = [...streamEventLog(scenario, range)].join("").split("\n");
   edit(lines);
   const bytes = new TextEncoder().encode(lines.join("\n"));
-  const found = await checkEvents(scenario, range, async (push) => push(bytes));
-  const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
+  const findings = await checkEvents(scenario, range, async (push) => push(bytes));
+  const { first_difference: first } = eventsReport(findings, await computeVersions(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
   return eventDivergence(lab, first);
 }
@@ -88,12 +87,12 @@ async function findDivergence(id: string, flags: string, edit: (lines: string[])
 test("two messages to one node in the wrong order are told apart, and lead to the sender's rule", async () => {
   const flags = "--seed 1 --nodes 2 --rounds 300 --proposals 4";
   const { sentence, rule } = await findDivergence("paxos", flags, (lines) => {
-    const [one = 0, other = 0] = lines.flatMap((line, i) =>
+    const [firstAt = 0, secondAt = 0] = lines.flatMap((line, i) =>
       /"sent".*"Accept"/.test(line) ? [i] : [],
     );
-    const [first = "", second = ""] = [lines[one], lines[other]];
-    lines[one] = first.replace('"slot":0,"value":"val-0"', '"slot":1,"value":"val-1"');
-    lines[other] = second.replace('"slot":1,"value":"val-1"', '"slot":0,"value":"val-0"');
+    const [first = "", second = ""] = [lines[firstAt], lines[secondAt]];
+    lines[firstAt] = first.replace('"slot":0,"value":"val-0"', '"slot":1,"value":"val-1"');
+    lines[secondAt] = second.replace('"slot":1,"value":"val-1"', '"slot":0,"value":"val-0"');
   });
   expect(sentence).toMatch(/too late: .*slot 0.*; before it comes: .*slot 1/);
   expect(rule.paths[0]?.steps).toContain("paxos#propose_at.3");

@@ -33,7 +33,10 @@ const swap =
 const withByte = (entry: Part[], field: number, byte: number) =>
   entry.with(field, { ...entry[field], bytes: entry[field].bytes.with(0, byte) });
 
-/** Changes a list in the dump of scenario A. Without `isCounted`, its count stays. Nothing is aligned. */
+/**
+ * Changes a list in scenario A's dump and verifies the result, without aligning the dumps. If
+ * `isCounted` is false, the list's count keeps its old value.
+ */
 async function changed(
   labId: string,
   change: Change,

@@ -9,9 +9,9 @@ import { type Case, type Exam, examSchema, type RunFailure } from "../../src/rep
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { FIXTURES } from "../support/files.ts";
 
-/** Exams for the tests of the report formats: a case for each outcome, with harmless and hostile texts. */
+/** Sample exams for testing the report formats, covering every outcome and hostile strings. */
 
-/** Texts that could act as commands or markup in some format. */
+/** Strings that could act as commands or markup in some format. */
 export const HOSTILE = [
   "::error::boo",
   "##[error]x",
@@ -46,7 +46,6 @@ async function expectedOfD() {
   return toExpected(scenario, simulate(scenario));
 }
 
-/** The report on a changed dump of scenario D. */
 export async function reportOn(change: (dump: Uint8Array) => Uint8Array): Promise<Report> {
   const expected = await expectedOfD();
   const submission = await buildDumpSubmission(expected, change(expected.dump.slice()));
@@ -64,7 +63,7 @@ async function hashReport(sha256: string): Promise<Report> {
   return buildReport(findings, await computeVersions(zab), "http://x");
 }
 
-/** Replaces the payload `zab-0` in scenario D with a text of the same length. */
+/** Overwrites the five-byte payload `zab-0` in scenario D with the start of `text`. */
 export function withPayload(text: string): (dump: Uint8Array) => Uint8Array {
   return (dump) => {
     const bytes = new TextEncoder().encode(text);
@@ -96,7 +95,7 @@ export function runFailure(kind: RunFailure["kind"], message: string, stderr = "
 
 export function examOf(cases: Case[], rest: Partial<Exam> = {}): Exam {
   const count = (outcome: Case["outcome"]): number =>
-    cases.filter((one) => one.outcome === outcome).length;
+    cases.filter((testCase) => testCase.outcome === outcome).length;
   return examSchema.parse({
     program: "./program",
     lab: "zab",
@@ -120,7 +119,6 @@ export function examOf(cases: Case[], rest: Partial<Exam> = {}): Exam {
   });
 }
 
-/** An exam with a case for each outcome. */
 export async function examWithEveryOutcome(): Promise<Exam> {
   const match = await reportOn((dump) => dump);
   return examOf(
@@ -140,7 +138,6 @@ export async function examWithEveryOutcome(): Promise<Exam> {
   );
 }
 
-/** An exam with hostile texts in all places that a program or its author controls. */
 export async function hostileExam(): Promise<Exam> {
   const payload = await reportOn(withPayload("|`<\u0000\n"));
   const trailing = await reportOn((dump) => {

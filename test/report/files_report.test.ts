@@ -10,7 +10,7 @@ import { reportOn } from "../support/differences.ts";
 
 /** Three ships, each with a u16 and a name of four letters. */
 const RIGHT = Uint8Array.from(
-  [..."\x01\0ABCD\x01\0EFGH\x01\0IJKL"].map((one) => one.charCodeAt(0)),
+  [..."\x01\0ABCD\x01\0EFGH\x01\0IJKL"].map((character) => character.charCodeAt(0)),
 );
 
 async function sentenceBy(hull: string, ships: number): Promise<string> {
@@ -69,7 +69,7 @@ test.each([
     2n ** 53n,
     "ticks is 9007199254740992, expected 9007199254740993 (as if rounded to a double, above 2^53)",
   ],
-  // This may be 3.0 and 4.0 as fixed-point numbers with 32 fractional bits, and so no overflow.
+  // These may be 3.0 and 4.0 with 32 fractional bits, so no overflow is reported.
   ["u8", 3n << 32n, 4n << 32n, "ticks is 17179869184, expected 12884901888"],
 ])("an overflow is recognised by the difference: %s %i and %i", async (type, ...values) => {
   const [expected, actual, sentence] = values;

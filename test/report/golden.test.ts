@@ -33,9 +33,11 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
 });
 
 /**
- * Members that reports on a single dump don't have. They need an exam, an exhausted budget, a missing oracle, two files (also
- * `notes`) or the web UI. shift.test.ts covers `shift`, entry.test.ts `entry`, with_answer.test.ts `answer` and `cause`,
- * runbook_row.test.ts `underlying_row`, commands_and_links.test.ts the rarer `arguments`, and one_dump.node.test.ts `other_leader`.
+ * Fields that the golden reports lack. Some need an exam, an exhausted budget, no oracle, two files
+ * (as `notes` does) or the web UI. Other tests cover the rest: `shift` in shift.test.ts, `entry` in
+ * entry.test.ts, `answer` and `cause` in with_answer.test.ts, `underlying_row` in
+ * runbook_row.test.ts, the rarer `arguments` in commands_and_links.test.ts, and `other_leader` in
+ * one_dump.node.test.ts.
  */
 const ELSEWHERE =
   /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes)\b/;
@@ -48,29 +50,29 @@ test("the golden reports have a value for every member of the schema", () => {
 
 type JsonSchema = z.core.JSONSchema.BaseSchema;
 
-/** The paths of a schema's members, for example `alignment.edits.kind`. Lists have the paths of their elements. */
+/** Lists a schema's field paths, such as `alignment.edits.kind`. Array indices are omitted. */
 function membersOf(root: JsonSchema): string[] {
   const under = (schema: JsonSchema, path: string): string[] => {
     const named = schema.$ref?.replace("#/$defs/", "");
     const { properties = {}, items, anyOf = [] } = named ? (root.$defs?.[named] ?? {}) : schema;
     return [
-      ...[...anyOf, ...(items ? [items] : [])].flatMap((one) => under(one as JsonSchema, path)),
-      ...Object.entries(properties).flatMap(([name, one]) => [
+      ...[...anyOf, ...(items ? [items] : [])].flatMap((child) => under(child as JsonSchema, path)),
+      ...Object.entries(properties).flatMap(([name, child]) => [
         `${path}${name}`,
-        ...under(one as JsonSchema, `${path}${name}.`),
+        ...under(child as JsonSchema, `${path}${name}.`),
       ]),
     ];
   };
   return under(root, "");
 }
 
-/** The paths of all members in a value that aren't null or empty. */
+/** Lists the paths of a value's fields, except those that are null or empty arrays. */
 function valuesIn(value: unknown, path = ""): string[] {
   if (value === null || typeof value !== "object") return [];
-  if (Array.isArray(value)) return value.flatMap((one) => valuesIn(one, path));
-  return Object.entries(value).flatMap(([name, one]) => [
-    ...(one === null || (Array.isArray(one) && one.length === 0) ? [] : [`${path}${name}`]),
-    ...valuesIn(one, `${path}${name}.`),
+  if (Array.isArray(value)) return value.flatMap((element) => valuesIn(element, path));
+  return Object.entries(value).flatMap(([name, child]) => [
+    ...(child === null || (Array.isArray(child) && child.length === 0) ? [] : [`${path}${name}`]),
+    ...valuesIn(child, `${path}${name}.`),
   ]);
 }
 

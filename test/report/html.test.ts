@@ -13,7 +13,10 @@ import {
   withPayload,
 } from "./exams.ts";
 
-/** Parses HTML strictly. Returns the names of its elements and its attributes by name. */
+/**
+ * Parses HTML strictly. Returns its element names, its link targets, and the attribute names of all
+ * elements except links.
+ */
 function read(html: string) {
   const names = new Set<string>();
   const links: string[] = [];
@@ -118,8 +121,7 @@ describe("a report as one HTML file", () => {
 
   test("lists all cases of an exam in a table, and shows failed ones in full", async () => {
     const html = HTML.render(await examWithEveryOutcome());
-    for (const one of ["A", "B", "C", "D", "E", "F", "short"])
-      expect(html).toContain(`zab/${one}<`);
+    for (const id of ["A", "B", "C", "D", "E", "F", "short"]) expect(html).toContain(`zab/${id}<`);
     expect(html).toContain("SIGSEGV");
     expect(html).toContain("zab/Z");
   });

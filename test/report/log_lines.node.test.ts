@@ -21,7 +21,7 @@ import { triedBlocks } from "../../src/report/explain/response_text.ts";
 import { examByJob } from "./answer/drawn_ports.ts";
 import { caseOf, examOf, mismatch, runFailure } from "./exams.ts";
 
-/** Single lines of an exam's log: when each appears, and that its numbers agree with the others. */
+/** Tests when each line of an exam's log appears, and that the lines' numbers are consistent. */
 
 const HASH = "0".repeat(64);
 

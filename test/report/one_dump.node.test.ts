@@ -16,8 +16,6 @@ import { testRows } from "../support/deep.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
-/** The short report on one dump or hash of a built-in lab. */
-
 const readIndex = servedCauseIndex();
 const ORIGIN = "http://127.0.0.1:8787";
 
@@ -28,21 +26,24 @@ async function reportOn(scenario, submission) {
   return { report, text: report.answer, details: renderText(report, undefined, true) };
 }
 
-const labelsOf = (text: string) => [...text.matchAll(/^ {2}(\S+( \S+)?) /gm)].map(([, one]) => one);
+const labelsOf = (text: string) =>
+  [...text.matchAll(/^ {2}(\S+( \S+)?) /gm)].map(([, label]) => label);
 
 describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
   const [suite] = lab.suites;
   const rows = lab.bugs.flatMap(({ id }) =>
     failingScenariosOf(suite, id).always.map((scenario) => [id, scenario]),
   );
-  const ownFlags = Object.values(lab.parameters).flatMap((one) => (one.extension ? one.flag : []));
+  const ownFlags = Object.values(lab.parameters).flatMap((parameter) =>
+    parameter.extension ? parameter.flag : [],
+  );
   const anyOwnFlag = new RegExp([...ownFlags, "--dump", "--digests", "--events"].join("|"));
 
   testRows(8, rows)("keep the laws of a report: %s in %s", async (bug: string, id: string) => {
     const scenario = published(lab, id);
     const { report, text } = await reportOn(scenario, dumpWith(scenario, { bug, variant: 0 }));
     const { causes, next } = summarizeWithNextStep(report);
-    expect(causes.map((one) => one.bug)).toContain(bug);
+    expect(causes.map((cause) => cause.bug)).toContain(bug);
     expect(text).toContain(`cause     ${report.cause.certainty}: ${report.cause.title}`);
 
     const labels = labelsOf(text);
@@ -55,7 +56,7 @@ describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
     expect(labels.includes("size")).toBe(report.actual.size_bytes !== report.expected.size_bytes);
 
     expect(`${next?.text} ${next?.command}`).not.toMatch(anyOwnFlag);
-    if (next?.scenario) expect(lab.scenarios.map((one) => one.id)).toContain(next.scenario);
+    if (next?.scenario) expect(lab.scenarios.map((listed) => listed.id)).toContain(next.scenario);
     expect(text).not.toContain(lab.program);
   });
 });
@@ -110,14 +111,14 @@ describe("a dump that differs only in which node leads", () => {
     "is recognised in %s, whose votes name the leader too",
     async (id) => {
       const scenario = published(findLab(id), "C");
-      const found = [];
+      const leaders = [];
       for (let seed = 0; seed < 12; seed++) {
         const other = scenario.lab.scenario(new Map([...scenario.query, ["seed", String(seed)]]));
         const context = { registry: REGISTRY, origin: null, until: "place" };
         const report = await verify(await expectedOf(scenario), simulate(other), context);
-        found.push(report.first_divergence?.other_leader);
+        leaders.push(report.first_divergence?.other_leader);
       }
-      expect(found).toContainEqual({ expected: expect.any(Number), actual: expect.any(Number) });
+      expect(leaders).toContainEqual({ expected: expect.any(Number), actual: expect.any(Number) });
     },
   );
 });

@@ -17,15 +17,17 @@ import { mismatch } from "./exams.ts";
 
 type Json = Record<string, unknown>;
 
-/** All objects in a value with their paths, beginning with the value itself. */
 function objectsIn(value: unknown, path = ""): [string, Json][] {
-  if (Array.isArray(value)) return value.flatMap((one, i) => objectsIn(one, `${path}[${i}]`));
+  if (Array.isArray(value))
+    return value.flatMap((element, i) => objectsIn(element, `${path}[${i}]`));
   if (typeof value !== "object" || value === null) return [];
-  const inner = Object.entries(value).flatMap(([name, one]) => objectsIn(one, `${path}.${name}`));
+  const inner = Object.entries(value).flatMap(([name, child]) =>
+    objectsIn(child, `${path}.${name}`),
+  );
   return [[path, value as Json], ...inner];
 }
 
-/** Whether the object at a path is a map, whose names are data and not members. */
+/** Whether the object at `path` is a map with arbitrary keys, rather than fixed fields. */
 const isMap = (path: string): boolean => /\.(parameters|query)$/.test(path);
 
 async function bisection() {
@@ -90,10 +92,11 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
 test("a finding without `gives` derives it from how it was found", () => {
   const answer = structuredClone(mismatch) as unknown as Report;
   const findings = answer.diagnosis?.findings as unknown as Json[];
-  const gives = findings.map((one) => one["gives"]);
-  for (const one of findings) for (const name of ["gives", "detail", "runbook"]) delete one[name];
+  const gives = findings.map((finding) => finding["gives"]);
+  for (const finding of findings)
+    for (const name of ["gives", "detail", "runbook"]) delete finding[name];
   const parsed = parseResponse(reportSchema, answer) as { value: Report };
-  expect(parsed.value.diagnosis?.findings.map((one) => one.gives)).toEqual(gives);
+  expect(parsed.value.diagnosis?.findings.map((finding) => finding.gives)).toEqual(gives);
 });
 
 describe("from an older oracle without schema_version", () => {

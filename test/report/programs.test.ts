@@ -13,8 +13,6 @@ import {
   mismatch,
 } from "./exams.ts";
 
-/** Exams of several programs in all formats. */
-
 const programsOf = (...exams: readonly Exam[]) => ({
   programs: exams.map((exam, i) => ({ name: `p${i}`, exam })),
 });

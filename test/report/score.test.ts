@@ -17,12 +17,12 @@ const score = (suite: Suite, of: (id: string) => ScenarioVerdict) =>
   scoreDocument(scoreVerdicts(suite, lab.bugs, verdicts(suite, of)), HASH);
 
 describe("a score", () => {
-  test.each(LABS.flatMap((one) => one.suites.map((suite) => ({ one, suite }))))(
+  test.each(LABS.flatMap((scoredLab) => scoredLab.suites.map((suite) => ({ scoredLab, suite }))))(
     "of a passed suite rules out all bugs that the suite detects",
-    ({ one, suite }) => {
+    ({ scoredLab, suite }) => {
       const passed = verdicts(suite, () => "passed");
       const { bugs } = scoreSchema.parse(
-        scoreDocument(scoreVerdicts(suite, one.bugs, passed), HASH),
+        scoreDocument(scoreVerdicts(suite, scoredLab.bugs, passed), HASH),
       );
       for (const {
         kind,
@@ -32,8 +32,9 @@ describe("a score", () => {
         not_forbidden: _ids,
         ...totals
       } of bugs) {
-        const known = one.bugs.filter((bug) => bug.kind === kind && bug.is_observable);
-        // A simple second implementation: a bug is ruled out if each of its rows has a character other than a dot.
+        const known = scoredLab.bugs.filter((bug) => bug.kind === kind && bug.is_observable);
+        // Recompute the result naively: a bug is ruled out if each of its rows in `kills` has a
+        // character other than a dot.
         const dead = known.filter(({ id }) => suite.kills[id]?.every((row) => /[^.]/.test(row)));
         expect(ruled_out).toEqual(dead.map(({ id }) => id));
         expect([...ruled_out, ...possible].sort()).toEqual(known.map(({ id }) => id).sort());

@@ -97,8 +97,8 @@ describe("the engine", () => {
       InputFile,
       InputFile,
     ];
-    const compared = async (one: InputFile, other: InputFile) => {
-      const result = await HANDLERS.compare({ files: [one, other], layouts: [] });
+    const compared = async (first: InputFile, second: InputFile) => {
+      const result = await HANDLERS.compare({ files: [first, second], layouts: [] });
       return [result.read_as, result.report?.verdict, result.isSwapped ?? false];
     };
     expect(await compared(a, b)).toEqual(["lab", "truncated", false]);

@@ -28,7 +28,7 @@ import { renderText } from "../../src/report/text.ts";
 import { dumpWith, variants } from "../support/bugs.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 
-/** What a program writes for a field, by the field's path or kind. */
+/** Functions that rewrite a field's bytes, keyed by the field's path or kind. */
 type Writers = Record<string, (bytes: Uint8Array) => Iterable<number>>;
 
 const before =

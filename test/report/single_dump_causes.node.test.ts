@@ -17,8 +17,6 @@ import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 
-/** What the report on a single dump may claim, and what it suggests next. */
-
 function buggyDump(lab: string, scenario: string, bug: string): Uint8Array {
   return dumpWith(published(findLab(lab), scenario), { bug, variant: 0 });
 }
@@ -69,7 +67,7 @@ describe("a dump that several causes reproduce", () => {
     const { inVerify, inExam } = rowsOf(report);
     expect(inVerify.reason).toMatch(/; cause: ambiguous$/);
     expect(inExam.reason).toMatch(/; cause: likely heartbeat-no-reset/);
-    // Code scanning would reopen an alert whose id changed.
+    // The id must be the same in both, because code scanning reopens an alert whose id changes.
     expect(inVerify.failureClass.id).toBe(inExam.failureClass.id);
     const bisected = { lab: "zab", program: "program" };
     expect(renderText(report, undefined, false, { bisected })).toContain("(heartbeat-no-reset)");

@@ -11,7 +11,6 @@ async function diffOf(right: string, wrong: string) {
   );
 }
 
-/** Ways to write fees and their sum. */
 const FORMATS = {
   JSON: (fees: number[], sum: number) =>
     JSON.stringify({ all: fees.map((fee, id) => ({ id, fee })), sum }),

@@ -11,8 +11,8 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
 const reported = async (text: string, of: "digests" | "events") => {
-  const found = await recogniseRunLog(utf8Bytes(text), of, REGISTRY);
-  return found && `${found.lab.id} ${found.scenario?.id}`;
+  const recognition = await recogniseRunLog(utf8Bytes(text), of, REGISTRY);
+  return recognition && `${recognition.lab.id} ${recognition.scenario?.id}`;
 };
 
 test.each<[Lab, string]>([
@@ -37,21 +37,21 @@ test.each<[Lab, string]>([
 test("the digests of an unlisted scenario show its lab, nodes and rounds", async () => {
   const own = { seed: "11", nodes: "3", rounds: "600", proposals: "4" };
   const scenario = raft.scenario(new Map(Object.entries(own)));
-  const found = await recogniseRunLog(await digestsTo(scenario, 600), "digests", REGISTRY);
-  expect(found).toMatchObject({ lab: raft, scenario: null });
-  expect(found?.shown.map(({ name, value }) => [name, value])).toEqual([
+  const recognition = await recogniseRunLog(await digestsTo(scenario, 600), "digests", REGISTRY);
+  expect(recognition).toMatchObject({ lab: raft, scenario: null });
+  expect(recognition?.shown.map(({ name, value }) => [name, value])).toEqual([
     ["nodes", 3],
     ["rounds", 600],
   ]);
 });
 
 test("truncated digests are recognised", async () => {
-  const found = await recogniseRunLog(
+  const recognition = await recogniseRunLog(
     await digestsTo(published(raft, "B"), 700),
     "digests",
     REGISTRY,
   );
-  expect([found?.scenario?.id, found?.is_guess]).toEqual(["B", false]);
+  expect([recognition?.scenario?.id, recognition?.is_guess]).toEqual(["B", false]);
 });
 
 test("digests without a correct line are assigned to the previous scenario if the length fits", async () => {

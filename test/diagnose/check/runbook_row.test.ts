@@ -16,7 +16,10 @@ import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { expectedOf, joined, text } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
-/** Cases by lab: the field kind, the amount added to its first byte, and the expected ids of `culprit` and `published_row`. */
+/**
+ * Changes to each lab's dump: the field kind, the amount added to its first byte, and the expected
+ * ids of `culprit` and `published_row`.
+ */
 const CHANGES = {
   zab: [
     ["magic", 1, "magic", "magic"],
@@ -90,7 +93,6 @@ const CHANGES = {
   ],
 };
 
-/** The expected dump of a lab's scenario A, and its fields. */
 async function scenarioOf(id) {
   const lab = findLab(id);
   const expected = await expectedOf(published(lab, "A"));
@@ -107,7 +109,6 @@ async function reportOn({ lab, expected }, dump) {
   return buildReport(findings, await computeVersions(lab), null);
 }
 
-/** The dump with a change in the first field of this kind. */
 function changed({ dump, fields }, kind, by) {
   if (kind === "end_of_dump") return joined(dump, text("\n"));
   const wrong = dump.slice();
@@ -147,7 +148,8 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
       const details = renderText(report, undefined, true);
       for (const row of [culprit, named])
         expect(details.includes(`"${row.where}": ${row.text}\n`)).toBe(!corrected_advice);
-      // The short report names one row, and has the advice of the most specific one.
+      // The short report cites one row, preferably the published one, but gives the advice of the
+      // most specific row.
       const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(renderText(report));
       expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
     }
@@ -161,7 +163,7 @@ test.each([
   ["paxos", "nodes[].promised.round", 50, true],
   // A proposer is a node id, so it doesn't grow with elections.
   ["paxos", "nodes[].promised.proposer", 1, false],
-  // These rows already point to the formula or the timers.
+  // The advice in these fields' runbook rows already mentions the formula or the timers.
   ["paxos", "nodes[].my_ballot.round", 50, false],
   ["paxos", "nodes[].promised.round", 1, false],
   ["raft", "nodes[].current_term", 3, false],

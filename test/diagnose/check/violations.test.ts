@@ -24,12 +24,11 @@ import { anyScenario, kvScenario, zabWithFaults } from "../../support/random.ts"
 import { ring } from "../../support/ring/index.ts";
 import { published, runToEnd } from "../../support/scenarios.ts";
 
-/** Begins the lines of a report that list broken invariants. */
 const BROKEN_LABEL = "\n  broken    ";
 
 const ALL: readonly Lab[] = [zab, kv, raft, paxos, ring];
 
-/** Changes some fields of a correct dump. Texts must keep their length. */
+/** Overwrites some fields of a correct dump. String values must keep their length. */
 function damaged(
   lab: Lab,
   right: Uint8Array,
@@ -435,8 +434,10 @@ const TABLE: readonly [
 
 describe("an invariant detects a dump that breaks it", () => {
   test.each(TABLE)("$id $2: $4", (lab, right, invariant, values, detail) => {
-    const found = findDumpViolations(lab, damaged(lab, right, values));
-    expect(found.find((one) => one.invariant === invariant)?.details[0]).toBe(detail);
+    const violations = findDumpViolations(lab, damaged(lab, right, values));
+    expect(violations.find((violation) => violation.invariant === invariant)?.details[0]).toBe(
+      detail,
+    );
   });
 
   test("and all declared invariants are tested", () => {
@@ -450,7 +451,7 @@ describe("an invariant detects a dump that breaks it", () => {
 
 describe("a correct dump breaks no invariant", () => {
   test.each(ALL)("at the end of each listed scenario of $id", (lab) => {
-    for (const scenario of listedScenarios(lab).map((one) => instantiateScenario(lab, one))) {
+    for (const scenario of listedScenarios(lab).map((listed) => instantiateScenario(lab, listed))) {
       expect([scenario.command, findDumpViolations(lab, simulate(scenario))]).toEqual([
         scenario.command,
         [],
@@ -518,7 +519,7 @@ describe("checking invariants doesn't fail", () => {
     await fc.assert(
       fc.property(bytes, (dump) => {
         for (const { details } of findDumpViolations(lab, dump)) {
-          // Texts from the dump are quoted and shortened.
+          // Strings from the dump must be escaped and truncated.
           for (const detail of details) expect(detail).toMatch(/^[\x20-\x7e]{1,300}$/);
         }
       }),

@@ -23,7 +23,6 @@ async function digests(scenario: Scenario): Promise<string[]> {
 const OF_A = await digests(A);
 const OF_D = await digests(D);
 
-/** Joins every `stride`-th digest line of `from` .. `until` - 1. */
 const digestText = (all: readonly string[], from = 0, until = all.length, stride = 1): string =>
   all
     .map((sha256, step) => `${step} ${sha256}\n`)
@@ -89,13 +88,19 @@ describe("a digest list without wrong lines", () => {
     const mixed = OF_D.map((sha256, step) =>
       step % 2 === 0 ? `{ "step": ${step}, "sha256": "${sha256}" }` : `${step} ${sha256}`,
     );
-    for (const one of [text.trimEnd(), text.toUpperCase(), ndjson.join(""), mixed.join("\n")]) {
-      expect(await compare(D, one)).toMatchObject({ verdict: "match", lines: 200 });
+    for (const spelling of [
+      text.trimEnd(),
+      text.toUpperCase(),
+      ndjson.join(""),
+      mixed.join("\n"),
+    ]) {
+      expect(await compare(D, spelling)).toMatchObject({ verdict: "match", lines: 200 });
     }
   });
 
   test.each([
-    // from, until and stride of the digests; the expected part; the verdict; the first missing step; the number of missing lines
+    // Columns: the submitted from, until and stride; the expected range; the verdict; the first
+    // missing step; the number of missing lines.
     [[120, 200, 1], {}, "partial", null, 120],
     [[199, 200, 1], {}, "partial", null, 199],
     [[3, 200, 10], {}, "partial", null, 180],
@@ -295,19 +300,19 @@ test("a digest list may arrive in any chunks", async () => {
 });
 
 describe("an invalid digest list is rejected with the line's number", () => {
-  const [zero, one] = digestText(OF_D, 0, 2).split("\n") as [string, string];
+  const [firstLine, secondLine] = digestText(OF_D, 0, 2).split("\n") as [string, string];
   test.each([
     ["hello", 1, "hello"],
-    [`${zero}\n\nhello\n`, 3, "hello"],
-    [`${zero}\n1 ${NOBODY} x\n`, 2, "expected"],
-    [`${zero}\n1 ${NOBODY.slice(1)}\n`, 2, "<64 hex digits>"],
-    [`${zero}\n${zero}\n`, 2, "is for tick 0; expected a tick after 0"],
-    [`${zero}\n${one}\n3 ${NOBODY}\n`, 3, "is for tick 3; expected tick 2"],
+    [`${firstLine}\n\nhello\n`, 3, "hello"],
+    [`${firstLine}\n1 ${NOBODY} x\n`, 2, "expected"],
+    [`${firstLine}\n1 ${NOBODY.slice(1)}\n`, 2, "<64 hex digits>"],
+    [`${firstLine}\n${firstLine}\n`, 2, "is for tick 0; expected a tick after 0"],
+    [`${firstLine}\n${secondLine}\n3 ${NOBODY}\n`, 3, "is for tick 3; expected tick 2"],
     [`0 ${NOBODY}\n5 ${NOBODY}\n9 ${NOBODY}\n`, 3, "expected tick 10"],
     [`{"step": 0, "sha256": "${NOBODY}", "more": 1}\n`, 1, "expected"],
     [`{"step": "0", "sha256": "${NOBODY}"}\n`, 1, "expected"],
     [`-1 ${NOBODY}\n`, 1, "expected"],
-    [`${zero}\n#REF!,${NOBODY}\n`, 2, "#REF!"],
+    [`${firstLine}\n#REF!,${NOBODY}\n`, 2, "#REF!"],
     [`12345678901 ${NOBODY}\n`, 1, "expected"],
     ["\u0000\u0001", 1, "\\\\x00"],
     ["x".repeat(257), 1, "more than 256 bytes"],

@@ -4,7 +4,10 @@ import { checkStates, nextFinding } from "../../../src/labs/digests/search.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
-/** Answers all questions with `agrees`. Returns the result and the number of questions. */
+/**
+ * Runs a bisection in which `agrees` says whether each step is correct. Returns the result and the
+ * number of steps asked about.
+ */
 function play(steps: number, agrees: (step: number) => boolean) {
   const known: { step: number; agrees: boolean }[] = [];
   let maxQuestions = Number.POSITIVE_INFINITY;

@@ -14,10 +14,10 @@ test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
   const dumps = new ChangedDumps(expected);
   const { changes } = await hypothesesOf(lab);
   const shown = changes
-    .filter((one) => one.precomputedOutcome("A") === "d")
+    .filter((change) => change.precomputedOutcome("A") === "d")
     .filter((_, i) => i % 12 === 0);
   expect(shown.length).toBeGreaterThan(5);
-  const total = changes.reduce((sum, one) => sum + one.changes, 0);
+  const total = changes.reduce((sum, change) => sum + change.changes, 0);
   for (const change of shown) {
     const run = change.start(scenario);
     while (run !== null && run.step_index < run.steps) run.step();

@@ -25,10 +25,13 @@ import { fromHex } from "../../support/hex.ts";
 import { published, scenarioOfArguments } from "../../support/scenarios.ts";
 
 describe("a dump that was damaged in transport", () => {
-  // The dump has 0a bytes, and bytes from 0x80 on, so that every conversion has an effect.
+  // This run's dump contains 0x0a and non-ASCII bytes, so every conversion changes it.
   const LONG = "--seed 7 --nodes 3 --rounds 9000 --proposals 300";
 
-  /** Corrupts a dump as PowerShell 7 does: decodes it as text, converts the line ends and appends one. */
+  /**
+   * Corrupts a dump as PowerShell 7 does: decodes it as text, converts its line endings and appends
+   * a newline.
+   */
   const printed = (dump: Uint8Array, end: string): Uint8Array =>
     text(new TextDecoder().decode(dump).replace(/\r\n|\n|\r/g, end) + end);
 
@@ -266,7 +269,7 @@ describe("a dump that no bug reproduces", () => {
     const expected = await expectedOf(scenario);
     const bytes = dumpWith(scenario, { bug: "lengths-u16", variant: 0 });
     bytes[8] = (bytes[8] as number) ^ 1;
-    // A byte before the bug's first effect is wrong too, so the bug isn't found, and the alignment replaces the runbook.
+    // Byte 8 precedes the first byte that the bug changes, so the diagnosis finds no cause.
     expect((await diagnosisOfDump(expected, bytes)).findings).toEqual([]);
     bytes[8] = (bytes[8] as number) ^ 1;
     bytes[bytes.length - 8] = 0x78;

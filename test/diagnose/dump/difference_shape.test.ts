@@ -16,7 +16,6 @@ import { dumpOf, partsOf } from "../../support/dump_parts.ts";
 import { published } from "../../support/scenarios.ts";
 
 const right = simulate(published(zab, "D"));
-/** The offset of the first payload, `zab-0`. */
 const PAYLOAD = Buffer.from(right).indexOf("zab-0");
 
 function shapeWith(offset: number, byte: number): DifferenceShape | null {
@@ -45,7 +44,10 @@ test("a wrong role may come from a wrong rule, but an invalid role is damage", (
   expect(shapeWith(role, 0x82)).toMatchObject({ kind: "damaged-byte" });
 });
 
-/** Swaps the first two elements of the expected dump's last list. With `isInner`, uses the last list inside that list's first element. */
+/**
+ * Swaps the first two elements of the expected dump's last list. With `isInner`, swaps them in the
+ * last list inside that list's first element instead.
+ */
 async function withSwap(id: string, scenario: string, isInner: boolean) {
   const lab = findLab(id);
   const expected = await expectedOf(published(lab, scenario));

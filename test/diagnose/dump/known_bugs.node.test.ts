@@ -15,17 +15,17 @@ import {
   SCENARIOS,
 } from "../../support/diagnoses.ts";
 
-/** Every third scenario of the small suites. Only the first of each lab is tested at every change. */
+/** Every third scenario of the small suites. All but the first of each lab are tagged `deep`. */
 const SOME = SCENARIOS.filter((_, i) => i % 3 === 0);
-const FIRST = SOME.filter(({ lab }, i) => SOME.findIndex((one) => one.lab === lab) === i);
+const FIRST = SOME.filter(({ lab }, i) => SOME.findIndex((scenario) => scenario.lab === lab) === i);
 
 async function hashOf(dump: Uint8Array): Promise<Submission> {
   return { kind: "hash", sha256: await sha256Hex(dump) };
 }
 
 function isNamed(diagnosis: Diagnosis | null, id: string): boolean {
-  const found = diagnosis?.findings ?? [];
-  return found.some(
+  const findings = diagnosis?.findings ?? [];
+  return findings.some(
     ({ certainty, bugs }) => certainty === "reproduces" && bugs.length === 1 && bugs[0]?.id === id,
   );
 }
@@ -40,10 +40,10 @@ const inScenario = (scenario: Scenario) => {
       if (areEqual(dump, expected.dump)) continue;
       shown++;
       const submitted = [await buildDumpSubmission(expected, dump), await hashOf(dump)];
-      const found = await Promise.all(
-        submitted.map((one) => checkSubmission(expected, one, "bugs", REGISTRY)),
+      const results = await Promise.all(
+        submitted.map((submission) => checkSubmission(expected, submission, "bugs", REGISTRY)),
       );
-      if (!found.every(({ diagnosis }) => isNamed(diagnosis, variant.bug))) {
+      if (!results.every(({ diagnosis }) => isNamed(diagnosis, variant.bug))) {
         missed.push(`${variant.bug} ${variant.variant}`);
       }
     }
@@ -62,7 +62,7 @@ const inScenario = (scenario: Scenario) => {
 };
 
 describe.each(FIRST)("on $command", inScenario);
-describe.each(SOME.filter((one) => !FIRST.includes(one)))(
+describe.each(SOME.filter((scenario) => !FIRST.includes(scenario)))(
   "on $command",
   { tags: "deep" },
   inScenario,

@@ -76,7 +76,7 @@ function damaged(
   }
 }
 
-/** Whether the named bugs really give the bytes, checked in the simplest possible way. */
+/** Checks, by naive simulation, that the reported bugs really produce `bytes`. */
 function isTrue(named: string, { scenario, dump }: Expected, bytes: Uint8Array): boolean {
   const ids = named.split("+");
   const transportBug = ids.find((id) => TRANSPORT_BUGS.some((bug) => bug.id === id));
@@ -91,8 +91,10 @@ const withoutReturns = (digits: string): string =>
 function combinations(scenario: Scenario, ids: readonly string[]): Uint8Array[] {
   const all = variants(scenario.lab).filter(({ bug }) => ids.includes(bug));
   const [first = [], second = []] = ids.map((id) => all.filter(({ bug }) => bug === id));
-  if (ids.length === 1) return first.map((one) => dumpWith(scenario, one));
-  return first.flatMap((one) => second.map((other) => dumpWith(scenario, one, other)));
+  if (ids.length === 1) return first.map((variant) => dumpWith(scenario, variant));
+  return first.flatMap((firstBug) =>
+    second.map((secondBug) => dumpWith(scenario, firstBug, secondBug)),
+  );
 }
 
 function isCarried(

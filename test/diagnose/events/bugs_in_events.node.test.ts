@@ -12,12 +12,12 @@ import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { SpecificationRules } from "../../support/specification_rules.ts";
 
 /**
- * Checks that the cause given for a bug's first wrong event is the rule that the bug breaks, or one that uses this rule. Each bug
- * runs in the shortest listed scenario in which its first variant changes an event. ELSEWHERE lists the exceptions: the wrong
- * event that comes first, and why.
+ * Checks that a bug's first wrong event is blamed on the rule that the bug breaks, or on a rule
+ * that uses it. Each bug runs in the shortest listed scenario in which its first variant changes an
+ * event. ELSEWHERE lists the exceptions, each with its first wrong event and the reason.
  */
 
-/** The bug changes no event in any listed scenario. */
+/** Marks a bug that changes no event in any listed scenario. */
 const NOTHING = "nothing";
 type Elsewhere = Readonly<Record<string, readonly [first: string, why: string]>>;
 
@@ -137,7 +137,6 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
 const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
   [...streamEventLog(scenario, { from: 0, until: scenario.steps }, { options })].join("");
 
-/** A bug's first wrong event, in the shortest scenario that has one; null if none has. */
 async function firstWrong(
   scenarios: readonly Scenario[],
   rightOf: (scenario: Scenario) => string,
@@ -163,8 +162,8 @@ function withSetting(scenario: Scenario, first: EventDifference | null): EventDi
   const isMissing = first.kind !== "additional";
   const event = isMissing ? first.expected : first.actual;
   if (event?.["kind"] !== "timer") return first;
-  const found = finished(examineTimer(scenario, { event, isMissing, next: first.late_timer }));
-  const cause = found.cause?.cause ?? (isMissing ? null : found.setting?.cause);
+  const timer = finished(examineTimer(scenario, { event, isMissing, next: first.late_timer }));
+  const cause = timer.cause?.cause ?? (isMissing ? null : timer.setting?.cause);
   return cause ? { ...first, cause } : first;
 }
 
@@ -173,7 +172,9 @@ function describeFirst(first: EventDifference | null): string {
   const { kind, expected, actual, cause } = first;
   const event = (kind === "missing" || kind === "different" ? expected : actual) ?? {};
   const section = /"(.*?)(\{.*)?"$/.exec(cause.section)?.[1];
-  const what = [event["kind"], event["type"] ?? event["timer"]].filter((one) => one !== undefined);
+  const what = [event["kind"], event["type"] ?? event["timer"]].filter(
+    (word) => word !== undefined,
+  );
   return `${kind} ${what.join(" ")} by ${section}`;
 }
 
@@ -187,7 +188,7 @@ describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
   }, async () => {
     const rules = new SpecificationRules(lab.id);
     const scenarios = listedScenarios(lab)
-      .map((one) => instantiateScenario(lab, one))
+      .map((listed) => instantiateScenario(lab, listed))
       .toSorted((a, b) => a.steps - b.steps);
     const known = new Map<Scenario, string>();
     const rightOf = (scenario: Scenario): string => {

@@ -48,7 +48,6 @@ async function compare(
   }
 }
 const text = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("");
-/** The expected lines, with `count` lines replaced from index `at`. */
 const spliced = (at: number, count: number, ...others: string[]): string[] =>
   RIGHT.toSpliced(at, count, ...others);
 
@@ -141,8 +140,8 @@ describe("the first wrong event", () => {
   });
 
   test("may be in the wrong order; then no single line is wrong", async () => {
-    const [one, other] = [RIGHT[0], RIGHT[1]] as [string, string];
-    const { difference } = await compare(text(spliced(0, 2, other, one)));
+    const [first, second] = [RIGHT[0], RIGHT[1]] as [string, string];
+    const { difference } = await compare(text(spliced(0, 2, second, first)));
     expect(difference).toMatchObject({
       kind: "reordered",
       line: 1,
@@ -435,7 +434,7 @@ describe("the report", () => {
       const lines = linesOf(scenario);
       const middle = Math.floor(lines.length / 2);
       const wrong = JSON.parse(lines[middle] as string);
-      for (const one of [
+      for (const submitted of [
         lines,
         lines.slice(0, middle),
         lines.toSpliced(middle, 1),
@@ -443,7 +442,7 @@ describe("the report", () => {
         lines.with(middle, JSON.stringify({ ...wrong, tick: wrong.tick + 1 })),
         [...lines, lines[0] as string],
       ]) {
-        const report = await reportOn(scenario, one);
+        const report = await reportOn(scenario, submitted);
         expect(eventsReportSchema.parse(report)).toEqual(report);
         const words = renderEventsReport(scenario, report, true);
         expect(words).toContain(report.verdict.toUpperCase());

@@ -7,6 +7,6 @@ test.each([
   ["the same type", { to: 2, contents: { leader: 2 } }, ["to", "contents.leader"]],
   ["another type", { to: 2, type: "Ack", contents: { epoch: 2 } }, ["type"]],
 ])("a message of %s differs in these members", (_, changed, members) => {
-  const found = differingMembers(VOTE, { ...VOTE, ...changed });
-  expect(found.map(({ member }) => member)).toEqual(members);
+  const differences = differingMembers(VOTE, { ...VOTE, ...changed });
+  expect(differences.map(({ member }) => member)).toEqual(members);
 });

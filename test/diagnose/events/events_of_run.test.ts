@@ -18,7 +18,7 @@ const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 const linesOf = (scenario: Scenario, range = whole(scenario)): string[] =>
   [...streamEventLog(scenario, range)].join("").split("\n").slice(0, -1);
 
-/** The beginning of a random scenario, so that a test doesn't get too many events. */
+/** Limits a scenario to its first 700 steps, to keep the event log small. */
 const few = (scenario: Scenario) => ({ from: 0, until: Math.min(scenario.steps, 700) });
 
 describe.each([...LABS, ring])("the events of $id", (lab) => {
@@ -48,7 +48,7 @@ describe.each([...LABS, ring])("the events of $id", (lab) => {
           const all: LoggedEvent[] = [];
           const watched = scenario.start();
           observeAll(watched, (event) => all.push(event));
-          for (const one of [run, watched]) while (one.step_index < until) one.step();
+          for (const current of [run, watched]) while (current.step_index < until) current.step();
           expect(all.filter(({ kind }) => kind !== "sent")).toEqual(trace);
           if (watched.observeSends === undefined) return;
           const sent = new Map<unknown, LoggedEvent>();

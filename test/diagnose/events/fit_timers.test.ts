@@ -6,7 +6,7 @@ import { findLab } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { testRows } from "../../support/deep.ts";
 
-/** Node 0 is cut off, so that many election timers expire. */
+/** Except in ZAB, cuts off node 0 so that many election timers expire. */
 function scenarioOf(lab: string, rounds = 2500): Scenario {
   const given = { seed: "7", nodes: "3", rounds: String(rounds), proposals: "3" };
   const cut = lab === "zab" ? {} : { partition: "0,1,1,0,0,2,2,0" };

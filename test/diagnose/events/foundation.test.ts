@@ -52,7 +52,11 @@ describe.each(["zab", "raft", "paxos"])("a lost message in %s", (id) => {
   const scenario = scenarioOfFlags(findLab(id), flags);
   const range = { from: 0, until: scenario.steps };
 
-  /** The findings about the correct log with each loss at the start of the tick that `tickOf` gives, or else right after its sending. */
+  /**
+   * Checks the correct log after moving each `lost` event to the start of the tick that `tickOf`
+   * returns. If that is the tick in which the message was sent, the event goes directly after the
+   * `sent` event.
+   */
   async function checkWithLosses(tickOf: (sent: number, due: number) => number) {
     const lines = [...streamEventLog(scenario, range)].join("").trimEnd().split("\n");
     const events = lines.map((line) => JSON.parse(line));

@@ -7,7 +7,9 @@ import {
 
 const cut = (random: bigint): bigint => BigInt.asUintN(32, random);
 
-/** Three random draws below 10 000 by a program that converts each generator output with `take`. */
+/**
+ * Simulates three draws below 10 000 by a program that converts each generator output with `take`.
+ */
 function drawings(use: string, first: bigint, take: (random: bigint) => bigint): RandomSample[] {
   return [first, first + 1n, first + 2n].map((x) => ({
     use,

@@ -11,7 +11,6 @@ import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { mutationsOf } from "../../../src/labs/mutations/index.ts";
 import { testRows } from "../../support/deep.ts";
 
-/** A lab's two shortest published scenarios. */
 function shortest(lab: Lab): Scenario[] {
   return lab.suites[0].scenarios
     .map((listed) => instantiateScenario(lab, listed))

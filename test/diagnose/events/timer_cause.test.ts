@@ -21,10 +21,10 @@ async function causeIn(scenario: Scenario, eventLog: string): Promise<TimerCause
   return timer;
 }
 
-/** The first cause found for a bug in the lab's scenarios, beginning with the shortest. */
+/** Returns the first timer cause found for a bug, trying the lab's shortest scenarios first. */
 async function causeOf(lab: Lab, bug: string): Promise<TimerCause | null> {
   const scenarios = listedScenarios(lab)
-    .map((one) => instantiateScenario(lab, one))
+    .map((listed) => instantiateScenario(lab, listed))
     .filter(({ steps }) => steps <= 1500)
     .toSorted((a, b) => a.steps - b.steps);
   for (const scenario of scenarios) {

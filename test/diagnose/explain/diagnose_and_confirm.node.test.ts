@@ -26,7 +26,10 @@ import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_messa
 
 const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
 
-/** The findings for a program after an exam of all suites and of the fresh scenarios. */
+/**
+ * Diagnoses a program from the thorough suite, then tests the cause in fresh scenarios. `asked`
+ * lists the scenarios that the diagnosis asked to run.
+ */
 async function said(
   program: Program,
   {
@@ -96,7 +99,8 @@ describe("a bug that explains all suites", () => {
   test("remains a finding if the budget doesn't cover all fresh scenarios", {
     tags: "deep",
   }, async () => {
-    // Changes that are equivalent in all suites are run separately in fresh scenarios.
+    // Mutations that behave alike in all suites must each be run in the fresh scenarios, which
+    // exhausts this budget.
     const program = programWith(await findHypothesis(kv, "`firstDeletingKind` is `4`"));
     const budget = { ...PATIENT, bytes: 2 ** 26 };
     const { diagnosis, asked } = await said(program, { budget });
@@ -136,7 +140,7 @@ test("without events, nothing is proven, and the next step is to print them", {
 }, async () => {
   const late = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const { cases } = await examEvidence(kv, late, "thorough");
-  const seen = cases.map((one) => ({ ...one, events: null }));
+  const seen = cases.map((testCase) => ({ ...testCase, events: null }));
   const { findings, next } = await diagnoseEvidence({ lab: kv, cases: seen }, PATIENT);
   expect(findings.map(({ certainty }) => certainty)).toEqual(["reproduces"]);
   expect(next).toEqual({ kind: "events" });

@@ -23,11 +23,14 @@ const having = (...bugs: string[]): RunOptions => ({
 });
 
 interface Output {
-  /** Whether the program offers --digests. */
+  /** Whether the program supports --digests. */
   readonly withRunLogs: boolean;
 }
 
-/** Observes a program in a scenario. Includes the full digests only on request. */
+/**
+ * Runs a program in a scenario. The full digest list goes in `all`, so that the caller can supply
+ * it only when the explanation asks for it.
+ */
 async function observe(
   scenario: Scenario,
   options: RunOptions,
@@ -48,8 +51,8 @@ async function observe(
 const PATIENT = { single: { work: 60_000_000, bytes: 1 << 29 }, several_work: 60_000_000 };
 
 /**
- * Runs all scenarios that the explanations ask for, as the command line does, except fresh ones (diagnose_and_confirm.node.test.ts tests those).
- * Returns all explanations in order.
+ * Runs the scenarios that each explanation asks for, as the CLI does, and returns all explanations
+ * in order. Stops before the fresh scenarios, which diagnose_and_confirm.node.test.ts covers.
  */
 function conversation(
   lab: Lab,
@@ -77,9 +80,9 @@ async function converse(
       return answers;
     }
     for (const scenario of answer.next.scenarios) {
-      const one = seen.get(scenario.flags) ?? (await observe(scenario, options, output));
-      const digests = answer.next.kind === "listings" ? one.all : null;
-      seen.set(scenario.flags, { ...one, digests });
+      const observed = seen.get(scenario.flags) ?? (await observe(scenario, options, output));
+      const digests = answer.next.kind === "listings" ? observed.all : null;
+      seen.set(scenario.flags, { ...observed, digests });
     }
   }
 }
@@ -97,7 +100,7 @@ describe("the explanation of a program", () => {
     const { diagnosis, several, first_wrong, next } = last(answers);
     expect(diagnosis?.findings[0]).toMatchObject({ certainty: "reproduces" });
     expect(diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["gap-refused"]);
-    // One change explains everything.
+    // A single bug explains everything, so no set of bugs is reported.
     expect(several).toBeNull();
     // The cause remains a hypothesis until its predictions are tested.
     expect(next?.why.kind).toBe("foretell");
@@ -109,8 +112,8 @@ describe("the explanation of a program", () => {
   });
 
   test("comes with the step from which its run differs, in JSON and in text", async () => {
-    const found = last(await conversation(kv, having("gap-refused")));
-    const answer = explainResponse(found, await computeVersions(kv), null);
+    const explanation = last(await conversation(kv, having("gap-refused")));
+    const answer = explainResponse(explanation, await computeVersions(kv), null);
     const { scenario, step, sentences } = answer.explanations[0]?.departure ?? {};
     expect({ scenario, step }).toEqual({
       scenario: answer.first_wrong?.scenario,
@@ -160,23 +163,23 @@ describe("the explanation of a program", () => {
   });
 
   test("can be found from hashes alone", { tags: "deep" }, async () => {
-    const found = last(await conversation(kv, having("commit-late"), { withRunLogs: false }));
-    expect(found.first_wrong?.step).toBeNull();
-    expect(found.diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["commit-late"]);
+    const explanation = last(await conversation(kv, having("commit-late"), { withRunLogs: false }));
+    expect(explanation.first_wrong?.step).toBeNull();
+    expect(explanation.diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["commit-late"]);
   });
 
   test("is not proven if a scenario gave no answer", { tags: "deep" }, async () => {
-    const scenarios = listedScenarios(kv).map((one) => instantiateScenario(kv, one));
+    const scenarios = listedScenarios(kv).map((listed) => instantiateScenario(kv, listed));
     const seen: RunOutput[] = [];
     for (const [i, scenario] of scenarios.entries()) {
-      const { all, ...one } = await observe(scenario, having("commit-late"), {
+      const { all, ...output } = await observe(scenario, having("commit-late"), {
         withRunLogs: false,
       });
-      seen.push(i === 0 ? { ...one, sha256: null } : one);
+      seen.push(i === 0 ? { ...output, sha256: null } : output);
     }
-    const found = await explainRunOutputs(kv, seen);
-    expect(found.next?.kind).not.toBe("listings");
-    expect(found.diagnosis?.findings[0]?.certainty).toBe("reproduces");
+    const explanation = await explainRunOutputs(kv, seen);
+    expect(explanation.next?.kind).not.toBe("listings");
+    expect(explanation.diagnosis?.findings[0]?.certainty).toBe("reproduces");
   });
 });
 
@@ -188,8 +191,8 @@ describe("an answer", () => {
     ["a correct program", {}, 3],
   ])("fits its schema, and renders as text and Markdown: %s", async (_, options, rounds) => {
     const answers = await conversation(kv, options);
-    const found = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
-    const answer = explainResponse(found, await computeVersions(kv), "https://oracle.test");
+    const explanation = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
+    const answer = explainResponse(explanation, await computeVersions(kv), "https://oracle.test");
     expect(explainResponseSchema.parse(answer)).toEqual(answer);
     expect(renderResponseText(kv, answer)).toContain(answer.message);
     expect(renderResponseMarkdown(kv, answer)).toMatch(/^## \w/);

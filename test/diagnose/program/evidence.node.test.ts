@@ -25,7 +25,6 @@ const named = ({ findings }: Diagnosis): string[] =>
     return `${certainty}: ${name}`;
   });
 
-/** A program that is only wrong in some scenarios. */
 function only(program: Program, where: (scenario: Scenario) => boolean): Program {
   return (scenario) => (where(scenario) ? program(scenario) : scenario.start());
 }
@@ -62,7 +61,7 @@ describe("an exam of the thorough suite", () => {
     expect(diagnosis.tried.changes).toBeGreaterThan(1000);
   });
 
-  // A faster test below covers a single line that contradicts the bug.
+  // A faster test below covers a single digest that contradicts a bug.
   test("finds nothing if a bug explains all failures but contradicts a pass", {
     tags: "deep",
   }, async () => {
@@ -95,7 +94,8 @@ test("a change is found even if the wrong run has much more work than the correc
 }, async () => {
   const id = "parameters:partition.src:both-ways-with-dst";
   const program = await programOf(zab, id);
-  // In the correct run, hardly any messages arrive. With every link cut both ways, elections never stop.
+  // In the correct run, hardly any messages arrive. With every link cut both ways, elections never
+  // stop.
   const quiet = new Map([
     ["seed", "18446744073709551615"],
     ["nodes", "7"],
@@ -108,7 +108,7 @@ test("a change is found even if the wrong run has much more work than the correc
   const seen = { scenario, final: { sha256, agrees: false }, digestsHash: null, states: [] };
   const { cases } = await examEvidence(zab, program, "published");
   const { candidates } = await diagnoseEvidence({ lab: zab, cases: [...cases, seen] }, PATIENT);
-  expect(candidates.flat().map((one) => one.id)).toContain(id);
+  expect(candidates.flat().map((candidate) => candidate.id)).toContain(id);
 });
 
 describe("with less evidence", () => {
@@ -140,7 +140,7 @@ describe("with less evidence", () => {
     ["a right line after the first wrong one", (states) => states.with(-1, wrong(states, -1))],
   ])("a single contradicting line refutes a bug: %s", async (_, edited) => {
     const { cases } = await digestsEvidence(await programOf(zab, "bug:heartbeat-no-reset/0"), E);
-    const changed = cases.map((one) => ({ ...one, states: edited(one.states) }));
+    const changed = cases.map((testCase) => ({ ...testCase, states: edited(testCase.states) }));
     expect((await diagnoseEvidence({ lab: zab, cases: changed })).findings).toEqual([]);
   });
 

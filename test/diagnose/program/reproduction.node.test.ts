@@ -24,7 +24,7 @@ const OTHER = "0".repeat(64);
 describe("a case that is run again", async () => {
   const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const all = await examEvidence(kv, program, "published");
-  const earlier = all.cases.map((one) => ({ ...one, events: null }));
+  const earlier = all.cases.map((testCase) => ({ ...testCase, events: null }));
 
   test.for<[string, Partial<CaseEvidence>, number]>([
     ["the same hashes", {}, 1_000_000],
@@ -34,9 +34,9 @@ describe("a case that is run again", async () => {
   ])("gives the same answer with and without the cache: %s", async ([, change, work]) => {
     const memory: ReproductionCache = new WeakMap();
     await reproduceEvidence({ lab: kv, cases: earlier }, { memory, work });
-    const cases = earlier.map((one) => {
-      const later = { ...one, ...change };
-      inheritMatches(memory, one, later);
+    const cases = earlier.map((testCase) => {
+      const later = { ...testCase, ...change };
+      inheritMatches(memory, testCase, later);
       return later;
     });
     const answerWith = async (cache?: ReproductionCache) => {
@@ -61,8 +61,8 @@ test("a mutation reproduces a new scenario that needs more than the lowest fuel"
   expect(() => runScenarioSync({ ...long, start })).toThrow(MutantAborted);
 
   const cases: CaseEvidence[] = [];
-  for (const one of [short, long])
-    cases.push(caseEvidence(one, await finalHashOf(program(one)), false));
+  for (const scenario of [short, long])
+    cases.push(caseEvidence(scenario, await finalHashOf(program(scenario)), false));
   const { reproducing } = await reproduceEvidence({ lab: zab, cases }, { indexed: [mutation] });
   expect(reproducing.map(({ id }) => id)).toEqual([mutation.id]);
 });

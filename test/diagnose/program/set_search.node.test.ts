@@ -13,20 +13,23 @@ import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { mutationsOf } from "../../../src/labs/mutations/index.ts";
 
-/** A program with several known bugs or mutations, given by their ids. */
 async function programOf(lab: Lab, ids: readonly string[]) {
   const singles = await combinableHypotheses(lab);
   const members = ids.map((id) => {
-    const found = singles.findLast((one) => one.id === id || one.id.startsWith(`bug:${id}/0`));
-    if (found === undefined) throw new Error(`${lab.id} has no ${id}`);
-    return found;
+    const member = singles.findLast(
+      (single) => single.id === id || single.id.startsWith(`bug:${id}/0`),
+    );
+    if (member === undefined) throw new Error(`${lab.id} has no ${id}`);
+    return member;
   });
   const runs = await MutationRuns.of(lab);
   const parts = members.map(({ part }) => part);
   return (scenario: Scenario) => runs.start(parts, scenario);
 }
 
-/** The evidence from the scenarios of the suites: every state, or only the final hashes. */
+/**
+ * Collects a buggy program's hashes in the listed scenarios: of every state, or only of the last.
+ */
 async function evidenceOf(
   lab: Lab,
   ids: readonly string[],
@@ -67,14 +70,14 @@ describe("all bugs of a program are found", { tags: "deep" }, () => {
     ["a missing step and a rule", "kv", ["parameters:ops:minus-one", "commit-late"]],
     ["three", "kv", ["draws-on-demand", "generator-mix-first", "tombstones"]],
   ])("%s: %s", async (_, id, bugs) => {
-    const found = await searchChangeSets(await evidenceOf(findLab(id), bugs, "states"), {
+    const result = await searchChangeSets(await evidenceOf(findLab(id), bugs, "states"), {
       work: 60_000_000,
     });
-    expect(namesIn(found)).toEqual([bugs.toSorted().join(" + ")]);
+    expect(namesIn(result)).toEqual([bugs.toSorted().join(" + ")]);
     // No prediction has been tested yet.
-    expect(found.sets[0]).toMatchObject({ certainty: "reproduces", foretold: { runs: 0 } });
-    expect(found.left_out).toEqual([]);
-    expect(found.closest).toBeNull();
+    expect(result.sets[0]).toMatchObject({ certainty: "reproduces", foretold: { runs: 0 } });
+    expect(result.left_out).toEqual([]);
+    expect(result.closest).toBeNull();
   });
 });
 
@@ -108,10 +111,10 @@ test("the smallest set that explains everything is found, without bugs that have
 }, async () => {
   const lab = findLab("kv");
   // The second bug hides the first.
-  const found = await searchChangeSets(
+  const result = await searchChangeSets(
     await evidenceOf(lab, ["gap-refused", "leader-cut-still-sends"], "states"),
   );
-  expect(namesIn(found)).toEqual(["leader-cut-still-sends"]);
+  expect(namesIn(result)).toEqual(["leader-cut-still-sends"]);
 });
 
 test("a search that finds no set says that it hasn't tried all of them", {
@@ -120,15 +123,19 @@ test("a search that finds no set says that it hasn't tried all of them", {
   const lab = findLab("kv");
   const scenarios = listedScenarios(lab).slice(0, 1);
   const [first] = (await evidenceOf(lab, ["commit-late"], "states", scenarios)).cases;
-  const states = first?.states.map((one) => ({ ...one, sha256: "0".repeat(64), agrees: false }));
-  const found = await searchChangeSets({ lab, cases: [{ ...first, states, final: null }] });
-  expect(found).toMatchObject({ sets: [], left_out: [{ what: "more-sets", why: "not-closer" }] });
+  const states = first?.states.map((state) => ({
+    ...state,
+    sha256: "0".repeat(64),
+    agrees: false,
+  }));
+  const result = await searchChangeSets({ lab, cases: [{ ...first, states, final: null }] });
+  expect(result).toMatchObject({ sets: [], left_out: [{ what: "more-sets", why: "not-closer" }] });
 });
 
 test("if no set explains everything, the closest one is reported", { tags: "deep" }, async () => {
   const lab = findLab("kv");
   const { cases } = await evidenceOf(lab, ["commit-late"], "states");
-  // In one scenario, no change explains the program.
+  // Corrupt the last state of one scenario, so that no set of bugs explains it.
   const last = cases.at(-1);
   const states = last?.states.map((state, i) =>
     i < (last?.states.length ?? 0) - 1
@@ -137,9 +144,9 @@ test("if no set explains everything, the closest one is reported", { tags: "deep
   );
   const broken = { ...last, states, final: null } as (typeof cases)[number];
   const evidence = { lab, cases: [...cases.slice(0, -1), broken] };
-  const found = await searchChangeSets(evidence, { work: 2_000_000 });
-  expect(found.sets).toEqual([]);
-  expect(found.closest?.members.map(({ bugs: [bug] }) => bug?.id)).toContain("commit-late");
+  const result = await searchChangeSets(evidence, { work: 2_000_000 });
+  expect(result.sets).toEqual([]);
+  expect(result.closest?.members.map(({ bugs: [bug] }) => bug?.id)).toContain("commit-late");
 });
 
 test("final hashes are enough if one bug alone explains some scenario", {
@@ -152,16 +159,16 @@ test("final hashes are enough if one bug alone explains some scenario", {
 
 describe("several changes in one run", () => {
   const lab = findLab("kv");
-  const [first] = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
+  const [first] = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const scenario = first as Scenario;
 
   test("have the same effect as alone if there is only one", async () => {
     const runs = await MutationRuns.of(lab);
-    for (const one of (await combinableHypotheses(lab)).filter((_, i) => i % 40 === 0)) {
-      const alone = one.start(scenario) ?? scenario.start();
-      const set = runs.start([one.part], scenario);
+    for (const hypothesis of (await combinableHypotheses(lab)).filter((_, i) => i % 40 === 0)) {
+      const alone = hypothesis.start(scenario) ?? scenario.start();
+      const set = runs.start([hypothesis.part], scenario);
       for (let step = 0; step < 20; step++) for (const run of [alone, set]) run.step();
-      expect(areEqual(alone.dump(), set.dump()), one.id).toBe(true);
+      expect(areEqual(alone.dump(), set.dump()), hypothesis.id).toBe(true);
     }
   });
 

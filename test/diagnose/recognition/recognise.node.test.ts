@@ -19,15 +19,22 @@ import { diagnosisOfDump, expectedOf } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
 const reported = async (dump: Uint8Array) => {
-  const found = await recogniseDump(dump, REGISTRY);
-  return found && [found.lab.id, found.scenario?.id, found.is_certain, found.is_right];
+  const recognition = await recogniseDump(dump, REGISTRY);
+  return (
+    recognition && [
+      recognition.lab.id,
+      recognition.scenario?.id,
+      recognition.is_certain,
+      recognition.is_right,
+    ]
+  );
 };
 const rightOf = (lab: Lab, id: string): Uint8Array => simulate(published(lab, id)).slice();
 
 describe("a dump is recognised", () => {
   testRows(1, [
     ["K02", "vote-ignores-log", 300, false],
-    // Less than half of the dump is too little evidence for a bug.
+    // Less than half of the dump remains, which is too little evidence, so the scenario is a guess.
     ["K03", "commit-any-term", 2200, true],
   ])("if it has a bug and is cut off too: %s, %s", async (id, bug, length, is_guess) => {
     const dump = dumpWith(scenarioById(raft, id), { bug, variant: 0 }).subarray(0, length);
@@ -73,7 +80,9 @@ describe("a dump is recognised", () => {
     dump[20] = 3;
     expect(await reported(utf8Bytes(hex(dump)))).toEqual(["raft", "B", true, false]);
     const text = `\ufeff${String.fromCharCode(...dump)}\r\n`;
-    const wide = new Uint8Array(Uint16Array.from(text, (one) => one.charCodeAt(0)).buffer);
+    const wide = new Uint8Array(
+      Uint16Array.from(text, (character) => character.charCodeAt(0)).buffer,
+    );
     expect(await reported(wide)).toEqual(["raft", "B", true, false]);
   });
 });
@@ -93,20 +102,20 @@ testRows(1, [
   ["paxos", "K05", "misreading", /timer/],
 ] as const)("%s %s is found by a mutation: %s", async (id, listed, of, sentence) => {
   const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
-  const found = await recogniseDump(await changedDump(scenario, of, sentence), REGISTRY);
-  expect(found).toMatchObject({ is_fitting: true, is_guess: true });
-  expect([found?.scenario, ...(found?.others ?? [])]).toContain(scenario.listed);
+  const recognition = await recogniseDump(await changedDump(scenario, of, sentence), REGISTRY);
+  expect(recognition).toMatchObject({ is_fitting: true, is_guess: true });
+  expect([recognition?.scenario, ...(recognition?.others ?? [])]).toContain(scenario.listed);
 });
 
 test("a published scenario is named even if the bug loses all of its commands", async () => {
   const dump = dumpWith(published(zab, "A"), { bug: "no-vote-reply", variant: 0 });
-  const found = await recogniseDump(dump, REGISTRY);
-  expect([found?.scenario?.id, found?.others?.[0]?.id]).toEqual(["A", "C"]);
+  const recognition = await recogniseDump(dump, REGISTRY);
+  expect([recognition?.scenario?.id, recognition?.others?.[0]?.id]).toEqual(["A", "C"]);
 });
 
 test("a truncated dump is recognised by its beginning", async () => {
-  const found = await recogniseDump(rightOf(raft, "B").subarray(0, 900), REGISTRY);
-  expect([found?.scenario?.id, found?.is_guess]).toEqual(["B", false]);
+  const recognition = await recogniseDump(rightOf(raft, "B").subarray(0, 900), REGISTRY);
+  expect([recognition?.scenario?.id, recognition?.is_guess]).toEqual(["B", false]);
 });
 
 test.each<[Lab, Record<string, string>, readonly (readonly [string, number])[]]>([
@@ -128,9 +137,9 @@ test.each<[Lab, Record<string, string>, readonly (readonly [string, number])[]]>
   ],
 ])("%# a dump of an unlisted scenario shows some of its parameters", async (lab, given, shown) => {
   const dump = dumpWith(lab.scenario(new Map(Object.entries(given))));
-  const found = await recogniseDump(dump, REGISTRY);
-  expect(found).toMatchObject({ lab, scenario: null, is_guess: true });
-  expect(found?.shown.map(({ name, value }) => [name, value])).toEqual(shown);
+  const recognition = await recogniseDump(dump, REGISTRY);
+  expect(recognition).toMatchObject({ lab, scenario: null, is_guess: true });
+  expect(recognition?.shown.map(({ name, value }) => [name, value])).toEqual(shown);
 });
 
 test.each([
@@ -149,8 +158,12 @@ test("the hash of a listed scenario is recognised", async () => {
 
 test("the hash of a known bug in a published scenario is recognised", async () => {
   const dump = dumpWith(published(zab, "B"), { bug: "role-padded", variant: 0 });
-  const found = await recogniseWrongHash(await sha256Hex(dump), REGISTRY);
-  expect([found?.lab.id, found?.scenario?.id, found?.is_right]).toEqual(["zab", "B", false]);
+  const recognition = await recogniseWrongHash(await sha256Hex(dump), REGISTRY);
+  expect([recognition?.lab.id, recognition?.scenario?.id, recognition?.is_right]).toEqual([
+    "zab",
+    "B",
+    false,
+  ]);
 });
 
 test("a missing header is recognised", async () => {

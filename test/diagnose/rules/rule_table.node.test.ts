@@ -67,7 +67,7 @@ test("the build refuses an id that the specification lacks", () => {
 test("each rule and step has one anchor in its page, beside those of the headings", () => {
   const pages = manualFiles(LABS, "");
   const ids = RULES.flatMap(({ id, steps }) =>
-    steps.length > 0 ? [id, ...steps.map((one) => one.id)] : [],
+    steps.length > 0 ? [id, ...steps.map((step) => step.id)] : [],
   );
   for (const id of [...ids, "raft#node-state", "zab#commite-z"]) {
     const [page, anchor] = id.split("#");

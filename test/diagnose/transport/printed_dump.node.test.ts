@@ -25,7 +25,11 @@ describe.each(LABS)("a correct dump of $id", (lab) => {
     const diagnosis = await diagnosisOfDump(expected, output);
     expect(reproducingBugs(diagnosis)).toEqual([bug]);
     expect(diagnosis.findings[0]?.evidence).toContain("otherwise correct");
-    const found = await recogniseDump(output, REGISTRY);
-    expect([found?.lab.id, found?.scenario?.id, found?.is_guess]).toEqual([lab.id, "A", false]);
+    const recognition = await recogniseDump(output, REGISTRY);
+    expect([recognition?.lab.id, recognition?.scenario?.id, recognition?.is_guess]).toEqual([
+      lab.id,
+      "A",
+      false,
+    ]);
   });
 });

@@ -22,7 +22,7 @@ const utf16 = (text: string): Uint8Array =>
     ]),
   );
 const base64 = (dump: Uint8Array): string => btoa(latin1(dump));
-/** Decodes with the first characters of code page 850 from 0x80 on. */
+/** Decodes like Latin-1, except that 0x80 to 0x8f come from code page 850. */
 const codePage = (dump: Uint8Array): string =>
   latin1(dump).replace(/[\x80-\xff]/g, (c) => "ÇüéâäàåçêëèïîìÄÅ"[c.charCodeAt(0) - 0x80] ?? c);
 const escaped = (dump: Uint8Array): string => hex(dump).replace(/../g, "%$&");
@@ -55,7 +55,10 @@ const hexdump = (dump: Uint8Array): string => {
   return `${lines.join("").replace(/(\*\n)+/g, "*\n")}${row(dump.length)}\n`;
 };
 
-/** What curl 7.88 sends for a file with -d: from each chunk of a line with at most 255 bytes, only the part before a 00 or 0D. */
+/**
+ * Mimics `curl -d @file` in curl 7.88, which reads lines in chunks of up to 255 bytes, and sends
+ * each chunk only up to its first NUL, CR or LF.
+ */
 const olderForm = (dump: Uint8Array): Uint8Array =>
   bytes(
     (latin1(dump).match(/[^\n]{0,254}(?:\n|[^\n]|$)/g) ?? [])
@@ -132,7 +135,7 @@ describe("damage in transport is recognised by the received bytes", () => {
       fc.property(dumps, fc.nat(), async (dump, place) => {
         const arrived = await carry(dump);
         expect(await foundIn(arrived, dump)).toEqual([id]);
-        // The corruption must not be recognised if even one byte doesn't fit.
+        // A different dump must not match, unless corrupting it gives the same bytes.
         const other = dump.with(place % dump.length, 0x7a);
         const isSame = areEqual(await carry(other), arrived);
         expect(await foundIn(arrived, other)).toEqual(isSame ? [id] : []);

@@ -25,7 +25,7 @@ describe("--as with an encoding", () => {
     const wide = new Uint8Array([
       0xff,
       0xfe,
-      ...[..."0a04"].flatMap((one) => [one.charCodeAt(0), 0]),
+      ...[..."0a04"].flatMap((digit) => [digit.charCodeAt(0), 0]),
     ]);
     const { verdict, files } = await diff(fromHex("0a04"), wide, { as: "hex" });
     expect([verdict, files.decoded_from]).toEqual(["match", { expected: null, actual: "hex" }]);
@@ -69,8 +69,8 @@ describe("--as with a binary format", () => {
   test.each([
     ["a short string", "eHello", "eWorld"],
     ["a message with a hash", `\n ${"5d".repeat(16)}`, `\n ${"5D".repeat(16)}`],
-  ])("leaves %s as it is", async (_, one, other) => {
-    const { verdict, files } = await diff(one, other, { as: "cbor" });
+  ])("leaves %s as it is", async (_, expectedText, actualText) => {
+    const { verdict, files } = await diff(expectedText, actualText, { as: "cbor" });
     expect([verdict, files.decoded_from]).toEqual(["mismatch", undefined]);
   });
 });
@@ -93,10 +93,10 @@ describe("without --as, printed bytes are text, with a hint", () => {
       "[0 4 9]",
       "the text looks like numbers; to compare the bytes that it stands for: --as numbers",
     ],
-  ])("%s and %s", async (one, other, hint) => {
-    const report = await diff(`${one}\n`, `${other}\n`);
+  ])("%s and %s", async (expectedText, actualText, hint) => {
+    const report = await diff(`${expectedText}\n`, `${actualText}\n`);
     expect(lineBelow(report)).toBe(`hint ${hint}`);
-    const asLines = await diff(`${one}\n`, `${other}\n`, { as: "text" });
+    const asLines = await diff(`${expectedText}\n`, `${actualText}\n`, { as: "text" });
     expect([report.verdict, report.files.read_as]).toEqual(["mismatch", "text"]);
     expect(report.first_divergence.offset).toBe(asLines.first_divergence.offset);
   });
@@ -119,7 +119,7 @@ describe("without --as, printed bytes are text, with a hint", () => {
     ["ids", "123e4567-e89b-12d3-a456-426614174000", "123e4567-e89b-12d3-a456-426614174001"],
     ["lists in JSON", "[1, 2, 3]\n", "[1,2,4]\n"],
     ["texts with a fault", "0a 04 08 03\n", "0a 04 08 0\n"],
-  ])("but not for two %s", async (_, one, other) => {
-    expect(asText(await diff(one, other))).not.toContain("--as");
+  ])("but not for two %s", async (_, expectedText, actualText) => {
+    expect(asText(await diff(expectedText, actualText))).not.toContain("--as");
   });
 });

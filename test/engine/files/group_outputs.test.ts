@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { groupOutputs } from "../../../src/engine/files/group_outputs.ts";
 import { describeCross } from "../../../src/report/exam/cross_messages.ts";
 
-/** Groups numbers, named a, b, c and d. Neighbours agree. */
+/** Groups up to four numbers, named a to d. Two numbers agree if they differ by at most 1. */
 const group = (values: readonly number[]) =>
   groupOutputs(
     values.map((value, i) => ({ name: "abcd".charAt(i), value })),

@@ -26,7 +26,10 @@ describe.each([
   );
   const casesIn = (suite) => suite.cases ?? casesOf(lab, suite);
 
-  /** A program `has` some optional flags, and refuses or `ignores` the others. Its `fault` replaces some answers. */
+  /**
+   * Simulates a program that supports the optional flags in `has`, and rejects the others unless
+   * `ignores` is set. `fault` can override the output for a command line.
+   */
   async function answerOf({ has, ignores = false, fault }, line: string) {
     const faulty = fault?.(line);
     if (faulty) return faulty;
@@ -42,7 +45,9 @@ describe.each([
     return printing(output, output === "digests" ? digests_sha256 : sha256);
   }
 
-  /** Without the ignored flags, the others may be invalid. */
+  /**
+   * Returns a wrong hash if the flags are invalid, as they may be once ignored flags are removed.
+   */
   async function hashOf(flags: string) {
     try {
       return await expectedHash(scenarioOfFlags(lab, flags));
@@ -87,7 +92,9 @@ describe.each([
   );
 
   test("a program that fails a case of a fixed suite fails auto, if auto has that case", async () => {
-    const shared = lab.suites.flatMap((suite) => casesIn(suite).map((one) => ({ suite, one })));
+    const shared = lab.suites.flatMap((suite) =>
+      casesIn(suite).map((testCase) => ({ suite, testCase })),
+    );
     const outputs = fc.constantFrom(undefined, "dump", "digests");
     let failures = 0;
     const property = fc.property(
@@ -95,16 +102,16 @@ describe.each([
       capabilities,
       outputs,
       fc.boolean(),
-      async ({ suite, one }, has, output, crashes) => {
-        const start = one.scenario.flags + (output ? ` --${output}` : "");
+      async ({ suite, testCase }, has, output, crashes) => {
+        const start = testCase.scenario.flags + (output ? ` --${output}` : "");
         const fault = (line) =>
           line === start && (crashes ? { code: 139 } : printing(output, WRONG));
-        if ((await examine({ has, fault }, suite, { selected: [one] })).passes) return;
+        if ((await examine({ has, fault }, suite, { selected: [testCase] })).passes) return;
         const selected = auto.cases.filter(
-          ({ name }) => name === one.name || name.endsWith("S001"),
+          ({ name }) => name === testCase.name || name.endsWith("S001"),
         );
         const { exam, passes } = await examine({ has, fault }, auto, { selected });
-        if (!exam.cases.some(({ name }) => name === one.name)) return;
+        if (!exam.cases.some(({ name }) => name === testCase.name)) return;
         failures++;
         expect(passes).toBe(false);
       },
@@ -192,7 +199,7 @@ describe.each([
   });
 
   test("a hanging program is started five times, and rules out no bug", async () => {
-    const suite = lab.suites.find((one) => one.id === "thorough");
+    const suite = lab.suites.find((candidate) => candidate.id === "thorough");
     const { exam, executions } = await examine({ fault: () => ({ code: 124 }) }, suite);
     expect([executions.length, exam.totals.trouble, exam.not_run]).toEqual([
       5,

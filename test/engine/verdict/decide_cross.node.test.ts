@@ -30,7 +30,9 @@ const RULES = {
   digestsCommandOf: ({ name }) => name,
 };
 
-/** With --cross nothing is expected, so only the other programs can show a wrong output. */
+/**
+ * Clears `isExpected` in every output: with --cross, programs are compared only with each other.
+ */
 function unchecked(outputs) {
   const given = OUTPUT_NAMES.filter((name) => givenOutput(outputs, name)).map((name) => [
     name,
@@ -39,7 +41,10 @@ function unchecked(outputs) {
   return { ...outputs, ...Object.fromEntries(given) };
 }
 
-/** A drawn program as a peer in each case. The job only hashes digests, so they are read again. */
+/**
+ * Returns a random program's outputs in each case, as `decideCross` takes them. The job keeps only
+ * a hash of the digests, so they are parsed again here.
+ */
 async function peerOf(name: string, program, required: string[] = []) {
   const answers = answersOf(program);
   const read = (await byJob(answers)).outputs.map(unchecked).map(async (outputs, i) => {
@@ -91,9 +96,9 @@ describe("beside a correct peer", () => {
   });
 
   test("digests that are all wrong fail, unless the lab leaves their form open", async () => {
-    const [one] = correct;
-    const words = one.digests.words.map((word) => `0${word}`);
-    const row = [one, { ...one, name: "other", digests: { ...one.digests, words } }];
+    const [peer] = correct;
+    const words = peer.digests.words.map((word) => `0${word}`);
+    const row = [peer, { ...peer, name: "other", digests: { ...peer.digests, words } }];
     expect((await decideCross(row, RULES)).result.outcome).toBe("failed");
     expect(await decideCross(row, { ...RULES, hasSpecifiedDigests: false })).toMatchObject({
       result: { outcome: "passed" },
@@ -103,12 +108,12 @@ describe("beside a correct peer", () => {
 });
 
 test("programs that agree fail if they ignore a required flag of the case", async () => {
-  const [one] = correct;
+  const [correctPeer] = correct;
   const outcomeWith = async (flags: string[]) => {
     const peer = {
-      ...one,
-      outputs: { ...one.outputs, flags },
-      traits: { ...one.traits, required: ["outage"], ignored: ["outage"] },
+      ...correctPeer,
+      outputs: { ...correctPeer.outputs, flags },
+      traits: { ...correctPeer.traits, required: ["outage"], ignored: ["outage"] },
     };
     return (await decideCross([peer, { ...peer, name: "other" }], RULES)).result.outcome;
   };

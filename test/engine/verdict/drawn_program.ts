@@ -1,16 +1,21 @@
 import * as fc from "fast-check";
 
-/** Programs as data: how each answers each flag, in which cases, and with how much logging. */
+/**
+ * Random programs, described by how they respond to each flag in each case, and how much they log.
+ */
 
 export interface Answer {
   readonly code?: number;
   readonly stdout?: Buffer | string;
   readonly stderr?: string;
-  /** For an output that only begins with `stdout`. */
+  /** The hash and size to post instead of those of `stdout`, which is then only a prefix. */
   readonly standsFor?: { sha256: string; size: number | null };
 }
 
-/** Describes one start by its flag, the whole command line, the correct output, and the case's correct hash. */
+/**
+ * One execution: the output flag, the whole command line, the correct output and the case's correct
+ * hash.
+ */
 interface Question {
   readonly flag: string;
   readonly args: string;
@@ -78,7 +83,7 @@ export const CASES = 3;
 const DECLINES = ["like an unknown flag", ...Object.keys(REFUSALS)];
 const everywhere = (name: string) => Array(CASES).fill(name);
 
-/** An answer for each case. */
+/** Generates the name of a behaviour for each case. */
 function answers(declines: string[], decliningWeight: number) {
   const any = fc.constantFrom(...declines, ...Object.keys(FAULTS));
   const inOneCase = fc
@@ -119,7 +124,7 @@ export function answerOf(program, name: string, question: Question): Answer {
 const isRight = (names: string[]) => names.every((name) => name === "right");
 const isMissing = (names: string[]) => names.every((name) => DECLINES.includes(name));
 
-/** The outputs that a pass compares; null for a program that must not pass. */
+/** Returns the outputs that a passing exam compares, or null if the program must not pass. */
 export function offeredBy(program): string[] | null {
   const lacksHash = isMissing(program.hash.filter((name) => name !== "nothing"));
   const offered = ["hash", "dump", "digests"].filter((name) =>

@@ -8,7 +8,8 @@ test("the job passes every correct program, and no wrong one", async () => {
     const job = await byJob(answersOf(program));
     const offered = offeredBy(program);
     expect(comparedInPass(job)).toEqual(offered);
-    // Such a panic differs in each case, so each needs its own start with an unknown flag.
+    // A panic that quotes all arguments takes more requests: it differs in each case, so each case
+    // must be rerun with an unknown flag.
     if (offered?.includes("hash") && program.unknown !== "a panic with all arguments")
       expect(job.requests).toBe(2);
   });

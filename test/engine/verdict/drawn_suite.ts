@@ -9,8 +9,6 @@ import { digestText } from "../../../src/recorded/digest_list.ts";
 import { answerOf, CASES } from "./drawn_program.ts";
 import { playJob } from "./played_job.ts";
 
-/** A small suite of kv for drawn programs. */
-
 const scenarios = basicScenarios(kv)
   .filter(({ parameters }) => Number(parameters.ops) > 2)
   .sort((a, b) => Number(a.parameters.ops) - Number(b.parameters.ops))
@@ -24,7 +22,7 @@ const RIGHT = await Promise.all(
   })),
 );
 
-/** A program's answer to each command line. */
+/** Maps each command line to the program's output. */
 export function answersOf(program) {
   const entries = cases.flatMap(({ scenario }, i) =>
     ["hash", "dump", "digests", "no-such-flag"].map((name) => {
@@ -41,9 +39,11 @@ export async function byJob(answers, required: string[] = []) {
   const { result, requests } = await playJob(
     (flags) => answers.get(flags),
     (posted) =>
-      new ScenarioReader(posted, cases).readAll(new Map(cases.map((one) => [one, EVERY_OUTPUT]))),
+      new ScenarioReader(posted, cases).readAll(
+        new Map(cases.map((testCase) => [testCase, EVERY_OUTPUT])),
+      ),
   );
-  const outputs = result.map((one) => one.outputs);
+  const outputs = result.map((caseResult) => caseResult.outputs);
   return { ...decideSuite(outputs, { ...EMPTY_TALLY, required }), outputs, requests };
 }
 

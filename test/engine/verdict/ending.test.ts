@@ -41,7 +41,7 @@ test.each([
 ])(
   "exit code %i with %j and the rejection codes %j is %s",
   (code, stderr, rejectionCodes, kind) => {
-    const one = { input: {}, isRejected: true, rejectionCodes };
-    expect(classifyRunFailure({ code, signal: null }, stderr, one)?.kind).toBe(kind);
+    const testCase = { input: {}, isRejected: true, rejectionCodes };
+    expect(classifyRunFailure({ code, signal: null }, stderr, testCase)?.kind).toBe(kind);
   },
 );

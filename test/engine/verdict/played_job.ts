@@ -2,7 +2,6 @@ import { hash } from "node:crypto";
 import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
 import type { Answer } from "./drawn_program.ts";
 
-/** What the job posts about an execution. */
 export function postedExecution({ code = 0, stdout = "", stderr = "", standsFor }: Answer) {
   const bytes = Buffer.from(stdout);
   const head = Buffer.from(bytes.toString("latin1", 0, 80).split("\0")[0], "latin1");
@@ -13,11 +12,14 @@ export function postedExecution({ code = 0, stdout = "", stderr = "", standsFor 
   };
 }
 
-/** Follows the instructions of `examine` as the job does, but starts no process: `program` answers each line of flags. */
+/**
+ * Follows the instructions from `examine` as the curl job does, but calls `program` instead of
+ * starting a process.
+ */
 export async function playJob(program: (flags: string) => Answer | Promise<Answer>, examine) {
   const [executions, outputs, notes] = [new Map(), new Map(), new Map()];
   let files = new Map();
-  /** The names of the whole outputs in each post. */
+  /** For each request, the names of the outputs that it posts in full. */
   const posts: string[][] = [];
   for (let requests = 1; requests < 10; requests++) {
     const posted = new PostedSuite({ program: "program", executions, files, notes }, true);

@@ -9,7 +9,7 @@ import {
 } from "../../../src/engine/verdict/decide_suite.ts";
 import { postedExecution } from "./played_job.ts";
 
-/** The shortcuts and excuses through which a wrong program could pass. */
+/** Checks that no shortcut or exemption in the verdict lets a wrong program pass. */
 
 const HASH = "ab".repeat(32);
 const USAGE = "usage: kvctl --seed N --ops N --keys N --scenario NAME\n".repeat(2);
@@ -66,7 +66,7 @@ test.each([
     digests,
   }));
   const { verdicts } = decideSuite(cases, { ...EMPTY_TALLY, required });
-  expect(verdicts.map((one) => one.outcome)).toEqual(["passed", outcome]);
+  expect(verdicts.map((verdict) => verdict.outcome)).toEqual(["passed", outcome]);
 });
 
 const failing = (kind: string) => ({ trouble: { kind } });

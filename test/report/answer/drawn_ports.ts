@@ -22,9 +22,12 @@ import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { playJob } from "../../engine/verdict/played_job.ts";
 
-/** Ports of ZAB as data: whose rules they have, their one mistake, and their outputs. The job examines them without a process. */
+/**
+ * Simulated ZAB ports, described by the rules they follow, their one bug and the outputs they
+ * support. The curl job examines them without starting a process.
+ */
 
-/** Readings of the course. Each list has the published hashes. */
+/** Sets of differences from Assay's specification. Each set still gives the published hashes. */
 export const RULES = {
   assay: [],
   "one of the course": ["links-not-fifo"],
@@ -32,17 +35,20 @@ export const RULES = {
 };
 
 const others = basicScenarios(zab)
-  .map((one) => instantiateScenario(zab, one))
+  .map((listed) => instantiateScenario(zab, listed))
   .filter(({ steps, parameters }) => steps > 3 && steps < 120 && Number(parameters.nodes) > 2)
   .slice(0, 6);
 const scenarios = [...zab.scenarios, ...others.map(({ listed }) => listed)];
 const SUITE = { ...zab.suites.find(({ id }) => id === "basic"), scenarios };
-/** The longest one, which is never the case that a log would show anyway. */
+/** The longest unpublished scenario. A log would never pick it as its example by default. */
 const LAST = others.toSorted((a, b) => a.steps - b.steps).at(-1).listed.id;
 
 const [ROLE, CURRENT_EPOCH] = [0x10, 0x11];
 
-/** A mistake is a known `bug`, an `encoding`, or something that no bug of Assay explains in the scenarios of `only`. */
+/**
+ * A mistake is a known protocol `bug`, a known `encoding` bug, or a fault that no known bug
+ * explains, which occurs in the scenarios listed in `only`.
+ */
 export const MISTAKES = {
   none: {},
   "a known bug": { bug: "epoch-plus-two" },
@@ -67,7 +73,7 @@ export const IN_ONE_TICK = {
   "a digest": { ...MISTAKES["an impossible state"], tick: 2, changesOnlyDigest: true },
 };
 
-/** Every variant of each known bug that a published scenario shows, as a mistake. */
+/** Every variant of each known bug that the published suite catches, in the form of MISTAKES. */
 export const PUBLISHED_BUGS = zab.bugs
   .filter((bug) => firstSuiteDetecting(zab.suites, bug)?.is_published)
   .flatMap((bug) =>
@@ -83,7 +89,7 @@ export const ports = fc.record({
   outputs: fc.subarray(["dump", "digests", "events"]),
 });
 
-/** The port's answer to a command line. Its mistake is one of MISTAKES, or has their form. */
+/** Runs a port on a command line. `mistake` is a key of MISTAKES, or an object like its values. */
 export async function runPort({ rules, mistake, outputs }, line: string) {
   const {
     bug,
@@ -141,12 +147,11 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
 
 const digests = new Map<string, string>();
 
-/** The report that the job's short log is printed from. */
 export async function examByJob(port, job = {}) {
   return (await jobOf(port, job)).result;
 }
 
-/** Enough for the known bugs, but not for the mutations. */
+/** A budget that is enough to try the known bugs, but not the mutations. */
 const QUICK = { diagnosis_work: 50 * SMALL_BUDGET.bindings.DIAGNOSIS_WORK };
 
 export async function jobOf(port, { suite = SUITE, budget = QUICK, required = [] } = {}) {

@@ -14,17 +14,20 @@ import { DEEP_SEED } from "../../support/deep.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
 import { expectOneRunAndStep } from "./one_run_law.ts";
 
-/** The laws of a program's answer. What each expects comes from the drawn port and the report's JSON, not from the answer. */
+/**
+ * Properties that every failing exam's log must have. Expected values come from the random port and
+ * the report's JSON, never from the log.
+ */
 
 const CORRECT = await examByJob({ rules: "assay", mistake: "none", outputs: [] });
 
-/** Every format but JSON, for the port alone and beside a correct one. Markup is reduced to the same letters and digits. */
+/** Renders every format except JSON, both for the port alone and together with a correct port. */
 function formatsOf(exam): [string, string][] {
   const programs = [
     { name: "good", exam: CORRECT },
     { name: "bad", exam },
   ];
-  const one = Object.entries({ ...REPORT_FORMATS, html: HTML }).map(([name, { render }]) => [
+  const alone = Object.entries({ ...REPORT_FORMATS, html: HTML }).map(([name, { render }]) => [
     name,
     render(exam),
   ]);
@@ -32,7 +35,7 @@ function formatsOf(exam): [string, string][] {
     `${name} of two`,
     render({ programs }),
   ]);
-  return [...one, ...several].filter(([name]) => !name.startsWith("json"));
+  return [...alone, ...several].filter(([name]) => !name.startsWith("json"));
 }
 
 const plain = (text: string) => text.replace(/%0A|\\[nu]|&#?\w+;/g, " ").replace(/[^a-z0-9]/gi, "");
@@ -54,14 +57,19 @@ const reproducing = ({ conclusion }) =>
   );
 
 const brokenInvariants = ({ cases }) =>
-  cases.flatMap(({ report }) => report?.violations.filter((one) => !one.course_may_break) ?? []);
+  cases.flatMap(
+    ({ report }) => report?.violations.filter((violation) => !violation.course_may_break) ?? [],
+  );
 
 const hasOtherHash = ({ cases }) => cases.some(({ dump_fault }) => dump_fault === "other-hash");
 
-/** The log without the case in trouble, which has a run of its own. */
+/** Removes the TROUBLE case from the log, because it shows a separate run. */
 const withoutTrouble = (log: string) => log.replace(/^TROUBLE {2}.*?(\n\n|$(?![\s\S]))/ms, "");
 
-/** The runs in a text. A run and its shorter runs have the same seed and nodes. */
+/**
+ * Finds the distinct runs in a log. A shortened run has the same seed and nodes as its original, so
+ * the two count as one.
+ */
 const runsIn = (text: string) => new Set(text.match(/--seed \d+ --nodes \d+/g));
 
 const LEAD = /^(cause|wrong|broken|flags|also) {2,}(?! |not found)/;
@@ -84,7 +92,8 @@ const LAWS = {
     const mayHideBug = exam.conclusion?.beyond_course && hasOtherHash(exam);
     if (wrong?.section && !diagnosis?.findings.length && !mayHideBug)
       expectInEveryFormat(exam, wrong.sentence);
-    // Only a state may follow a cause, and only one that is in doubt.
+    // If a cause is shown with a `wrong` line, the cause must be uncertain and the line must cite
+    // no rule.
     if (causes.length > 0 && labelled(log, "wrong").length > 0) {
       expect(wrong.section).toBeNull();
       expect(causes[0]).toMatch(/^cause +(likely|in part):/);
@@ -160,7 +169,7 @@ const LAWS = {
       .flatMap(({ report }) => report?.diagnosis?.findings ?? [])
       .filter(({ title, bug }) => !log.includes(title) && !log.includes(bug))
       .flatMap(({ title, bug }) => (bug === null ? title : [title, bug]));
-    // HTML is printed with the details.
+    // Skip HTML, which always includes the details.
     for (const [format, output] of formatsOf(exam).filter(([name]) => !name.startsWith("html"))) {
       const short = output.replace(
         /<\/summary>.*?<\/details>|(?<=<failure [^>]*>).*?<\/failure>/gs,
@@ -192,7 +201,8 @@ const LAWS = {
   },
 
   "the course gets one line, after the answer"({ mistake, outputs }, exam, log: string) {
-    // A hash alone shows neither an impossible state nor another dump.
+    // Without --dump, the exam can't detect an impossible state, or a dump that doesn't match its
+    // hash.
     const needsDump = ["an impossible state", "a hash that isn't its dump's"].includes(mistake);
     const looksCorrect = mistake === "none" || (needsDump && !outputs.includes("dump"));
     for (const [format, output] of formatsOf(exam))
@@ -274,7 +284,7 @@ describe("the answer keeps its laws", () => {
 
   test("the course never excuses an ignored flag", async () => {
     const exam = await examByJob({ rules: "one of the course", mistake: "none", outputs: [] });
-    const isExcused = (one) => chooseAnswer(one).lead.mayFollowCourse;
+    const isExcused = (variant) => chooseAnswer(variant).lead.mayFollowCourse;
     expect([exam, { ...exam, ignored_flags: ["--outage"] }].map(isExcused)).toEqual([true, false]);
   });
 

@@ -4,8 +4,9 @@ import { expect } from "vitest";
 const RUN_FLAGS = /--(seed|nodes|rounds|proposals|partition|outage|ops|keys|cut[\w-]*) \S+/g;
 
 /**
- * The law that an exam and `explain` share: a finding, its commands and its trace refer to one run
- * and one step. A finding from a second run follows an `also` line.
+ * Checks that a finding, its commands and its trace refer to the same run and step, in the log of
+ * an exam or of `explain`. If the log has an `also` line, which introduces a second run, only the
+ * part after it is checked.
  */
 export function expectOneRunAndStep(log: string): void {
   const own = log.replace(/^TROUBLE {2}.*?(\n\n|$(?![\s\S]))/ms, "").split(/^also {2,}/m);

@@ -6,7 +6,10 @@ import { servedCauseIndex } from "../../support/cause_index.ts";
 import { DEEP_SEED } from "../../support/deep.ts";
 import { examByJob, MISTAKES, PUBLISHED_BUGS, RULES, runPort } from "./drawn_ports.ts";
 
-/** The suite says whose rules count, for ports whose digests and events aren't compared. The job has the budget of a deployment. */
+/**
+ * Tests how the choice of suite affects the diagnosis of ports whose digests and events aren't
+ * compared. The job has a deployed oracle's budget.
+ */
 
 const budget = { readIndex: servedCauseIndex() };
 const PUBLISHED = { suite: zab.suites.find(({ is_published }) => is_published), budget };
@@ -19,7 +22,7 @@ const ports = fc.record({
   rules: fc.constantFrom(...Object.keys(RULES)),
   mistake: fc.oneof(
     fc.constantFrom(...PUBLISHED_BUGS),
-    // Nothing explains this one.
+    // Damage that no known bug explains.
     fc.record({
       only: fc.subarray(["A", "B", "C", "E", "F"], { minLength: 1 }),
       change: fc.constant(change),
@@ -45,12 +48,14 @@ async function expectLaws(port, job) {
   if (only || published.filter(({ outcome }) => outcome === "failed").length < 2) return;
   for (const { command, report } of published) {
     const flags = /--seed .*?(?= --dump|$)/.exec(command)[0];
-    // Other rules can change what a bug does.
+    // Skip the port if the course's rules change the hash that its bug gives.
     if ((await hashOf({ ...port, rules: "assay" }, flags)) !== report.actual.sha256) return;
   }
   expect(log).toMatch(/^cause +(found|likely): /m);
   if (!exam.conclusion.diagnosis.findings.some(({ gives }) => gives === "output"))
-    expect(exam.conclusion.diagnosis.findings.map((one) => one.bug)).toContain(bug ?? encoding);
+    expect(exam.conclusion.diagnosis.findings.map((finding) => finding.bug)).toContain(
+      bug ?? encoding,
+    );
 }
 
 describe("every command of a published exam shows the bug, and a cause of the published hashes is named", () => {
@@ -164,7 +169,7 @@ test("a mutation of the protocol that fits the one failure of a published exam i
   expect(renderExamText(exam, { isDetailed: true })).toContain(`likely: ${title}`);
 });
 
-/** Lets node 1 of scenario C lead instead of node 2. */
+/** Swaps the roles of nodes 1 and 2 in scenario C, so that node 1 leads. */
 function electOther(dump: Buffer) {
   const [first, size] = [0x10, 33];
   [dump[first + size], dump[first + 2 * size]] = [dump[first + 2 * size], dump[first + size]];
