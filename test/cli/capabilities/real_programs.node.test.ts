@@ -70,7 +70,7 @@ const passes = (text: string) => [0, 0].map((code) => [code, expect.stringContai
 const errors = (text: string) => [2, 1].map((code) => [code, expect.stringContaining(text)]);
 
 test.each([
-  ["kv.go", ["go", "build"], "with --dump, the program prints nothing"],
+  ["kv.go", ["go", "build"], "the program printed nothing with --dump"],
   ["kv.py", [], "TypeError"],
   ["kv.rs", ["rustc"], "index out of bounds"],
   ["kv.cc", ["c++"], "no entry"],
@@ -96,7 +96,7 @@ test("a dump in hex is said to break the contract", async () => {
     "hex.sh",
     `case "$*" in *--dump) ${FULL} "$@" | od -An -vtx1; exit ;; esac`,
   );
-  const told = [1, expect.stringContaining("the contract asks for the dump's raw bytes")];
+  const told = [1, expect.stringContaining("--dump writes text instead of raw bytes")];
   expect(await onBothRoutes(program)).toEqual([told, told]);
 });
 

@@ -43,7 +43,7 @@ describe("in a built-in lab", () => {
       expect(text).toContain(
         "rust and go agree; cpp differs at 0x19: 4 bytes are missing before nodes[0].last_zxid, in each node",
       );
-      expect(text).toContain("rust and go miss the published hash of A");
+      expect(text).toContain("rust and go don't match the published hash of A");
       expect(text).not.toMatch(/MISMATCH.*inserted/);
     }
   });
@@ -78,10 +78,10 @@ describe("in a built-in lab", () => {
 
   test("a case in trouble is no wrong published hash", async () => {
     const { stdout } = await exam(OLD, "false");
-    expect(stdout).not.toContain("misses the published hash");
+    expect(stdout).not.toContain("match the published hash");
     const details = await runCli(["exam", ...A, ...crossing(OLD, "false"), "--details"]);
-    expect(details.stdout).toContain("rust: the published hash in 1 of 1 scenario\n");
-    expect(details.stdout).toContain("go: no answer in 1 case\n");
+    expect(details.stdout).toContain("rust matches 1 of 1 published hash.\n");
+    expect(details.stdout).toContain("go gave no result in 1 case.\n");
   });
 
   test("programs that ignore a required flag fail, though they agree", async () => {
@@ -110,8 +110,8 @@ describe("in a built-in lab", () => {
   });
 
   test.each([
-    ["at least twice", crossing(OLD)],
-    ["no --endpoint", [...crossing(OLD, NEW), "--endpoint=http://127.0.0.1:9140"]],
+    ["at least two programs", crossing(OLD)],
+    ["omit --endpoint", [...crossing(OLD, NEW), "--endpoint=http://127.0.0.1:9140"]],
   ])("a wrong command line is refused: %s", async (words, args) => {
     expect(await runCli(["exam", ...A, ...args])).toMatchObject({
       code: 2,
@@ -125,7 +125,7 @@ describe("in a built-in lab", () => {
     const changed = mutantProgram("zab timers-40-150-150");
     const { code, cross, stdout } = await exam(changed, changed);
     expect([code, cross?.baseline?.agreeing]).toEqual([0, []]);
-    expect(stdout).toContain("the published hash, but other digests");
+    expect(stdout).toContain("the published hash, but the digests differ");
   });
 
   test("random scenarios are grouped and shrunk", { tags: "deep" }, async () => {
@@ -216,7 +216,7 @@ describe("diff A B C", () => {
 
   test.each([
     ["is a folder", [folder]],
-    ["compares nothing", ["--only=y"]],
+    ["isn't in any of the files", ["--only=y"]],
     ["at most 16", Array(14).fill(files[0])],
   ])("refuses what it can't compare: %s", async (words, more) => {
     expect(await runCli(["diff", ...files, ...more])).toMatchObject({

@@ -55,7 +55,7 @@ test("ports that share another rule pass in a few lines", async () => {
     0,
     true,
   ]);
-  expect(stdout).toContain("rust, go and cpp: the published hash in 6 of 6 scenarios\n");
+  expect(stdout).toContain("rust, go and cpp match 6 of 6 published hashes.\n");
   expect(stdout.split("\n").length).toBeLessThan(14);
 });
 
@@ -138,7 +138,7 @@ test("swapped fields are named, and so is an invariant that only one port breaks
   const { stdout } = await cross(programs, "exam", "--suite=basic", "--scenario=B05");
   expect(stdout).toMatch(/^bytes +current_epoch and accepted_epoch are swapped/m);
   expect(stdout).toMatch(
-    /^broken +In B05, the dump of go breaks the invariant current-within-accepted,/m,
+    /^broken +In B05, the dump of go violates the current-within-accepted invariant,/m,
   );
 });
 
@@ -174,7 +174,7 @@ test.each(["hash", "dump"])("equal dumps lead to SHA-256, if the peer has a %s",
     [{ name: "go", kind: "other-hash", same_dump_as: "rust" }],
   ]);
   expect(stdout.match(/^(wrong|check|split|next|FAILED) .*/gm)).toEqual([
-    `wrong     In ${failed.name.slice("zab/".length)}, the dumps of rust and go agree, but the hash that go prints isn't that dump's hash.`,
+    `wrong     In ${failed.name.slice("zab/".length)}, the dumps of rust and go agree, but go prints a hash that doesn't match them.`,
     expect.stringMatching(/^check .*SHA-256/),
     `FAILED  ${failed.name}`,
   ]);

@@ -37,7 +37,7 @@ testRows(1, [
   const { code, stdout } = await assay(command, PLAIN, ...more);
   // explain still passes, because it skips scenarios that need the rejected flags.
   expect(code).toBe(command === "explain" ? 0 : 2);
-  expect(stdout.match(/need --[^:]*/g)).toEqual([
+  expect(stdout.match(/need --.*?(?=, but |$)/gm)).toEqual([
     "need --cut, --cut-from, --cut-until and --replica",
   ]);
   expect(stdout).not.toContain("\\x09");
@@ -75,6 +75,6 @@ testRows(0, ["exam", "explain"])(
     const { code, stdout } = await assay(command, shell(body));
     expect(code).toBe(1);
     expect(stdout).toMatch(/cause.*commit-late/);
-    if (command === "exam") expect(stdout).toContain("the printed hash isn't that of this dump");
+    if (command === "exam") expect(stdout).toContain("the printed hash doesn't match this dump");
   },
 );

@@ -68,7 +68,7 @@ exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --pr
       const { code, stdout } = await examine("raft", asKind(raft, splitBrain, kind), "basic");
       expect(code).toBe(1);
       expect(stdout).not.toContain("course");
-      expect(linesAt("broken", stdout)[0]).toContain("breaks the invariant");
+      expect(linesAt("broken", stdout)[0]).toMatch(/violates the \S+ invariant/);
     },
   );
 });

@@ -89,14 +89,14 @@ describe("scenarioOfFlags", () => {
     [
       "an unknown flag",
       `${FLAGS} --round 7`,
-      "--round is not a flag of zabctl; expected one of --seed --nodes",
+      "unknown zabctl flag --round; expected one of --seed --nodes",
     ],
-    ["a flag of the contract", `${FLAGS} --dump`, "--dump is not a flag of zabctl"],
-    ["a stray word", `${FLAGS} x`, "x is not a flag of zabctl"],
+    ["a flag of the contract", `${FLAGS} --dump`, "unknown zabctl flag --dump;"],
+    ["a stray word", `${FLAGS} x`, "unknown zabctl flag x;"],
     ["a flag without a value", "--seed", "--seed has no value"],
     ["a flag that is given twice", `${FLAGS} --seed 42`, "--seed is given twice"],
     ["a value that the lab refuses", FLAGS.replace("3", "0"), 'nodes is "0"; expected'],
-    ["a flag with =", FLAGS.replace("--seed 42", "--seed=42 1"), "--seed=42 is not a flag"],
+    ["a flag with =", FLAGS.replace("--seed 42", "--seed=42 1"), "unknown zabctl flag --seed=42;"],
     ["an outage to nowhere", `${FLAGS} --outage 1,2,0,3`, "outage[0] names node 3"],
   ])("refuses %s", (_, flags, message) => {
     expect(() => scenarioOfFlags(zab, flags)).toThrow(message);
@@ -179,8 +179,8 @@ describe("a suite in a file", () => {
       warnings.push(one),
     );
     expect(warnings).toEqual([
-      'assay: x, line 2: "fast" is the name of another scenario; the case is zab/x-95e03cb7',
-      `assay: x, line 3: "a b" can't be a name, which has up to 80 letters a-z, digits, ".", "_" and "-"; the case is zab/x-95e03cb7`,
+      'assay: x, line 2: "fast" already names another scenario; using zab/x-95e03cb7',
+      `assay: x, line 3: "a b" isn't a valid name (up to 80 ASCII letters, digits, ".", "_" or "-"); using zab/x-95e03cb7`,
     ]);
   });
 
@@ -201,13 +201,13 @@ describe("a suite in a file", () => {
     expect(selected("line-4")).toEqual(["zab/A"]);
     expect(selected("line-?")).toEqual(["zab/A", "zab/x-95e03cb7"]);
     expect(selected("zab/line-3")).toEqual(["zab/x-95e03cb7"]);
-    expect(() => selected("line-1")).toThrow("selects nothing");
+    expect(() => selected("line-1")).toThrow("matches no case");
   });
 
   test.each([
-    ["a wrong flag", `\n${FLAGS} --x 1`, "suite.txt, line 2: --x is not a flag of zabctl"],
+    ["a wrong flag", `\n${FLAGS} --x 1`, "suite.txt, line 2: unknown zabctl flag --x;"],
     ["a wrong value", "--seed -1", 'suite.txt, line 1: seed is "-1"; expected'],
-    ["a comment after flags", `${FLAGS} # why`, "suite.txt, line 1: # is not a flag"],
+    ["a comment after flags", `${FLAGS} # why`, "suite.txt, line 1: unknown zabctl flag #;"],
   ])("is refused with the line number of %s", (_, text, message) => {
     expect(() => parseSuite(zab, text, "suite.txt")).toThrow(message);
   });
@@ -228,7 +228,7 @@ describe("the cases of an exam", () => {
     ["", null],
   ])("--scenario %s selects %j", (glob, expected) => {
     if (expected === null) {
-      expect(() => names(glob)).toThrow(`--scenario ${glob} selects nothing; `);
+      expect(() => names(glob)).toThrow(`--scenario ${glob} matches no case; `);
     } else {
       expect(names(glob)).toEqual(expected);
     }
@@ -243,8 +243,8 @@ describe("the cases of an exam", () => {
   });
 
   test.each([
-    [["Z"], "--skip Z selects nothing; expected a name or a pattern of zab/A, zab/B"],
-    [["A", "*"], "--skip A,* leaves no case; expected at least one of zab/A"],
+    [["Z"], "--skip Z matches no case; the cases are zab/A, zab/B"],
+    [["A", "*"], "--skip A,* skips every case; keep at least one of zab/A"],
   ])("--skip %s is refused", (skip, message) => {
     expect(() => left(undefined, ...skip)).toThrow(message);
   });
@@ -292,7 +292,7 @@ describe("the cases of an exam", () => {
 
   test("a suite file without scenarios is refused", () => {
     const file = write(temporaryFolder(), "suite", "# nothing yet\n");
-    expect(() => suiteCases(zab, file)).toThrow("has no scenario; expected at least one");
+    expect(() => suiteCases(zab, file)).toThrow("contains no scenarios");
   });
 
   test("an error message lists at most a dozen cases", () => {

@@ -9,7 +9,7 @@ import { testRows } from "../../support/deep.ts";
 import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli } from "../support.ts";
 
-const BLAME = /\b(this|the|your|another) bug\b|\bfix\b/i;
+const BLAME = /\b(this|the|your|another|a different) bug\b|\bfix\b/i;
 
 function assay(command: string, bug: string, ...more: string[]) {
   const program = mutantProgram(`raft ${bug}`);
@@ -30,7 +30,7 @@ test("a rule of the course is no bug in any format, and gets one line after the 
   expect(count).toMatch(/ failed: .*; the published hashes match$/);
   expect(answer).toMatch(/^cause .*\(no-noop\)$/);
   expect(rest.filter((line) => /course/.test(line))).toEqual([
-    "course    Your program may be correct by the course, which teaches this rule. If you follow it, compare your ports with each other: assay exam --lab raft --program ./p --program ./OTHER_PORT --suite auto --cross",
+    "course    Your program may be correct if you followed the course, which teaches this rule. Compare your ports instead: assay exam --lab raft --program ./p --program ./OTHER_PORT --suite auto --cross",
   ]);
 
   const programs = ["a", "b"].map((name) => ({ name, exam }));

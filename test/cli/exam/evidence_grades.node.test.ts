@@ -78,10 +78,12 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
     expect(linesAt("rule", log)).toEqual([]);
     const [place, link] = linesAt("shows in", log);
     expect(place).toContain("on_tick");
-    expect(linesAt("or", log)[0]).toMatch(/election_deadline: .* the node got .*Vote/);
+    expect(linesAt("or", log)[0]).toMatch(
+      /election_deadline, .* \(the node has since received .*Vote/,
+    );
     const [next, contract] = linesAt("next", log);
     expect(next).toBe(
-      "Add --events to your program, about 40 lines, and Assay names the first wrong event and its rule. Read how:",
+      "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:",
     );
     if (route !== "job") return expect(contract).toBe("conformance/README.md#events");
     for (const address of [link, contract]) {
@@ -93,7 +95,7 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
   test("a node that a correct run leaves alone gets no rule", { tags: "deep" }, async () => {
     const log = await logOf(route, "most messages arrive too early");
     expect([linesAt("rule", log), linesAt("shows in", log)]).toEqual([[], []]);
-    expect(linesAt("suspect", log)[0]).toContain("its sender, or its delay");
+    expect(linesAt("suspect", log)[0]).toContain("the sender or delay of a message");
   });
 });
 

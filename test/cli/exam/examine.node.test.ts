@@ -56,32 +56,32 @@ describe("a program that prints", () => {
     [
       "a newline after the hash",
       `printf '${HASH_OF_A}\\n'`,
-      "printed a newline after the hash; expected exactly 64 lower-case hex digits",
+      "the hash is correct, but it must be printed without a trailing newline",
     ],
     [
       "CR LF after the hash",
       `printf '${HASH_OF_A}\\r\\n'`,
-      "printed CR LF after the hash; expected exactly 64 lower-case hex digits; the hash itself is correct",
+      "the hash is correct, but it must be printed without a trailing CR LF",
     ],
     [
       "a newline after a wrong hash",
       `printf '${OTHER}\\n'`,
-      "printed a newline after the hash; expected exactly 64 lower-case hex digits; the hash itself is wrong",
+      "the hash is wrong, and it must be printed without a trailing newline",
     ],
     [
       "the hash in upper case, and a newline",
       `printf '${HASH_OF_A.toUpperCase()}\\n'`,
-      "printed its hash in upper case, and a newline after the hash; expected exactly 64 lower-case hex digits; the hash itself is correct",
+      "the hash is correct, but it must be printed in lower case and without a trailing newline",
     ],
     [
       "the dump",
       `cat ${DUMP_OF_A}`,
-      "printed 366 bytes that read as a dump; expected exactly 64 lower-case hex digits, the SHA-256 of the dump: the dump itself is for --dump; the dump is correct",
+      "printed 366 bytes that look like a dump; without --dump, it must print the dump's SHA-256 (the dump is correct)",
     ],
     [
       "the beginning of a dump",
       `head -c 99 ${DUMP_OF_A}`,
-      "the dump itself is for --dump; the dump is wrong",
+      "it must print the dump's SHA-256 (the dump is wrong)",
     ],
     [
       "two newlines after the hash",
@@ -91,15 +91,15 @@ describe("a program that prints", () => {
     [
       "the hash in upper case",
       `printf ${HASH_OF_A.toUpperCase()}`,
-      "printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is correct",
+      "the hash is correct, but it must be printed in lower case",
     ],
-    ["nothing", ":", "printed nothing to standard output; expected exactly 64"],
+    ["nothing", ":", "printed nothing to stdout; expected exactly 64"],
     ["63 digits", `printf ${HASH_OF_A.slice(1)}`, "printed 63 bytes"],
     ["65 digits", `printf ${HASH_OF_A}0`, "printed 65 bytes"],
     [
       "a log line before the hash",
       `printf 'x\\n${HASH_OF_A}'`,
-      'printed debug text along with its hash ("x")',
+      'must be printed alone; send debug text ("x") to stderr',
     ],
     ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
   ])("%s is an error", async (_, body, message) => {
@@ -117,7 +117,9 @@ describe("a program that prints", () => {
       "p.sh",
       `case "$*" in *--dump*) exec ${right} "$@" ;; esac; printf ${OTHER}`,
     );
-    expect((await outcomeOf(command)).trouble?.message).toContain(`its --dump has ${HASH_OF_A}`);
+    expect((await outcomeOf(command)).trouble?.message).toContain(
+      `its dump hashes to ${HASH_OF_A}`,
+    );
   });
 
   test("a different hash each time fails based on its dump", async () => {
@@ -133,7 +135,7 @@ describe("a program that prints", () => {
       outcome: "failed",
       dump_fault: "other-hash",
       report: { first_divergence: { offset: 0 } },
-      note: expect.stringContaining("not deterministic"),
+      note: expect.stringContaining("or is nondeterministic"),
     });
   });
 
@@ -145,35 +147,32 @@ describe("a program that prints", () => {
   });
 
   test.each([
-    ["refuses --dump", "exit 2", "with --dump, the program refused its flags (exit code 2)"],
+    ["refuses --dump", "exit 2", " because the program rejected --dump"],
     [
       "ignores --dump",
       `printf ${OTHER}`,
-      "with --dump, the program prints a hash too; expected the bytes of its dump",
+      ": with --dump, the program prints a hash; expected the dump's bytes",
     ],
-    [
-      "crashes on --dump",
-      "kill -SEGV $$",
-      "with --dump, the program was killed by SIGSEGV; expected exit code 0",
-    ],
-  ])("a wrong hash and %s fails without a location", async (_, onDump, note) => {
+    ["crashes on --dump", "kill -SEGV $$", ": with --dump, the program was killed by SIGSEGV"],
+  ])("a wrong hash and %s fails without a location", async (_, onDump, why) => {
     const body = `case "$*" in *--dump*) ${onDump} ;; *) printf ${OTHER} ;; esac`;
     const one = await outcomeOf(script(temporaryFolder(), "p.sh", body));
-    expect(one).toMatchObject({ outcome: "failed", note: `the wrong field is unknown: ${note}` });
+    expect(one).toMatchObject({ outcome: "failed", note: `the wrong field is unknown${why}` });
     expect(one.report).toMatchObject({ verdict: "mismatch", first_divergence: null });
   });
 });
 
 test.each([
   ["the expected hash", HASH_OF_A, HASH_OF_A, null],
-  ["a wrong hash", "0".repeat(64), HASH_OF_A, `another hash, ${"0".repeat(64)}`],
+  ["a wrong hash", "0".repeat(64), HASH_OF_A, "0".repeat(64)],
   ["the program's wrong hash", "0".repeat(64), "0".repeat(64), "the program's hash"],
 ])("a note says if a suite file is wrong: it has %s", async (_, stated_sha256, hash, words) => {
   const program = `p() { case "$*" in *--dump) exit 2;; esac; printf ${hash}; }; p`;
   const exam = { checker, timeoutMilliseconds: 30_000, without: [], program };
   const { note } = await examine(exam, { name: "x", scenario: A, stated_sha256 });
   if (words === null) expect(note).toBeNull();
-  else expect(note).toContain(`the suite's file has ${words}; the expected one is ${HASH_OF_A}`);
+  else
+    expect(note).toContain(`the suite file lists ${words}, but the expected hash is ${HASH_OF_A}`);
 });
 
 test.each([
@@ -194,7 +193,7 @@ test.each([
     { name: "x", scenario: A },
   );
   expect(one).toMatchObject({ outcome: "trouble", report: null, trouble: { kind: "oracle" } });
-  expect(one.trouble?.message).toContain(`the oracle gave no report: ${message}`);
+  expect(one.trouble?.message).toContain(message);
 });
 
 test("a case's command is the program's command followed by the scenario's flags", () => {

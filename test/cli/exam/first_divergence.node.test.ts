@@ -70,7 +70,7 @@ test.each([
   "finds the first wrong tick by %s, and says what a correct run does in it",
   async (_, powers, maxRuns) => {
     for (const [wrong, done] of [
-      [0, "no message arrives and no timer runs out; the nodes act by themselves"],
+      [0, "no message arrives and no timer expires; only per-tick logic runs"],
       [33, "node 0 proposes zab-0"],
     ] as const) {
       const { code, stdout } = await bisect(programOf(states(wrong), powers));
@@ -82,7 +82,7 @@ test.each([
       expect(Number(runs.exec(stdout)?.[1])).toBeLessThanOrEqual(maxRuns);
       expect(stdout).toContain("first divergence at 0x10 (byte 16), nodes[0].role");
       expect(stdout).toContain(`--dump-after ${wrong} > dump.bin`);
-      expect(stdout).toContain(`In tick ${wrong} a correct run does this:\n  ${done}\n`);
+      expect(stdout).toContain(`In tick ${wrong}, a correct run does this:\n  ${done}\n`);
       if (wrong > 0) expect(stdout).toContain("  nodes[0].history[0].payload: (none) -> zab-0\n");
     }
   },
@@ -91,7 +91,7 @@ test.each([
 
 test("says if the correct run does nothing in that tick", async () => {
   const { stdout } = await bisect(programOf(states(34)));
-  expect(stdout).toContain("  no message arrives and no timer runs out\n");
+  expect(stdout).toContain("  no message arrives and no timer expires\n");
   expect(stdout).toContain("No field changes.");
 });
 
@@ -103,7 +103,7 @@ test("exits with 0 for a correct program", async () => {
   expect(whole.code).toBe(0);
   const last = await bisect(programOf(states(1000), { digests: false }));
   expect(last.stdout).toBe(
-    "MATCH  the state after the last tick is correct; without --digests no other was compared (4 runs of the program)\n",
+    "MATCH  the state after the last tick is correct; earlier ones weren't compared (no --digests) (4 runs of the program)\n",
   );
   expect(last.code).toBe(0);
 });
@@ -134,9 +134,9 @@ test.each<[string, Powers, RegExp]>([
       before:
         'case "$*" in *--digests) for i in $(seq 0 199); do printf "%s " $i; [ $i = 7 ] && date +%N | sha256sum | cut -c1-64 || printf "%064d\\n" 0; done; exit 0;; esac',
     },
-    /the program is nondeterministic: runs of the same command differ first in tick 7/,
+    /the program is nondeterministic: runs of the same command first differ in tick 7/,
   ],
-  ["crashes", { before: "exit 9" }, /ended with exit code 9/],
+  ["crashes", { before: "exit 9" }, /exited with code 9/],
   [
     "prints something else for --digests",
     { before: 'case "$*" in *--digests) echo hi; exit 0;; esac' },
@@ -145,7 +145,7 @@ test.each<[string, Powers, RegExp]>([
   [
     "prints nothing for --digests",
     { before: 'case "$*" in *--digests) exit 0;; esac' },
-    /no line of the run; expected a line for each of the ticks 0 .. 199/,
+    /no line for this run; expected a line for each of the ticks 0 .. 199/,
   ],
 ])("exits with 2 for a program that %s", async (_, powers, message) => {
   const { code, stdout } = await bisect(programOf(states(20), powers));
@@ -181,7 +181,7 @@ test("says if a program is one tick behind", async () => {
   const { code, stdout } = await bisect(programOf(late));
   expect(code).toBe(1);
   expect(stdout).toMatch(
-    /from there on every line has the hash of the tick before: the program is one tick behind\n/,
+    /from there on, every line has the previous tick's hash: the program is one tick behind\n/,
   );
 });
 
@@ -190,7 +190,7 @@ test("says if the states become correct again", async () => {
   const { code, stdout } = await bisect(programOf(once));
   expect(code).toBe(1);
   expect(stdout).toContain(
-    "after tick 20 (7 runs of the program); the one after tick 21 is correct again\n",
+    "after tick 20 (7 runs of the program); the state after tick 21 is correct again\n",
   );
 });
 
@@ -220,7 +220,7 @@ test("exits with 2 if --digests is wrong but --dump-after is correct", async () 
   expect(code).toBe(2);
   expect(stdout).toMatch(/^TROUBLE {2}zab\/D$/m);
   expect(stdout).toMatch(
-    /bad-output: the program contradicts itself: its --digests has [0-9a-f]{60}beef after tick 20, but its --dump-after 20 has [0-9a-f]{64}, which is correct/,
+    /bad-output: the program contradicts itself: --digests gives [0-9a-f]{60}beef after tick 20, but --dump-after 20 gives [0-9a-f]{64}, which is correct/,
   );
   expect(stdout).not.toMatch(/^MATCH|the first state that is wrong/m);
 });
@@ -229,7 +229,7 @@ test("exits with 2 if --digests and --dump-after are wrong in different ways", a
   const before = withDigestsBy("zab none", "21s/....$/beef/");
   const { code, stdout } = await bisect(programOf(states(5), { before }));
   expect(code).toBe(2);
-  expect(stdout).toMatch(/its --dump-after 20 has [0-9a-f]{64}, which is a different wrong state/);
+  expect(stdout).toMatch(/--dump-after 20 gives [0-9a-f]{64}, which is a different wrong state/);
 });
 
 describe("if a digest covers several dumps", () => {
@@ -244,7 +244,7 @@ describe("if a digest covers several dumps", () => {
     const { code, stdout } = await ofKv(kvProgram(withDigestsBy("kv none", "21s/....$/beef/")));
     expect(code).toBe(2);
     expect(stdout).toMatch(
-      /contradicts itself: its --digests has [0-9a-f]{60}beef after operation 20, but all 5 dumps behind it are correct/,
+      /contradicts itself: --digests gives [0-9a-f]{60}beef after operation 20, but all 5 dumps that it covers are correct/,
     );
   });
 
@@ -322,8 +322,8 @@ test.each([
   const { url } = await oracle(() => text);
   const { code, stdout } = await bisect(programOf(states(50)), "--endpoint", url);
   expect(code).toBe(2);
-  expect(stdout).toContain("the oracle gave no answer:");
-  expect(stdout).toContain("that this version can't read");
+  expect(stdout).toContain(`oracle: ${url}`);
+  expect(stdout).toContain("sent a response that this version can't parse");
 });
 
 test("names only the known bug that reproduces every line", async () => {
@@ -336,7 +336,7 @@ test("names only the known bug that reproduces every line", async () => {
   );
   expect(stdout).toContain(
     "\n  cause     found: Settled nodes do not answer LookForLeader (no-vote-reply)" +
-      "\n  evidence  This reproduces your states after each of 1000 ticks, 996 of them wrong.\n",
+      "\n  evidence  This reproduces your program's states after each of 1000 ticks, including 996 wrong states.\n",
   );
   expect(stdout).toContain("\n  nodes[2].role: Looking (0) -> Leading (2)\n");
 });

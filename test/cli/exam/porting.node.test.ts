@@ -54,6 +54,6 @@ test("a cross exam asks for --dump before --events, and only of the program that
   );
   expect([code, stdout.match(/^next .*/gm)], stdout).toEqual([
     1,
-    ["next      Add --dump to bare, and Assay names the first field in which the programs differ."],
+    ["next      Add --dump to bare to see the first field in which the programs differ."],
   ]);
 });

@@ -99,7 +99,7 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
       );
       expect([code, wrongLine, place], stdout).toEqual([
         1,
-        expect.stringMatching(/^After operation \d+ \(.*Put .*\.value /),
+        expect.stringMatching(/^After operation \d+, .*\.value .* In a correct run: .*Put /),
         expect.stringContaining("commit_to"),
       ]);
       expect(linesAt("passes", stdout)).toHaveLength(kind === "everything" ? 0 : 1);
@@ -162,7 +162,7 @@ test("a program that runs no tick is told so, and gets no bug or rule", async ()
   const { code, stdout } = await assay("exam", "--lab=zab", "--program", program);
   expect([code, ...["wrong", "rule", "cause"].map((label) => linesAt(label, stdout))]).toEqual([
     1,
-    [expect.stringContaining("each ends in the state before tick 0")],
+    [expect.stringContaining("each one dumps the initial state")],
     [],
     [],
   ]);
@@ -185,5 +185,5 @@ test("a route that can't run auto says so", async () => {
     await (await fetch(url)).text(),
     await (await fetch(`${url}/verify`, { method: "POST", body: form })).text(),
   ];
-  for (const answer of answers) expect(answer).toContain("the suite auto adapts to a program");
+  for (const answer of answers) expect(answer).toContain("the auto suite adapts to a program");
 });

@@ -56,7 +56,7 @@ test("an exam prints the answer for each program, then a table and the totals", 
     "zab/F  passed  passed           passed",
     "",
     expect.stringMatching(/^agree {5}go and c\+\+ give the same wrong bytes in zab\/D\. /),
-    expect.stringMatching(/^compared {2}rust: .* and the large run$/),
+    expect.stringMatching(/^compared {2}rust: .*; not compared: digests$/),
     "",
     "rust  6 passed, 0 failed, 0 in trouble",
     "go    4 passed, 2 failed, 0 in trouble",
@@ -141,18 +141,18 @@ test("a known failure may name its program", async () => {
   expect(stdout).toContain("\nzab/D  passed               known failing, byte 29\n");
   expect(stdout).toContain("\nzab/F  unexpectedly passed  passed\n");
   expect(withoutProgress(stderr)).toBe(
-    "\n# The known-failing list corrected by this run\nhalf:B # bug 1\nD\n",
+    "\n# The known-failing list, updated by this run\nhalf:B # bug 1\nD\n",
   );
 });
 
 test.each([
-  [["./a", "./b", " ./a"], [], "--program  ./a is given twice; expected a different program"],
-  [["./a", "./b", ""], [], "--program is missing; expected the command"],
+  [["./a", "./b", " ./a"], [], "--program  ./a was passed twice; each program must be different"],
+  [["./a", "./b", ""], [], "missing --program; expected the command"],
   [["", "./b"], [], "--program number 1 is empty; expected a command"],
-  [["./a", "./b"], ["--names", "a"], "--names has 1 name for 2 programs; expected one for each"],
-  [["./a", "./b"], ["--names", "a,a"], '--names has "a" twice'],
-  [["./a", "./b"], ["--names", "a,b:c"], '--names has "b:c"; expected up to 40 letters'],
-  [["./a", "./b"], ["--names", "a,"], '--names has ""; expected up to 40 letters'],
+  [["./a", "./b"], ["--names", "a"], "--names has 1 name for 2 programs; pass one per program"],
+  [["./a", "./b"], ["--names", "a,a"], 'duplicate name "a" in --names'],
+  [["./a", "./b"], ["--names", "a,b:c"], 'invalid name "b:c" in --names; use up to 40 letters'],
+  [["./a", "./b"], ["--names", "a,"], 'invalid name "" in --names; use up to 40 letters'],
 ])("programs %j with %j are refused before anything runs", async (commands, more, message) => {
   const ended = await exam(commands, ...more);
   expect(ended).toMatchObject({ code: 2, stdout: "" });

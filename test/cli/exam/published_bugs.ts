@@ -86,6 +86,6 @@ export const PUBLISHED_BUGS: readonly PublishedBug[] = [
     name: "a trailing newline",
     scenario: "A",
     build: wrapper(`${mutantProgram("kv none")} "$@" && echo`),
-    expected: /cause .*\(trailing-newline\)|printed a newline after the hash/,
+    expected: /cause .*\(trailing-newline\)|must be printed without a trailing newline/,
   },
 ];

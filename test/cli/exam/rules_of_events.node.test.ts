@@ -80,7 +80,7 @@ test.each([
     "replicate",
     / It sent the correct value in tick \d+, and no rule changes next_index in between\.$/,
   ],
-  [2, 'raft.md, "AppendReply{term, ok, match, n}"', /runs out\.$/],
+  [2, 'raft.md, "AppendReply{term, ok, match, n}"', /expires\.$/],
 ])("a wrong next_index in AppendEntries %i leads to %s", async (nth, name, sentence) => {
   const lab = findLab("raft");
   // The proposal waits for the first leader, which therefore sends two AppendEntries before any

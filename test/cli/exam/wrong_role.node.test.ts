@@ -10,6 +10,6 @@ test("a wrong role comes before the messages that follow from it in the same tic
   const words = ["--lab", "zab", "--program", program, "--format", "json"];
   const { stdout } = await runCli(["explain", ...words], { effort: BRIEF });
   const [divergence] = explainReportSchema.parse(JSON.parse(stdout)).faults;
-  expect(divergence?.sentence).toMatch(/ role of node \d+ is Following \(1\), expected Looking /);
+  expect(divergence?.sentence).toMatch(/ node \d+'s role is Following \(1\), expected Looking /);
   expect(divergence?.rule?.place).toContain('"NewEpoch{');
 });

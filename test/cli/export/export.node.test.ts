@@ -109,7 +109,7 @@ test("no file is overwritten, but a test can be added", async () => {
   expect((await again("--test=go")).code).toBe(0);
   expect(read(lab, "assay_test.go")).toMatch(/mine\n$/);
   write(lab, "layout.ksy", "mine");
-  expect((await again("--test=rust")).stderr).toContain("layout.ksy exists already, so nothing");
+  expect((await again("--test=rust")).stderr).toContain("layout.ksy already exists, so nothing");
   expect(read(lab, "layout.ksy")).toBe("mine");
   expect(readdirSync(lab).sort()).toEqual([
     "assay_test.go",
@@ -179,8 +179,7 @@ test("the name of a built-in lab doesn't hide a folder in silence", async () => 
   await runCli(["export", "--lab=kv", "--suite=catalogue", "kv"], { cwd });
   expect(await runCli(["expected", "--lab=kv", "--scenario=K01"], { cwd })).toMatchObject({
     code: 0,
-    stderr:
-      "# assay: kv means the built-in lab. For your lab in the folder ./kv, write --lab ./kv\n",
+    stderr: "# assay: kv means the built-in lab. For the custom lab in ./kv, pass --lab ./kv\n",
   });
 });
 
@@ -237,14 +236,14 @@ test("a lab of input files gets a table, unless its options let bytes differ", a
 });
 
 test.for([
-  ["--lab kv", "no folder is given"],
+  ["--lab kv", "missing folder"],
   ["--lab kv --test java out", "expected one of go, rust, cpp"],
   ["--lab kv --suite thorugh out", "thorough"],
   [
     "--lab kv orchard/cases.tsv",
-    "export: orchard/cases.tsv exists already, so nothing was written; expected a folder",
+    "export: orchard/cases.tsv already exists, so nothing was written; it must be a folder",
   ],
-  ["--lab orchard out", "expected --test"],
+  ["--lab orchard out", "to add a test, pass --test"],
   ["--lab orchard --test go --suite all out", "--suite is for built-in labs"],
   ["--lab orchard --test go out", "differ, but an exported test compares exact bytes"],
 ] as const)("export %s is refused", async ([words, reason]) => {

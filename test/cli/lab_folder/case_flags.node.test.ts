@@ -36,7 +36,10 @@ test("a program gets a case's arguments unexpanded, also from the command in a r
 
 test("an open quote is refused with its line", async () => {
   const { code, stderr } = await labOf("--name O'Hara").assay("record");
-  expect([code, stderr]).toEqual([2, expect.stringContaining("cases.tsv:1: a quote has no end")]);
+  expect([code, stderr]).toEqual([
+    2,
+    expect.stringContaining("cases.tsv:1: missing closing quote"),
+  ]);
 });
 
 test("a case that an earlier version recorded through the shell keeps using the shell until it is quoted", async () => {
@@ -47,7 +50,7 @@ test("a case that an earlier version recorded through the shell keeps using the 
     write(lab, file, text.replace("--days 3", "--days $((1+2))"));
   }
   const warning = expect.stringContaining(
-    'an earlier version recorded one, so its flags still go through a shell, where "$" has a meaning. To record it anew,',
+    'an earlier version recorded one, so its flags still go through a shell, where "$" is special. Single-quote or replace that word',
   );
   for (const [command, ...more] of [["exam"], ["exam", "--suite", "cases.tsv"], ["record"]]) {
     expect(await assay(command, ECHO, ...more)).toMatchObject({ code: 0, stderr: warning });

@@ -64,7 +64,7 @@ test("files that may be lost cases are named, unless they are skipped", async ()
   symlinkSync("gone", join(lab, "no/more"));
   expect((await openLabFolder(lab)).warnings).toEqual([
     'an expected output without an input: "t/b.out"',
-    'no case, but nearly matches a pattern: "t/b.IN", "t/deep/c.in"',
+    'not a case, but nearly matches a pattern: "t/b.IN", "t/deep/c.in"',
     'a broken link, which may hide cases: "no/more"',
   ]);
 });
@@ -90,7 +90,7 @@ test.each([
 test("the build names a lab with more files than Cloudflare takes", () => {
   expect(checkAssetCount("big", 9, LIMITS.free_plan_assets)).toEqual([]);
   expect(checkAssetCount("big", 9, LIMITS.assets)).toHaveLength(1);
-  expect(() => checkAssetCount("big", 9, LIMITS.assets + 1)).toThrow("big: with its 9 files");
+  expect(() => checkAssetCount("big", 9, LIMITS.assets + 1)).toThrow("big: its 9 files bring");
 });
 
 test.each(["t/a", "t/new", "layout.ksy"])(

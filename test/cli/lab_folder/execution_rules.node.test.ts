@@ -62,7 +62,7 @@ test.each([
   const { code, stdout } = await assay("exam", lab, program, "--format=json");
   expect(code).toBe(2);
   expect(await codeOf("record", lab, `env ${program}`)).not.toBe(0);
-  const command = JSON.parse(stdout).notes.at(-1).split("stay: ")[1];
+  const command = JSON.parse(stdout).notes.at(-1).split("(it keeps the dumps): ")[1];
   const words = await run("sh", ["-c", `assay() { printf '%s\\n' "$@"; }; ${command}`]);
   expect((await runCli(words.stdout.trim().split("\n"))).code).toBe(0);
   expect([await codeOf("exam", lab, program), await codeOf("exam", lab, wrong)]).toEqual([0, 1]);

@@ -79,27 +79,27 @@ test("wrong rejections and acceptances can be known failures, and the corrected 
 });
 
 test.each<[string, Files, string]>([
-  ["input: ok/*.toml", {}, 'lab.yaml: input is "ok/*.toml", which finds no file'],
-  [PATTERNS, { "ok/new.in": "" }, "ok/new.out: no such file; expected the output for ok/new.in"],
+  ["input: ok/*.toml", {}, 'lab.yaml: input is "ok/*.toml", which matches no files'],
+  [PATTERNS, { "ok/new.in": "" }, "ok/new.out: no such file (the expected output for ok/new.in)"],
   ["inputs: ok/*", {}, 'lab.yaml:2: unknown key "inputs"'],
-  ["input: ok/../../*", {}, "leads outside the lab's folder"],
-  ["input: /ok/*", {}, "leads outside the lab's folder"],
+  ["input: ok/../../*", {}, "is outside the lab's folder"],
+  ["input: /ok/*", {}, "is outside the lab's folder"],
   ["input: **/*.in", {}, "put the value in quotes"],
-  ["input: ok/**.in", {}, "** within a name"],
-  ["input: ok/**/*.in\nexpected: ok/*.out", {}, "the same stars"],
+  ["input: ok/**.in", {}, "** inside a name"],
+  ["input: ok/**/*.in\nexpected: ok/*.out", {}, "the same wildcards"],
   ["input: [ok/*.in, *.txt]", {}, "put the value in quotes"],
   ["input: []", {}, "input has no value"],
-  ["input: ok/*.in\nexpected: [ok/*.out, ok/*.in]", {}, "one for each pattern of input"],
-  [`${PATTERNS}\nskip: "**"`, {}, "every case is left out"],
+  ["input: ok/*.in\nexpected: [ok/*.out, ok/*.in]", {}, "one for each 'input' pattern"],
+  [`${PATTERNS}\nskip: "**"`, {}, "every case is excluded"],
   [`${PATTERNS}\nlist: v1`, {}, "v1: no such file"],
   [`${PATTERNS}\nlist: v1`, { v1: "bad/no.in\nok/lost.in" }, "v1:2: ok/lost.in: no such file"],
-  ["skip: a", { "cases.tsv": "-n\ta" }, "choose among input files"],
-  [PATTERNS, { "cases.tsv": "-n\ta" }, "expected one source of cases"],
+  ["skip: a", { "cases.tsv": "-n\ta" }, "only apply to input files"],
+  [PATTERNS, { "cases.tsv": "-n\ta" }, "use only one of the two"],
   [`${PATTERNS}\ntolerance: much`, {}, 'lab.yaml: tolerance is "much"'],
   [`${PATTERNS}\nlayout: a.ksy`, {}, "a.ksy: no such file"],
-  ["input: j\nexpected: j\nonly: [a, c]", { j: '{"a":1,"b":2}' }, '"only" names "c"'],
-  ["", { "lab.yaml": PATTERNS }, "the version is missing"],
-  ["", { "lab.yaml": "assay: 2\nnew: key" }, "A newer Assay may read it"],
+  ["input: j\nexpected: j\nonly: [a, c]", { j: '{"a":1,"b":2}' }, '"only" lists "c"'],
+  ["", { "lab.yaml": PATTERNS }, "missing version"],
+  ["", { "lab.yaml": "assay: 2\nnew: key" }, "Try a newer version of Assay"],
 ])("%j with %j is an error", async (config, files, message) => {
   const ended = await assay("exam", writeLab(config, { ...FILES, ...files }), "cat");
   expect(ended).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
@@ -111,7 +111,7 @@ test("links are followed, but not in circles or out of the folder", async () => 
   symlinkSync(".", join(lab, "bad/circle"));
   expect((await exam(lab, copy)).outcomes).toEqual(["passed", "passed"]);
   symlinkSync(folder, join(lab, "bad/out"));
-  expect((await assay("exam", lab, copy)).stderr).toContain("bad/out: this link leads outside");
+  expect((await assay("exam", lab, copy)).stderr).toContain("bad/out: this link points outside");
 });
 
 test.each(["*.out.txt", "*.txt"])("expected: %s may overlap the inputs", async (pattern) => {

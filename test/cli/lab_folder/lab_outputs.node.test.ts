@@ -139,7 +139,7 @@ test.each(["post_dumps.sh", "post_dumps_0.8.sh"])(
   async (name) => {
     const path = `fixtures/released/${name}`;
     const { code, stdout, stderr } = await job("saving", programOf("file", "new"), path);
-    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("copy the script again")]);
+    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("/post_dumps.sh again")]);
     expect((await job("unasked", programOf("bytes", "new"), path)).code).toBe(0);
     expect((await job("unasked", programOf("bytes", "old"), path)).code).toBe(1);
   },

@@ -52,7 +52,7 @@ describe("verify", () => {
     const hash = ["--sha256", "0".repeat(64)];
     const ended = await runCli(["verify", "--lab", lab, "--scenario", "spring", ...hash]);
     expect(ended.code).toBe(2);
-    expect(ended.stderr).toContain("saved_at may differ; send the dump itself");
+    expect(ended.stderr).toContain("saved_at may differ; send the dump instead");
   });
 });
 
@@ -62,7 +62,7 @@ test("expected prints the hash, the bytes and the fields", async () => {
   const { code, stdout, stderr } = await expected();
   const { cases } = JSON.parse(readFileSync(join(lab, "golden/manifest.json"), "utf8"));
   expect({ code, stdout }).toEqual({ code: 0, stdout: cases.spring.sha256 });
-  expect(stderr).toContain("saved_at may differ, so compare dumps, not hashes");
+  expect(stderr).toContain("saved_at may differ, so compare dumps with assay verify, not hashes");
   expect((await expected("--format", "annotated")).stdout).toContain("trees[0].height = 15\n");
 });
 
@@ -75,17 +75,17 @@ test("diff and annotate take the layout of the lab", async () => {
 });
 
 test.each([
-  [["explain", "--program", "x"], "this needs a simulation; for your own lab, use exam, verify"],
-  [["trace", "--scenario", "A"], "has recorded dumps, and this needs a simulation"],
-  [["expected"], "--scenario is missing; expected a case of the lab, such as spring"],
+  [["explain", "--program", "x"], "this command needs a built-in one; use exam, verify"],
+  [["trace", "--scenario", "A"], "is a custom lab, but this command needs a built-in one"],
+  [["expected"], "missing --scenario; pass one of the lab's cases, such as spring"],
   [["expected", "--scenario", "x"], 'scenario is "x"; expected one of spring, summer'],
   [["expected", "--scenario", "spring", "--after", "1"], "--after needs --reference CMD"],
   [["expected", "--", "--days", "1"], "flags after -- need --reference CMD"],
-  [["expected", "--reference", "false", "--scenario", "spring"], "--reference: the program ended"],
-  [["verify", "--scenario", "spring"], "no dump is given; expected FILE"],
+  [["expected", "--reference", "false", "--scenario", "spring"], "--reference: the program exited"],
+  [["verify", "--scenario", "spring"], "missing dump; pass FILE"],
   [
     ["exam", "--program", "x", "--endpoint", "http://127.0.0.1:1"],
-    "is a folder; with --endpoint, expected the name of a lab that is served there, such as orchard",
+    "is a folder; with --endpoint, pass the name of a lab that it serves, such as orchard",
   ],
 ])("%j is refused", async ([command = "", ...words], message) => {
   const { code, stderr } = await runCli([command, "--lab", lab, ...words]);
@@ -105,7 +105,7 @@ describe("exam", () => {
     const { code, stdout } = await exam("--program", late, "--suite", "published");
     expect(code).toBe(1);
     expect(stdout).toContain(FIRST);
-    expect(stdout).toContain("note      the first wrong step is 19, by --digests\n");
+    expect(stdout).toContain("note      the first wrong digest is at step 19\n");
     expect(stdout).toContain(
       `assay bisect --lab ${lab} --scenario spring --reference '${reference}' --program '${late}'\n`,
     );
@@ -119,7 +119,7 @@ describe("exam", () => {
     expect(code).toBe(1);
     expect(stdout).toContain("orchard/spring  failed           (step 11)\n");
     expect(stdout).toContain(
-      "the final dump is correct, but --digests is not: the first wrong step is 11, and step 12 is correct again\n" +
+      "the final dump is correct, but the digests aren't: the first wrong step is 11, and step 12 is correct again\n" +
         `  rerun     ${detour} --days 30 --digests\n`,
     );
     expect(stdout).toContain(`assay bisect --lab ${lab} --scenario spring`);
@@ -144,7 +144,7 @@ describe("exam", () => {
     const body = `case $* in *--digests) ${detour} "$@" | sed '${change}' ;; *) ${detour} "$@" ;; esac`;
     const { code, stdout } = await exam("--program", script(folder, `${name.length}.sh`, body));
     expect(code).toBe(2);
-    expect(stdout).toContain("--digests can't be read: line 1 is ");
+    expect(stdout).toContain("invalid --digests output: line 1 is ");
   });
 
   test("gives no verdict on digests with one unreadable line", async () => {
@@ -157,7 +157,7 @@ describe("exam", () => {
     const headed = await exam("--program", with1("headed", "echo step hash", ":"));
     expect(headed.code).toBe(2);
     expect(headed.stdout).toContain(
-      `--digests can't be read: line 1 is "step hash"; expected a number and a word for each step\n`,
+      `invalid --digests output: line 1 is "step hash"; expected a number and a word for each step\n`,
     );
     const ended = await exam("--program", with1("ended", ":", "echo; echo"));
     expect(ended.stdout).toContain("the first wrong step is 11, and step 12 is correct again\n");
@@ -182,14 +182,14 @@ describe("exam", () => {
     expect(recorded.stdout).toContain("11 bytes, digests of 30 steps, all the same\n");
     const { stdout } = await runCli(["exam", "--lab", other, "--program", constant(late)]);
     expect(stdout).toContain(
-      "note      --digests is correct in every step, so it leaves out what differs in the dump\n",
+      "note      every digest is correct, so the digests omit what differs in the dump\n",
     );
   });
 
   test.each([
-    ["refuses", 90, "exit 2", "the program refused its flags"],
-    ["crashes", 30, "exit 3", "the program ended with exit code 3"],
-    ["is silent", 30, "exit 0", "it has no lines"],
+    ["refuses", 90, "exit 2", "the program rejected its flags"],
+    ["crashes", 30, "exit 3", "the program exited with code 3"],
+    ["is silent", 30, "exit 0", "the output is empty"],
   ])("doesn't pass a program that %s with --digests in one case", async (_, days, end, why) => {
     const body = `case $* in *" ${days} --digests") ${end} ;; esac; ${reference} "$@"`;
     const { code, stdout } = await exam("--program", script(folder, "once.sh", body), "--jobs=1");
@@ -201,8 +201,7 @@ describe("exam", () => {
   test("says that the reference crashes with --digests", async () => {
     const body = `case $* in *--digests) echo no memory >&2; exit 3 ;; esac; ${reference} "$@"`;
     const crashing = ["--reference", script(folder, "crashing.sh", body), "--scenario", "spring"];
-    const why =
-      "--reference: with --digests, the program ended with exit code 3; expected exit code 0 (no memory)";
+    const why = "--reference: with --digests, the program exited with code 3 (no memory)";
     const { code, stdout } = await exam("--program", detour, ...crashing);
     expect(code).toBe(0);
     expect(stdout).toContain(`only the final dump was compared: ${why}`);
@@ -217,14 +216,16 @@ describe("exam", () => {
     const alone = await exam("--program", plain);
     expect(alone.code).toBe(0);
     expect(alone.stdout).toContain(
-      "optional  Your program has no --digests, so only its final dumps were compared.\n",
+      "optional  Your program doesn't support --digests, so only its final dumps were compared.\n",
     );
     const hashes = script(folder, "hashes.sh", `${reference} "$@" | sed 's/ h/ other/'`);
     const both = await exam("--program", plain, "--program", hashes, "--names", "plain,hashes");
     expect(both.code).toBe(0);
-    expect(both.stdout).toContain("plain has no --digests, so only its final dumps were compared.");
     expect(both.stdout).toContain(
-      "hashes:orchard/spring: only the final dump was compared: no digest is like the reference's",
+      "plain doesn't support --digests, so only its final dumps were compared.",
+    );
+    expect(both.stdout).toContain(
+      "hashes:orchard/spring: only the final dump was compared: no digest matches the reference's",
     );
   });
 
@@ -266,7 +267,7 @@ describe("exam", () => {
     );
     const { stdout } = await exam("--program", script(folder, "big.sh", big));
     expect(stdout).toContain(
-      "found: the other byte order of trees[].height reproduces these bytes",
+      "found: swapping the byte order of trees[].height reproduces these bytes",
     );
     expect(stdout).toMatch(
       /\n {2}the same in 1 more case\n\ncase (.+\n)+\nmachine .*\n\n0 passed, 2 failed/,
@@ -285,7 +286,7 @@ describe("exam", () => {
     const fresh = orchardFolder(folder, "fresh");
     const none = await runCli(["exam", "--lab", fresh, "--program", reference]);
     expect(none).toMatchObject({ code: 2, stdout: "" });
-    expect(none.stderr).toContain("/fresh has no recorded dumps; run assay record, or give --ref");
+    expect(none.stderr).toContain("/fresh has no recorded dumps; run assay record, or pass --ref");
     await runCli(["record", "--lab", fresh, "--program", reference, "--scenario", "spring"]);
     const one = await runCli(["exam", "--lab", fresh, "--program", reference]);
     expect(one.code).toBe(2);
@@ -325,7 +326,7 @@ describe("bisect", () => {
     expect(short.stdout).toMatch(/^the first wrong step is 2\n/);
     const long = await bisect(silent(twice), reference, "--scenario", "summer");
     expect(long.stdout).toMatch(
-      /^step 50 is wrong and step 49 correct; earlier steps may be wrong too. To be sure, give both/,
+      /^step 50 is wrong and step 49 correct; earlier steps may be wrong too. To be sure, add --digests to both/,
     );
     const early = orchardProgram(folder, "early", '[ "$day" -gt 1 ] && height=$((height + 1))');
     const second = await bisect(silent(early), reference, "--scenario", "summer");
@@ -334,7 +335,7 @@ describe("bisect", () => {
     expect(right).toMatchObject({
       code: 0,
       stdout:
-        "MATCH  the state after the last step is correct; without --digests no other was compared\n",
+        "MATCH  the state after the last step is correct; earlier ones weren't compared (no --digests)\n",
     });
   });
 
@@ -373,13 +374,13 @@ describe("bisect", () => {
     });
     const alone = await runCli([...options, silent(late)]);
     expect(alone.code).toBe(2);
-    expect(alone.stderr).toContain("--reference is missing; expected the reference program, such");
+    expect(alone.stderr).toContain("missing --reference; expected the reference program, such");
     const always = orchardProgram(folder, "always", "height=$((height + 1))");
     const { stderr } = await runCli([...options, always]);
-    expect(stderr).toContain("None of your program's digests is like a recorded one");
+    expect(stderr).toContain("None of your program's digests match the recorded ones");
     const body = `case $* in *--digests) exit 3 ;; esac; ${reference} "$@"`;
     const crashed = await runCli([...options, script(folder, "crashing.sh", body)]);
-    expect(crashed.stderr).toContain("with --digests, the program ended with exit code 3");
+    expect(crashed.stderr).toContain("with --digests, the program exited with code 3");
   });
 
   test("says that all steps are correct, or what is missing", async () => {
@@ -389,7 +390,7 @@ describe("bisect", () => {
       stdout: "MATCH  the states after all 5 steps are correct\n",
     });
     const unknown = await bisect(silent(late), silent(reference), ...spring);
-    expect(unknown.stderr).toContain("--steps is missing; expected the number of steps in a run");
+    expect(unknown.stderr).toContain("pass the number of steps with --steps");
   });
 });
 
@@ -422,7 +423,7 @@ describe("bisect without a layout", () => {
     const written = await bisect(same, right, "--ignore", "id");
     expect(written.code).toBe(1);
     expect(written.stdout).toMatch(
-      /^all values are correct, but from step 0 on they are written in another way\n\nMISMATCH /,
+      /^all values are correct, but from step 0 on they are formatted differently\n\nMISMATCH /,
     );
     expect((await bisect(right, right, "--ignore", "id")).code).toBe(0);
   });
@@ -471,7 +472,9 @@ describe("bisect without a layout", () => {
     const { code, stdout } = await exam(wrong, "--ignore", "id");
     expect(code).toBe(1);
     expect(stdout).toContain("pos.x is 7, expected 0");
-    expect(stdout).toMatch(/first wrong of N steps.*\n +assay bisect .* --steps N --ignore id\n/);
+    expect(stdout).toMatch(
+      /first wrong step out of N.*\n +assay bisect .* --steps N --ignore id\n/,
+    );
   });
 
   test("shows the lines before the first wrong one, and their heading", async () => {

@@ -63,7 +63,9 @@ test("a lab that isn't there, and flags that a shell would run, are refused", as
   const odd = await runCli(["exam", "--endpoint", url, "--lab", "orchard", "--program", "true"]);
   expect([odd.code, odd.stderr]).toEqual([
     2,
-    expect.stringContaining("the flags of spring could run commands in your shell"),
+    expect.stringContaining(
+      "the flags of spring come from the network and could run commands in your shell",
+    ),
   ]);
 });
 

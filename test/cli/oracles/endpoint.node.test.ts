@@ -129,32 +129,36 @@ describe("an oracle over HTTP", () => {
     ]);
   });
 
-  test.each<[string, Handler, string]>([
-    ["an error", answer(503, "try later\n"), "answered 503: try later"],
+  test.each<[string, Handler, string | RegExp]>([
+    ["an error", answer(503, "try later\n"), "returned HTTP 503: try later"],
     [
       "a problem",
       answer(400, `{"code":"invalid-parameters"}`),
-      'answered 400: {"code":"invalid-parameters"}',
+      'returned HTTP 400: {"code":"invalid-parameters"}',
     ],
     [
       "a page",
       answer(200, "<!doctype html>"),
-      `gave an answer that this version can't read, beginning with "<!doctype html>"`,
+      /sent a response that this version can't parse .*It starts with "<!doctype html>"/,
     ],
-    ["nothing", answer(200, ""), `gave an answer that this version can't read, beginning with ""`],
+    [
+      "nothing",
+      answer(200, ""),
+      /sent a response that this version can't parse .*It starts with ""/,
+    ],
     [
       "other JSON",
       answer(200, `{"verdict":"match"}`),
-      "gave an answer that this version can't read",
+      "sent a response that this version can't parse",
     ],
-    ["no content", answer(204, ""), "answered 204: "],
+    ["no content", answer(204, ""), "returned HTTP 204: "],
     [
       "a report on another scenario",
       async (request, body, response) => {
         request.url = "/v1/labs/zab/verify?scenario=B";
         await oracle(request, body, response);
       },
-      "answered for another scenario",
+      "responded for a different scenario",
     ],
     [
       "without end",
@@ -167,18 +171,21 @@ describe("an oracle over HTTP", () => {
             resolve(null);
           });
         }),
-      "gave no answer: the answer has more than 4194304 bytes",
+      "the oracle's response exceeds 4194304 bytes",
     ],
     [
       "HTML",
       (_, __, response) => response.setHeader("Content-Type", "text/html").write("<h1>"),
-      "no answer from the oracle: ",
+      "returned an HTML page (HTTP 200), not an oracle response",
     ],
   ])("that answers %s is an error", async (_, handler, message) => {
     const { url } = await serve(handler);
     await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toMatchObject({
       name: "OracleError",
-      message: expect.stringContaining(message),
+      message:
+        typeof message === "string"
+          ? expect.stringContaining(message)
+          : expect.stringMatching(message),
     });
   });
 
@@ -221,7 +228,7 @@ describe("an oracle over HTTP", () => {
     expect(await runCli(line.split(" "))).toEqual({
       code: 0,
       stdout: expect.stringMatching(/^MATCH/),
-      stderr: expect.stringContaining(`# ${url} is busy: trying again in 1 second`),
+      stderr: expect.stringContaining(`# ${url} is busy; retrying in 1 s`),
     });
     expect(refused).toBe(3);
   });
@@ -234,7 +241,7 @@ describe("an oracle over HTTP", () => {
       response.writeHead(429, { "Retry-After": later }).write("not now"),
     );
     const answered = new RemoteChecker(url).onHash(A, NOBODY, "place");
-    await expect(answered).rejects.toThrow("answered 429: not now");
+    await expect(answered).rejects.toThrow("returned HTTP 429: not now");
     expect(asked).toHaveLength(times);
   });
 
@@ -269,7 +276,7 @@ describe("an oracle over HTTP", () => {
   test("whose report lacks a member is an error that names the member", async () => {
     const { url } = await serve(changed(({ unseen: _, ...report }) => report));
     const asked = new RemoteChecker(url).onHash(A, NOBODY, "place");
-    await expect(asked).rejects.toThrow(/this version can't read, .* \(unseen: /);
+    await expect(asked).rejects.toThrow(/this version can't parse \(unseen: /);
   });
 
   describe("behind a login", () => {
@@ -302,14 +309,11 @@ describe("an oracle over HTTP", () => {
     });
 
     test.each([
-      [
-        "",
-        "If it asks for a login, put the headers that it wants into the variable ASSAY_HEADERS.",
-      ],
-      ["CF-Access-Client-Secret: hunter2", "It didn't accept the headers in ASSAY_HEADERS"],
+      ["", "If it requires a login, set ASSAY_HEADERS to the headers it needs."],
+      ["CF-Access-Client-Secret: hunter2", "Either it rejected the headers in ASSAY_HEADERS"],
     ])("says what to do if ASSAY_HEADERS is %j", async (headers, advice) => {
       const { url, login } = await guarded();
-      const message = expect.stringContaining(`leads to ${login.url}/login. ${advice}`);
+      const message = expect.stringContaining(`redirects to ${login.url}/login. ${advice}`);
       await expect(answerWith(url, headers)).rejects.toMatchObject({ message });
       // Redirects aren't followed when headers are set, so that only the oracle sees them.
       expect(login.asked).toHaveLength(headers === "" ? 1 : 0);
@@ -330,9 +334,7 @@ describe("an oracle over HTTP", () => {
   test("that can't be reached is an error that says why", async () => {
     const url = await vacant();
     await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toThrow(
-      new RegExp(
-        `^${url}/v1/labs/zab/verify\\?scenario=A&diagnosis=0 gave no answer: .*ECONNREFUSED`,
-      ),
+      new RegExp(`^no response from ${url} \\(.*ECONNREFUSED`),
     );
   });
 });
@@ -427,9 +429,7 @@ describe("--endpoint", () => {
     const line = ["exam", "--lab", "zab", "--program", `printf ${HASH_OF_A} #`, "--endpoint", url];
     const { code, stdout } = await runCli(line);
     expect(code).toBe(2);
-    expect(stdout).toContain(
-      `TROUBLE  zab/A\noracle: the oracle gave no report: ${url} answered 500: oops`,
-    );
+    expect(stdout).toContain(`TROUBLE  zab/A\noracle: ${url} returned HTTP 500: oops`);
     expect(stdout).toMatch(/\n0 passed, 0 failed, 6 in trouble\n$/);
   });
 
@@ -468,7 +468,7 @@ describe("--endpoint", () => {
       code: 2,
       stdout: "",
       stderr: expect.stringMatching(
-        /^assay verify: http.* gave no answer: [^\n]*ECONNREFUSED[^\n]*\n$/,
+        /^assay verify: no response from http\S+ \([^\n]*ECONNREFUSED[^\n]*\n$/,
       ),
     });
   });

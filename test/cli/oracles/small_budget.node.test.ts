@@ -72,7 +72,7 @@ describe("an exhausted budget isn't reported as a difference or a second bug", (
     const report = await reportOnDigests(1000);
     expect(report).toContain("later ticks were not compared");
     expect(report).toContain("not tried");
-    expect(report).not.toMatch(/not the rest|Another bug/);
+    expect(report).not.toMatch(/not the rest|a different bug|reveal another cause/);
   });
 
   test("digests that were all compared", async () => {

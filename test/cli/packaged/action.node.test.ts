@@ -365,7 +365,7 @@ describe.concurrent("scripts/action.sh", () => {
   test("refuses to run without a program", { tags: "deep" }, async () => {
     const acted = await act({ programs: " \n" });
     expect(acted).toMatchObject({ code: 2, outputs: { outcome: "trouble" } });
-    expect(acted.log).toContain("--program is missing");
+    expect(acted.log).toContain("missing --program");
   });
 
   test("the step in docs/ci.md works as printed: it installs the package and runs it", {
@@ -396,7 +396,7 @@ describe.concurrent("scripts/action.sh", () => {
     const inputs = { program: RIGHT, package: from === "URL" ? await serveFile(content) : file };
     const acted = await act({ ...inputs, integrity });
     expect(acted).toMatchObject({ code: 2, log: "" });
-    expect(acted.stderr).toContain(`the package has the hash sha512-${hash}, which doesn't match`);
+    expect(acted.stderr).toContain(`the package's hash (sha512-${hash}) doesn't match`);
   });
 
   const HOSTILE = "\"; touch pwned; $(touch pwned) `touch pwned` ' --help\n::error::x\nname=value";
@@ -408,7 +408,7 @@ describe.concurrent("scripts/action.sh", () => {
       expect(Object.keys(acted.outputs)).toEqual(["outcome", "exit-code"]);
       expect(acted.log).toMatch(/^assay exam: /m);
       expect(acted.commands).toEqual([
-        "::error title=Assay::The exam could not be run: see the log of this step.",
+        "::error title=Assay::The exam couldn't run. See this step's log.",
       ]);
       expect(acted.summary).toBe("before\n");
       for (const where of [folder, acted.root, join(acted.root, "work")]) {
@@ -420,7 +420,7 @@ describe.concurrent("scripts/action.sh", () => {
   test.each(["assay", "assay@1.2.3"])("refuses %s, which isn't ours on npm", async (name) => {
     const { code, stderr } = await act({ program: RIGHT, package: name });
     expect(code).toBe(2);
-    expect(stderr).toContain("the package assay on npm is not this project");
+    expect(stderr).toContain("the npm package 'assay' is not this project");
   });
 
   test("does not run a hostile value of package", async () => {

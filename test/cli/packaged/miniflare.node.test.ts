@@ -170,8 +170,8 @@ test("wrong options, and a missing Miniflare, are named", () => {
     "serve: expected options, such as { port: 8787 }",
     "serve: unknown option lab; expected port or labs",
     'serve: port is "80"; expected a number from 0 to 65535',
-    "serve: labs is no array; expected an array of folders",
-    'serve: labs has "zab", which is no folder',
+    "serve: labs must be an array of folders",
+    'serve: "zab" in labs isn't a folder',
     expect.stringContaining(`npm install miniflare@${packageJson.devDependencies.miniflare}`),
   ]);
 });

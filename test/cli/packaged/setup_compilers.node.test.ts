@@ -71,7 +71,7 @@ test.each([
   ["without sudo", {}, ["CI=true"]],
   ["if sudo wants a password", { sudo: "exit 1" }, ["CI=true"]],
 ])("%s, a user gets the command to paste", async (_, fakes, settings) => {
-  const advice = `To install what is missing, run:\n  sudo apt-get update -qq && sudo ${INSTALL}`;
+  const advice = `To install the missing packages, run:\n  sudo apt-get update -qq && sudo ${INSTALL}`;
   expect(await setUp({ ...APT, "g++": "", ...fakes }, settings)).toMatchObject({
     calls: [],
     stderr: `${advice}\n`,

@@ -15,7 +15,7 @@ testRows(1, [["exam"], ["random", "--count", "3"]])(
     const { code, stdout } = await runCli(line);
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /\ncause {5}the program is nondeterministic: runs of the same command differ first in operation 1\nrun twice .* --digests\n/,
+      /\ncause {5}the program is nondeterministic: runs of the same command first differ in operation 1\nrun twice .* --digests\n/,
     );
     expect(stdout).not.toMatch(/\ntried|rules out/);
     const exam: Exam = JSON.parse((await runCli([...line, "--format", "json"])).stdout);

@@ -84,7 +84,7 @@ describe("a program with the correct hash", () => {
     expect(one.outcome).toBe(outcome);
     if (outcome === "trouble") {
       expect(one.trouble?.message).toMatch(
-        /^--digests can't be read: line 1 is ".*; expected "0 </,
+        /^invalid --digests output: line 1 is ".*; expected "0 </,
       );
       expect(one.command).toMatch(/ --digests$/);
     }
@@ -100,8 +100,8 @@ describe("a program with the correct hash", () => {
   });
 
   test.each([
-    ["a line after the end", 1, "1 line too many after the last tick"],
-    ["a line missing at the end", -1, "1 line missing at the end"],
+    ["a line after the end", 1, "the output has 1 line after the last tick"],
+    ["a line missing at the end", -1, "the output stops 1 tick early"],
   ])("fails with %s of its digests", async (name, extra_lines, words) => {
     const right = await digestLines(A);
     const lines = extra_lines > 0 ? `${right}${A.steps} ${ZERO}\n` : right.replace(/[^\n]*\n$/, "");

@@ -49,7 +49,7 @@ async function runWithLauncher(execPath: string, command: string) {
 test("a launcher that fails to start is reported with its stderr, and replaced", async () => {
   const broken = write(temporaryFolder(), "node", "#!/bin/sh\nprintf 'bad option' >&2; exit 9\n");
   chmodSync(broken, 0o755);
-  const message = "the program could not be run: Assay's launcher exited with 9";
+  const message = "the program could not be run: Assay's launcher exited with code 9";
   expect(await runWithLauncher(broken, "true")).toEqual([
     { kind: "not-started", message, stderr: "bad option" },
     "output",

@@ -95,7 +95,7 @@ describe.concurrent("runProgram", () => {
     const { stderr } = (result as Extract<typeof result, { kind: "trouble" }>).trouble;
     expect(stderr.length).toBeLessThan(4200);
     expect(stderr).toMatch(/^1\n2\n3\n/);
-    expect(stderr).toContain(`\n(${588_895 + 8 - 4096} bytes are left out here)\n`);
+    expect(stderr).toContain(`\n(${588_895 + 8 - 4096} bytes omitted)\n`);
     expect(stderr).toMatch(/\n100000\nthe end\n$/);
   });
 });
@@ -106,70 +106,52 @@ describe.concurrent("runProgram reports", () => {
       "a Go panic, which also has exit code 2",
       "printf 'panic: boom\\n\\ngoroutine 1 [running]:\\n' >&2; exit 2",
       "crashed",
-      "the program ended with exit code 2; expected exit code 0",
+      "the program exited with code 2",
       "panic: boom\n\ngoroutine 1 [running]:\n",
     ],
-    [
-      "exit code 1",
-      "echo why >&2; exit 1",
-      "crashed",
-      "the program ended with exit code 1; expected exit code 0",
-      "why\n",
-    ],
+    ["exit code 1", "echo why >&2; exit 1", "crashed", "the program exited with code 1", "why\n"],
     [
       "exit code 1 after an answer",
       "printf x; exit 1",
       "crashed",
-      "the program ended with exit code 1; expected exit code 0",
+      "the program exited with code 1",
       "",
     ],
     [
       "exit code 2",
       "echo '--x: unknown' >&2; exit 2",
       "refused",
-      "the program refused its flags (exit code 2)",
+      "the program rejected its flags (exit code 2)",
       "--x: unknown\n",
     ],
-    [
-      "exit code 3",
-      "exit 3",
-      "crashed",
-      "the program ended with exit code 3; expected exit code 0",
-      "",
-    ],
-    [
-      "exit code 255",
-      "exit 255",
-      "crashed",
-      "the program ended with exit code 255; expected exit code 0",
-      "",
-    ],
+    ["exit code 3", "exit 3", "crashed", "the program exited with code 3", ""],
+    ["exit code 255", "exit 255", "crashed", "the program exited with code 255", ""],
     [
       "a signal",
       "kill -SEGV $$",
       "crashed",
-      "the program was killed by SIGSEGV; expected exit code 0",
+      "the program was killed by SIGSEGV",
       expect.any(String),
     ],
     [
       "a signal to the shell's child",
       "sh -c 'kill -ABRT $$'; exit $?",
       "crashed",
-      "the program was killed by SIGABRT; expected exit code 0",
+      "the program was killed by SIGABRT",
       expect.any(String),
     ],
     [
       "SIGTERM",
       "kill -TERM $$",
       "crashed",
-      "the program was killed by SIGTERM; expected exit code 0",
+      "the program was killed by SIGTERM",
       expect.any(String),
     ],
     [
       "SIGKILL",
       "kill -KILL $$",
       "crashed",
-      "the program was killed by SIGKILL; expected exit code 0",
+      "the program was killed by SIGKILL",
       expect.any(String),
     ],
   ])("%s", async (_, body, kind, message, stderr) => {
@@ -202,12 +184,12 @@ describe.concurrent("runProgram reports", () => {
   test("a syntax error in the command, with the shell's message", async () => {
     const { trouble } = (await runProgram(timed("./it's.x"), "--seed 1")) as FailedRun;
     expect(trouble).toMatchObject({ kind: "not-started", stderr: expect.stringMatching(/\w/) });
-    expect(trouble.message).toMatch(/^the shell cannot read the command: .*(quote|matching)/);
+    expect(trouble.message).toMatch(/^the shell can't parse the command: .*(quote|matching)/);
   });
 
   test("a file of the current folder that is given without ./", async () => {
     const { trouble } = (await runProgram(timed("package.json --x"), "")) as FailedRun;
-    expect(trouble.message).toContain("expected ./package.json, a file of this folder");
+    expect(trouble.message).toContain("did you mean ./package.json?");
   });
 
   test("too much output", async () => {
@@ -295,8 +277,7 @@ describe("a program that times out", () => {
       kind: "trouble",
       trouble: {
         kind: "timed-out",
-        message:
-          "the program ran for more than 0.15 s; expected it to end (--timeout SECONDS sets the time)",
+        message: "the program didn't finish within 0.15 s; use --timeout to raise the limit",
       },
     });
   });

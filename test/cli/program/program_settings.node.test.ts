@@ -133,6 +133,6 @@ describe("in a folder", () => {
     const args = ["exam", `--lab=${exported}`, `--program=${mutantProgram("zab none")}`];
     const { code, stderr } = await runCli([...args, "--ignore=nodes[].role", "--without=dump"]);
     expect(code).toBe(0);
-    expect(stderr).toContain("--without dump doesn't apply");
+    expect(stderr).toContain("ignoring --without dump");
   });
 });

@@ -47,7 +47,7 @@ describe("a pattern", () => {
   test.each([
     [["--days", "400..1"], "400..1 is empty"],
     [["--days", "7"], "these flags never change"],
-    [["[--snow", "1..2"], "[--snow has no end"],
+    [["[--snow", "1..2"], "[--snow has no closing bracket"],
     [["text:0..99999"], "is too long"],
     [["--title", "text:5", "--days", "1..9"], "text:5 is not a range"],
     [["--days", "1...9"], "1...9 is not a range"],
@@ -65,7 +65,9 @@ describe("a pattern", () => {
       "[--snow",
       "1..2]",
     ]);
-    expect(() => wordsOfFile("random.txt", "\n--name 'a b")).toThrow("random.txt:2: a quote");
+    expect(() => wordsOfFile("random.txt", "\n--name 'a b")).toThrow(
+      "random.txt:2: missing closing quote",
+    );
   });
 });
 

@@ -39,7 +39,7 @@ const unkept = (reason: string) => ({
   code: 1,
   stdout: expect.stringMatching(/^FAILED(?!.*\n {2}kept )/s),
   stderr: expect.stringMatching(
-    `--keep added no case: .*${reason}.*\nAdd this to .*cases.tsv, and run assay record:\n.* 1\trandom-1\n$`,
+    `--keep added no cases: .*${reason}.*\nAdd this to .*cases.tsv, and run assay record:\n.* 1\trandom-1\n$`,
   ),
 });
 
@@ -77,8 +77,8 @@ test("--keep follows a symlink, keeps permissions, and adds a case only once", a
 
 test.each([
   { reason: "the reference can't be recorded", whileRecording: "exit 3" },
-  { reason: "can't be written", obstacle: "cases.tsv.unfinished" },
-  { reason: "can't be written", obstacle: "golden/random-1.bin.unfinished" },
+  { reason: "can't write", obstacle: "cases.tsv.unfinished" },
+  { reason: "can't write", obstacle: "golden/random-1.bin.unfinished" },
   { reason: "cases.tsv:2", table: `${TABLE}--n 8\tnine\n` },
   { reason: "cases.tsv:3", table: latin1(`# café\n${TABLE}`), flag: "--λ" },
 ])("a failed --keep reports, and leaves the lab unchanged: $reason", async (row) => {

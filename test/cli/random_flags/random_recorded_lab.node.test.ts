@@ -70,7 +70,7 @@ describe("random flags", () => {
     const { code, stdout } = await random(reference, "--", "--days|--weeks", "1..3");
     expect(code).toBe(0);
     expect(stdout).toContain(
-      "3 of 6 random runs agree; both programs failed in 3; seed 1. No other flags were found to try.\n",
+      "3 of 6 random runs agree; both programs failed in 3; seed 1. Assay found no more flags to try.\n",
     );
   });
 
@@ -82,7 +82,7 @@ describe("random flags", () => {
     );
     const { code, stdout } = await random(strict, "--", "--days", "0..200");
     expect(code).toBe(1);
-    expect(stdout).toMatch(/^FAILED {2}the program refused its flags.*\n {2}flags {5}--days 90\n/);
+    expect(stdout).toMatch(/^FAILED {2}the program rejected its flags.*\n {2}flags {5}--days 90\n/);
   });
 
   test("prove nothing if both programs refuse all of them", async () => {
@@ -95,7 +95,7 @@ describe("random flags", () => {
 
   test("that fail are added to the lab's cases with --keep", async () => {
     const { stdout } = await random(late, "--keep", "--", "--days", "0..200");
-    expect(stdout).toContain("kept      as the case random-1\n");
+    expect(stdout).toContain("kept      as case random-1\n");
     expect(readFileSync(join(lab, "cases.tsv"), "utf8")).toMatch(/\n--days 41\trandom-1\n$/);
     const exam = await runCli(["exam", "--lab", lab, "--program", late, "--scenario", "random-1"]);
     expect(exam.code).toBe(1);
@@ -132,5 +132,5 @@ test("a program may write its dump to a file, or to a folder", async () => {
   const same = await runCli([...both, "--", "--days", "30"]);
   expect(same.stdout).toContain("1 passed");
   const nothing = await runCli([...words, "--program", "true {dump}", "--", "--days", "30"]);
-  expect(nothing.stdout).toContain("the program wrote no file at {dump}");
+  expect(nothing.stdout).toContain("the program didn't write its dump to {dump}");
 });

@@ -160,7 +160,7 @@ test("if types are missing in the output of gdb, the command to get them is prin
   const types = write(folder, "types.txt", SHIP.slice(0, SHIP.indexOf("## enum")));
   const { code, stdout, stderr } = await runCli(["layout", types, "Ship"]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-  expect(stderr).toContain("types.txt doesn't say what enum flag, word are. Add it:");
+  expect(stderr).toContain("types.txt doesn't define enum flag, word. Run this and try again:");
   expect(stderr).toContain(`-ex 'ptype /o enum flag'`);
   write(folder, "types.txt", SHIP);
   const whole = await runCli(["layout", types, "Ship"]);
@@ -214,8 +214,8 @@ test.each([
     "don't add up to its 8 bytes: b begins at byte 4, inside another member",
   ],
   [`/* 0 | 8 */ long a;\n${TOTAL(4)}`, "don't add up to its 4 bytes: a ends at byte 8"],
-  ["/* 0 | 8 */ long a;\n", "gdb's text has no size for State"],
-  ["  target: core::option::Option<u32>,\n}\n", "gdb's text has no size for State"],
+  ["/* 0 | 8 */ long a;\n", "gdb's output has no size for State"],
+  ["  target: core::option::Option<u32>,\n}\n", "gdb's output has no size for State"],
   [TOTAL(0), "State is empty"],
 ])("a struct that doesn't add up is refused: %j", async (members, reason) => {
   const types = write(folder, "wrong.txt", `type = struct State {\n${members}`);
