@@ -100,16 +100,16 @@ describe.each(LABS)("the cause index of $id", (lab) => {
 
   test("gives the same diagnosis as the search", () => expectSameAsSearch(lab, "T04", 8));
 
-  test("spares a brief report the alignment, and keeps its text", () =>
+  test("lets a brief report skip the alignment without changing its text", () =>
     expectSameBriefText(lab, "T04", 6));
 
   const ids = ["A", "T05", "B05"];
 
-  test.each(ids)("is current in %s", { tags: "deep" }, async (id) => {
+  test.each(ids)("is up to date for scenario %s", { tags: "deep" }, async (id) => {
     expect(await makeIndex(scenarioById(lab, id)), REMEDY).toBe(stored(indexPath(lab.id, id)));
   });
 
-  test.each(sampleOf(ids, 1))("is what the search finds in %s", EXHAUSTIVE, async (id) => {
+  test.each(sampleOf(ids, 1))("agrees with the search in scenario %s", EXHAUSTIVE, async (id) => {
     await expectSameAsSearch(lab, id, 70);
     await expectSameBriefText(lab, id, 30);
   });

@@ -46,7 +46,7 @@ async function evidenceOf(lab: Lab, suite: string, bug: Bug) {
 const bugsIn = (diagnosis: Diagnosis | null) =>
   diagnosis?.findings.flatMap(({ bugs }) => bugs.map(({ id }) => id));
 
-test.each(LABS)("the tables of $id are fresh; else run npm run generate", async (lab) => {
+test.each(LABS)("$id's suite tables are up to date (if not, run npm run generate)", async (lab) => {
   expect(await lookUpSuite({ lab, cases: [] }, served())).not.toBeNull();
 });
 
@@ -54,14 +54,17 @@ describe.each([
   ["kv", "thorough"],
   ["zab", "published"],
   ["zab", "thorough"],
-])("in %s's suite %s, an oracle with either budget names an exam's cause", (id, suite) => {
-  const lab = findLab(id);
-  const observable = lab.bugs.filter((bug) => bug.is_observable && !bug.auto_flags);
-  test.each(sampleOf(observable, 3))("$id", EXHAUSTIVE, async (bug) => {
-    const evidence = await evidenceOf(lab, suite, bug);
-    const expected = bugsIn(await checkProgram(evidence, LOCAL_BUDGET));
-    if (suite === "thorough") expect(expected).toContain(bug.id);
-    for (const runContext of [served(8_000), served()])
-      expect(bugsIn(await diagnoseSuite(evidence, { runContext }))).toEqual(expected);
-  });
-});
+])(
+  "in %s's %s suite, an oracle with either budget finds the same cause as a local exam",
+  (id, suite) => {
+    const lab = findLab(id);
+    const observable = lab.bugs.filter((bug) => bug.is_observable && !bug.auto_flags);
+    test.each(sampleOf(observable, 3))("$id", EXHAUSTIVE, async (bug) => {
+      const evidence = await evidenceOf(lab, suite, bug);
+      const expected = bugsIn(await checkProgram(evidence, LOCAL_BUDGET));
+      if (suite === "thorough") expect(expected).toContain(bug.id);
+      for (const runContext of [served(8_000), served()])
+        expect(bugsIn(await diagnoseSuite(evidence, { runContext }))).toEqual(expected);
+    });
+  },
+);

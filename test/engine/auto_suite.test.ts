@@ -9,7 +9,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { isBasic, isRuledOut } from "../../src/labs/parts/suite.ts";
 import { assayFlagsOf } from "../../src/labs/scenario_flags.ts";
 
-describe.each(LABS)("the suite auto of $id", async (lab) => {
+describe.each(LABS)("the auto suite of $id", async (lab) => {
   const auto = await loadAutoSuite(lab);
   const own = [...new Set(auto.cases.flatMap(({ scenario }) => assayFlagsOf(scenario)))];
   const offering = (...names: string[]) =>
@@ -30,7 +30,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     }
   });
 
-  test("has the engine's hashes", async () => {
+  test("stores the hashes and sizes that the simulation produces", async () => {
     for (const { listed, scenario } of auto.cases.filter(
       (testCase) => testCase.scenario.listed === null,
     )) {
@@ -42,7 +42,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     }
   });
 
-  test("keeps to the published flags and ranges for a program that has no more", () => {
+  test("uses only published flags and ranges if the program supports no others", () => {
     const max = lab.published_max?.nodes ?? Number.POSITIVE_INFINITY;
     expect(
       plain.filter(
@@ -55,7 +55,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     expect(shortened.filter((run) => assayFlagsOf(run).length === 0).length).toBeGreaterThan(120);
   });
 
-  test("rules out the known bugs that basic does", () => {
+  test("rules out every known bug that the basic suite does", () => {
     const ruledOut = (suite) =>
       lab.bugs
         .filter((bug) => isRuledOut(suite, bug, new Set(suite.scenarios.map(({ id }) => id))))
@@ -65,7 +65,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     );
   });
 
-  test("rules out every bug that can be seen, for a program with all flags", () => {
+  test("rules out every observable bug if the program supports all flags", () => {
     const capabilities = offering("hash", ...own);
     const suite = buildChosenSuite(auto, chosenFor(capabilities), capabilities);
     const all = new Set(suite.scenarios.map(({ id }) => id));
@@ -79,7 +79,7 @@ describe.each(LABS)("the suite auto of $id", async (lab) => {
     [["hash", ...own], `published probes basic thorough short recovery${last}`, "--dump"],
     [["dump", ...own], `published probes basic thorough short recovery${last}`, "--digests"],
     [["hash", "dump", "digests", ...own], `published probes basic thorough short${last}`, null],
-  ])("gives a program with %j the parts %s", (names, parts, flag) => {
+  ])("for a program that supports %j, runs the parts %s", (names, parts, flag) => {
     const capabilities = offering(...names);
     const choice = describeChoice(auto, chosenFor(capabilities), capabilities);
     expect([choice.parts.map(({ part }) => part).join(" "), choice.next_flag]).toEqual([

@@ -23,16 +23,19 @@ describe("a correct store", () => {
     [{ has: [], ignoresUnknown: true }, 0, "never", ["--replica", "--stop heal"]],
     [{ has: ["stop"], ignoresUnknown: true }, 20, "unknown", ["--replica"]],
     [{ has: BOTH, ignoresUnknown: true }, 20, "unknown", ["--replica"]],
-  ])("%j passes auto, but its heal() isn't ruled out", async (store, runs, seen, flags) => {
-    const { exam, healRuns, log } = await examine(store);
-    expect([exam.totals.passed, healRuns]).toEqual([exam.cases.length, runs]);
-    expect(exam.untested_heal).toMatchObject({ followers_seen: seen, needs_flags: flags });
-    expect(exam.score.bugs[0].possible).toContain("heal-forgotten");
-    expect(log.match(/^(untested|next) .*/gm)).toEqual([
-      expect.stringMatching(/^untested +heal\(\) was/),
-      expect.stringContaining(flags.join(" and ")),
-    ]);
-  });
+  ])(
+    "%j passes the auto suite, but bugs in heal() aren't ruled out",
+    async (store, runs, seen, flags) => {
+      const { exam, healRuns, log } = await examine(store);
+      expect([exam.totals.passed, healRuns]).toEqual([exam.cases.length, runs]);
+      expect(exam.untested_heal).toMatchObject({ followers_seen: seen, needs_flags: flags });
+      expect(exam.score.bugs[0].possible).toContain("heal-forgotten");
+      expect(log.match(/^(untested|next) .*/gm)).toEqual([
+        expect.stringMatching(/^untested +heal\(\) was/),
+        expect.stringContaining(flags.join(" and ")),
+      ]);
+    },
+  );
 
   test.each([{ has: BOTH }, { has: [...BOTH, "digests"] }, { has: BOTH, ...OTHER_CUT }])(
     "%j passes the runs that end when heal() returns",
@@ -44,7 +47,7 @@ describe("a correct store", () => {
     },
   );
 
-  test("is sent to auto and the flags after the default suite", async () => {
+  test("is told, after the default suite, to test heal() with the auto suite and two flags", async () => {
     const { log } = await examine({ has: [] }, kv.suites[0]);
     expect(log.match(/^(untested|next) .*/gm)).toEqual([
       "untested  heal() wasn't tested: no follower's snapshot was compared after it.",
@@ -52,7 +55,7 @@ describe("a correct store", () => {
     ]);
   });
 
-  test("gets no --stop with --without stop, and needs it with --require stop", async () => {
+  test("isn't run with --stop under --without stop, and must support it under --require stop", async () => {
     const { healRuns, log } = await examine({ has: BOTH }, AUTO, { without: ["stop"] });
     expect([healRuns, /^next .*--stop/m.test(log)]).toEqual([0, false]);
     const { exam } = await examine({ has: ["replica"] }, kv.suites[0], { require: ["stop"] });
@@ -66,21 +69,26 @@ describe("a wrong store", () => {
     { slip, has: [...BOTH, "digests"], ...OTHER_CUT },
   ]);
 
-  test.each(stores)("%j gets its follower from hashes, and no excuse", async (store) => {
-    const { exam, log } = await examine(store);
-    const { kind, case: name } = exam.conclusion.catch_up;
-    const { replica } = exam.cases.find((testCase) => testCase.name === name).report.parameters;
-    expect([kind, store.cut ?? [3, 4]]).toEqual(["follower", expect.arrayContaining([replica])]);
-    expect(log).toMatch(new RegExp(`^wrong +Replica ${replica} hasn't converged after heal`, "m"));
-    expect(log).toMatch(/^check .*heal\(\).*truncate_and_replay/m);
-    expect(log).toContain(`FAILED  ${name}`);
-    expect(log).not.toMatch(EXCUSES);
-  });
+  test.each(stores)(
+    "%j has its wrong follower identified from hashes, with no course caveat",
+    async (store) => {
+      const { exam, log } = await examine(store);
+      const { kind, case: name } = exam.conclusion.catch_up;
+      const { replica } = exam.cases.find((testCase) => testCase.name === name).report.parameters;
+      expect([kind, store.cut ?? [3, 4]]).toEqual(["follower", expect.arrayContaining([replica])]);
+      expect(log).toMatch(
+        new RegExp(`^wrong +Replica ${replica} hasn't converged after heal`, "m"),
+      );
+      expect(log).toMatch(/^check .*heal\(\).*truncate_and_replay/m);
+      expect(log).toContain(`FAILED  ${name}`);
+      expect(log).not.toMatch(EXCUSES);
+    },
+  );
 
   test.each([
     [["replica"], AUTO, "follower"],
     [["digests"], kv.suites[0], "digests"],
-  ])("with only %j shows a slip that lasts", async (has, suite, kind) => {
+  ])("that supports only %j is caught if its bug outlasts the heal", async (has, suite, kind) => {
     const { exam, log } = await examine({ has, slip: "the states are merged" }, suite);
     expect(exam.conclusion.catch_up.kind).toBe(kind);
     expect(log).not.toMatch(EXCUSES);
@@ -92,7 +100,7 @@ describe("a wrong store", () => {
     ["the cut isn't cleared", ["replica"], "advice"],
     ...Object.keys(WRONG_REPLAYS).map((slip) => [slip, BOTH, "advice"]),
   ])(
-    "has more suspects than heal() only if that was seen to work: %s, %j",
+    "gets advice beyond heal() only if heal() was seen to work: %s, %j",
     async (slip, has, advice) => {
       const { log } = await examine({ has, slip });
       expect(log).toContain(kv.catch_up[advice]);
@@ -106,7 +114,7 @@ describe("a wrong store", () => {
     [{ slip: "proposals stop at a quorum" }, undefined],
     [OTHER_CUT, true],
   ])(
-    "with digests that differ before the heal is excused only if they end correctly: %j",
+    "whose digests differ before the heal gets a course caveat only if they end correctly: %j",
     async (store, isExcused) => {
       const basic = kv.suites.find(({ id }) => id === "basic");
       const scenarios = basic.scenarios.filter(({ id }) => id === "B04");
@@ -139,7 +147,7 @@ describe("a wrong store", () => {
   });
 });
 
-test("digests that show only another cut keep the line on the course", async () => {
+test("a store whose digests differ only by cutting off other replicas gets the course caveat", async () => {
   const { exam, log } = await examine({ has: ["digests"], ...OTHER_CUT }, kv.suites[0]);
   expect(exam.conclusion.catch_up).toBeUndefined();
   expect(log).toContain("may be correct by the course");

@@ -21,7 +21,7 @@ test("each output gets its own verdict, and digests beyond the limits get none",
   ]);
 });
 
-test("a spent budget leaves out all cases but the first", async () => {
+test("if the budget is spent, only the first case is checked", async () => {
   const testCase = { scenario: scenarioOf(50), hash: NOBODY, dump: null, digests: null };
   expect(await checkBatch(zab, [testCase, testCase], undefined, () => true)).toEqual([
     { hash: "mismatch", dump: null, digests: null },

@@ -61,7 +61,7 @@ async function check(
   return reportSchema.parse(report);
 }
 
-test("a submission shows the bytes, the team's row and the cause, without generic advice", async () => {
+test("a report shows the bytes, the lab's runbook row and the cause, without generic advice", async () => {
   const report = await check(REVERSED);
   expect(renderText(report)).toMatchInlineSnapshot(`
     "MISMATCH  book small, byte 2: bids has the same 4 elements in another order
@@ -77,7 +77,7 @@ test("a submission shows the bytes, the team's row and the cause, without generi
   expect(renderText(report, undefined, true)).toContain("PROGRAM");
 });
 
-test("a case of an exam has the same blocks, and its command", async () => {
+test("an exam's case shows the same lines, plus a rerun command", async () => {
   const report = await check(REVERSED);
   const blocks = selectBlocks(reportBlocks(report, summarizeReport(report)).flat());
   expect(blocks.map(({ label }) => label)).toEqual(["00000000", "runbook", "cause", "rerun"]);
@@ -105,7 +105,7 @@ test("assay diff still leads with the extra element, and calls the row a hint", 
   expect(renderText(report)).toMatch(/byte 18: bids\[4\].*\n +hint +Remove filled bids/);
 });
 
-test("a missing element keeps its row", async () => {
+test("a missing element gets its runbook row's advice", async () => {
   const setup = { layout: listLayout("u2"), correct: words(1, 2, 3, 4, 5) };
   expect(renderText(await check(words(1, 3, 4, 5), setup))).toContain("Count every lot.");
 });
@@ -186,7 +186,7 @@ types:
   expect(layout.map(({ field }) => field)).toEqual(["tag", ...runbook.map(({ where }) => where)]);
 });
 
-test("a layout with a billion paths has a bounded list that keeps its last row", async () => {
+test("a layout with a billion paths has its field list truncated, but keeps its last runbook row", async () => {
   const types = Array.from(
     { length: 30 },
     (_, i) => `t${i}: {seq: [{id: a, type: t${i + 1}}, {id: b, type: t${i + 1}}]}`,

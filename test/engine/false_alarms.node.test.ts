@@ -30,7 +30,7 @@ const IN_HEAL = ["heal-forgotten", "heal-live-log", "heal-aliased-log"];
 const optionsFor = (name: string) => (QUICK.includes(name) ? {} : { tags: "deep" });
 const { advice: HEAL_ADVICE } = kv.catch_up;
 
-describe("an exam blames no correct code", () => {
+describe("an exam blames SHA-256, large values or heal() only if the bug is there", () => {
   for (const lab of [kv, zab]) {
     for (const bug of lab.bugs) {
       for (const outputs of ["hashes only", "all outputs"] as const) {

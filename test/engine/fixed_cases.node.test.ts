@@ -21,7 +21,7 @@ test.each([
   expect(assayFlagsOf(scenario)).toEqual(["outage"]);
 });
 
-test.each(LABS)("the fixed cases of $id are those of its fixtures", async (lab) => {
+test.each(LABS)("the fixed cases in $id's auto suite match its fixtures", async (lab) => {
   const { auto } = await AUTO_SUITES[lab.id]();
   expect(withFixedCases(lab, auto)).toBe(auto);
 });

@@ -14,7 +14,7 @@ const linesOf = (log: string, labels: string) =>
 /** A SHA-256 that is wrong whenever the padding needs a second block. */
 const oneBlockOfPadding = (dump: Buffer) => hash("sha256", dump.length % 64 < 56 ? dump : "x");
 
-test("keys that go through an int lead with their bound, from hashes alone", async () => {
+test("if --keys overflows an int, the log reports the 2^31 threshold from hashes alone", async () => {
   const number = (flag, text) =>
     flag === "keys" ? BigInt.asUintN(64, BigInt.asIntN(32, BigInt(text))) : BigInt(text);
   const { exam, log } = await examineStore({ has: [], porting: { number } });
@@ -27,7 +27,7 @@ test("keys that go through an int lead with their bound, from hashes alone", asy
   expect(log).not.toMatch(EXCUSE);
 });
 
-test("wrong padding of SHA-256 leads with the lengths, from hashes alone", async () => {
+test("if SHA-256 padding is wrong, the log reports the failing lengths from hashes alone", async () => {
   const { exam, log } = await examineStore({ has: [], porting: { sha256: oneBlockOfPadding } });
   const { failing, lacking } = exam.shared_property;
   expect(linesOf(log, "wrong|check|cause|next")).toEqual([
@@ -37,7 +37,7 @@ test("wrong padding of SHA-256 leads with the lengths, from hashes alone", async
   expect(log).not.toMatch(EXCUSE);
 });
 
-test("a wrong hash of a correct dump is the lead, and no rule is blamed", async () => {
+test("if a correct dump has a wrong hash, the log blames SHA-256 rather than a rule", async () => {
   const sha256 = (dump) => hash("sha256", dump.length % 3 === 0 ? "x" : dump);
   const { log } = await examineStore({ has: ["dump"], porting: { sha256 } });
   expect(linesOf(log, "wrong|check|cause|rule|shows in")).toEqual([
@@ -49,7 +49,7 @@ test("a wrong hash of a correct dump is the lead, and no rule is blamed", async 
   expect(log).not.toMatch(EXCUSE);
 });
 
-test("a map in an order of its own is found from hashes alone", async () => {
+test("unsorted keys are detected from hashes alone", async () => {
   const order = (keys) => keys.toSorted((a, b) => (hash("md5", a) < hash("md5", b) ? -1 : 1));
   const { log } = await examineStore({ has: [], porting: { order } });
   expect(linesOf(log, "evidence")).toEqual([
@@ -60,7 +60,7 @@ test("a map in an order of its own is found from hashes alone", async () => {
   expect(log).not.toMatch(EXCUSE);
 });
 
-test("inserted bytes that change between runs are taken for padding, not for a map", async () => {
+test("inserted bytes that change between runs are blamed on padding, not on a hash map", async () => {
   let runs = 0;
   const dump = (correct) =>
     Buffer.concat([
@@ -100,8 +100,11 @@ test.each([
 test.each([
   [[], /^Add --dump /],
   [["dump"], /^Add --events /],
-])("a hash whose wrong field is unknown, without %j, gets the step %s", async (without, step) => {
-  const sha256 = (dump) => hash("sha256", dump.length % 64 === 55 ? "x" : dump);
-  const { log } = await examineStore({ has: [], porting: { sha256 } }, { options: { without } });
-  expect(linesOf(log, "next")).toEqual([expect.stringMatching(step)]);
-});
+])(
+  "if the wrong field is unknown and --without is %j, the next step is %s",
+  async (without, step) => {
+    const sha256 = (dump) => hash("sha256", dump.length % 64 === 55 ? "x" : dump);
+    const { log } = await examineStore({ has: [], porting: { sha256 } }, { options: { without } });
+    expect(linesOf(log, "next")).toEqual([expect.stringMatching(step)]);
+  },
+);

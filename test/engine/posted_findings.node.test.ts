@@ -25,7 +25,7 @@ function playSizes(sizes: readonly number[], finding: unknown) {
 const LARGE = LIMITS.reposted_bytes + 1;
 
 test.each([[null], ["none"], [{ tick: 3, actual: { key: "ä \n\ud800,", value: null } }]])(
-  "a large output is posted once, not in the post that reports repeat, and %j comes back",
+  "a large output is posted once, before the final request, and its finding %j is preserved",
   async (finding) => {
     const { result, posts } = await playSizes([LARGE], finding);
     expect(result).toEqual([finding]);
@@ -37,19 +37,19 @@ test("a small output takes no further request", async () => {
   expect((await playSizes([1000], 1)).posts).toEqual([[], [], ["0.events"]]);
 });
 
-test("a finding that is larger than its output isn't noted", async () => {
+test("a finding that is larger than its output isn't saved in a note", async () => {
   const { posts } = await playSizes([LARGE], "x".repeat(LARGE));
   expect(posts).toEqual([[], [], ["0.events"]]);
 });
 
-test("noted outputs count towards the limit of all outputs", async () => {
+test("outputs that were replaced by notes still count towards the total size limit", async () => {
   const size = LIMITS.recorded_body_bytes / 2 + 1;
   const { result, posts } = await playSizes([size, size], 1);
   expect(result).toEqual([1, undefined]);
   expect(posts.flat()).toEqual(["0.events"]);
 });
 
-test("a damaged note is refused", async () => {
+test("a corrupted note is rejected", async () => {
   const [request, bytes] = [{ name: "0.events", flags: "" }, new Uint8Array(1000)];
   const output = { sha256: "", size: bytes.length, head: new Uint8Array() };
   const executions = new Map([[request.name, { code: 0, stderr: "", output }]]);

@@ -36,7 +36,7 @@ test.each([
   });
 });
 
-test("a bound holds from its own value on", () => {
+test("the 2^31 threshold includes 2^31 itself, but not 2^31 - 1", () => {
   expect(propertyOf(cases(FAILED, 3, 2n ** 31n), SMALL)?.bits).toBe(31);
   expect(propertyOf(cases(FAILED, 3, 2n ** 31n - 1n), SMALL)).toBeUndefined();
 });
@@ -53,7 +53,7 @@ test.each([
   expect(propertyOf(...lists)).toBeUndefined();
 });
 
-test("lengths near the end of a block are reported, unless a dump was wrong", () => {
+test("dump lengths near the end of a SHA-256 block are reported, unless a dump was wrong", () => {
   const ofLengths = (result, sizes = [55, 63, 120]) =>
     sizes.map((size) => caseOf(result, 1n, size));
   expect(propertyOf(ofLengths(FAILED), SMALL)).toEqual({

@@ -36,7 +36,7 @@ test.each([
   [900, 431, false],
   [3000, 3000, false],
 ])(
-  "a run of %i ticks that is wrong from length %i on takes two rounds",
+  "in a run of %i ticks, the first wrong length, %i, is found within two batches",
   async (ticks, length, isFirst) => {
     const probe = probeOf(({ steps }) => steps >= length);
     const result = await findWrongRunLength(cluster(ticks), probe);
@@ -49,7 +49,7 @@ test.each([
   },
 );
 
-test("a tick isn't called the first if an earlier one healed unseen", async () => {
+test("a wrong tick isn't called the first if an earlier, unchecked tick may be wrong too", async () => {
   const result = await findWrongRunLength(
     cluster(900),
     probeOf(({ steps }) => steps === 7 || steps > 500),
@@ -76,7 +76,7 @@ test("a run that can't be shortened is replaced by a small failing one that can"
   expect(other.shortened(13).flags).toContain("--rounds 13 --proposals 12");
 });
 
-test("only an equal hash reveals a dump", async () => {
+test("a dump is inferred from a hash only if a candidate has exactly that hash", async () => {
   const step = finished(observeStep(cluster(40, 39), 25));
   const { offset } = fieldsOf(zab.field_map, step.after).find(
     ({ path }) => path === "nodes[1].accepted_epoch",
@@ -87,7 +87,7 @@ test("only an equal hash reveals a dump", async () => {
   expect(await recoverDump(step.after.with(offset, 177))).toBeNull();
 });
 
-test("no run has begun only if every case ends in its initial state", async () => {
+test("a program is said never to start its runs only if every case ends in the initial state", async () => {
   const initial = await sha256Hex(simulate(cluster(0)));
   const seen = [cluster(20), cluster(30)].map((scenario) => caseEvidence(scenario, initial, false));
   expect(await findUnbegunRun("p", seen)).toMatchObject({ is_foundation: true, rule: null });

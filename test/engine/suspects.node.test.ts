@@ -36,7 +36,7 @@ describe.each(["hashes only", "all outputs"] as const)("a store with %s", (outpu
   });
 });
 
-test("only a store's runs are ordered by their cuts and flags", () => {
+test("kv runs without a cut or extra flags sort first, and ZAB runs aren't reordered", () => {
   const runs = ["partition", "default --replica 2", "default"].map((flags) =>
     store(`--scenario ${flags}`),
   );
@@ -53,12 +53,15 @@ describe("a finding from another run", () => {
       undefined,
       "The next finding comes from another run, and assumes Assay's rules. If yours differ, it may not explain this failure.",
     ],
-  ])("is doubted only beyond the course: %s", async (bug, lab, isFixed, notice) => {
-    const program = withBug(lab, bug, "hashes only");
-    const { exam } = await examineProgram(lab, program, { suite: lab.suites[0] });
-    expect(exam.conclusion.first_fault.is_fixed_by_course).toBe(isFixed);
-    expect(renderExamText(exam, { isDetailed: true }).match(/^also +(.*)/m)?.[1]).toBe(notice);
-  });
+  ])(
+    "has a caveat only if the course doesn't determine that run: %s",
+    async (bug, lab, isFixed, notice) => {
+      const program = withBug(lab, bug, "hashes only");
+      const { exam } = await examineProgram(lab, program, { suite: lab.suites[0] });
+      expect(exam.conclusion.first_fault.is_fixed_by_course).toBe(isFixed);
+      expect(renderExamText(exam, { isDetailed: true }).match(/^also +(.*)/m)?.[1]).toBe(notice);
+    },
+  );
 
   test.each([
     ["a store's final state", store("--scenario partition"), true],

@@ -44,7 +44,7 @@ test("digests that are wrong only in the first run show nondeterminism", async (
   expect(exam.differing_runs.is_uninitialised).toBeUndefined();
 });
 
-test("a wrong final dump takes precedence over a wrong digest of a correct one", async () => {
+test("a wrong final dump is reported in preference to a wrong digest of a correct state", async () => {
   const bug = zab.bugs.find(({ id }) => id === "propose-no-try-commit");
   const buggy = buggyProgram(zab, bug, "all outputs");
   const program = (line: string) =>

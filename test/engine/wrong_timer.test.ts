@@ -79,7 +79,7 @@ test("the report on a late timer has its deadline, and blames no rule", async ()
   expect(labels).not.toContain("rule");
 });
 
-test("an exam names the messages since then, and doesn't quote on_tick", async () => {
+test("an exam lists the messages received since a late timer was set, and doesn't quote on_tick", async () => {
   const divergence = await divergenceIn([unexplained()]);
   expect(divergence?.state_only).toMatchObject({
     place: expect.stringContaining("on_tick"),

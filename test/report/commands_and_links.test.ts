@@ -34,7 +34,7 @@ test("a link comes from a block's rule, never from its text", () => {
 });
 
 test.each([{ origin: ORIGIN }, { assay: "npx assay" }])(
-  "a saved report regains the parts of its commands, with %j",
+  "an old report's commands are parsed back into their origin and arguments, with %j",
   async (context) => {
     for (const scenario of [scenarioById(zab, "D"), afterStep(CUT, "4")]) {
       const report = await reportOnHash(scenario, context);

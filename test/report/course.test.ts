@@ -21,13 +21,16 @@ test.each<[string, Partial<Cause> | null, boolean]>([
   ["a pair of bugs", { findings: [{ with: "b" } as FindingDocument] }, true],
   ["a likely fault of the encoding", { kind: "encoding", isOnly: false }, false],
   ["the state of another tick", { id: "wrong-step", kind: "transport" }, true],
-])("with %s, only a mismatch beyond the course may be excused", (_, cause, expected) => {
-  const causes = cause === null ? [] : [{ ...FOUND, ...cause }];
-  expect(mayFollowCourse({ beyond_course: true }, causes)).toBe(expected);
-  expect(mayFollowCourse({}, causes)).toBe(false);
-});
+])(
+  "with %s, a mismatch gets the course caveat only if the course doesn't determine the dump",
+  (_, cause, expected) => {
+    const causes = cause === null ? [] : [{ ...FOUND, ...cause }];
+    expect(mayFollowCourse({ beyond_course: true }, causes)).toBe(expected);
+    expect(mayFollowCourse({}, causes)).toBe(false);
+  },
+);
 
-test("the course fixes the published dumps, and in kv all dumps with the published flags, and healed followers", () => {
+test("the course determines the published dumps, kv dumps with published flags, and healed followers", () => {
   const flags = { seed: "5", ops: "9", keys: "2", workload: "partition" };
   const ofKv = (more = {}) => kv.scenario(new Map(Object.entries({ ...flags, ...more })));
   expect([published(zab, "A"), ofKv(), ofKv({ replica: "3" })].some(isBeyondCourse)).toBe(false);
@@ -40,7 +43,7 @@ test("the course fixes the published dumps, and in kv all dumps with the publish
   expect(others.every(isBeyondCourse)).toBe(true);
 });
 
-test("a program has the published hashes only if all were compared, and one wrong hash is a bug", () => {
+test("has_published_hashes needs every published hash, and one wrong hash removes the course caveat", () => {
   const all = zab.scenarios.map(({ id }) => ({
     scenario: id,
     agrees: true,
@@ -64,11 +67,14 @@ test.each([
   ["vigna-constant", "open"],
   ["no-vote-reply", undefined],
   ["peers-descending", undefined],
-])("%s is a difference only if the course and its hashes allow it", (id, expected) => {
-  expect(differenceOf(zab, ...zab.bugs.filter((bug) => bug.id === id))).toBe(expected);
-});
+])(
+  "%s counts as a difference, not a bug, only if the course and its hashes allow it",
+  (id, expected) => {
+    expect(differenceOf(zab, ...zab.bugs.filter((bug) => bug.id === id))).toBe(expected);
+  },
+);
 
-test.each(LABS)("$id has the invariants that it says the course may break", (lab) => {
+test.each(LABS)("every invariant in $id's course.may_break exists", (lab) => {
   const ids = [...lab.invariants, ...(lab.dump_invariants ?? [])].map(({ id }) => id);
   expect(lab.course?.may_break.filter((id) => !ids.includes(id))).toEqual([]);
 });

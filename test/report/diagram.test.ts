@@ -170,7 +170,7 @@ describe("a diagram", () => {
     }
   });
 
-  test("escapes texts", () => {
+  test("escapes markup and control characters", () => {
     const odd = { ...A, listed: null, query: [["seed", `<&">\u0007`]] as const };
     const [, title] = elementsOf(diagram(odd, windowOf(A, 0, 1), null));
     expect(title?.text).toBe('zab seed=<&">\\x07, ticks 0 to 0');

@@ -35,7 +35,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   });
 });
 
-test("a wrong hash lists all that a correct run does in its step, and suspects that", () => {
+test("for a wrong hash, everything that a correct run does in that step is listed as a suspect", () => {
   const lab = findLab("kv");
   const flags = "--seed 0 --ops 4 --keys 2 --scenario partition --cut-from 3 --cut-until 3";
   const scenario = scenarioOfFlags(lab, flags);
@@ -53,7 +53,7 @@ test("a wrong hash lists all that a correct run does in its step, and suspects t
   ]);
 });
 
-test("a wrong state says only that a timer seems to have run out, and not where it was set", async () => {
+test("a wrong state's sentence says that a timer seems to have expired, but not where it was set", async () => {
   const lab = findLab("zab");
   const expected = await expectedOf(afterStep(published(lab, "C"), "200"));
   const wrong = expected.dump.slice().fill(0, 0x10, 0x11);
@@ -122,7 +122,7 @@ test("an unexpected no-op leads to its own rule, not to that of the next message
   expect(rule.paths[0]?.steps).toEqual(["raft#on_tick.Leader.2"]);
 });
 
-test("a wrong epoch in a vote leads to the vote, though another field has that value", () => {
+test("a wrong epoch in a vote leads to the voting rule, even if another field has that value", () => {
   const vote = { kind: "sent", from: 0, type: "LookForLeader" };
   const rule = ruleOfEvent(findLab("zab"), {
     kind: "different",

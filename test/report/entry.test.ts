@@ -119,14 +119,17 @@ test.each<[string, string, string, Change]>([
     'the value of "k1" differs',
     (all) => all.map((entry) => entry.with(3, all[0][3])),
   ],
-])("%s: every first line says: %s", async (labId, sentence, reversed, change) => {
-  const { lab, report, dumps } = await changed(labId, change);
-  expect(renderVerdict(report)).toContain(`; ${sentence}\n`);
-  expect(sentenceOf(report, { actual: "It", right: "correct" })).toContain(sentence);
-  expect(stateDivergence(lab, report)?.sentence).toContain(sentence);
-  expect(entrySuffix(report, true)).toBe(`; ${reversed}`);
-  expect((await checkDumps(lab, dumps)).entry).toEqual(report.first_divergence?.entry);
-});
+])(
+  "%s: the first line of every report format says: %s",
+  async (labId, sentence, reversed, change) => {
+    const { lab, report, dumps } = await changed(labId, change);
+    expect(renderVerdict(report)).toContain(`; ${sentence}\n`);
+    expect(sentenceOf(report, { actual: "It", right: "correct" })).toContain(sentence);
+    expect(stateDivergence(lab, report)?.sentence).toContain(sentence);
+    expect(entrySuffix(report, true)).toBe(`; ${reversed}`);
+    expect((await checkDumps(lab, dumps)).entry).toEqual(report.first_divergence?.entry);
+  },
+);
 
 test("an uncounted entry is not taken for a new field", async () => {
   const { report } = await changed("kv", double(1), { isCounted: false });

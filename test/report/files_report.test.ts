@@ -89,7 +89,7 @@ test.each([
   expect(reported.replace(/^b, byte \d: /, "")).toBe(sentence);
 });
 
-test("a line of text is quoted to its end, also where the other is longer", async () => {
+test("a wrong line is quoted to its end, even if the expected line is longer", async () => {
   const files = ["tick 5 rng 77", "tick 6 \n"].map((text) => new TextEncoder().encode(text));
   const [right, wrong] = files as [Uint8Array, Uint8Array];
   const findings = await compareFiles([right, wrong], null, { ignoredPaths: [], spans: [] });
@@ -99,7 +99,7 @@ test("a line of text is quoted to its end, also where the other is longer", asyn
   );
 });
 
-test("the command for a comparison works with any names of files", () => {
+test("the diff command escapes file names with a leading dash or a quote", () => {
   const command = diffCommand(["-x", "it's"], {
     layout: [{ name: "-l.ksy", text: "" }],
     ignore: ["-y"],
@@ -133,7 +133,7 @@ const steps = (count: number, more = 0) =>
   Array.from({ length: count }, (_, pc) => `{"pc":${pc},"gas":${100 + pc + more}}\n`).join("");
 
 test.each([
-  ["a member that differs in each line", steps(9, 100), 8, []],
+  ["a field that differs in each line", steps(9, 100), 8, []],
   ["missing lines", steps(6), 2, ["also missing: line[8], line[9]"]],
   ["another spelling in each line", steps(9).replaceAll("}", ".0}"), 0, []],
 ])("besides_total counts values, not sentences: %s", async (_, actual, total, shown) => {
@@ -156,12 +156,15 @@ test.each([
     '{"a":[\n22,\n22,\n3],\n"b":[\n1,\n1,\n3]}',
     null,
   ],
-])("the alignment of texts if %s", async (_, expected, actual, skipped) => {
-  const { alignment, alignment_skipped } = await reportOn(expected, actual);
-  expect([alignment === null, alignment_skipped]).toEqual([skipped !== null, skipped]);
-});
+])(
+  "text is aligned unless comparing by offset is as good: %s",
+  async (_, expected, actual, skipped) => {
+    const { alignment, alignment_skipped } = await reportOn(expected, actual);
+    expect([alignment === null, alignment_skipped]).toEqual([skipped !== null, skipped]);
+  },
+);
 
-test("a list without a key is among the reordered ones if only its order differs", async () => {
+test("a list without a key is reported as reordered if only its order differs", async () => {
   const text =
     "seq: [{ id: ships, type: ship, repeat: eos }]\ntypes: { ship: { seq: [{ id: hull, type: u2le }, { id: name, size: 4 }] } }";
   const actual = Uint8Array.of(

@@ -42,7 +42,7 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
 const ELSEWHERE =
   /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes)\b/;
 
-test("the golden reports have a value for every member of the schema", () => {
+test("the golden reports cover every field of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));
   const missing = membersOf(z.toJSONSchema(reportSchema)).filter((path) => !shown.has(path));
   expect(missing.filter((path) => !ELSEWHERE.test(path))).toEqual([]);

@@ -77,7 +77,7 @@ describe("a report as one HTML file", () => {
     expect(html).toMatch(/00000020 +- 00 01 .*\+ 00 00 .* \^\^/);
   });
 
-  test("links the rule of a cause to its section, where it has the oracle's address", () => {
+  test("links a cause's rule to its specification section if the oracle's URL is known", () => {
     const linksWith = (page: string | null) => {
       const [first] = mismatch.diagnosis?.findings ?? [];
       if (first === undefined || mismatch.diagnosis === null) throw new Error("nothing was found");

@@ -39,26 +39,29 @@ describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
   );
   const anyOwnFlag = new RegExp([...ownFlags, "--dump", "--digests", "--events"].join("|"));
 
-  testRows(8, rows)("keep the laws of a report: %s in %s", async (bug: string, id: string) => {
-    const scenario = published(lab, id);
-    const { report, text } = await reportOn(scenario, dumpWith(scenario, { bug, variant: 0 }));
-    const { causes, next } = summarizeWithNextStep(report);
-    expect(causes.map((cause) => cause.bug)).toContain(bug);
-    expect(text).toContain(`cause     ${report.cause.certainty}: ${report.cause.title}`);
+  testRows(8, rows)(
+    "get a well-formed report that lists the bug: %s in %s",
+    async (bug: string, id: string) => {
+      const scenario = published(lab, id);
+      const { report, text } = await reportOn(scenario, dumpWith(scenario, { bug, variant: 0 }));
+      const { causes, next } = summarizeWithNextStep(report);
+      expect(causes.map((cause) => cause.bug)).toContain(bug);
+      expect(text).toContain(`cause     ${report.cause.certainty}: ${report.cause.title}`);
 
-    const labels = labelsOf(text);
-    expect(labels.filter((label) => label === "runbook")).toHaveLength(1);
-    expect(text).not.toMatch(/^ +runbook .*(\n {12}|row ".*row ")/im);
-    expect(labels.join(" ")).toMatch(
-      /^(size )?(entry )?([0-9a-f]{8} )?runbook (leader )?(broken )?cause/,
-    );
-    if (labels.includes("fix")) expect(text).not.toMatch(/^ {2}(effect|harm|next) /m);
-    expect(labels.includes("size")).toBe(report.actual.size_bytes !== report.expected.size_bytes);
+      const labels = labelsOf(text);
+      expect(labels.filter((label) => label === "runbook")).toHaveLength(1);
+      expect(text).not.toMatch(/^ +runbook .*(\n {12}|row ".*row ")/im);
+      expect(labels.join(" ")).toMatch(
+        /^(size )?(entry )?([0-9a-f]{8} )?runbook (leader )?(broken )?cause/,
+      );
+      if (labels.includes("fix")) expect(text).not.toMatch(/^ {2}(effect|harm|next) /m);
+      expect(labels.includes("size")).toBe(report.actual.size_bytes !== report.expected.size_bytes);
 
-    expect(`${next?.text} ${next?.command}`).not.toMatch(anyOwnFlag);
-    if (next?.scenario) expect(lab.scenarios.map((listed) => listed.id)).toContain(next.scenario);
-    expect(text).not.toContain(lab.program);
-  });
+      expect(`${next?.text} ${next?.command}`).not.toMatch(anyOwnFlag);
+      if (next?.scenario) expect(lab.scenarios.map((listed) => listed.id)).toContain(next.scenario);
+      expect(text).not.toContain(lab.program);
+    },
+  );
 });
 
 const zab = findLab("zab");
@@ -70,7 +73,7 @@ test("a match is one line, and its details have the next scenario", async () => 
   expect(details).toContain(`scenario ${report.unseen.next.scenario}`);
 });
 
-test("the details have what a found cause leaves out, and a command that empties no file", async () => {
+test("if a cause is found, the details add its effects and a rerun command that overwrites no file", async () => {
   const scenario = published(zab, "A");
   const dump = dumpWith(scenario, { bug: "counter-from-zero", variant: 0 });
   const { text, details } = await reportOn(scenario, dump);
@@ -127,13 +130,13 @@ test.each([
   ["the first state", (scenario) => scenario.start().dump(), /^Nothing happens/],
   ["a distant state", (scenario) => simulate(afterStep(scenario, "400")), /stops making progress/],
   ["the next state", (scenario) => simulate(afterStep(scenario, "166")), /^Steps count from 0/],
-])("the advice for %s suits it", async (_, dumpOf, advice) => {
+])("a dump of the wrong step gets advice specific to %s", async (_, dumpOf, advice) => {
   const scenario = published(zab, "A");
   const { report } = await reportOn(afterStep(scenario, "165"), dumpOf(scenario));
   expect(report.diagnosis.findings.find(({ bug }) => bug === "wrong-step").fix).toMatch(advice);
 });
 
-test("a mutation of all fields has a plain check", async () => {
+test("a mutation that affects all fields gets the advice to check all fields", async () => {
   const scenario = published(zab, "D");
   const [changed] = await changedScenarios(scenario, "layout:all:64-bits");
   const { report } = await reportOn(scenario, simulate(changed.scenario));

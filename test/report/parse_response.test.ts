@@ -39,9 +39,9 @@ async function bisection() {
 
 describe.each<[string, z.ZodType, () => Promise<unknown>]>([
   ["a report", reportSchema, async () => mismatch],
-  ["an answer of a bisection", bisectResponseSchema, bisection],
+  ["a bisect response", bisectResponseSchema, bisection],
 ])("%s", (_, schema, given) => {
-  test("is read without its unknown members", async () => {
+  test("is parsed without its unknown fields", async () => {
     const answer = await given();
     const newer = structuredClone(answer);
     const objects = objectsIn(newer).filter(([path]) => !isMap(path));
@@ -51,7 +51,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     expect(parseResponse(schema, newer)).toEqual({ isRead: true, value: answer });
   });
 
-  test("is refused if any member is missing, and the error names it", async () => {
+  test("is rejected if a required field is missing, and the error names it", async () => {
     const answer = await given();
     const count = objectsIn(answer).length;
     for (let i = 0; i < count; i++) {
@@ -74,7 +74,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     }
   });
 
-  test("is refused if it has another schema_version", async () => {
+  test("is rejected if it has another schema_version", async () => {
     const answer = { ...((await given()) as Json), schema_version: 2, verdict: 7 };
     expect(parseResponse(schema, answer)).toEqual({
       isRead: false,
@@ -82,7 +82,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     });
   });
 
-  test("is refused if a value is invalid", async () => {
+  test("is rejected if a value is invalid", async () => {
     const answer = (await given()) as { versions: Json };
     const wrong = { ...answer, versions: { ...answer.versions, suite_sha256: "00" } };
     expect(parseResponse(schema, wrong)).toMatchObject({ isRead: false });
@@ -100,7 +100,7 @@ test("a finding without `gives` derives it from how it was found", () => {
 });
 
 describe("from an older oracle without schema_version", () => {
-  test("a report is read, and its certainty proven becomes reproduces", () => {
+  test("a report is parsed, and the certainty `proven` becomes `reproduces`", () => {
     const parsed = parseResponse(reportSchema, olderReport);
     expect(parsed).toMatchObject({
       isRead: true,
@@ -136,7 +136,7 @@ test.each([null, 7, "text", [], {}])("%j isn't accepted as a report", (answer) =
   expect(parseResponse(digestsReportSchema, answer)).toMatchObject({ isRead: false });
 });
 
-test("events keep the members that are specific to their lab", async () => {
+test("events keep their lab-specific fields", async () => {
   const kv = findLab("kv");
   const scenario = published(kv, "A");
   const known = [{ step: 0, sha256: "0".repeat(64) }];

@@ -47,7 +47,7 @@ test("a GitHub step summary has at most 1 MiB", { tags: "deep" }, () => {
   expect(size).toBeGreaterThan(100_000);
 });
 
-test("a page of many cases opens each failure's field and command", () => {
+test("in an HTML report with many cases, each failure expands to show its field and command", () => {
   const html = PROGRAMS_FORMATS.html(programsOf(examWithFailures(50), examWithFailures(50)));
   new SaxesParser().write(
     html.replace("<!doctype html>", "").replace(/<(meta|br|input)([^>]*)>/g, "<$1$2/>"),

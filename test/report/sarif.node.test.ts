@@ -36,7 +36,7 @@ test.each([
         physicalLocation: { artifactLocation: { uri: "a b" } },
       }),
   ],
-])("the schema refuses %s", async (_, damage) => {
+])("the schema rejects %s", async (_, damage) => {
   const log = JSON.parse(REPORT_FORMATS.sarif.render(await examWithEveryOutcome()));
   damage(log);
   expect(validate(log)).toBe(false);

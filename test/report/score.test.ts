@@ -124,7 +124,7 @@ describe("an exam says which bugs its passes rule out", () => {
     expect(REPORT_FORMATS[format].render(exam)).toContain(shown(line));
   });
 
-  test("but not without a score", () => {
+  test("only if it has a score", () => {
     const rendered = REPORT_FORMATS.text.render(examOf([caseOf("zab/A", "passed")]));
     expect(rendered).not.toContain("known bugs");
   });

@@ -75,7 +75,7 @@ describe("the sentence", () => {
 });
 
 describe("the engine", () => {
-  test("damages an example that a known bug explains", async () => {
+  test("generates a wrong example dump that a known bug reproduces", async () => {
     const dump = await HANDLERS.example({ subject });
     const submission = { dump, sha256: null };
     await HANDLERS.verify({ subject, submission, origin: "" });

@@ -183,7 +183,7 @@ test("a new field before node_count is not taken for another scenario", async ()
   expect(summarizeReport(report).causes.map(({ id }) => id)).toEqual(["shift"]);
 });
 
-test("the JSON has the place, and the integer that inserted zeros may belong to", async () => {
+test("the JSON says where zeros were inserted, and which integer they may have widened", async () => {
   const expected = await scenarioA("kv");
   const report = await reportOn(expected, written(expected, { live_keys: after(0, 0, 0, 0) }));
   expect(report.first_divergence?.shift).toEqual({
@@ -214,7 +214,7 @@ test("the second of two dumps can be described as lacking the first one's field"
   );
 });
 
-test("a wrong value in kv has the rule that computes it, but not if only the final dump is known", async () => {
+test("a wrong kv value cites the rule that computes it, unless only the final dump is known", async () => {
   const expected = await scenarioA("kv");
   const report = await reportOn(
     expected,
@@ -229,7 +229,7 @@ test("a wrong value in kv has the rule that computes it, but not if only the fin
   expect(pathsAfter(null)).toEqual([]);
 });
 
-test("a key more in a well-formed dump is an entry, not inserted bytes", async () => {
+test("an extra key in a well-formed dump isn't reported as inserted bytes", async () => {
   const runOf = (seed: number) =>
     expectedOf(
       scenarioOfFlags(findLab("kv"), `--seed ${seed} --ops 1 --keys 9 --scenario default`),
@@ -240,7 +240,7 @@ test("a key more in a well-formed dump is an entry, not inserted bytes", async (
   expect([describeShift(report), report.first_divergence?.field]).toEqual([null, "live_keys"]);
 });
 
-describe("a value that is as long as its value_len says is no encoding bug", () => {
+describe("a value whose length matches value_len isn't an encoding bug", () => {
   const ONE_ZERO = "--seed 21288764 --ops 2 --keys 1 --scenario default";
   const sized = (size: number, entry = ""): Writers => ({
     [`entries[${entry}].value_len`]: () => [size, 0, 0, 0],
@@ -266,7 +266,7 @@ describe("a value that is as long as its value_len says is no encoding bug", () 
     expect(dumpParseError(lab.field_map, dump)).toBe(`${field} is ${size}, expected 8`);
   });
 
-  test("a short value after value_len 8 still is one", async () => {
+  test("but a value shorter than its value_len is", async () => {
     const expected = await scenarioA("kv");
     const dump = written(expected, { "entries[].value": (bytes) => bytes.slice(0, 2) });
     expect(isMalformed(await reportOn(expected, dump, "bugs"))).toBe(true);

@@ -112,17 +112,20 @@ test.each([
   ["a published final dump", {}, {}, false],
   ["a state in the middle of that run", { after: 990 }, {}, true],
   ["a dump whose published scenario is a guess", {}, { guess: { others: [] } }, true],
-])("the course caveat on a gap in a history suits %s", async (_, step, marks, isExcused) => {
-  const scenario = published(findLab("zab"), "A");
-  const dump = simulate("after" in step ? afterStep(scenario, String(step.after)) : scenario);
-  // Offset 49 is the counter of node 0's first transaction.
-  const report = await verify({ lab: "zab", scenario: "A", ...step }, dump.with(49, 0));
-  const violations = report.violations.filter(({ course_may_break }) => course_may_break);
-  expect(violations.map(({ invariant }) => invariant)).toContain("history-contiguous");
-  const source = { ...report, ...marks, violations };
-  expect(describeViolations(source)[0].endsWith("course's rules can break it.")).toBe(isExcused);
-  expect(describeImpossibleState(source).includes("by Assay's specification")).toBe(isExcused);
-});
+])(
+  "a gap in a history gets the course caveat unless the dump is surely a published one: %s",
+  async (_, step, marks, isExcused) => {
+    const scenario = published(findLab("zab"), "A");
+    const dump = simulate("after" in step ? afterStep(scenario, String(step.after)) : scenario);
+    // Offset 49 is the counter of node 0's first transaction.
+    const report = await verify({ lab: "zab", scenario: "A", ...step }, dump.with(49, 0));
+    const violations = report.violations.filter(({ course_may_break }) => course_may_break);
+    expect(violations.map(({ invariant }) => invariant)).toContain("history-contiguous");
+    const source = { ...report, ...marks, violations };
+    expect(describeViolations(source)[0].endsWith("course's rules can break it.")).toBe(isExcused);
+    expect(describeImpossibleState(source).includes("by Assay's specification")).toBe(isExcused);
+  },
+);
 
 describe("a correct dump that is cut off", () => {
   const dump = simulate(published(findLab("zab"), "A"));

@@ -36,10 +36,13 @@ test.each([
   ["JSON", /^The 2 wrong numbers in all\[\]\.fee are negative/],
   ["log", /^The 2 wrong numbers after fee= are negative/],
   ["table", /^none$/],
-] as const)("if a sum is wrong too, a hint names what it is about: %s", async (name, hint) => {
-  const { report } = await diffOf(FORMATS[name]([-8, -3], -11), FORMATS[name]([-7, -2], -9));
-  expect(report.files?.hint ?? "none").toMatch(hint);
-});
+] as const)(
+  "if a sum is wrong too, the hint says which numbers it means: %s",
+  async (name, hint) => {
+    const { report } = await diffOf(FORMATS[name]([-8, -3], -11), FORMATS[name]([-7, -2], -9));
+    expect(report.files?.hint ?? "none").toMatch(hint);
+  },
+);
 
 test("a hint counts only the numbers that were looked at", async () => {
   const fees = Array.from({ length: 1200 }, (_, i) => -10 * i - 5);

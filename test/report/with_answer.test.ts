@@ -12,7 +12,7 @@ const jsonOf = (exam: Exam): Exam => examSchema.parse(JSON.parse(REPORT_FORMATS.
 const CAUSE = expect.objectContaining({ certainty: "likely", bug: "propose-no-try-commit" });
 const passing = examOf([caseOf("zab/A", "passed")]);
 
-test("a report's answer is its short text, whatever it had before", () => {
+test("withAnswer replaces a report's `answer` with its short text", () => {
   const answered = reportSchema.parse(withAnswer({ ...mismatch, answer: "stale" }));
   expect(answered).toEqual({ ...mismatch, answer: renderText(mismatch), cause: CAUSE });
 });

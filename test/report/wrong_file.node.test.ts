@@ -16,7 +16,7 @@ async function textOn(lab: typeof zab, scenario: string, dump: Uint8Array): Prom
 test.each([
   [zab, "no-vote-reply"],
   [raft, "role-from-one"],
-])("a wrong dump that looks like another scenario's leads to a question", async (lab, bug) => {
+])("a wrong dump with another scenario's node count is reported as such", async (lab, bug) => {
   const dump = dumpWith(published(lab, "A"), { bug, variant: 0 });
   const report = await textOn(lab, "B", dump);
   expect(report).toContain("3 nodes, but B has --nodes 5: is this another scenario's dump?");

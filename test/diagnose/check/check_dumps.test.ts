@@ -8,7 +8,7 @@ const raft = findLab("raft");
 const right = simulate(scenarioById(raft, "A"));
 const wrong = right.with(-1, (right.at(-1) as number) ^ 1);
 
-test("the expected dump of a listed scenario is the expected side", async () => {
+test("a dump that is correct for a listed scenario is treated as expected, in either order", async () => {
   for (const pair of [
     [right, wrong],
     [wrong, right],
@@ -20,7 +20,7 @@ test("the expected dump of a listed scenario is the expected side", async () => 
   }
 });
 
-test("the order stays if the first dump was called the expected one", async () => {
+test("the dumps aren't swapped if the caller says that the first is the expected one", async () => {
   const { expected, right_in } = await checkDumps(raft, [wrong, right], true);
   expect([expected.bytes, right_in]).toEqual([wrong, null]);
 });

@@ -34,7 +34,7 @@ test.each<[Lab, string]>([
   },
 );
 
-test("the digests of an unlisted scenario show its lab, nodes and rounds", async () => {
+test("the lab, nodes and rounds of an unlisted scenario are inferred from its digests", async () => {
   const own = { seed: "11", nodes: "3", rounds: "600", proposals: "4" };
   const scenario = raft.scenario(new Map(Object.entries(own)));
   const recognition = await recogniseRunLog(await digestsTo(scenario, 600), "digests", REGISTRY);

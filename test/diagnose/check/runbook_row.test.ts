@@ -126,34 +126,37 @@ function idsOf({ first_divergence: { culprit, published_row } }) {
 }
 
 describe.each(LABS.map(({ id }) => id))("%s", (id) => {
-  test("has a change for every kind of field", async () => {
+  test("CHANGES covers every kind of field", async () => {
     const kinds = (await scenarioOf(id)).fields.map(({ leaf }) => leaf.kind);
     expect(new Set(CHANGES[id].map(([kind]) => kind))).toEqual(new Set([...kinds, "end_of_dump"]));
   });
 
-  test.each(CHANGES[id])("%s changed by %i has the rows %s and %s", async (kind, by, ...ids) => {
-    const scenario = await scenarioOf(id);
-    const { lab, dump } = scenario;
-    const wrong = changed(scenario, kind, by);
-    const verified = await reportOn(scenario, wrong);
-    const compared = buildDumpPairReport(
-      await checkDumps(lab, [dump, wrong]),
-      verified.versions,
-      "",
-    );
-    for (const report of [verified, compared]) {
-      expect(idsOf(report)).toEqual(ids);
-      const { culprit, published_row, corrected_advice } = report.first_divergence;
-      const named = published_row ?? culprit;
-      const details = renderText(report, undefined, true);
-      for (const row of [culprit, named])
-        expect(details.includes(`"${row.where}": ${row.text}\n`)).toBe(!corrected_advice);
-      // The short report cites one row, preferably the published one, but gives the advice of the
-      // most specific row.
-      const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(renderText(report));
-      expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
-    }
-  });
+  test.each(CHANGES[id])(
+    "changing %s by %i selects runbook row %s and published row %s",
+    async (kind, by, ...ids) => {
+      const scenario = await scenarioOf(id);
+      const { lab, dump } = scenario;
+      const wrong = changed(scenario, kind, by);
+      const verified = await reportOn(scenario, wrong);
+      const compared = buildDumpPairReport(
+        await checkDumps(lab, [dump, wrong]),
+        verified.versions,
+        "",
+      );
+      for (const report of [verified, compared]) {
+        expect(idsOf(report)).toEqual(ids);
+        const { culprit, published_row, corrected_advice } = report.first_divergence;
+        const named = published_row ?? culprit;
+        const details = renderText(report, undefined, true);
+        for (const row of [culprit, named])
+          expect(details.includes(`"${row.where}": ${row.text}\n`)).toBe(!corrected_advice);
+        // The short report cites one row, preferably the published one, but gives the advice of the
+        // most specific row.
+        const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(renderText(report));
+        expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
+      }
+    },
+  );
 });
 
 test.each([
@@ -177,7 +180,7 @@ test.each([
   },
 );
 
-test("a published row keeps its JSON, and the text marks the corrected advice as Assay's", async () => {
+test("corrected advice is marked as Assay's, and leaves the published row's JSON unchanged", async () => {
   const high = await reportOnChange("zab", "nodes[].current_epoch", 1);
   const low = await reportOnChange("zab", "nodes[].current_epoch", -1);
   expect(high.first_divergence.culprit).toEqual(low.first_divergence.culprit);
@@ -226,7 +229,7 @@ test("if the bytes show the cause, the row is named without advice", async () =>
   expect(describeRunbook(report)).toBe(`Row "a node's last_committed"`);
 });
 
-test("advice is marked if it is Assay's, or that of a later field which differs too", async () => {
+test("advice cites its source if it comes from Assay, or from a later wrong field's row", async () => {
   const scenario = await scenarioOf("zab");
   const role = await reportOn(scenario, changed(scenario, "nodes[].role", -1));
   expect(describeRunbook(role)).toMatch(/^Row "a node's role". Assay's advice: The node/);
@@ -238,21 +241,24 @@ test("advice is marked if it is Assay's, or that of a later field which differs 
   );
 });
 
-test.each(["kv", "zab"])("in %s, only a newline is called a newline", async (id) => {
-  const scenario = await scenarioOf(id);
-  const adviceOn = async (extra: string) =>
-    describeRunbook(await reportOn(scenario, joined(scenario.dump, text(extra))));
-  expect(await adviceOn("\r\n")).toContain("newline");
-  for (const extra of ["x", "\n".repeat(40)])
-    expect(await adviceOn(extra)).not.toContain("newline");
-});
+test.each(["kv", "zab"])(
+  "in %s, the advice on trailing bytes mentions a newline only if they are one",
+  async (id) => {
+    const scenario = await scenarioOf(id);
+    const adviceOn = async (extra: string) =>
+      describeRunbook(await reportOn(scenario, joined(scenario.dump, text(extra))));
+    expect(await adviceOn("\r\n")).toContain("newline");
+    for (const extra of ["x", "\n".repeat(40)])
+      expect(await adviceOn(extra)).not.toContain("newline");
+  },
+);
 
-test("a saved page names the published row", async () => {
+test("an HTML report names the published row", async () => {
   const report = await reportOnChange("zab", "nodes[].history[].zxid.counter");
   expect(htmlOfReport(report, "dump.bin")).toContain("inside a history entry");
 });
 
-test("a report without published_row is read, and shows its one row", async () => {
+test("an old report without published_row is parsed, and gives the same text", async () => {
   const report = await reportOnChange("zab", "nodes[].history_len");
   const { first_divergence } = asVersion02(report);
   expect(first_divergence).not.toHaveProperty("published_row");

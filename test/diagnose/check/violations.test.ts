@@ -440,7 +440,7 @@ describe("an invariant detects a dump that breaks it", () => {
     );
   });
 
-  test("and all declared invariants are tested", () => {
+  test("the table covers every declared invariant", () => {
     const noticed = new Set(TABLE.map(([lab, , invariant]) => `${lab.id} ${invariant}`));
     const declared = ALL.flatMap(({ id, dump_invariants = [] }) =>
       dump_invariants.map((invariant) => `${id} ${invariant.id}`),
@@ -485,7 +485,7 @@ describe("a correct dump breaks no invariant", () => {
   });
 });
 
-describe("checking invariants doesn't fail", () => {
+describe("checking invariants never throws", () => {
   test.each(ALL)("on dumps with any known bug of $id", (lab) => {
     for (const listed of lab.suites[0].scenarios) {
       const scenario = instantiateScenario(lab, listed);

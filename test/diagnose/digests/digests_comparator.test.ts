@@ -71,7 +71,7 @@ describe("a digest list without wrong lines", () => {
       (text: string) => `"Step";"SHA-256"\r\n${text.replaceAll(" ", ";")}`,
     ],
     [
-      "members in another order",
+      "NDJSON with reordered fields",
       (text: string) => text.replace(/(\d+) (\w+)/g, '{"sha256":"$2","step":$1}'),
     ],
     ["sha256sum", (text: string) => text.replaceAll("\n", "  -\n")],
@@ -155,7 +155,7 @@ describe("a digest list without wrong lines", () => {
     expect(await compare(D, "", { until: 0 })).toMatchObject({ verdict: "match" });
   });
 
-  test("can have too many lines", async () => {
+  test("reports lines after the expected range as trailing lines", async () => {
     const extra = `${digestText(OF_D)}200 ${NOBODY}\n201 ${NOBODY}\n`;
     expect(await compare(D, extra)).toMatchObject({
       verdict: "trailing-lines",
@@ -398,7 +398,7 @@ describe("the text report", () => {
     expect(text).not.toMatch(/behind|missing|too many/);
   });
 
-  test("says which lines are missing, and how to ask for this part only", async () => {
+  test("says how many lines are missing, and how to check only the submitted range", async () => {
     const text = await rendered(D, digestText(OF_D, 120, 200, 2));
     expect(text).toMatch(
       /^PARTIAL {2}zab scenario D: every line is correct, but 160 of 200 are missing\n/,

@@ -123,7 +123,7 @@ describe("a bisection", () => {
   });
 });
 
-test("states in any order are checked in a single run", async () => {
+test("states can be passed in any order, and hashing them has a byte limit", async () => {
   const A = published(zab, "A");
   const published_hash = A.published?.sha256 as string;
   const nobody = "0".repeat(64);

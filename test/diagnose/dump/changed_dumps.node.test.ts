@@ -7,7 +7,7 @@ import { LABS } from "../../../src/labs/index.ts";
 import { expectedOf } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
-test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
+test.each(LABS)("a mutation of $id is identified by its dump's hash", async (lab) => {
   const scenario = published(lab, "A");
   const right = runScenarioSync(scenario);
   const expected = await expectedOf(scenario);

@@ -58,14 +58,14 @@ describe("a dump that was damaged in transport", () => {
     }
   });
 
-  test("twice leads to both causes", { tags: "deep" }, async () => {
+  test("in two ways gets both causes", { tags: "deep" }, async () => {
     const expected = await expectedOf(scenarioOfArguments(zab, LONG));
     const dump = fromHex(hex(joined(expected.dump, text("\n"))).replace(/(..)/g, crlf));
     const causes = reproducingBugs(await diagnosisOfDump(expected, dump));
     expect(causes).toContain("trailing-newline+newline-translated");
   });
 
-  test("and also has an encoding bug leads to both bugs", async () => {
+  test("and also has an encoding bug gets both causes", async () => {
     const scenario = published(zab, "A");
     const expected = await expectedOf(scenario);
     const dump = joined(dumpWith(scenario, { bug: "magic-nul", variant: 0 }), text("\n"));
@@ -78,7 +78,7 @@ describe("a dump that was damaged in transport", () => {
     ]);
   });
 
-  test("or only hashed wrongly is recognised by the hash", async () => {
+  test("or hashed incorrectly is diagnosed from its hash", async () => {
     const expected = await expectedOf(published(kv, "A"));
     const { sha256, dump } = expected;
     for (const [bug, input] of [

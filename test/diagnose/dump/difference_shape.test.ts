@@ -26,16 +26,16 @@ function shapeWith(offset: number, byte: number): DifferenceShape | null {
   return detectDifferenceShape(comparator.finish(), differencesByKind(zab, right, wrong));
 }
 
-test("a wrong letter in one of several texts is a damaged byte", () => {
+test("one wrong letter among several strings is reported as a corrupted byte", () => {
   const offset = PAYLOAD + 1;
   expect(shapeWith(offset, "q".charCodeAt(0))).toEqual({ kind: "damaged-byte", offset, bits: 1 });
 });
 
-test("a wrong digit in a text may be a wrong number, so it isn't reported as damage", () => {
+test("a wrong digit in a string isn't reported as corruption, since it may be a wrong number", () => {
   expect(shapeWith(PAYLOAD + 4, "1".charCodeAt(0))).toBeNull();
 });
 
-test("a wrong role may come from a wrong rule, but an invalid role is damage", () => {
+test("an invalid role is reported as corruption, but a valid wrong role isn't", () => {
   const role = 16;
   const cursor = zab.field_map.cursor(right);
   cursor.seek(role);

@@ -31,7 +31,7 @@ test("the least recently used suspects are evicted, although their expected dump
   expect(cache.take(third)).toBe(newest);
 });
 
-test("suspects beyond the budget last until they are collected, and their mutations' hashes longer", async () => {
+test("oversized suspects are cached until garbage collection, which spares their mutation hashes", async () => {
   const expected = await expectedOf(SCENARIO);
   const cache = new SuspectsCache(32 * 1024);
   const before = search(cache, expected);
@@ -44,7 +44,7 @@ test("suspects beyond the budget last until they are collected, and their mutati
   expect(finished(after.states())).toEqual(finished(before.states()));
 });
 
-test("the largest published suspects stay cached, and count with their whole buffers", async () => {
+test("the largest published scenario's suspects stay cached, and their size includes whole buffers", async () => {
   const expected = await expectedOf(scenarioById(kv, "B"));
   const cache = new SuspectsCache();
   const suspects = search(cache, expected);

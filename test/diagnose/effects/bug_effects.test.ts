@@ -60,7 +60,7 @@ test("an invariant violation names its tick, and an encoding bug doesn't affect 
   expect(written).toMatchObject({ departure: null, harm: null });
 });
 
-test("the comparison pauses, and stops when its budget is spent", async () => {
+test("comparing two runs yields regularly, and stops when its budget is spent", async () => {
   const [{ simulated }] = await changedScenarios(raft("K03"), "commit-any-term");
   expect([...findRunDivergence(raft("K03"), simulated)].length).toBeGreaterThan(1);
   expect(finished(findRunDivergence(raft("K03"), simulated, 100))).toBeNull();
@@ -80,7 +80,7 @@ test.each([0, 200])(
   },
 );
 
-test("a report has the effects of its first cause, unless the oracle's budget is small", async () => {
+test("a report describes its first cause's effects, unless the oracle's budget is small", async () => {
   const dump = runScenarioSync(raft("K03"), {
     bugs: [{ bug: "commit-any-term", variant: 0 }],
   }).dump();

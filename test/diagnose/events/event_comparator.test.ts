@@ -68,7 +68,7 @@ describe("a correct event log", () => {
     }
   });
 
-  test("may lack the last LF, have spaces, and have its members in any order", async () => {
+  test("may lack the last LF, contain spaces, and have its fields in any order", async () => {
     const turned = RIGHT.map((line) => {
       const members = Object.entries(JSON.parse(line)).toReversed();
       return ` ${JSON.stringify(Object.fromEntries(members), null, 1).replaceAll("\n", "")} `;
@@ -123,7 +123,7 @@ describe("the first wrong event", () => {
     });
   });
 
-  test("may have wrong members, which are named", async () => {
+  test("may have wrong fields, which are listed", async () => {
     const right = JSON.parse(RIGHT[SENT] as string);
     const other = { ...right, seq: right.seq + 7, contents: { leader: 1 } };
     const { difference } = await compare(text(spliced(SENT, 1, JSON.stringify(other))));
@@ -191,7 +191,7 @@ describe("the first wrong event", () => {
     });
   });
 
-  test("names the section for the member in kv", async () => {
+  test("in kv cites the specification section for the wrong field", async () => {
     const scenario = published(kv, "A");
     const lines = linesOf(scenario);
     const wrong = lines.with(
@@ -257,7 +257,7 @@ describe("rejects an invalid line, with its number:", () => {
     ["a number", "3", 'is "3"; expected'],
     ["deep JSON", "[".repeat(4000), "expected an event as one JSON object"],
     [
-      "deep members",
+      "deeply nested fields",
       first.replace(/"contents":.*/, `"contents":${'{"a":'.repeat(500)}1${"}".repeat(501)}`),
       "has no contents.epoch",
     ],
@@ -273,7 +273,7 @@ describe("rejects an invalid line, with its number:", () => {
       'has the type "constructor"; expected one of LookForLeader, Vote',
     ],
     [
-      "a text for a number",
+      "a string instead of a number",
       first.replace('"tick":0', '"tick":"0"'),
       'has tick "0"; expected an integer 0 .. 4294967295',
     ],
@@ -294,17 +294,17 @@ describe("rejects an invalid line, with its number:", () => {
       "has contents.epoch 1e+300; expected an integer",
     ],
     [
-      "a missing member",
+      "a missing field",
       first.replace('"seq":0,', ""),
       "has no seq; expected an integer 0 .. 4294967295",
     ],
     [
-      "an unknown member",
+      "an unknown field",
       first.replace('"seq":0', '"seq":0,"x":1'),
       'has a member "x"; expected kind, tick, seq, from, to, type, contents and no other',
     ],
     [
-      "an unknown member of a member",
+      "an unknown nested field",
       first.replace('"counter":0', '"counter":0,"__proto__":1'),
       'has a member "contents.zxid.__proto__"; expected epoch, counter and no other',
     ],
@@ -342,7 +342,7 @@ describe("rejects an invalid line, with its number:", () => {
   });
 });
 
-test("counts as many wrong lines as are allowed, and rejects one more", {
+test("counts wrong lines up to the line limit, and rejects any more", {
   tags: "deep",
 }, async () => {
   const comparator = new EventComparator(A, whole(A));
@@ -428,7 +428,7 @@ describe("the report", () => {
   }
 
   testRows(1, [...LABS, ring])(
-    "fits its schema and has a text for every kind of difference in $id",
+    "fits its schema and renders as text for every kind of difference in $id",
     async (lab) => {
       const scenario = firstOf(lab);
       const lines = linesOf(scenario);

@@ -22,7 +22,7 @@ const linesOf = (scenario: Scenario, range = whole(scenario)): string[] =>
 const few = (scenario: Scenario) => ({ from: 0, until: Math.min(scenario.steps, 700) });
 
 describe.each([...LABS, ring])("the events of $id", (lab) => {
-  sampled("fit their schema, with the members in its order", 20, async (samples) => {
+  sampled("fit their schema, including its field order", 20, async (samples) => {
     const schema = eventLineSchema(lab);
     await fc.assert(
       fc.property(anyScenario(lab), (scenario) => {
@@ -36,35 +36,31 @@ describe.each([...LABS, ring])("the events of $id", (lab) => {
     );
   });
 
-  sampled(
-    "are those of the trace, and each message is sent before it arrives",
-    20,
-    async (samples) => {
-      await fc.assert(
-        fc.property(anyScenario(lab), (scenario) => {
-          const { until } = few(scenario);
-          const trace: RunEvent[] = [];
-          const run = scenario.start({ observer: (event) => trace.push(event) });
-          const all: LoggedEvent[] = [];
-          const watched = scenario.start();
-          observeAll(watched, (event) => all.push(event));
-          for (const current of [run, watched]) while (current.step_index < until) current.step();
-          expect(all.filter(({ kind }) => kind !== "sent")).toEqual(trace);
-          if (watched.observeSends === undefined) return;
-          const sent = new Map<unknown, LoggedEvent>();
-          for (const event of all) {
-            if (event.kind === "sent") sent.set(event["seq"], event);
-            else if (event.kind === "delivered" || event.kind === "lost") {
-              const { from, to, type, contents, sent: tick } = event as never;
-              expect(sent.get(event["seq"])).toMatchObject({ tick, from, to, type, contents });
-            }
+  sampled("match the trace, and each message is sent before it arrives", 20, async (samples) => {
+    await fc.assert(
+      fc.property(anyScenario(lab), (scenario) => {
+        const { until } = few(scenario);
+        const trace: RunEvent[] = [];
+        const run = scenario.start({ observer: (event) => trace.push(event) });
+        const all: LoggedEvent[] = [];
+        const watched = scenario.start();
+        observeAll(watched, (event) => all.push(event));
+        for (const current of [run, watched]) while (current.step_index < until) current.step();
+        expect(all.filter(({ kind }) => kind !== "sent")).toEqual(trace);
+        if (watched.observeSends === undefined) return;
+        const sent = new Map<unknown, LoggedEvent>();
+        for (const event of all) {
+          if (event.kind === "sent") sent.set(event["seq"], event);
+          else if (event.kind === "delivered" || event.kind === "lost") {
+            const { from, to, type, contents, sent: tick } = event as never;
+            expect(sent.get(event["seq"])).toMatchObject({ tick, from, to, type, contents });
           }
-          expect([...sent.keys()]).toEqual(Array.from({ length: watched.messages }, (_, i) => i));
-        }),
-        samples,
-      );
-    },
-  );
+        }
+        expect([...sent.keys()]).toEqual(Array.from({ length: watched.messages }, (_, i) => i));
+      }),
+      samples,
+    );
+  });
 
   test("can be listed in ranges", () => {
     const scenario = lab.scenario(
@@ -110,7 +106,7 @@ test("the messages that a command causes come after it", () => {
   ]);
 });
 
-test("a message's members are in the order of the contract", () => {
+test("an event's fields are printed in the order that the contract specifies", () => {
   const [line] = linesOf(published(zab, "A"));
   expect(`${line}\n`).toBe(
     '{"kind":"sent","tick":0,"seq":0,"from":0,"to":1,"type":"LookForLeader","contents":{"epoch":0,"zxid":{"epoch":0,"counter":0},"candidate":0}}\n',
@@ -132,7 +128,7 @@ test("a run is released at its end, after an error, and if the caller stops earl
   expect(held()).toBe(0);
 });
 
-test("lists exactly as many events as are allowed", () => {
+test("an event log may reach the event limit, but not exceed it", () => {
   const scenario = published(zab, "A");
   const { length } = linesOf(scenario);
   const reported = [...streamEventLog(scenario, whole(scenario), { max: length })].join("");

@@ -39,13 +39,16 @@ testRows(1, [
   ["timers-50-150-1", [1]],
   ["timers-50-200-200", [200, 200]],
   ["timers-75-310-60", [75, 310, 60]],
-])("an event log shows the constants of %s in every lab", async (misreading, values) => {
-  for (const scenario of LABS.map((lab) => scenarioOf(lab))) {
-    const { timer } = await check(scenario, logOf(scenario, { misreading }));
-    expect(timer).toMatchObject({ cause: null, is_certain: true, fits: [misreading] });
-    expect(timer?.constants?.map(({ actual }) => actual)).toEqual(values);
-  }
-});
+])(
+  "the timer constants of %s are inferred from an event log in every lab",
+  async (misreading, values) => {
+    for (const scenario of LABS.map((lab) => scenarioOf(lab))) {
+      const { timer } = await check(scenario, logOf(scenario, { misreading }));
+      expect(timer).toMatchObject({ cause: null, is_certain: true, fits: [misreading] });
+      expect(timer?.constants?.map(({ actual }) => actual)).toEqual(values);
+    }
+  },
+);
 
 test("the wrong constant is named as the cause, even if the log starts late", async () => {
   const scenario = scenarioOf("zab", 200);
@@ -60,7 +63,7 @@ test("the wrong constant is named as the cause, even if the log starts late", as
   ]);
 });
 
-test("no value is claimed from one timer, or if a later line is wrong", async () => {
+test("no constant is inferred from a single timer event, or if a later line is wrong", async () => {
   const misreading = "timers-40-150-150";
   const [short, long] = [scenarioOf("zab", 70), scenarioOf("zab")];
   const damaged = logOf(long, { misreading }).replace('"seq":200,', '"seq":9999,');

@@ -19,18 +19,26 @@ function findDefect(scenario: Scenario, options: RunOptions = {}): FoundationDef
 
 const bug = (id: string): RunOptions => ({ bugs: [{ bug: id, variant: 0 }] });
 
-test.each(LABS)("a correct run of $id has no foundation defect", (lab) => {
-  for (const id of lab.id === "kv" ? ["A", "B"] : ["A", "B", "C", "F"]) {
-    expect([id, findDefect(published(lab, id))]).toEqual([id, null]);
-  }
-});
+test.each(LABS)(
+  "a correct run of $id has no defect in its random numbers or message delivery",
+  (lab) => {
+    for (const id of lab.id === "kv" ? ["A", "B"] : ["A", "B", "C", "F"]) {
+      expect([id, findDefect(published(lab, id))]).toEqual([id, null]);
+    }
+  },
+);
 
-test.each(LABS)("protocol bugs of $id aren't reported as foundation defects", (lab) => {
-  const ids = lab.bugs.filter(({ kind, is_observable }) => kind === "protocol" && is_observable);
-  const bugsWithDefect = ids.filter(({ id }) => findDefect(published(lab, "A"), bug(id)) !== null);
-  const below = ["vigna-constant", "generator-mix-first"];
-  expect(bugsWithDefect.map(({ id }) => id).filter((id) => !below.includes(id))).toEqual([]);
-});
+test.each(LABS)(
+  "protocol bugs of $id aren't blamed on random numbers or message delivery",
+  (lab) => {
+    const ids = lab.bugs.filter(({ kind, is_observable }) => kind === "protocol" && is_observable);
+    const bugsWithDefect = ids.filter(
+      ({ id }) => findDefect(published(lab, "A"), bug(id)) !== null,
+    );
+    const below = ["vigna-constant", "generator-mix-first"];
+    expect(bugsWithDefect.map(({ id }) => id).filter((id) => !below.includes(id))).toEqual([]);
+  },
+);
 
 test.each(LABS)(
   "a wrong splitmix64 constant in $id is recognised from the random numbers",
@@ -75,13 +83,16 @@ describe.each(["zab", "raft", "paxos"])("a lost message in %s", (id) => {
     );
   }
 
-  test.each([0, 1])("is no wrong order if it is lost %i ticks after its sending", async (delay) => {
-    const { foundation, comparison } = await checkWithLosses((sent) => sent + delay);
-    expect(foundation).toBeNull();
-    expect(comparison.difference?.actual).toMatchObject({ kind: "lost" });
-  });
+  test.each([0, 1])(
+    "isn't reported as out of order if it is logged %i ticks after it was sent",
+    async (delay) => {
+      const { foundation, comparison } = await checkWithLosses((sent) => sent + delay);
+      expect(foundation).toBeNull();
+      expect(comparison.difference?.actual).toMatchObject({ kind: "lost" });
+    },
+  );
 
-  test("is a wrong order if it only changes places within its tick", async () => {
+  test("is reported as out of order if it only moves within its tick", async () => {
     expect((await checkWithLosses((_, due) => due)).foundation).toMatchObject({ kind: "order" });
   });
 });

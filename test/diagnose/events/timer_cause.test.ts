@@ -65,15 +65,18 @@ describe("a timer that expires in the wrong tick", () => {
   });
 });
 
-test.each(LABS.filter(({ timers }) => timers))("$id knows when its timers expire", (lab) => {
-  const scenario = instantiateScenario(lab, listedScenarios(lab)[0] as never);
-  const election = lab.timers?.find(({ name }) => name === "election");
-  const column = lab.scope.hidden?.findIndex(({ name }) => name === election?.deadline) ?? -1;
-  const run = scenario.start();
-  for (const [node, row] of run.hidden?.().entries() ?? []) {
-    expect(election?.due?.(scenario.values, node, 0)).toBe(row[column]);
-  }
-});
+test.each(LABS.filter(({ timers }) => timers))(
+  "$id's election timer formula gives each node's initial deadline",
+  (lab) => {
+    const scenario = instantiateScenario(lab, listedScenarios(lab)[0] as never);
+    const election = lab.timers?.find(({ name }) => name === "election");
+    const column = lab.scope.hidden?.findIndex(({ name }) => name === election?.deadline) ?? -1;
+    const run = scenario.start();
+    for (const [node, row] of run.hidden?.().entries() ?? []) {
+      expect(election?.due?.(scenario.values, node, 0)).toBe(row[column]);
+    }
+  },
+);
 
 test("a wrong state can also be traced to a timer", () => {
   const scenario = raft.scenario(

@@ -166,7 +166,7 @@ test("a program isn't run in fresh scenarios unless it was run in all suites", {
 });
 
 test.for(["digests_sha256", "events_sha256"])(
-  "another %s in one late scenario rules out a known bug and its aliases",
+  "a different %s in one late scenario rules out a known bug and its aliases",
   { tags: "deep" },
   async (output) => {
     const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
@@ -176,7 +176,7 @@ test.for(["digests_sha256", "events_sha256"])(
   },
 );
 
-describe("the cause is told before the program runs again", () => {
+describe("the cause is reported before the program runs again", () => {
   async function told(observe: RunnableProgram["observe"]) {
     const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
     const evidence = await examEvidence(kv, program, "thorough", { withRunLogs: false });

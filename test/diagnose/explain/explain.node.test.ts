@@ -111,7 +111,7 @@ describe("the explanation of a program", () => {
     expect(first_wrong?.rules.map(({ section }) => section)).toContain('kv.md, "Operations"');
   });
 
-  test("comes with the step from which its run differs, in JSON and in text", async () => {
+  test("includes the step in which the run diverges, in JSON and in text", async () => {
     const explanation = last(await conversation(kv, having("gap-refused")));
     const answer = explainResponse(explanation, await computeVersions(kv), null);
     const { scenario, step, sentences } = answer.explanations[0]?.departure ?? {};
@@ -133,7 +133,7 @@ describe("the explanation of a program", () => {
     expect(sets).toEqual([["draws-on-demand", "no-commit-count"]]);
   });
 
-  test("is no pair that a further run refutes", { tags: "deep" }, async () => {
+  test("excludes a pair of bugs that an additional run refutes", { tags: "deep" }, async () => {
     const pair = having("draws-on-demand", "no-commit-count");
     const seen = [];
     for (const listed of listedScenarios(kv)) {
@@ -168,7 +168,7 @@ describe("the explanation of a program", () => {
     expect(explanation.diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["commit-late"]);
   });
 
-  test("is not proven if a scenario gave no answer", { tags: "deep" }, async () => {
+  test("isn't proven if a scenario gave no output", { tags: "deep" }, async () => {
     const scenarios = listedScenarios(kv).map((listed) => instantiateScenario(kv, listed));
     const seen: RunOutput[] = [];
     for (const [i, scenario] of scenarios.entries()) {
@@ -183,7 +183,7 @@ describe("the explanation of a program", () => {
   });
 });
 
-describe("an answer", () => {
+describe("an explain response", () => {
   testRows(1, [
     ["nothing seen", {}, 0],
     ["a single bug", having("gap-refused"), 3],

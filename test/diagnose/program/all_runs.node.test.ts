@@ -46,7 +46,7 @@ describe("the first of several bugs", async () => {
   const firstBugIn = (cases, context?) =>
     withFirstBug({ findings: [] }, { lab: zab, cases }, context);
 
-  test("is named for the runs up to the length that it gives", async () => {
+  test("is reported if it reproduces all runs up to some length", async () => {
     const diagnosis = await firstBugIn([unexplained(runOf(4, 50)), ...short]);
     expect(bugsOf(diagnosis)).toContain(BUG);
     expect(diagnosis.findings[0]).toMatchObject({

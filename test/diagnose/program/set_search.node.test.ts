@@ -162,7 +162,7 @@ describe("several changes in one run", () => {
   const [first] = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const scenario = first as Scenario;
 
-  test("have the same effect as alone if there is only one", async () => {
+  test("reduce to the single change's own run if the set has one element", async () => {
     const runs = await MutationRuns.of(lab);
     for (const hypothesis of (await combinableHypotheses(lab)).filter((_, i) => i % 40 === 0)) {
       const alone = hypothesis.start(scenario) ?? scenario.start();
@@ -172,7 +172,7 @@ describe("several changes in one run", () => {
     }
   });
 
-  test("can't overlap in the source code", async () => {
+  test("are compatible for some pairs of neighbouring mutations, but not for all", async () => {
     const mutations = await mutationsOf(lab);
     const texts = (await mutations?.describe()) ?? [];
     const pairs = texts.slice(1).map(({ number }) => [number - 1, number]);

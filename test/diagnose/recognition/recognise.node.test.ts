@@ -87,7 +87,7 @@ describe("a dump is recognised", () => {
   });
 });
 
-test("a scenario in which a known bug gives the dump wins over a more similar one, and the others are named", async () => {
+test("a scenario in which a known bug reproduces the dump beats a more similar one, and alternatives are listed", async () => {
   const dump = dumpWith(scenarioById(raft, "K02"), { bug: "vote-ignores-log", variant: 0 });
   expect(await recogniseDump(dump, REGISTRY)).toMatchObject({
     scenario: { id: "K02" },
@@ -100,12 +100,15 @@ testRows(1, [
   ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
   ["raft", "K04", "simulation", /commit_index/],
   ["paxos", "K05", "misreading", /timer/],
-] as const)("%s %s is found by a mutation: %s", async (id, listed, of, sentence) => {
-  const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
-  const recognition = await recogniseDump(await changedDump(scenario, of, sentence), REGISTRY);
-  expect(recognition).toMatchObject({ is_fitting: true, is_guess: true });
-  expect([recognition?.scenario, ...(recognition?.others ?? [])]).toContain(scenario.listed);
-});
+] as const)(
+  "%s scenario %s is recognised from a mutated run's dump: %s",
+  async (id, listed, of, sentence) => {
+    const scenario = scenarioById(id === "raft" ? raft : paxos, listed);
+    const recognition = await recogniseDump(await changedDump(scenario, of, sentence), REGISTRY);
+    expect(recognition).toMatchObject({ is_fitting: true, is_guess: true });
+    expect([recognition?.scenario, ...(recognition?.others ?? [])]).toContain(scenario.listed);
+  },
+);
 
 test("a published scenario is named even if the bug loses all of its commands", async () => {
   const dump = dumpWith(published(zab, "A"), { bug: "no-vote-reply", variant: 0 });
@@ -135,12 +138,15 @@ test.each<[Lab, Record<string, string>, readonly (readonly [string, number])[]]>
       ["keys", 300],
     ],
   ],
-])("%# a dump of an unlisted scenario shows some of its parameters", async (lab, given, shown) => {
-  const dump = dumpWith(lab.scenario(new Map(Object.entries(given))));
-  const recognition = await recogniseDump(dump, REGISTRY);
-  expect(recognition).toMatchObject({ lab, scenario: null, is_guess: true });
-  expect(recognition?.shown.map(({ name, value }) => [name, value])).toEqual(shown);
-});
+])(
+  "%# some parameters of an unlisted scenario are inferred from its dump",
+  async (lab, given, shown) => {
+    const dump = dumpWith(lab.scenario(new Map(Object.entries(given))));
+    const recognition = await recogniseDump(dump, REGISTRY);
+    expect(recognition).toMatchObject({ lab, scenario: null, is_guess: true });
+    expect(recognition?.shown.map(({ name, value }) => [name, value])).toEqual(shown);
+  },
+);
 
 test.each([
   ["nothing", new Uint8Array()],

@@ -36,7 +36,7 @@ Ignored unless n > 0.
 - **Leader**: \`add(n)\`.
 `;
 
-test("a page becomes rules and steps with ids", () => {
+test("a specification page is parsed into rules and steps with ids", () => {
   const rules = rulesOfPage("toy", PAGE);
   expect(rules.map(({ id, kind }) => [id, kind])).toEqual([
     ["toy#Node-state", "section"],
@@ -55,7 +55,7 @@ test("a page becomes rules and steps with ids", () => {
   ]);
 });
 
-test("the build refuses an id that the specification lacks", () => {
+test("the build rejects a step id that isn't in the specification", () => {
   const check = (id: RuleId) => () =>
     checkIds("toy", { sets: { count: [id] } }, rulesOfPage("toy", PAGE));
   expect(check("toy#add.1")).not.toThrow();
@@ -64,7 +64,7 @@ test("the build refuses an id that the specification lacks", () => {
   );
 });
 
-test("each rule and step has one anchor in its page, beside those of the headings", () => {
+test("every rule and step has exactly one anchor in its page, and headings keep theirs", () => {
   const pages = manualFiles(LABS, "");
   const ids = RULES.flatMap(({ id, steps }) =>
     steps.length > 0 ? [id, ...steps.map((step) => step.id)] : [],
@@ -77,7 +77,7 @@ test("each rule and step has one anchor in its page, beside those of the heading
 });
 
 // A step's id contains its position, so these tests notice a step that was inserted or moved.
-describe.each(LABS)("$id", (lab) => {
+describe.each(LABS)("the rule table of $id", (lab) => {
   const { sends = {}, sets = {}, hidden = [] } = ruleStepsOf(lab);
   const steps = RULES.filter(
     ({ id, kind }) => id.startsWith(`${lab.id}#`) && kind !== "section",
@@ -93,7 +93,7 @@ describe.each(LABS)("$id", (lab) => {
     }
   });
 
-  test("names steps that mention the fields they set, and every step with an assignment", () => {
+  test("lists every step that assigns a field, and only steps that mention it", () => {
     for (const [key, ids] of Object.entries(sets)) {
       const name = key.replace("last_zxid", "history").replace(" ", " = ");
       for (const id of ids) expect(stepOf(id)?.text, id).toMatch(name === "log" ? /entry/ : name);
@@ -116,7 +116,7 @@ test.each<[RuleId, string, string[]]>([
   ["zab#Vote", "NewEpoch", ["Vote.2", "try_elect.a", "become_leader.6"]],
   ["zab#Cluster-loop", "Propose", ["Cluster-loop.Inject", "propose.3"]],
   ["raft#AppendReply", "AppendEntries", ["AppendReply.b", "replicate.a"]],
-])("%s leads to %s by one step in each rule", (running, type, steps) => {
+])("the path from %s to sending %s has one step per rule", (running, type, steps) => {
   const lab = findLab(running.split("#")[0] ?? "");
   const [path] = pathsTo(pathsFrom(lab, running), anyOf(ruleStepsOf(lab).sends?.[type]));
   expect(path?.steps).toEqual(steps.map((step) => `${lab.id}#${step}`));

@@ -19,17 +19,20 @@ const OUTPUTS: readonly [what: string, bug: string, print: (dump: Uint8Array) =>
 ];
 
 describe.each(LABS)("a correct dump of $id", (lab) => {
-  test.each(OUTPUTS)("%s has the cause %s, and shows its scenario", async (_, bug, print) => {
-    const expected = await expectedOf(published(lab, "A"));
-    const output = print(expected.dump);
-    const diagnosis = await diagnosisOfDump(expected, output);
-    expect(reproducingBugs(diagnosis)).toEqual([bug]);
-    expect(diagnosis.findings[0]?.evidence).toContain("otherwise correct");
-    const recognition = await recogniseDump(output, REGISTRY);
-    expect([recognition?.lab.id, recognition?.scenario?.id, recognition?.is_guess]).toEqual([
-      lab.id,
-      "A",
-      false,
-    ]);
-  });
+  test.each(OUTPUTS)(
+    "printed %s is diagnosed as %s, and its scenario is recognised",
+    async (_, bug, print) => {
+      const expected = await expectedOf(published(lab, "A"));
+      const output = print(expected.dump);
+      const diagnosis = await diagnosisOfDump(expected, output);
+      expect(reproducingBugs(diagnosis)).toEqual([bug]);
+      expect(diagnosis.findings[0]?.evidence).toContain("otherwise correct");
+      const recognition = await recogniseDump(output, REGISTRY);
+      expect([recognition?.lab.id, recognition?.scenario?.id, recognition?.is_guess]).toEqual([
+        lab.id,
+        "A",
+        false,
+      ]);
+    },
+  );
 });

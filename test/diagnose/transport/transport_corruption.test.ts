@@ -144,7 +144,7 @@ describe("damage in transport is recognised by the received bytes", () => {
     );
   });
 
-  test("all bugs of this kind are tested", () => {
+  test("the table covers every corruption bug", () => {
     const ids = new Set(CARRIED.map(([id]) => id));
     expect(ids).toEqual(new Set(CORRUPTION_BUGS.map(({ id }) => id)));
   });
@@ -156,7 +156,7 @@ describe("damage in transport is recognised by the received bytes", () => {
     },
   );
 
-  test("an undamaged dump has no such bug", async () => {
+  test("an intact dump matches no corruption", async () => {
     await fc.assert(
       fc.property(dumps, async (dump) => {
         expect(await foundIn(dump, dump)).toEqual([]);

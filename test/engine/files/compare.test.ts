@@ -5,7 +5,7 @@ import { asText, diff, expected, Problem } from "../../../src/library.ts";
 const LAYOUT = "meta: {id: unit, endian: le}\nseq: [{id: id, type: u1}, {id: hp, type: u2}]";
 const [RIGHT, WRONG] = [Uint8Array.of(7, 85, 0), Uint8Array.of(7, 1, 0)];
 
-test("a layout names the field, as one text or with imports", async () => {
+test("a layout identifies the wrong field, whether it is one string or files with imports", async () => {
   const report = await diff(RIGHT, WRONG, { layout: LAYOUT });
   expect(report.first_divergence).toMatchObject({ field: "hp", offset: 1 });
   const layout = [
@@ -47,7 +47,7 @@ describe("dumps of a lab", async () => {
   const { dump } = await expected({ lab: "zab", scenario: "D" });
   const changed = (...offsets: number[]) => dump.map((byte, i) => byte ^ +offsets.includes(i));
 
-  test("keep their names beside ignored bytes", async () => {
+  test("keep their field names if a byte range is ignored", async () => {
     const report = await diff(dump, changed(16, 33), { ignore: ["16..16"] });
     expect(report.lab).toBe("zab");
     expect(report.first_divergence?.field).toBe("nodes[0].last_committed.epoch");
@@ -69,7 +69,7 @@ describe("dumps of a lab", async () => {
     expect((await diff(changed(0), dump)).first_divergence?.field).toBe("magic");
   });
 
-  test("have no names to ignore", async () => {
+  test("can't have a field ignored by name", async () => {
     await expect(diff(dump, dump, { ignore: ["magic"] })).rejects.toThrow("needs a layout");
   });
 });
@@ -83,7 +83,7 @@ test.each<[string, unknown, unknown]>([
   ["layout", WRONG, { layout: "unit.ksy" }],
   ["lab", WRONG, { layout: LAYOUT, lab: "zab" }],
   ["lab", WRONG, { lab: "zap" }],
-])("a wrong %s is refused by its name", async (parameter, actual, options) => {
+])("an invalid %s is rejected, and the error names it", async (parameter, actual, options) => {
   const refusal = await diff(RIGHT, actual as never, options as never).catch((error) => error);
   expect(refusal).toBeInstanceOf(Problem);
   expect(refusal.items).toMatchObject([{ parameter }]);

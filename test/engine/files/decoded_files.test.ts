@@ -31,7 +31,7 @@ describe("--as with an encoding", () => {
     expect([verdict, files.decoded_from]).toEqual(["match", { expected: null, actual: "hex" }]);
   });
 
-  test("recognises a format, unless one follows", async () => {
+  test("detects the decoded bytes' format, unless --as also specifies one", async () => {
     const report = await diff(UNIX, MAC, { as: "hex" });
     expect(report.files).toMatchObject({ format: "gzip", recognised_by: "magic" });
     expect(asText(report)).toContain("(for plain bytes: --as hex,bytes)");
@@ -49,7 +49,7 @@ describe("--as with an encoding", () => {
     expect(report.notes).toEqual(["decoded both from hex; offsets count the decoded bytes"]);
   });
 
-  test("refuses each invalid text, with the error's position", async () => {
+  test("rejects each file that can't be decoded, with the error's position", async () => {
     const { items } = await diff("0a\n0", "CgQI", { as: "numbers" }).catch((error) => error);
     expect(items.map(({ parameter }) => parameter)).toEqual(["expected", "actual"]);
     expect(items[1].detail).toBe(
@@ -75,7 +75,7 @@ describe("--as with a binary format", () => {
   });
 });
 
-describe("without --as, printed bytes are text, with a hint", () => {
+describe("without --as, encoded bytes are compared as text, with a hint to decode them", () => {
   test.each([
     ["0a 04 08", "CgQI", "decoded with --as hex, both are the same 3 bytes"],
     [
@@ -101,7 +101,7 @@ describe("without --as, printed bytes are text, with a hint", () => {
     expect(report.first_divergence.offset).toBe(asLines.first_divergence.offset);
   });
 
-  test("also beside a binary file", async () => {
+  test("even if the other file is binary", async () => {
     const report = await diff(fromHex("0a0408"), "[10 4 8]");
     expect(report.files.hint).toContain("the same 3 bytes");
   });

@@ -24,7 +24,7 @@ test.each([
   ).toBe(text);
 });
 
-test("every claim holds in any order, though agreement isn't transitive", async () => {
+test("the reported groups and differences are true in any order, though agreement isn't transitive", async () => {
   for (let n = 0; n < 4 ** 4; n++) {
     const values = [0, 2, 4, 6].map((shift) => (n >> shift) & 3);
     const agree = (names: readonly string[]) => {

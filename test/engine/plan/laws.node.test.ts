@@ -120,7 +120,7 @@ describe.each([
     expect(failures).toBeGreaterThan(20);
   });
 
-  test("a missing requirement never passes", async () => {
+  test("a program that lacks a required flag never passes", async () => {
     const property = fc.property(
       selections,
       capabilities,
@@ -136,7 +136,7 @@ describe.each([
     await fc.assert(property, { seed: 1, numRuns: 100 });
   });
 
-  test("a requirement that is met never fails a correct program", async () => {
+  test("requiring a supported flag never fails a correct program", async () => {
     const property = fc.property(
       selections,
       capabilities,
@@ -172,7 +172,7 @@ describe.each([
   });
 
   test.each(["dump", "digests", ownFlags.at(-1)])(
-    "an error names --without %s, which leaves it untried",
+    "a crash on an optional flag suggests --without %s, which skips that flag",
     async (name) => {
       const hasFlag = (line: string) => line.split(" ").includes(`--${name}`);
       const program = {
@@ -189,7 +189,7 @@ describe.each([
     },
   );
 
-  test("a --dump that changes nothing is missing", async () => {
+  test("a program that ignores --dump passes, and is reported as lacking it", async () => {
     const fault = (line) =>
       line.endsWith(" --dump") && { stdout: known.get(line.slice(0, -7)).sha256 };
     expect(await examine({ has: [], fault }, lab.suites[0])).toMatchObject({
@@ -210,7 +210,7 @@ describe.each([
   });
 });
 
-test("several programs offer what each of them does", () => {
+test("several programs together support only what all of them support", () => {
   const all = [
     { hash: "offered", dump: "missing", outage: "offered" },
     { hash: "offered", dump: "offered" },
@@ -222,6 +222,6 @@ test.each([
   [{ without: ["hash"] }, findLab("zab"), /leave out "hash"/],
   [{ without: ["dump"], require: ["--dump"] }, findLab("zab"), /both require dump/],
   [{ without: ["dump"] }, { cases: [{}] }, /leave out "dump"/],
-])("%j is refused", (given, lab, message) => {
+])("the flag settings %j are rejected", (given, lab, message) => {
   expect(() => readFlagSettings((option) => given[option], lab)).toThrow(message);
 });

@@ -69,7 +69,7 @@ const correct = await peerOf("correct", CORRECT);
 const alsoCorrect = await peerOf("also correct", CORRECT);
 
 describe("beside a correct peer", () => {
-  test("every correct program passes, and no wrong one, in any place", async () => {
+  test("every correct program passes and every wrong one fails, in any order", async () => {
     const property = fc.asyncProperty(
       programs,
       fc.nat(2),
@@ -83,7 +83,7 @@ describe("beside a correct peer", () => {
     await fc.assert(property, { seed: 1, numRuns: 400 });
   });
 
-  test("a correct program passes exactly if it has the required outputs", async () => {
+  test("a correct program passes if and only if it supports the required outputs", async () => {
     const property = fc.asyncProperty(
       programs.filter((program) => offeredBy(program) !== null),
       fc.subarray([...OUTPUT_NAMES]),
@@ -95,7 +95,7 @@ describe("beside a correct peer", () => {
     await fc.assert(property, { seed: 1, numRuns: 100 });
   });
 
-  test("digests that are all wrong fail, unless the lab leaves their form open", async () => {
+  test("digests that all differ fail, unless the lab doesn't specify their format", async () => {
     const [peer] = correct;
     const words = peer.digests.words.map((word) => `0${word}`);
     const row = [peer, { ...peer, name: "other", digests: { ...peer.digests, words } }];
@@ -120,7 +120,7 @@ test("programs that agree fail if they ignore a required flag of the case", asyn
   expect([await outcomeWith(["outage"]), await outcomeWith([])]).toEqual(["failed", "passed"]);
 });
 
-test("a required flag is ignored if it changes no hash of a program, whatever its rules", async () => {
+test("a required flag counts as ignored if it changes none of the program's hashes", async () => {
   const flags = "--seed 1 --nodes 3 --rounds 900 --proposals 9 --outage 0,900,0,2,0,900,1,2";
   const probes = [scenarioOfFlags(zab, flags)];
   const ignoredBy = (hash) =>
@@ -181,7 +181,7 @@ describe("with a list of known failures", () => {
       "p0 and p1 agree; p1 prints a hash that isn't that of its dump",
     ],
     ["an ignored flag", "p0 and p1 agree; p1 ignores a required flag"],
-  ])("a case that fails by %s says so", async (kind, reason) => {
+  ])("a case that fails because of %s gives that reason", async (kind, reason) => {
     expect(describeGroups((await decide([{ kind: "one state" }, { kind }])).cross)).toBe(reason);
   });
 });

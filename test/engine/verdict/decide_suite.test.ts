@@ -17,7 +17,7 @@ test.each([
   ["failed", "failed"],
   ["unexpectedly_passed", "failed"],
   ["trouble", "trouble"],
-])("beside passed cases, one in the total %s gives the outcome %s", (total, outcome) => {
+])("one %s case among passes makes the suite's outcome %s", (total, outcome) => {
   const totals = { passed: 3, [total]: 1 };
   const status = decideExamStatus({ totals, not_run: 0, stale_entries: [] });
   expect([suiteOutcome(totals), status]).toEqual([outcome, "failed"]);
@@ -40,19 +40,22 @@ test.each([
   [["partition outage", "partition"], [], ["--outage", "--partition"]],
   [["partition outage"], ["outage"], ["--partition"]],
   [["outage request", "outage"], [], ["--outage", "--request"]],
-])("refusing %j and accepting %j blames %j", (refused, accepted, blamed) => {
-  const caseWith = (flags: string, refusesFlags: boolean) => ({
-    required: "hash",
-    flags: flags.split(" "),
-    assayFlags: flags.split(" ").filter((flag) => flag !== "partition"),
-    refusesFlags,
-    hash: refusesFlags
-      ? failedOutput({ kind: "refused", message: "exit code 2", stderr: "" }, true)
-      : { kind: "given", sha256: "0".repeat(64), isExpected: true },
-  });
-  const { tally } = decideSuite([
-    ...refused.map((flags) => caseWith(flags, true)),
-    ...accepted.map((flags) => caseWith(flags, false)),
-  ]);
-  expect(summarizeTally(tally).refused_flags).toEqual(blamed);
-});
+])(
+  "if a program rejects %j and accepts %j, the unsupported flags are %j",
+  (refused, accepted, blamed) => {
+    const caseWith = (flags: string, refusesFlags: boolean) => ({
+      required: "hash",
+      flags: flags.split(" "),
+      assayFlags: flags.split(" ").filter((flag) => flag !== "partition"),
+      refusesFlags,
+      hash: refusesFlags
+        ? failedOutput({ kind: "refused", message: "exit code 2", stderr: "" }, true)
+        : { kind: "given", sha256: "0".repeat(64), isExpected: true },
+    });
+    const { tally } = decideSuite([
+      ...refused.map((flags) => caseWith(flags, true)),
+      ...accepted.map((flags) => caseWith(flags, false)),
+    ]);
+    expect(summarizeTally(tally).refused_flags).toEqual(blamed);
+  },
+);

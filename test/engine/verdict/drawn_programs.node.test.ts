@@ -16,7 +16,7 @@ test("the job passes every correct program, and no wrong one", async () => {
   await fc.assert(property, { seed: 1, numRuns: 2000 });
 });
 
-test("a correct program passes exactly if it has the required outputs", async () => {
+test("a correct program passes if and only if it supports the required outputs", async () => {
   const correct = programs.filter((program) => offeredBy(program) !== null);
   const property = fc.property(
     correct,

@@ -31,7 +31,7 @@ test.each([
   ["its hash in only one case", HASH, [HASH, DIGESTS], [], ["trouble", "passed"], "offered"],
   ["broken digests", HASH, ["0=a\n1=b\n"], [], ["trouble"], "offered"],
 ])(
-  "with --digests, a program prints %s",
+  "--digests counts as unsupported only if it never changes the output: printing %s",
   async (_, usual, answers, required, outcomes, support) => {
     const cases = await Promise.all(answers.map((answer) => outputsWith(usual, answer)));
     const { verdicts, tally } = decideSuite(cases, { ...EMPTY_TALLY, required });

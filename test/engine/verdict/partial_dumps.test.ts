@@ -14,11 +14,14 @@ test.each([
   ["a wrong case, and is required", [WRONG], ["dump"], ["trouble", "failed"]],
   ["a correct case", [RIGHT], [], ["trouble", "passed"]],
   ["both", [RIGHT, WRONG], [], ["trouble", "passed", "failed"]],
-])("--dump is refused in one case, but works in %s", (_, others, required, outcomes) => {
-  const cases = [
-    { required: "hash", hash: RIGHT, dump: REFUSED },
-    ...others.map((state) => ({ required: "hash", hash: state, dump: state })),
-  ];
-  const { verdicts } = decideSuite(cases, { ...EMPTY_TALLY, required });
-  expect(verdicts.map(({ outcome }) => outcome)).toEqual(outcomes);
-});
+])(
+  "rejecting --dump in one case is excused only if it is optional and never correct: it works in %s",
+  (_, others, required, outcomes) => {
+    const cases = [
+      { required: "hash", hash: RIGHT, dump: REFUSED },
+      ...others.map((state) => ({ required: "hash", hash: state, dump: state })),
+    ];
+    const { verdicts } = decideSuite(cases, { ...EMPTY_TALLY, required });
+    expect(verdicts.map(({ outcome }) => outcome)).toEqual(outcomes);
+  },
+);

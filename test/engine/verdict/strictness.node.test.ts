@@ -22,14 +22,17 @@ test.each([
   [{ stderr: "kv.cc:8:1: runtime error: overflow\n" }, false],
   [{ stdout: `${HASH}\n` }, false],
   [{ stdout: `${HASH.slice(0, -1)}c` }, false],
-])("a look-up passes the expected hash with %j: %s", (change, passes) => {
-  const executions = new Map([["0.hash", postedExecution({ stdout: HASH, ...change })]]);
-  const posted = new PostedSuite(
-    { program: "P", executions, files: new Map(), notes: new Map() },
-    true,
-  );
-  expect(expectedHashIn(posted, 0, HASH) !== null).toBe(passes);
-});
+])(
+  "the fast path accepts the expected hash only from a clean run: %j gives %s",
+  (change, passes) => {
+    const executions = new Map([["0.hash", postedExecution({ stdout: HASH, ...change })]]);
+    const posted = new PostedSuite(
+      { program: "P", executions, files: new Map(), notes: new Map() },
+      true,
+    );
+    expect(expectedHashIn(posted, 0, HASH) !== null).toBe(passes);
+  },
+);
 
 test.each([
   ["the same usage", { stdout: USAGE }, { stdout: USAGE }, true],
@@ -38,9 +41,12 @@ test.each([
   ["less after the same beginning", { stdout: USAGE }, { stdout: `${USAGE}123` }, false],
   ["another text of that size", { stdout: USAGE.toUpperCase() }, { stdout: USAGE }, false],
   ["another exit code", { code: 139 }, { code: 134 }, false],
-])("the answer to --dump beside that to an unknown flag: %s", (_, dump, unknown, isSame) => {
-  expect(isSameAnswer(startOf(dump), "--dump", startOf(unknown))).toBe(isSame);
-});
+])(
+  "--dump counts as unknown only if the program responds as to an unknown flag: %s",
+  (_, dump, unknown, isSame) => {
+    expect(isSameAnswer(startOf(dump), "--dump", startOf(unknown))).toBe(isSame);
+  },
+);
 
 test.each([
   [{ code: 2 }, true],
@@ -58,7 +64,7 @@ test.each([
 test.each([
   [[], "passed"],
   [["digests"], "trouble"],
-])("skipped digests with the requirements %j: %s", (required, outcome) => {
+])("if %j is required, a case with skipped digests has the outcome %s", (required, outcome) => {
   const given = { kind: "given", sha256: HASH, isExpected: true };
   const cases = [given, { kind: "skipped", why: "too long" }].map((digests) => ({
     required: "hash",

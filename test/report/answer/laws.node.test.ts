@@ -256,7 +256,7 @@ async function expectLaws(port, job = {}) {
   }
 }
 
-describe("the answer keeps its laws", () => {
+describe("a failing exam's report satisfies every law", () => {
   test.each([
     ["several of the course", "none", []],
     ["several of the course", "none", ["dump", "digests"]],
@@ -268,7 +268,7 @@ describe("the answer keeps its laws", () => {
     ["several of the course", "a known bug", ["dump"]],
     ["several of the course", "a wrong published dump", ["dump", "events"]],
     ["assay", "a known bug", ["dump"]],
-  ])("with the rules of %s, %s and %j", (rules, mistake, outputs) =>
+  ])("for the rules %j, the mistake %j and the outputs %j", (rules, mistake, outputs) =>
     expectLaws({ rules, mistake, outputs }, DEPLOYED),
   );
 
@@ -290,14 +290,14 @@ describe("the answer keeps its laws", () => {
 
   const jobs = fc.constantFrom({}, DEPLOYED);
 
-  test("for drawn ports", () =>
+  test("for random ports", () =>
     fc.assert(fc.asyncProperty(ports, jobs, expectLaws), {
       numRuns: 12,
       seed: 1,
       endOnFailure: true,
     }));
 
-  test("for many more", { tags: "deep" }, () =>
+  test("for many more random ports", { tags: "deep" }, () =>
     fc.assert(fc.asyncProperty(ports, jobs, expectLaws), { numRuns: 100, seed: DEEP_SEED }),
   );
 });

@@ -58,21 +58,21 @@ async function expectLaws(port, job) {
     );
 }
 
-describe("every command of a published exam shows the bug, and a cause of the published hashes is named", () => {
+describe("a published exam's commands all show the bug, and a bug that explains the published hashes is reported", () => {
   const property = fc.asyncProperty(
     ports,
     fc.constantFrom(PUBLISHED, PUBLISHED, MIXED),
     expectLaws,
   );
 
-  test("for drawn ports", () => fc.assert(property, { numRuns: 16, seed: 1, endOnFailure: true }));
+  test("for random ports", () => fc.assert(property, { numRuns: 16, seed: 1, endOnFailure: true }));
 
-  test("for many more", { tags: "deep" }, () =>
+  test("for many more random ports", { tags: "deep" }, () =>
     fc.assert(property, { numRuns: 150, seed: DEEP_SEED }),
   );
 });
 
-describe("a port from the course", () => {
+describe("a port based on the course", () => {
   const EPOCH = { ...COURSE, mistake: "a known bug" };
 
   test("keeps its cause although shorter runs refute it", async () => {
@@ -87,7 +87,7 @@ describe("a port from the course", () => {
     });
   });
 
-  test("gets that cause as likely from more scenarios", async () => {
+  test("has its cause marked as likely if the suite includes unpublished scenarios", async () => {
     const exam = await examByJob(EPOCH, MIXED);
     const [finding] = exam.conclusion.diagnosis.findings;
     expect(finding).toMatchObject({
@@ -104,7 +104,7 @@ describe("a port from the course", () => {
     [["F"], "in part: .*epoch-plus-two.*\n.*your hashes in the published scenarios, except in F"],
     [["D", "E", "F"], "not found"],
   ])(
-    "with another mistake in %j gets a known bug only if it gives most hashes",
+    "with a second bug in %j gets a known bug as the cause only if that explains most hashes",
     async (only, cause) => {
       const port = { ...COURSE, mistake: { bug: "epoch-plus-two", only, change } };
       expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(
@@ -113,7 +113,7 @@ describe("a port from the course", () => {
     },
   );
 
-  test("has the finding of other runs only in the details", async () => {
+  test("sees a finding from another run only with --details", async () => {
     const exam = await examByJob({ ...COURSE, mistake: { only: ["A", "B"], change } }, PUBLISHED);
     const { sentence } = exam.conclusion.first_fault;
     expect(renderExamText(exam)).not.toContain(sentence);
@@ -133,7 +133,7 @@ describe("a port from the course", () => {
     expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(step);
   });
 
-  test("is told that its event log has another form, and not to add one", async () => {
+  test("is told that its event log has another format, rather than to add a log", async () => {
     const exam = await examByJob({ ...COURSE, outputs: ["own events"] }, MIXED);
     expect(renderExamText(exam)).toMatch(
       /^next +Your event log isn't in Assay's form, so only --cross reads it/m,
@@ -142,7 +142,7 @@ describe("a port from the course", () => {
     expect(conclusion.first_fault.state_only.has_own_log).toBeUndefined();
   });
 
-  test("gets no excuse for ignoring a required flag", async () => {
+  test("gets no course caveat if it ignores a required flag", async () => {
     const port = { ...COURSE, mistake: { skips: "--outage" } };
     const exam = await examByJob(port, { ...MIXED, required: ["outage"] });
     expect(exam.ignored_flags).toEqual(["--outage"]);
@@ -151,7 +151,7 @@ describe("a port from the course", () => {
     );
   });
 
-  test("has a broken invariant before a wrong state", async () => {
+  test("sees a violated invariant reported before a wrong state", async () => {
     const exam = await examByJob(
       { ...COURSE, mistake: "an impossible state", outputs: ["dump"] },
       MIXED,
@@ -160,7 +160,7 @@ describe("a port from the course", () => {
   });
 });
 
-test("a mutation of the protocol that fits the one failure of a published exam is only in the details", async () => {
+test("a protocol mutation that fits a published exam's only failure is shown only with --details", async () => {
   const port = { rules: "assay", mistake: { only: ["C"], change: electOther }, outputs: ["dump"] };
   const exam = await examByJob(port, PUBLISHED);
   const [{ title, ...finding }] = exam.conclusion.diagnosis.findings;
