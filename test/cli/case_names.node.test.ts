@@ -4,7 +4,7 @@ import { findScenario } from "../../src/labs/named_scenarios.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
 
-/** The names in an exam's log work wherever a scenario is named. */
+/** Every command that takes a scenario accepts the case names from an exam's log. */
 
 const folder = temporaryFolder();
 const scenario = await findScenario(raft, "R042");

@@ -1,6 +1,9 @@
 import { type Effort, FULL_EFFORT } from "../../src/cli/effort.ts";
 
-/** The whole work, however slow the machine is: the budgets' clock stands still, and the large run has the usual timeout. */
+/**
+ * Does all the work, however slow the machine is: the clock for time budgets is frozen, and the
+ * large run has the normal timeout.
+ */
 export const UNTIMED: Effort = {
   ...FULL_EFFORT,
   now: () => 0,
@@ -8,7 +11,7 @@ export const UNTIMED: Effort = {
   progressSeconds: Number.POSITIVE_INFINITY,
 };
 
-/** Finds the verdict and a single cause. It leaves out the proof, and does only a little of each other search. */
+/** Finds the verdict and a single cause. Skips the proof, and cuts other searches short. */
 export const BRIEF: Effort = {
   ...UNTIMED,
   extraScenarios: 4,

@@ -21,15 +21,15 @@ import {
   write,
 } from "./support.ts";
 
-/** Runs the examples for CI in a repository with the files that they name. */
+/** Runs the CI examples in a repository that has the files they refer to. */
 
 const EXAMPLES = join(ROOT, "conformance/examples");
 const textOf = (name: string): string => readFileSync(join(EXAMPLES, name), "utf8");
 const everyPublished = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
-/** The programs here know only the published scenarios. */
+/** Replaces `auto` with `published`, because these programs know only the published scenarios. */
 const QUICK = ["auto", "published"] as const;
 
-/** A repository with a package and a program at the paths that an example has. */
+/** Creates a repository with a package and a program at the given paths. */
 function repository(paths: { package: string; program: string }, damage?: Damage): string {
   const folder = temporaryFolder();
   for (const path of Object.values(paths)) {
@@ -41,9 +41,9 @@ function repository(paths: { package: string; program: string }, damage?: Damage
   return folder;
 }
 
-// The main job runs the programs of depot, which need compilers. docs/reference/layouts.md uses sketch.ksy.
-// post_dumps.node.test.ts runs post_dumps.sh and its workflows, and action.node.test.ts the steps of three_ports.yml.
-// scripts/exam/clients.ts runs the clients, and packaged/miniflare.node.test.ts runs oracle.test.mjs.
+// Tested elsewhere: depot and the clients by scripts/exam/, post_dumps.sh and its workflows by
+// post_dumps.node.test.ts, three_ports.yml and oracle.test.mjs in packaged/.
+// docs/reference/layouts.md links to sketch.ksy.
 test("every example is tested", () => {
   expect(readdirSync(EXAMPLES).toSorted()).toEqual(
     [

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { MISSING_PATH, runCli, temporaryFolder, write } from "./support.ts";
 
-/** Errors that new users meet. Each must say what to do. */
+/** The errors that new users meet must say what to do. */
 
 const folder = temporaryFolder();
 write(folder, "plain", "#!/bin/sh\n");

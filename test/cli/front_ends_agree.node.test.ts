@@ -20,8 +20,8 @@ import { testRows } from "../support/deep.ts";
 import { program, published, temporaryFolder } from "./support.ts";
 
 /**
- * HTTP, the command line (with and without an oracle), an exam and the web UI must give the same report. Only the commands that
- * reproduce it may differ.
+ * The HTTP API, the CLI (with and without an oracle), an exam and the web UI must give the same
+ * report, apart from the commands that reproduce it.
  */
 
 let oracle: MiniflareOracle;
@@ -75,7 +75,7 @@ async function expectOneReport(scenario: Scenario, dump: Uint8Array): Promise<Co
   ).toEqual(first);
   expect(comparable(await onThePage(scenario, dump))).toEqual(first);
   const exam = comparable(await inAnExam(scenario, dump));
-  // An exam doesn't try mutations on one case, because it does so later on all of them.
+  // An exam tries mutations later, on all cases together, so expect a report without them.
   const withoutChanges = comparable(await new LocalChecker().onDump(scenario, dump, "bugs"));
   if (first.verdict !== "match") expect(exam).toEqual(withoutChanges);
   return first;
@@ -111,7 +111,7 @@ test("every report says that a byte was inserted", async () => {
   expect(report.diagnosis?.findings.filter(({ certainty }) => certainty === "likely")).toEqual([]);
 });
 
-/** Scenarios whose dumps exceed every diagnosis limit except the one for buffered submissions. */
+/** Scenarios whose dumps exceed every limit in `BOUNDS` except `kept_submission_bytes`. */
 const LARGE = [
   scenarioOfFlags(zab, "--seed 7 --nodes 3 --rounds 40000 --proposals 18000"),
   scenarioOfFlags(LABS[1] ?? zab, "--seed 7 --ops 120000 --keys 90000 --scenario default"),

@@ -16,7 +16,7 @@ const PARAMETERS = new Set(LABS.flatMap((lab) => Object.keys(lab.parameters).map
 async function findAcceptedOptions(...args: string[]): Promise<string[]> {
   const { stderr } = await runCli([...args, "--zzzzzz"]);
   const options: string[] = stderr.split("; expected")[1]?.match(/(?<= --)\S+/g) ?? [];
-  // The parameters of a scenario are documented with each lab.
+  // Omit scenario parameters, which are documented with each lab.
   return options.includes("scenario") ? options.filter((name) => !PARAMETERS.has(name)) : options;
 }
 

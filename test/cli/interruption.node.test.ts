@@ -20,7 +20,7 @@ const ZERO = "0".repeat(64);
 test.each([
   ["exam", [], HASH_OF_A, 2, "1 passed, 0 failed, 0 in trouble, 5 not run"],
   ["exam", [], ZERO, 1, "0 passed, 1 failed, 0 in trouble, 5 not run"],
-  // Otherwise the first start would be a probe, which isn't one of the cases.
+  // Without `--without outage`, the program's first run would be a probe instead of a case.
   [
     "random",
     ["--count", "9", "--without", "outage"],

@@ -17,13 +17,13 @@ import {
   write,
 } from "./support.ts";
 
-/** post_dumps.sh against a mock: what a server can make it do, and what it tells its user. */
+/** Tests post_dumps.sh against a mock oracle: what a server can make it do, and its messages. */
 
 const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
 const RUN = "run a - stdout :one\nsend a\n";
 const PRINTER = `#!/bin/sh\ntouch started; printf '<%s>' $PREFIX "$@"\n`;
 
-/** Starts a mock that gives the instructions, then a pass. */
+/** Starts a mock oracle that responds with `instructions` first, and with a pass after that. */
 function mockOracle(instructions: string, requests = []): Promise<string> {
   return standIn(async (request, response) => {
     const isFirst = requests.push({ headers: request.headers, body: await text(request) }) === 1;
@@ -80,7 +80,7 @@ test.each([
 test("arguments stay data, and only {dump} is replaced", async () => {
   const word = "$(touch made); `touch made` {dump} *";
   const encoded = word.replace(/\W/g, (one) => `\\x${Buffer.from(one).toString("hex")}`);
-  // The oracle spells it this way where it is plain text.
+  // The oracle escapes the `d` like this if `{dump}` is plain text instead of a placeholder.
   const plain = "\\x7b\\x64ump\\x7d";
   const { cwd, requests } = await follow(`run a - stdout :${encoded} : :${plain}\n`);
   expect(requests[1].body.replace(/\/\S+\/dump\.bin/, "PATH")).toContain(
@@ -174,7 +174,7 @@ test("the program gets the caller's shell options", async () => {
   expect([code, requests[1].body]).toEqual([0, expect.stringContaining(`\0${SHELLOPTS}\n\0`)]);
 });
 
-/** A PATH with only these tools. */
+/** Returns a PATH that has only these tools. */
 async function pathWith(tools: string[]): Promise<string> {
   const folder = temporaryFolder();
   await run("bash", ["-c", 'for tool; do ln -s "$(type -P "$tool")" "$0"; done', folder, ...tools]);
@@ -347,7 +347,7 @@ test.each(["TERM", "KILL"])("after SIG%s, the running start is named and ended",
 
 test.each(["curl", "sleep"])("SIGTERM ends the job and its %s while it waits", async (tool) => {
   const [tools, TMPDIR] = [temporaryFolder(), temporaryFolder()];
-  // The watcher's short sleeps are the real ones.
+  // The fake tool sends SIGTERM and hangs. The script's short polling sleeps use the real `sleep`.
   const waits = `#!/bin/sh\nPATH='${process.env.PATH}'\ncase $1 in 0.*) exec sleep $1 ;; esac
     echo $$ >pid; sleep 0.2; kill -TERM $JOB_PID; exec sleep 900\n`;
   chmodSync(write(tools, tool, waits), 0o755);

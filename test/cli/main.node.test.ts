@@ -5,7 +5,7 @@ import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
 import { HASH_OF_A, mutantProgram, published, runCli, temporaryFolder, write } from "./support.ts";
 
-/** The main path of each command. verify.sh runs this file, and leaves the other tests of the command line to integration.sh. */
+/** Tests each command's main path. verify.sh runs this file; integration.sh runs most CLI tests. */
 
 const folder = temporaryFolder();
 const dump = simulate(published("A"));
@@ -58,7 +58,7 @@ test("--help lists every command once, and each has a main path", async () => {
   const listed = (await runCli(["--help"])).stdout.match(/(?<=^ {2}assay )\w+(?= {2})/gm);
   const known = (await runCli(["?"])).stderr.split("one of ")[1].match(/\w+/g);
   expect(listed.toSorted()).toEqual(known.toSorted());
-  // serve has a file of its own, which verify.sh runs too.
+  // `serve` is tested in serve.node.test.ts, which verify.sh also runs.
   expect(new Set([...PATHS.map(([line]) => line.split(" ")[0]), "serve"])).toEqual(new Set(known));
 });
 

@@ -1,8 +1,8 @@
 /**
- * `node mutant_server.ts FOLDER` serves `assay mutant` to tests, which run it hundreds of times. A new Node process each time
- * would be slow. Writes its port to FOLDER/port. A client sends the number of its arguments and then the arguments, each ended
- * by NUL. The answer is a line with the exit code, followed by the standard output. The first argument names the file that gets
- * the standard error.
+ * `node mutant_server.ts FOLDER` runs `assay mutant` for tests, to avoid starting Node hundreds of
+ * times. It writes its port to FOLDER/port. A client sends an argument count and the arguments,
+ * each terminated by NUL; the first argument is the file for stderr. The response is a line with
+ * the exit code, followed by stdout.
  */
 import { renameSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
@@ -12,12 +12,12 @@ import { main } from "../../src/cli/main.ts";
 const [folder] = process.argv.slice(2) as [string];
 
 interface Result {
-  /** The exit code's line, and the standard output. */
+  /** A line with the exit code, followed by stdout. */
   readonly answer: Buffer;
   readonly stderr: Buffer;
 }
 
-/** Many tests run the same program in the same scenarios. The cache is emptied when it has this size. */
+/** Results are cached, since many tests repeat the same runs. Above this size, the cache resets. */
 const MAX_CACHED_BYTES = 256 * 1024 * 1024;
 const cache = new Map<string, Result>();
 let cachedBytes = 0;
@@ -39,7 +39,7 @@ function remember(key: string, result: Result): Result {
   return result;
 }
 
-/** Runs the command in this process, and captures the process's outputs meanwhile. */
+/** Runs `assay mutant` in this process, and captures its stdout and stderr. */
 async function runMutant(args: readonly string[]): Promise<Result> {
   const write = { stdout: process.stdout.write, stderr: process.stderr.write };
   const written: Record<keyof typeof write, Buffer[]> = { stdout: [], stderr: [] };
@@ -60,13 +60,13 @@ async function runMutant(args: readonly string[]): Promise<Result> {
   }
 }
 
-/** Commands run one after the other, because they share the outputs. */
+/** Commands are queued on this promise, because they share stdout and stderr. */
 let latest: Promise<unknown> = Promise.resolve();
 
 function serve(socket: Socket): void {
   let received = "";
   socket.setEncoding("utf8");
-  socket.on("error", () => {}); // A program that is ended asks no more.
+  socket.on("error", () => {}); // Clients may be killed at any time.
   socket.on("data", (chunk) => {
     received += chunk;
     const [count, ...words] = received.split("\0");

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { simulate } from "../../src/labs/expected.ts";
 import { published, runCli, script, temporaryFolder, write } from "./support.ts";
 
-/** Both begin a terminal command. CSI is the same as ESC followed by "[". */
+/** Both start a terminal escape sequence. CSI is equivalent to ESC followed by "[". */
 const [ESC, CSI] = ["\u001b", "\u009b"];
 const HOSTILE = `${ESC}[31mred${CSI}2J`;
 const SHOWN = "\\x1b[31mred\\x9b2J";

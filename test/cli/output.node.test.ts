@@ -20,7 +20,7 @@ test("a command exits when its output pipe is closed", async () => {
   const folder = temporaryFolder();
   const layout = write(folder, "x.ksy", "meta: {id: x}\nseq: [{id: b, type: b9, repeat: eos}]\n");
   const command = `${BIN_COMMAND} annotate ${write(folder, "dump", new Uint8Array(99_999))} --layout ${layout}`;
-  // The last field is truncated, but the command stops before it gets there.
+  // The last field is truncated, so exit code 0 shows that the command stopped before reaching it.
   const early = await run("bash", ["-o", "pipefail", "-c", `${command} | head -n 1`]);
   expect(early).toEqual({ code: 0, stdout: expect.stringMatching(/^0x00 .*\n$/), stderr: "" });
 });
@@ -28,7 +28,7 @@ test("a command exits when its output pipe is closed", async () => {
 test("a wrong dump exits with 1 even if nobody reads the report", async () => {
   const folder = temporaryFolder();
   const verify = `${BIN_COMMAND} verify --lab zab --scenario A ${write(folder, "dump", "wrong")}`;
-  // The pipe has lost its reader before the command starts.
+  // Close the pipe's reader before the command starts.
   const command = `exec 3> >(:); wait $!; ${verify} >&3`;
   expect(await run("bash", ["-c", command])).toMatchObject({ code: 1, stderr: "" });
 });

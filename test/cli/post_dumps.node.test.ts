@@ -25,7 +25,7 @@ import {
   write,
 } from "./support.ts";
 
-/** The CI job that needs only bash and curl. The main job runs it with the ports of all labs. */
+/** Tests the curl job against a real oracle. scripts/exam/curl_job.ts runs it with the ports. */
 
 const EXAMPLES = join(ROOT, "conformance/examples");
 const JOB = join(EXAMPLES, "post_dumps.sh");
@@ -52,7 +52,10 @@ const invalid = writeLab("rejected: bad/*.in", FILES, "invalid");
 const changing = writeLab("input: ok/*.in", FILES, "changing");
 
 const saved = writeLab("input: a.in\nexpected: a.out", { "a.in": "a", "a.out": "a" }, "saved");
-/** Each output differs in the order of its members, and is too long to travel with its hash. */
+/**
+ * Cases in the `many` lab. Their outputs have reordered fields, and are too long to send with their
+ * hashes.
+ */
 const MANY = 40;
 function reorderedLab(name: string, length: number): string {
   const files = Array.from({ length }, (_, i) => [
@@ -97,7 +100,7 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** Runs the job with -e, as CI runs a pasted script; it must still reach every scenario. Long sleeps are printed and skipped. */
+/** Runs the job with -e, as CI runs a pasted script. Long sleeps are printed and skipped. */
 function job(change: Record<string, string> = {}, ...reports: string[]) {
   const env = { ORACLE: oracle.url, LAB: "zab", SUITE: "", PROGRAM: RIGHT, ...change };
   return run(
@@ -114,7 +117,7 @@ function job(change: Record<string, string> = {}, ...reports: string[]) {
 
 type Fault = (response: ServerResponse) => unknown;
 
-/** Starts a proxy in front of the oracle. It forwards each request unless `faultOf` returns a fault to inject. */
+/** Starts a proxy to the oracle, which forwards each request unless `faultOf` returns a fault. */
 function gateway(faultOf: (path: string, size: number) => Fault | undefined): Promise<string> {
   return standIn((incoming, response) => {
     const { url = "", method, headers } = incoming;
@@ -135,7 +138,7 @@ const page =
       .end("<html>\n</html>\n");
 const hangUp: Fault = (response) => response.destroy();
 
-/** Runs the job, and counts its posts. */
+/** Runs the job, and counts its verify requests and the bytes that it sends. */
 async function countedJob(change: Record<string, string> = {}) {
   let [requests, bytes] = [0, 0];
   const ORACLE = await gateway((path, size) => {
@@ -239,7 +242,7 @@ test("a long suite goes in parts, and passes only if all do", { tags: "deep" }, 
     stdout: totals(MANY),
     requests: 5,
   });
-  // The last case, so that it is compared in a part.
+  // Break the case that sorts last, so that it is compared in a batch.
   const { code, stdout } = await job({ LAB: "many", PROGRAM: "sed s/:9,/:2,/" });
   expect([code, stdout]).toEqual([1, totals(MANY - 1, 1)]);
   expect(stdout).toContain("n is 2, expected 9");

@@ -6,7 +6,10 @@ import { splitWords } from "../../src/base/text/split_words.ts";
 import { BRIEF } from "./efforts.ts";
 import { runCli, script, temporaryFolder, write } from "./support.ts";
 
-/** Runs the commands that logs print: a rerun ends as the log says, and a next step is neither what just ran, nor refused. */
+/**
+ * Runs the commands that logs print. A rerun must give the logged result, and a suggested next step
+ * must be accepted and must not repeat an earlier command.
+ */
 
 const go = PORTS.find(({ name }) => name === "go");
 const FULL = programOf(go, "zabctl");
@@ -15,7 +18,7 @@ beforeAll(async () => expect(await build(go)).toBeNull());
 const assay = (args: readonly string[]) => runCli(args, { effort: BRIEF });
 const shell = (body: string) => script(temporaryFolder(), "program.sh", body);
 
-/** The arguments of each command in a log that runs a program. */
+/** Returns the arguments of each command in `log` that is one of `names`. */
 function commandsIn(log: string, names = "exam|random|bisect|explain"): string[][] {
   const found = log.matchAll(new RegExp(`\\bassay ((?:${names}) --lab .*)$`, "gm"));
   return [...found].map(([, line = ""]) => splitWords(line));
@@ -23,14 +26,17 @@ function commandsIn(log: string, names = "exam|random|bisect|explain"): string[]
 
 const REFUSE = '{ echo "unknown flag" >&2; exit 2; }';
 const refusing = (pattern: string) => `case "$* " in ${pattern}) ${REFUSE} ;; esac`;
-/** A program whose --digests means something else. */
+/** Shell code that makes --digests print something other than digests. */
 const OWN_DIGESTS = 'case "$*" in *--digests*) echo "md5 sha256"; exit ;; esac';
 const CORRECT = `exec ${FULL} "$@"`;
 const WRONG = `first="$1 $2 $3 $4 $5 $6"; shift 8; exec ${FULL} $first --proposals 2 "$@"`;
 /** No known bug explains this program's states. */
 const RESEEDED = `shift 2; exec ${FULL} --seed 5 "$@"`;
 
-/** Counts to `--steps N`. `bug` is a line of awk that may change `level` or `digest` in step `t`. */
+/**
+ * A program that counts for `--steps N`. `bug` is awk code that may change `level` or `digest` in
+ * step `t`.
+ */
 function counter(bug = ""): string {
   return shell(`
 case $3 in --dump | --digests | --dump-after) ;; *) ${REFUSE} ;; esac
@@ -60,7 +66,7 @@ async function exportedLab(): Promise<string> {
 }
 
 describe("a rerun ends as the log says", () => {
-  /** Examines two programs, of which the second fails, and runs the command that the log prints for that one. */
+  /** Examines both programs, and checks that the logged rerun of `bad` fails the same way. */
   async function expectSameEnd(args: readonly string[], good: string, bad: string) {
     const file = join(temporaryFolder(), "report.json");
     const programs = [`--program=${good}`, `--program=${bad}`, "--names=good,bad"];
@@ -109,7 +115,7 @@ describe("a rerun ends as the log says", () => {
 });
 
 describe("a next step is neither what just ran, nor refused", () => {
-  /** Runs a command, then the first command in its log, and so on. Returns the name and exit code of each. */
+  /** Runs a command, then the first one in its log, and so on. Returns names and exit codes. */
   async function follow(first: readonly string[], max = 3): Promise<string[]> {
     const ran: string[] = [];
     const seen: (readonly string[])[] = [];

@@ -37,14 +37,14 @@ const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
 
 const ruleWith = ({ paths }: SuspectedRules) => quoteOf(paths[0]);
 
-/** The suspected rules: the paths from one of the running `sections` to the `steps` that have the wrong effect. */
+/** Suspects the paths from each of the running `sections` to the `steps` with the wrong effect. */
 function leading(sections: string | string[], ...steps: RuleId[]): SuspectedRules {
   const all = [sections].flat();
   const lab = findLab(all[0]?.split(".")[0] ?? "");
   return { paths: pathsToEffect(lab, all, [anyOf(steps)]).map((path) => withInputs(lab, path)) };
 }
 
-/** The suspect for a field of node 0 that changes in a section. */
+/** The suspected rules for a field of node 0 that is wrong after a message handled by `section`. */
 function setting(section: string, field: string, isChanging = true): SuspectedRules {
   const cause = { by: "message", section, event: null } as const;
   const lab = findLab(section.split(".")[0] ?? "");

@@ -13,8 +13,8 @@ import {
 } from "./support.ts";
 
 /**
- * Command lines that worked in a release and may be in people's scripts and CI jobs, with the output that these read. Only add
- * rows. If one fails, the change breaks somebody's script.
+ * Released command lines, and the output that users' scripts may read. Only add rows: if one fails,
+ * the change breaks somebody's script.
  */
 
 const folder = temporaryFolder();
@@ -30,7 +30,7 @@ write(folder, "zabctl", `#!/bin/sh\nexec ${mutantProgram("zab propose-no-try-com
 write(folder, "mute", `#!/bin/sh\nexec ${mutantProgram("zab no-vote-reply")} "$@"\n`);
 for (const name of ["zabctl", "mute"]) chmodSync(at(name), 0o755);
 
-/** A program that is wrong only in scenario D. FOLDER stands for the folder of the files above. */
+/** Selects a program that is wrong only in scenario D. FOLDER is replaced with `folder`. */
 const ZAB = "--lab zab --program FOLDER/zabctl";
 
 /** The command line, its exit code, and the output that scripts read. */

@@ -12,7 +12,7 @@ import { labSummary } from "../../src/web/engine/summaries.ts";
 import { expandLinkedRun } from "../../src/web/model/named_scenario.ts";
 import { runCli, temporaryFolder, write } from "./support.ts";
 
-/** A spelling of a scenario means the same run in every front end, or is rejected by all of them. */
+/** Each way of specifying a scenario means the same run in every front end, or all reject it. */
 
 const mcp = new Client({ name: "test", version: "1" });
 let oracle: MiniflareOracle;
@@ -74,7 +74,7 @@ function toProgramFlags(query: string): string[] {
   return toFlags(query.replace("after=", "dump_after="));
 }
 
-/** Each returns a text with the expected hash, or throws the front end's error. */
+/** Each returns a string that contains the expected hash, or throws the front end's error. */
 const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>> = {
   async "the API"(lab, query) {
     const response = await fetch(`${oracle.url}/v1/labs/${lab}/expected?${query}`);
@@ -116,7 +116,7 @@ const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>
   },
 };
 
-/** Simulates a run without the resolver. */
+/** Hashes a run from plain parameters, bypassing the scenario resolution under test. */
 function simulateHash(lab: string, query: string): Promise<string> {
   const { parameters, after } = splitQuery(query);
   const scenario = findLab(lab).scenario(new Map(Object.entries(parameters)));

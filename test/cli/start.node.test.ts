@@ -52,7 +52,7 @@ test("npm start leaves no process behind when it is killed", {
     try {
       process.kill(-(npm.pid as number), "SIGKILL");
     } catch {
-      // The group has ended, as it should.
+      // The process group has already exited.
     }
   });
   const answers = async () =>
@@ -86,7 +86,7 @@ test("a program under exam gets the caller's PATH", { tags: "deep" }, async () =
     "--program",
     script(folder, "path.sh", 'printf %s "$PATH"'),
   ];
-  // If PATH had no Node, ours would be added to it.
+  // Put a dummy `node` on the PATH, or Assay would add the real one.
   chmodSync(write(folder, "node", ""), 0o755);
   const PATH = `${folder}:/usr/bin:/bin`;
   expect(await run(join(ROOT, "bin/assay"), words, { env: { PATH } })).toMatchObject({ code: 0 });

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { isOldReport } from "../../src/cli/output_files/recognise_report.ts";
 import { HASH_OF_A, mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
 
-/** The law that every format passes exactly if the exit code is 0. Programs answer three cases of a user's lab, or its random flags. */
+/** Checks that every report format shows a pass if and only if the exit code is 0. */
 
 const ANSWERS = {
   right: 'echo "$2"',
@@ -14,7 +14,7 @@ const ANSWERS = {
   hang: 'echo >"$HUNG"; exec sleep 60',
 };
 
-/** Whether a report is a pass for those who read it. */
+/** For each format, whether a report reads as a pass. */
 const PASSES = {
   text: (log) => !/^(FAILED|ENDED|TROUBLE) |\bcases? (failed|in trouble)\b/m.test(log),
   json(text) {
@@ -33,7 +33,10 @@ const PASSES = {
     ),
 };
 
-/** Runs a command with `old` reports in place, presses Ctrl-C once a program hangs, and returns the exit code and all reports. */
+/**
+ * Runs a command with the `old` reports in place, and sends SIGINT if a program hangs. Returns the
+ * exit code and all reports.
+ */
 async function examine(words: string[], flags: string[] = [], old = PASSING) {
   const folder = temporaryFolder();
   for (const [name, report] of Object.entries(old)) write(folder, name, report);

@@ -37,7 +37,7 @@ function programOf(kind: LabKind, fault: string): string {
 
 const recordings = new Map<LabKind, string>();
 
-/** The value of --lab. A folder is a new copy, because `record` may change it. */
+/** Returns the value for --lab. Folders are copied, because `record` may change them. */
 async function labOf(kind: LabKind): Promise<string> {
   if (kind === "built-in") return "kv";
   if (!recordings.has(kind)) recordings.set(kind, await recordLab(kind));
@@ -46,7 +46,7 @@ async function labOf(kind: LabKind): Promise<string> {
   return copy;
 }
 
-/** A new folder with the correct program's dumps. */
+/** Creates a lab, and records the correct program's dumps in it. */
 async function recordLab(kind: LabKind, config = ""): Promise<string> {
   const lab =
     kind === "recorded"
@@ -63,7 +63,7 @@ async function recordLab(kind: LabKind, config = ""): Promise<string> {
   return lab;
 }
 
-/** The columns: each command that runs programs, with the arguments that keep it short. */
+/** The table's columns: each command that runs programs, with arguments that keep it fast. */
 const COMMANDS = {
   "built-in": {
     exam: ["--suite", SUITE],
@@ -93,7 +93,8 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
       "--reference": [mode, right],
     }[mode] ?? [];
   const args = [name, "--lab", await labOf(kind), ...other, "--program", programOf(kind, fault)];
-  // The reference shares this timeout, and must not reach it. The other columns expect an error anyway.
+  // The reference shares this timeout, so `random --reference` gets a longer one. The other
+  // commands expect an error whichever program times out.
   const seconds = command === "random --reference" ? "10" : "1";
   const timeout = fault.includes("sleep") ? ["--timeout", seconds, "--jobs", "6"] : [];
   return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more], { effort: BRIEF });
@@ -131,7 +132,10 @@ async function runJob(kind: LabKind, fault: string) {
   return { ...ended, exam: examSchema.parse(JSON.parse(readFileSync(file, "utf8"))) };
 }
 
-/** A row for each outcome. The quick tests give these to every command, and the other rows to the exam, the job and their exceptions. */
+/**
+ * One row per outcome, which the quick tests run with every command. For other rows they run only
+ * `exam`, the curl job and the row's exceptions.
+ */
 const ROWS_FOR_EVERY_COMMAND = [
   "does nothing wrong",
   "ends in a wrong state",

@@ -1,4 +1,4 @@
-/** What a program can do wrong, and the one outcome that every way of running it must give. */
+/** The faults that a program can have, and the outcome that every command must give for each. */
 
 export type LabKind = "built-in" | "recorded" | "inputs";
 export type Outcome = "passed" | "failed" | "trouble";
@@ -7,8 +7,8 @@ export interface Row {
   readonly name: string;
   readonly labs: readonly LabKind[];
   /**
-   * Shell code that runs before the correct program. `$out` is the output asked for: hash, dump, digests, other or unknown.
-   * `right` runs the correct program, and `some` is true in some of the cases.
+   * Shell code that runs before the correct program. `$out` is the requested output: hash, dump,
+   * digests, other or unknown. `right` runs the correct program, and `some` is true in some cases.
    */
   readonly fault: string;
   readonly outcome: Outcome;
@@ -40,7 +40,7 @@ const NO_EXPECTED_HASH = [
 
 const PANIC = `{ printf 'panic: boom\\n\\ngoroutine 1 [running]:\\n' >&2; exit 2; }`;
 const REFUSE = "{ echo no >&2; exit 2; }";
-/** Adds `$extra` to the dump, and prints the hash of that. */
+/** Shell code that appends `$extra` to the dump, and prints a matching hash. */
 const ADD_EXTRA = `dump() { right "$@" && printf %s "$extra"; }
   [ $out != dump ] || { dump "$@"; exit; }
   [ $out != hash ] || { right "$@" >/dev/null && dump "$@" --dump | sha256sum | head -c 64; exit; }`;

@@ -382,7 +382,7 @@ describe("assay diff", () => {
     });
   });
 
-  // A quick test of `assay verify` also covers standard input.
+  // Tagged deep, because a quick test of `assay verify` also covers stdin.
   test("compares a dump with standard input", { tags: "deep" }, async () => {
     const ended = await spawnCli(words(`diff --lab zab ${DUMP} -`));
     expect(ended).toEqual({ code: 1, stdout: expect.stringMatching(/^TRUNCATED /), stderr: "" });
@@ -700,8 +700,8 @@ describe("formats", () => {
       ...pairs,
     ]);
     expect([all.code, all.stdout, withoutProgress(all.stderr)]).toEqual([1, "", ""]);
-    // One run each for the hash, the dump and --digests (which may be unsupported). The rest find the first divergence, and
-    // whether the program has an event log of its own.
+    // One run each for the hash, the dump and --digests. The other runs find the first divergence,
+    // and check whether the program has its own event log.
     expect(readFileSync(runs, "utf8").length).toBeLessThanOrEqual(8);
     for (const [format, start] of Object.entries(STARTS)) {
       const { code, stdout, stderr } = await exam(counting, `--scenario D --format ${format}`);
@@ -793,7 +793,7 @@ describe("assay random", () => {
     ).map(({ name }) => name);
     expect(code).toBe(1);
     const simplest = `${ALWAYS_WRONG} --seed 0 --nodes 1 --rounds 0 --proposals 0`;
-    // The dump's first bytes are wrong, and no message or deadline does that.
+    // No rule is suspected, because no message or deadline can make a dump's first bytes wrong.
     expect(stdout).not.toMatch(/^suspect /m);
     expect(stdout.slice(stdout.indexOf("\nreproduce\n")).split("\n").slice(1, 7)).toEqual([
       "reproduce",
@@ -836,7 +836,7 @@ describe("assay random", () => {
   });
 
   test("lists every case in JSON", async () => {
-    // A crash needs no smaller scenario.
+    // Use a crashing program to save time: crashes aren't shrunk.
     const crashing = script(folder, "crashing.sh", "exit 1");
     const { stdout } = await random(
       crashing,
@@ -871,7 +871,7 @@ describe.concurrent("output that can't be written", () => {
     expect([code, stdout, withoutProgress(stderr)]).toEqual([0, "1\n", ""]);
   });
 
-  // output.node.test.ts has a quick test of another limit.
+  // Tagged deep, because output.node.test.ts has a quick test with a file size limit.
   const full = existsSync("/dev/full") ? ["/dev/full"] : [];
   test.each(full)("gives exit code 2 for a full disk (%s)", { tags: "deep" }, async (disk) => {
     expect(await bash(`${BIN_COMMAND} labs > ${disk}`)).toMatchObject({
@@ -893,7 +893,7 @@ test("a signal to the command line ends the programs that it runs", async () => 
   await expectEnded(await waitForPid(marker));
 });
 
-// Uses a separate process to get a real standard output and exit code.
+// Uses a separate process to get a real stdout and exit code.
 test("an exam on a terminal has colour and progress, and the exit code of its outcome", async () => {
   const line = ["exam", "--lab", "zab", "--program", HALF_WRONG];
   const { code, stdout, stderr } = await spawnCli(line, { isTerminal: true });

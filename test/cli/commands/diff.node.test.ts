@@ -32,7 +32,7 @@ const GAME = Buffer.from(
   "hex",
 );
 
-/** The first line of a report on two files, its exit code, and all lines. */
+/** Runs `assay diff` on two files. `first` is the report's first line, `all` the report. */
 async function diff(a: Uint8Array | string, b: Uint8Array | string, ...options: string[]) {
   const files = [a, b].map((bytes, i) => write(folder, `${"ab"[i]}.bin`, bytes));
   const { code, stdout, stderr } = await runCli(["diff", ...files, ...options]);
@@ -111,7 +111,7 @@ describe("assay diff with a layout", () => {
     expect(all).toContain("  hint      Look at the rounding.\n");
     expect(all).toContain("  field     What is left of it.\n");
     expect(all).toContain("  ignored   saved_at differs (the clock)\n");
-    // Ignored bytes are shown as they are.
+    // The hex listing shows the ignored byte's actual value.
     expect(all).toMatch(/\n {12}\+ (\S\S ){4}09 /);
   });
 

@@ -33,9 +33,9 @@ describe("assay explain", () => {
     const [json, markdown] = [join(folder, "report.json"), join(folder, "report.md")];
     const command = mutant("commit-late+kind-two-deletes");
     const outputs = `--format text --format json --output ${json} --format markdown --output ${markdown}`;
-    // The search must not be cut short, however slow the machine is.
+    // Use a huge budget, so that a slow machine doesn't cut the search short.
     const line = `${BIN_COMMAND} explain --lab kv --program "${command}" --budget 86400 --details ${outputs}`;
-    // Interrupt at the 200 new scenarios of the proof.
+    // Interrupt when the proof starts running new scenarios.
     const wait = `until grep -q "new scenarios" err; do kill -0 $pid || break; sleep 0.05; done`;
     const bash = `set -m; ${line} 2>err & pid=$!; ${wait}; kill -INT $pid; wait $pid; code=$?; cat err >&2; exit $code`;
     const { code, stdout } = await run("bash", ["-c", bash], {

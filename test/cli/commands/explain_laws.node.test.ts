@@ -9,7 +9,7 @@ import { mutantProgram, readFolder, runCli, temporaryFolder } from "../support.t
 
 /** Compares `assay explain` with `assay exam` on the same programs. */
 
-/** No combinations are tried, so that two bugs stand for one that Assay doesn't know. */
+/** Disables the search for combinations, so that two known bugs act as one unknown bug. */
 const effort = { ...BRIEF, combinationWork: 0 };
 
 async function runOn(command: string, lab: string, bugs: string, kind, ...more: string[]) {

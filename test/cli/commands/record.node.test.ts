@@ -148,7 +148,7 @@ test("two recordings of one folder wait for each other, and keep all cases", {
 }, async () => {
   const lab = orchardFolder(folder, "both");
   const log = write(folder, "both.log", "");
-  // The first recording goes on only after the other has said that it waits.
+  // Block the first recording until the second logs that it is waiting.
   const slow = script(
     folder,
     "slow.sh",

@@ -54,7 +54,7 @@ test.each(["SIGTERM", "SIGKILL"])(
     }
     serving.kill(signal);
     await ended;
-    // After a kill, another process stops the server, so this may take a moment.
+    // After SIGKILL, a separate process stops the server, so this may take a moment.
     await eventually(() => expect(fetch(`${url}/healthz`)).rejects.toThrow());
   },
 );
