@@ -172,7 +172,7 @@ describe.concurrent("exam.sh", () => {
     process.kill(target === "group" ? -job.pid : job.pid, signal);
     expect(await once(job, "exit")).toEqual([null, signal]);
     expect(readFileSync(join(cwd, "assay.xml"), "utf8")).toContain("</testsuites>");
-    expect(readdirSync(TMPDIR).filter((one) => one.startsWith("tmp."))).toEqual([]);
+    expect(readdirSync(TMPDIR).filter((entry) => entry.startsWith("tmp."))).toEqual([]);
     await expectEnded(pid);
   });
 

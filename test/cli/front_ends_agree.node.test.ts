@@ -143,10 +143,10 @@ testRows(2, AROUND)(
       cut[draws.below(cut.length)] = draws.below(256);
       return cut;
     };
-    const [one, other] = LARGE;
+    const [zabRun, kvRun] = LARGE;
     const at = draws.below(bound - 10);
-    if (by === 0) await expectOneReport(one, cutOff(one));
-    else await expectOneReport(other, inserted(cutOff(other).subarray(1), at, [7]));
+    if (by === 0) await expectOneReport(zabRun, cutOff(zabRun));
+    else await expectOneReport(kvRun, inserted(cutOff(kvRun).subarray(1), at, [7]));
   },
 );
 

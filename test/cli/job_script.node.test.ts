@@ -79,7 +79,7 @@ test.each([
 
 test("arguments stay data, and only {dump} is replaced", async () => {
   const word = "$(touch made); `touch made` {dump} *";
-  const encoded = word.replace(/\W/g, (one) => `\\x${Buffer.from(one).toString("hex")}`);
+  const encoded = word.replace(/\W/g, (char) => `\\x${Buffer.from(char).toString("hex")}`);
   // The oracle escapes the `d` like this if `{dump}` is plain text instead of a placeholder.
   const plain = "\\x7b\\x64ump\\x7d";
   const { cwd, requests } = await follow(`run a - stdout :${encoded} : :${plain}\n`);

@@ -14,11 +14,11 @@ test.each([
   [null, "0a0408", undefined],
   // Accepted here; the engine reports the parse error.
   ["0a0408", "0a040", "hex"],
-])("%s and %s are bytes with --as %s", (one, other, as) => {
-  const texts = pastedArguments([one, other], as).map(
+])("%s and %s are bytes with --as %s", (first, second, as) => {
+  const texts = pastedArguments([first, second], as).map(
     (file) => file && `${Buffer.from(file.bytes)}`,
   );
-  expect(texts).toEqual([one, other]);
+  expect(texts).toEqual([first, second]);
 });
 
 test.each([
@@ -34,8 +34,10 @@ test.each([
   [null, "", "numbers", ": no such file"],
 ])(
   "%s and %s with --as %s are refused, because one looks like a file name",
-  (one, other, as, message) => {
-    expect(() => pastedArguments([one, other], as)).toThrow(expect.objectContaining({ message }));
+  (first, second, as, message) => {
+    expect(() => pastedArguments([first, second], as)).toThrow(
+      expect.objectContaining({ message }),
+    );
   },
 );
 

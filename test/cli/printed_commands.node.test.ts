@@ -20,8 +20,8 @@ const shell = (body: string) => script(temporaryFolder(), "program.sh", body);
 
 /** Returns the arguments of each command in `log` that is one of `names`. */
 function commandsIn(log: string, names = "exam|random|bisect|explain"): string[][] {
-  const found = log.matchAll(new RegExp(`\\bassay ((?:${names}) --lab .*)$`, "gm"));
-  return [...found].map(([, line = ""]) => splitWords(line));
+  const matches = log.matchAll(new RegExp(`\\bassay ((?:${names}) --lab .*)$`, "gm"));
+  return [...matches].map(([, line = ""]) => splitWords(line));
 }
 
 const REFUSE = '{ echo "unknown flag" >&2; exit 2; }';
@@ -73,7 +73,7 @@ describe("a rerun ends as the log says", () => {
     const formats = ["--format=text", "--format=json", `--output=${file}`];
     const first = await assay(["exam", ...args, ...programs, ...formats]);
     const { cases } = JSON.parse(readFileSync(file, "utf8")).programs[1].exam;
-    const { name, outcome, command } = cases.find((one) => one.outcome !== "passed");
+    const { name, outcome, command } = cases.find((testCase) => testCase.outcome !== "passed");
     const [rerun = []] = commandsIn(first.stdout, "exam").filter((words) => words.includes(bad));
     const again = await assay([...rerun, "--format=json"]);
     expect(again.code, again.stderr).toBe(first.code);

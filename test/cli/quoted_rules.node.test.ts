@@ -283,9 +283,9 @@ describe("with several suspected rules", () => {
 
   test("the one in the most scenarios is quoted", () => {
     const several = { rule: both, scenarios: new Set(["A", "B"]) };
-    const one = { rule: leading(EPOCH, "zab#check_discovery.1"), scenarios: new Set(["C"]) };
+    const single = { rule: leading(EPOCH, "zab#check_discovery.1"), scenarios: new Set(["C"]) };
     expect(likeliestRules([several])[0]?.path?.rules.at(-1)).toBe("zab#check_discovery");
-    expect(likeliestRules([several, one])).toMatchObject([
+    expect(likeliestRules([several, single])).toMatchObject([
       { path: { rules: ["zab#NewEpoch"] }, support: 3, suspects: 2 },
       { path: { rules: ["zab#NewEpoch"] }, support: 3, suspects: 1 },
     ]);

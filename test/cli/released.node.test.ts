@@ -99,7 +99,7 @@ test.each(
   });
 });
 
-const FOUND = { bug: "propose-no-try-commit", certainty: "reproduces" };
+const FINDING = { bug: "propose-no-try-commit", certainty: "reproduces" };
 
 test("an exam writes every format from one run, each into its file", async () => {
   // biome-ignore format: a row is a line
@@ -126,7 +126,7 @@ test("an exam writes every format from one run, each into its file", async () =>
     cases: [{ name: "zab/D", outcome: "failed", report: { verdict: "mismatch" } }],
     conclusion: {
       failures: 1,
-      diagnosis: { findings: expect.arrayContaining([expect.objectContaining(FOUND)]) },
+      diagnosis: { findings: expect.arrayContaining([expect.objectContaining(FINDING)]) },
     },
     score: { suite: { id: "published" } },
   });

@@ -24,11 +24,11 @@ function descendants(pid: number): number[] {
     .trim()
     .split("\n")
     .map((row) => row.trim().split(/\s+/).map(Number));
-  const found = [pid];
-  for (const parent of found) {
-    for (const [child = 0, of] of rows) if (of === parent) found.push(child);
+  const family = [pid];
+  for (const parent of family) {
+    for (const [child = 0, of] of rows) if (of === parent) family.push(child);
   }
-  return found.slice(1);
+  return family.slice(1);
 }
 
 async function until(holds: () => Promise<boolean> | boolean, seconds: number): Promise<boolean> {

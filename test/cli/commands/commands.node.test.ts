@@ -40,8 +40,8 @@ const PUBLISHED = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 const A = published("A");
 const RIGHT = program(folder, "right", PUBLISHED);
 /** Wrong in B and D, in the counter of node 0's last zxid. */
-const HALF_WRONG = program(folder, "half", PUBLISHED, (dump, one) =>
-  ["B", "D"].includes(one.published?.id ?? "") ? flip(0x1d)(dump, one) : dump,
+const HALF_WRONG = program(folder, "half", PUBLISHED, (dump, scenario) =>
+  ["B", "D"].includes(scenario.published?.id ?? "") ? flip(0x1d)(dump, scenario) : dump,
 );
 const FIELD = "nodes[0].last_zxid.counter";
 const DUMP = write(folder, "a.bin", simulate(A));
@@ -340,8 +340,8 @@ describe("assay diff", () => {
     expect(stdout).toContain("zab (two given dumps)");
     // raft's layout is so similar to zab's that its dumps also parse as zab dumps.
     const raft = findLab("raft");
-    const [x, y] = raft.scenarios.map((one) =>
-      write(folder, `raft-${one.id}.bin`, simulate(instantiateScenario(raft, one))),
+    const [x, y] = raft.scenarios.map((listed) =>
+      write(folder, `raft-${listed.id}.bin`, simulate(instantiateScenario(raft, listed))),
     );
     expect((await runCli(words(`diff ${x} ${y}`))).stdout).toContain("raft (two given dumps)");
     const apart = await runCli(words(`diff ${x} ${DUMP}`));
@@ -494,8 +494,8 @@ describe("assay exam", () => {
     expect(stdout).toMatch(
       /\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs.*\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite auto\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
     );
-    const one = await exam(right, "--scenario K01 --format json");
-    const { suite, score, cases } = examSchema.parse(JSON.parse(one.stdout));
+    const single = await exam(right, "--scenario K01 --format json");
+    const { suite, score, cases } = examSchema.parse(JSON.parse(single.stdout));
     expect([suite, cases.map(({ name }) => name)]).toEqual(["catalogue", ["zab/K01"]]);
     expect(score?.scenarios).toMatchObject({ passed: 1, missing: 0, not_asked: all.length - 1 });
     expect(score?.bugs[0]?.possible_total).toBeGreaterThan(0);
@@ -506,7 +506,7 @@ describe("assay exam", () => {
       folder,
       "suite.txt",
       `# two\n${PUBLISHED.slice(0, 2)
-        .map((one) => one.command.slice(7))
+        .map((scenario) => scenario.command.slice(7))
         .join("\n")}\n`,
     );
     const { code, stdout } = await exam(RIGHT, `--suite ${suite} --scenario B`);
@@ -714,13 +714,15 @@ describe("formats", () => {
   });
 
   test("work for verify and diff too", async () => {
-    const one = await runCli(words(`verify --lab zab --scenario A ${WRONG_DUMP} --format tap`));
-    const two = await runCli(words(`diff --lab zab ${DUMP} ${WRONG_DUMP} --format json`));
-    expect(one).toMatchObject({
+    const verified = await runCli(
+      words(`verify --lab zab --scenario A ${WRONG_DUMP} --format tap`),
+    );
+    const compared = await runCli(words(`diff --lab zab ${DUMP} ${WRONG_DUMP} --format json`));
+    expect(verified).toMatchObject({
       code: 1,
       stdout: expect.stringMatching(/^TAP version 14\n1\.\.1\nnot ok 1 - zab\/A\n/),
     });
-    expect(examSchema.parse(JSON.parse(two.stdout))).toMatchObject({
+    expect(examSchema.parse(JSON.parse(compared.stdout))).toMatchObject({
       cases: [{ name: "zab/diff", outcome: "failed", report: { provenance: "given" } }],
     });
   });
@@ -811,12 +813,12 @@ describe("assay random", () => {
 
   test("runs the same scenarios for the same seed, and lists only failures", async () => {
     const crashing = script(folder, "crashing.sh", "exit 1");
-    const one = await random(crashing, "--count 3 --seed 7");
-    expect(one.code).toBe(2);
-    expect(one.stdout).toMatch(/^reproduce\n {2}zab\/x-[0-9a-f]{8} {2}sh /m);
-    expect(one.stdout).toMatch(/\n0 passed, 0 failed, 3 in trouble\n$/);
-    expect(await random(crashing, "--count 3 --seed 7")).toEqual(one);
-    expect((await random(crashing, "--count 3 --seed 8")).stdout).not.toBe(one.stdout);
+    const first = await random(crashing, "--count 3 --seed 7");
+    expect(first.code).toBe(2);
+    expect(first.stdout).toMatch(/^reproduce\n {2}zab\/x-[0-9a-f]{8} {2}sh /m);
+    expect(first.stdout).toMatch(/\n0 passed, 0 failed, 3 in trouble\n$/);
+    expect(await random(crashing, "--count 3 --seed 7")).toEqual(first);
+    expect((await random(crashing, "--count 3 --seed 8")).stdout).not.toBe(first.stdout);
   });
 
   test("prints the totals for a correct program, and says that it has no --digests", async () => {

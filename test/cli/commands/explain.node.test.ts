@@ -188,16 +188,16 @@ describe("assay explain", () => {
       /^TROUBLE {2}the program crashes in \d+ of \d+ scenarios: assertion failed: a gap\n/,
     );
     expect(stdout).not.toMatch(/nothing is wrong|all suites pass/);
-    const { crash: found, trouble } = explainReportSchema.parse(
+    const { crash: crashReport, trouble } = explainReportSchema.parse(
       JSON.parse(readFileSync(file, "utf8")),
     );
-    expect(trouble).toHaveLength(found.scenarios);
-    expect(found).toMatchObject({
+    expect(trouble).toHaveLength(crashReport.scenarios);
+    expect(crashReport).toMatchObject({
       message: "the program was killed by SIGABRT; expected exit code 0",
       stderr: "starting\nassertion failed: a gap\n",
       command: `${command} --seed 0 --ops 0 --keys 1 --scenario partition --cut 0`,
     });
-    expect(stdout).toContain(`\n          ${found?.command}\n`);
+    expect(stdout).toContain(`\n          ${crashReport?.command}\n`);
   });
 
   testRows(1, [

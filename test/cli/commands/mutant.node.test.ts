@@ -62,16 +62,16 @@ describe("assay mutant", () => {
 
   test("takes several bugs at once", async () => {
     const scenario = published("A");
-    const [one, other] = ["no-commit-broadcast", "epoch-plus-two"].map((bug) => ({
+    const [firstBug, secondBug] = ["no-commit-broadcast", "epoch-plus-two"].map((bug) => ({
       bug,
       variant: 0,
     })) as [BugVariant, BugVariant];
-    const dump = runScenarioSync(scenario, { bugs: [one, other] }).dump({
+    const dump = runScenarioSync(scenario, { bugs: [firstBug, secondBug] }).dump({
       bug: "role-u32",
       variant: 0,
     });
     const words = scenario.flags.split(" ");
-    const id = `${one.bug}+${other.bug}+role-u32`;
+    const id = `${firstBug.bug}+${secondBug.bug}+role-u32`;
     const { stdout } = await runCli(["mutant", "zab", id, ...words]);
     expect(stdout).toBe(await sha256Hex(dump));
   });
