@@ -27,15 +27,20 @@ test.each<[string, string, string[], unknown]>([
   ["the program's file", "sh tools/sim.sh", [], ["tools/sim.sh", LINE]],
   ["the program's file in quotes", "sh './tools/sim.sh'", [], ["tools/sim.sh", LINE]],
   [
-    "no word that is too long for a file",
+    "the program's file, skipping a word too long to be a path",
     `sh tools/sim.sh ${"a".repeat(300)}`,
     [],
     ["tools/sim.sh", LINE],
   ],
-  ["no file outside the repository", "sh -c 'exit 3' /bin/sh", [], ["dump.bin", LINE]],
+  [
+    "dump.bin instead of a file outside the repository",
+    "sh -c 'exit 3' /bin/sh",
+    [],
+    ["dump.bin", LINE],
+  ],
   ["a text file, not a binary", "./zabctl", ["--known-failing", "list"], ["list", LINE]],
   [
-    "the known-failing list if the program is no file",
+    "the known-failing list if the program isn't a file",
     "false",
     ["--known-failing", "known failing.txt"],
     ["known%20failing.txt", LINE],
@@ -44,7 +49,7 @@ test.each<[string, string, string[], unknown]>([
   expect(await uriOf(program, more, { GITHUB_WORKSPACE: "" })).toEqual(expected);
 });
 
-test("on a runner an alert's path is relative to the repository", async () => {
+test("in GitHub Actions, an alert's path is relative to the repository", async () => {
   const cwd = join(folder, "tools");
   expect(await uriOf("sh sim.sh", [], { GITHUB_WORKSPACE: folder }, cwd)).toEqual([
     "tools/sim.sh",
@@ -52,7 +57,7 @@ test("on a runner an alert's path is relative to the repository", async () => {
   ]);
 });
 
-test("on a runner an alert points at the workflow if no other text file fits", async () => {
+test("in GitHub Actions, an alert points at the workflow if no other text file fits", async () => {
   const env = {
     GITHUB_WORKSPACE: folder,
     GITHUB_WORKFLOW_REF: "owner/repository/.github/workflows/ci.yml@refs/heads/main",

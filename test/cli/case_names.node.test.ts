@@ -11,7 +11,7 @@ const scenario = await findScenario(raft, "R042");
 const NAMED = ["--lab", "raft", "--scenario", "raft/R042"];
 
 test.each(["expected", "events", "trace", "episodes"])(
-  "%s prints the same for the name as for its flags",
+  "%s prints the same for a case's name as for its flags",
   async (command) => {
     const byFlags = await runCli([command, "--lab", "raft", ...scenario.flags.split(" ")]);
     expect(await runCli([command, ...NAMED])).toEqual({ ...byFlags, code: 0 });
@@ -50,7 +50,7 @@ test("exam fails a wrong program in the named case", { tags: "deep" }, async () 
   ]);
 });
 
-test("a program may not refuse the large run if the user names it", async () => {
+test("rejecting the large run is an error if the user selects it", async () => {
   const refusing = script(folder, "refusing.sh", "echo too many rounds >&2; exit 2");
   expect(await exam(refusing, "--scenario", "raft/large")).toEqual([2, ["raft/large trouble"]]);
 });
@@ -60,7 +60,7 @@ test("--skip takes the name of the large run", async () => {
   expect(await runCli([...list, "--skip", "large"])).toEqual(await runCli(list));
 });
 
-test("exam names the suite that has a case", async () => {
+test("exam suggests the right suite for a case that isn't in the chosen one", async () => {
   expect(await runCli(["exam", ...NAMED, "--program", "x", "--suite", "published"])).toMatchObject({
     code: 2,
     stderr: expect.stringContaining("--suite auto"),

@@ -72,13 +72,13 @@ describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
   const { inputs } = load(readFileSync(join(ROOT, "action.yml"), "utf8"));
   const { steps } = workflow.jobs.zab;
 
-  test("runs on push and pull_request, may only read, and runs no expression", () => {
+  test("runs on push and pull_request, with read-only permissions and no expressions in run steps", () => {
     expect(workflow.on).toEqual(["push", "pull_request"]);
     expect(workflow.permissions).toEqual({ contents: "read" });
     for (const { run: line = "" } of steps) expect(line).not.toContain("${{");
   });
 
-  test("gives the action the inputs that it needs and no others, even with the commented lines", () => {
+  test("gives the action the inputs that it needs and no others, even with its optional lines uncommented", () => {
     // The action's own test uses the same package path.
     const whole = load(textOf(name).replace(/^( +)# (?=[a-z-]+: )/gm, "$1"));
     for (const { steps: some } of [workflow.jobs.zab, whole.jobs.zab]) {

@@ -36,7 +36,7 @@ test.each([
   expect(await runCli(args)).toMatchObject({ code: 2, stderr: expect.stringContaining(advice) });
 });
 
-test("a list that is too long is refused with its length", async () => {
+test("the error for an overlong list gives its length", async () => {
   const run = "expected --lab raft --seed 1 --nodes 3 --rounds 20 --proposals 1".split(" ");
   const { code, stderr } = await runCli([...run, "--request", Array(1001).fill(5).join()]);
   expect([code, stderr]).toEqual([

@@ -90,7 +90,7 @@ test.each([
   { "MF-CF-Blob": "x" },
   { "MF-Original-URL": "x" },
   { "MF-Route-Override": "x" },
-])("the header %j isn't a failure of the oracle", async (headers) => {
+])("the header %j doesn't cause a server error", async (headers) => {
   const status = await new Promise((resolve, reject) => {
     const options = { headers: headers as Record<string, string> };
     const request = get(`${oracle.url}/v1/labs`, options, (response) => {
@@ -150,7 +150,7 @@ testRows(2, AROUND)(
   },
 );
 
-testRows(1, LABS)("a small dump that was damaged at random: $id", async (lab) => {
+testRows(1, LABS)("every report agrees on a small, randomly damaged dump: $id", async (lab) => {
   const draws = new Draws({ hi: 0, lo: LABS.indexOf(lab) });
   const scenario = published("A", lab.id);
   const right = simulate(scenario);

@@ -68,7 +68,7 @@ test("SIGTERM ends an exam's programs, and then the exam, after it has written i
   await expectEnded(pid);
 });
 
-test("only a log gets the first failure at once, and not if it is known", async () => {
+test("the first failure is logged at once, unless it is known or stderr is a terminal", async () => {
   const folder = temporaryFolder();
   const [lab, program] = [temporaryFolder(), script(folder, "p.sh", "echo x")];
   write(lab, "cases.tsv", `name\tflags\tsha256\none\t--n 1\t${ZERO}\ntwo\t--n 2\t${ZERO}\n`);
@@ -83,7 +83,7 @@ test("only a log gets the first failure at once, and not if it is known", async 
   expect(await loggedBy([], true)).toBeNull();
 });
 
-test("a log gets progress at each interval, also while no case ends", async ({
+test("progress is logged at each interval, even if no case has finished since the last", async ({
   onTestFinished,
 }) => {
   vi.useFakeTimers();

@@ -66,7 +66,7 @@ test.each([
   ["note WORD 1", BAD_NAMES],
   ["note a WORD", ["a b", "\x1b", ""]],
   ["WORD a", ["eval", "RUN", ""]],
-])("nothing runs if a word of %s isn't allowed", async (form, words) => {
+])("nothing runs if the instruction %s has a forbidden WORD", async (form, words) => {
   for (const word of words) {
     expect(await follow(`${RUN}${form.replace("WORD", () => word)}\n`), word).toMatchObject({
       code: 1,
@@ -77,7 +77,7 @@ test.each([
   }
 });
 
-test("arguments stay data, and only {dump} is replaced", async () => {
+test("the shell doesn't interpret arguments, and only {dump} is replaced", async () => {
   const word = "$(touch made); `touch made` {dump} *";
   const encoded = word.replace(/\W/g, (char) => `\\x${Buffer.from(char).toString("hex")}`);
   // The oracle escapes the `d` like this if `{dump}` is plain text instead of a placeholder.
@@ -89,7 +89,7 @@ test("arguments stay data, and only {dump} is replaced", async () => {
   expect(readdirSync(cwd)).not.toContain("made");
 });
 
-test("only outputs can be asked for", async () => {
+test("the oracle can't request files other than the program's outputs", async () => {
   const { requests } = await follow("send headers\nsend print\n");
   expect(requests[1].body).not.toMatch(/name=":(headers|print)"/);
 });
@@ -139,7 +139,7 @@ test("a login goes to the oracle, but is in no environment or command line", asy
   expect(requests[1].body + stderr + readFileSync(`${tools}/seen`)).not.toContain("sesame");
 });
 
-test("a trace shows no secret, and doesn't pass for the program's error output", async () => {
+test("a bash -x trace shows no secrets, and stays out of the program's stderr", async () => {
   const env = { ASSAY_HEADERS: "Secret: sesame", TOKEN: "sesame", BIN: "./print" };
   const { code, stderr, requests } = await follow(RUN, {
     ...env,
@@ -236,7 +236,7 @@ test("an accepted job clears any report file before the first run", async () => 
   expect(readFolder(folder)).toEqual({ report: "passed\n", "report.seen": "" });
 });
 
-test("reports to streams continue their logs", async () => {
+test("a report to a stream is appended to its log instead of truncating it", async () => {
   const cwd = temporaryFolder();
   const env = { ORACLE: await mockOracle(RUN), LAB: "zab", PROGRAM: "true" };
   const job = `mark() { for stream in 1 2 3; do echo $1 >&$stream; done; }
@@ -249,7 +249,7 @@ test("reports to streams continue their logs", async () => {
   });
 });
 
-test.each([0, 1])("a full disk isn't blamed on a program that ends with %i", async (code) => {
+test.each([0, 1])("a full disk isn't blamed on a program that exits with %i", async (code) => {
   const TMPDIR = temporaryFolder();
   const PROGRAM = `cd $TMPDIR/*/ && ln -sf /dev/full space; exit ${code}; true`;
   expect(await follow(RUN, { PROGRAM, TMPDIR })).toMatchObject({
@@ -307,7 +307,7 @@ test.each([
     "one of the paths in /openapi.json",
     "update the oracle",
   ],
-])("the answer %i %j is explained", async (status, headers, detail, words) => {
+])("the response %i %j is explained", async (status, headers, detail, words) => {
   const ORACLE = await standIn((_, response) =>
     response.writeHead(status, headers).end(JSON.stringify({ detail })),
   );
@@ -320,12 +320,12 @@ test.each([
 test.each([
   ["hangs", "timeout 600 sh -c 'echo $$ >pid; exec sleep 600'; true"],
   ["ends", "timeout 600 sh -c 'echo $$ >pid; exec sleep 600' & until [ -s pid ]; do :; done; true"],
-])("a process in a group of its own doesn't outlive a start that %s", async (_, PROGRAM) => {
+])("a child in its own process group doesn't outlive a run that %s", async (_, PROGRAM) => {
   const { cwd } = await follow(RUN, { PROGRAM, TIMEOUT: "2" });
   await expectEnded(await waitForPid(join(cwd, "pid")));
 });
 
-test("Ctrl-C ends the job as a signal, and without a line of bash's", async () => {
+test("after Ctrl-C, the job dies of SIGINT without a message from bash", async () => {
   const PROGRAM = "kill -INT $JOB_PID; sleep 600; true";
   const job = spawn("bash", ["-c", 'JOB_PID=$$ exec bash "$0"', JOB], {
     env: { ...process.env, ORACLE: await mockOracle(RUN), LAB: "zab", PROGRAM },
@@ -335,15 +335,18 @@ test("Ctrl-C ends the job as a signal, and without a line of bash's", async () =
   expect(stderr).toMatch(/^(post_dumps.sh: .*\n)+$/);
 });
 
-test.each(["TERM", "KILL"])("after SIG%s, the running start is named and ended", async (signal) => {
-  const TMPDIR = temporaryFolder();
-  const isKnown = "until grep -q . $TMPDIR/*/running; do sleep 0.1; done";
-  const PROGRAM = `echo $$ >pid; ${isKnown}; kill -${signal} $JOB_PID; sleep 600; true`;
-  const { cwd, stderr } = await follow(RUN, { PROGRAM, TMPDIR });
-  expect(stderr).toContain(`the job was ended in run 1 of 1: ${PROGRAM} one`);
-  await expectEnded(await waitForPid(join(cwd, "pid")));
-  expect(readdirSync(TMPDIR)).toEqual([]);
-});
+test.each(["TERM", "KILL"])(
+  "after SIG%s, the current run is reported and killed",
+  async (signal) => {
+    const TMPDIR = temporaryFolder();
+    const isKnown = "until grep -q . $TMPDIR/*/running; do sleep 0.1; done";
+    const PROGRAM = `echo $$ >pid; ${isKnown}; kill -${signal} $JOB_PID; sleep 600; true`;
+    const { cwd, stderr } = await follow(RUN, { PROGRAM, TMPDIR });
+    expect(stderr).toContain(`the job was ended in run 1 of 1: ${PROGRAM} one`);
+    await expectEnded(await waitForPid(join(cwd, "pid")));
+    expect(readdirSync(TMPDIR)).toEqual([]);
+  },
+);
 
 test.each(["curl", "sleep"])("SIGTERM ends the job and its %s while it waits", async (tool) => {
   const [tools, TMPDIR] = [temporaryFolder(), temporaryFolder()];

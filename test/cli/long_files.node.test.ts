@@ -44,7 +44,7 @@ test("the first difference of two long traces is found, with the last step that 
   expect(report.expected.size_bytes).toBe(STEPS.join("").length);
 });
 
-test("members that may differ don't end the comparison of long traces", {
+test("ignored fields don't end the comparison of long traces", {
   tags: "deep",
 }, async () => {
   const actual = STEPS.map((line) => line.replace('d":0', 'd":1')).toSpliced(40_000, 1);
@@ -66,7 +66,7 @@ test("two long traces that agree have the hashes of the whole files", async () =
 
 test.each([
   ["a heading", "# run 1\n", "# run 1\n"],
-  ["an empty line with another end", "\n", "\r\n"],
+  ["an empty line with a different line ending", "\n", "\r\n"],
   ["an empty line in one file", "", "\n"],
 ])("%s doesn't end the comparison", async (_, expected, actual) => {
   const steps = STEPS.slice(0, 100);
@@ -100,13 +100,13 @@ test("a line that is equivalent but not identical isn't reported as being in bot
   expect(report.files?.notes[0]).toMatch(/^line 1 still agrees: /);
 });
 
-test("a byte order mark counts, as in short files", async () => {
+test("a byte order mark is a mismatch, as in short files", async () => {
   const steps = STEPS.slice(0, 2);
   const { report } = await compared([`\ufeff${steps.join("")}`], ["line[].refund"], steps);
   expect(report.verdict).toBe("mismatch");
 });
 
-test("a member is found in any line of a long file", async () => {
+test("a field is found in any line of a long file", async () => {
   const path = join(folder, "members");
   writeFileSync(path, [...STEPS.slice(0, 99), '{"late":1}\n'].join(""));
   const names = ["line[].pc", "line[70].gas", "line[].late", "line[70].late", "line[].cp"];

@@ -46,7 +46,7 @@ const PATHS = [
   ["annotate right.bin --layout a.ksy", 0, "height"],
 ];
 
-test.each(PATHS)("assay %s ends with %i", async (line, code, printed) => {
+test.each(PATHS)("assay %s exits with %i", async (line, code, printed) => {
   const result = await runCli(
     line.split(" ").map((word) => WORDS[word] ?? word),
     { effort: BRIEF },
@@ -62,7 +62,7 @@ test("--help lists every command once, and each has a main path", async () => {
   expect(new Set([...PATHS.map(([line]) => line.split(" ")[0]), "serve"])).toEqual(new Set(known));
 });
 
-test("help COMMAND answers as COMMAND --help does, also for an unknown command", async () => {
+test("help COMMAND prints the same as COMMAND --help, even for an unknown command", async () => {
   for (const name of [...PATHS.map(([line]) => line.split(" ")[0]), "serve", "nonsense"]) {
     const help = await runCli([name, "--help"]);
     expect(await runCli(["help", name])).toEqual({ ...help, code: name === "nonsense" ? 2 : 0 });

@@ -57,7 +57,7 @@ describe("a command line", () => {
   test.each([
     ["./raftctl", "put your program after --program"],
     ["--program go run", "put a command of several words in quotes"],
-  ])("says where the program belongs: %s", (words, hint) => {
+  ])("with a misplaced program gets a hint: %s", (words, hint) => {
     expect(() => readCommandLine({ assay: "assay", args: words.split(" ") }, ["program"])).toThrow(
       `options: ${hint}`,
     );
@@ -129,7 +129,7 @@ describe("--format and --output", () => {
       ],
     ],
     [
-      "one to standard output",
+      "a file and stdout",
       "--format junit --output j --format text",
       [
         ["junit", "j"],
@@ -137,7 +137,7 @@ describe("--format and --output", () => {
       ],
     ],
     ["with other options between", "--format junit --lab zab --output j", [["junit", "j"]]],
-  ])("%s", (_, words, expected) => {
+  ])("are parsed: %s", (_, words, expected) => {
     expect(outputs(words)).toEqual(expected);
   });
 
@@ -205,7 +205,7 @@ describe("the scenario of a command line", () => {
   });
 });
 
-test("no parameter of a lab can be taken for an option", () => {
+test("every option name is reserved, so that no lab parameter can clash with it", () => {
   // Only `random` has a --seed option, and it takes no lab parameters.
   const taken = OPTION_NAMES.filter((name) => name !== "seed");
   const names = taken.map((name) => name.replaceAll("-", "_"));

@@ -14,7 +14,7 @@ test.each([
   [null, "0a0408", undefined],
   // Accepted here; the engine reports the parse error.
   ["0a0408", "0a040", "hex"],
-])("%s and %s are bytes with --as %s", (first, second, as) => {
+])("%s and %s are read as pasted bytes with --as %s", (first, second, as) => {
   const texts = pastedArguments([first, second], as).map(
     (file) => file && `${Buffer.from(file.bytes)}`,
   );

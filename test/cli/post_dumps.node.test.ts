@@ -182,7 +182,7 @@ test.each([
   expect([await codeWith(RIGHT), await codeWith(WRONG)]).toEqual([0, 1]);
 });
 
-test("digests may have other line ends, as in an exam", { tags: "deep" }, async () => {
+test("digests may have CR LF line endings, as in an exam", { tags: "deep" }, async () => {
   const right = `${mutantProgram("kv none")} "$@"`;
   const PROGRAM = script(
     folder,
@@ -236,7 +236,9 @@ test("the totals count the cases that a lab leaves out", async () => {
   );
 });
 
-test("a long suite goes in parts, and passes only if all do", { tags: "deep" }, async () => {
+test("a long suite is posted in batches, and passes only if all of them do", {
+  tags: "deep",
+}, async () => {
   expect(await countedJob({ LAB: "many", PROGRAM: "cat" })).toMatchObject({
     code: 0,
     stdout: totals(MANY),
@@ -261,7 +263,7 @@ test("the bytes that a job posts grow in proportion to its cases", { tags: "deep
 test.each([
   ["hangs", "sleep 600", "1", "timed-out"],
   ["prints without end", "yes", "600", "wrote too much"],
-])("a program that %s is stopped, and its start is named", async (_, body, TIMEOUT, why) => {
+])("a program that %s is stopped, and its command is reported", async (_, body, TIMEOUT, why) => {
   const PROGRAM = script(folder, "endless.sh", body);
   expect(await job({ LAB: "hashed", PROGRAM, TIMEOUT })).toEqual({
     code: 1,
@@ -270,7 +272,7 @@ test.each([
   });
 });
 
-test("a program that reads standard input doesn't eat the suite", async () => {
+test("a program that reads stdin doesn't consume the job's instructions", async () => {
   const reader = script(folder, "reader.sh", `cat >/dev/null; ${RIGHT} "$@"`);
   expect(await job({ PROGRAM: reader })).toMatchObject({ code: 0, stdout: PASSED });
 });
@@ -295,7 +297,7 @@ test("the program gets the same arguments as when it was recorded", async () => 
   expect(await job({ LAB: "odd", PROGRAM: ECHO })).toMatchObject({ code: 0, stdout });
 });
 
-test("refused flags are named once", async () => {
+test("a program's rejection of flags is reported only once", async () => {
   const PROGRAM = script(
     folder,
     "refuses.sh",
@@ -330,7 +332,7 @@ test.each<[string, Fault, number]>([
   expect([later, requests]).toEqual([unanswered, 1 + tries]);
 });
 
-test("verdicts are reported if every diagnosis is killed", async () => {
+test("verdicts are reported even if every request for a diagnosis fails", async () => {
   let requests = 0;
   const ORACLE = await gateway((path) =>
     ++requests > 1 && !path.endsWith("diagnosis=0") ? page(503) : undefined,
@@ -343,11 +345,17 @@ test("verdicts are reported if every diagnosis is killed", async () => {
 test.each([
   ["differs only where the layout allows it", 12, 0, "1 passed"],
   ["is wrong", 13, 1, "trees[1].height is 13, expected 12"],
-])("a recorded lab: a dump that %s", async (_, height, code, words) => {
-  const dump = write(folder, "orchard.bin", orchardDump(8, 40, height));
-  const ended = await job({ LAB: "orchard", PROGRAM: script(folder, "port.sh", `cat '${dump}'`) });
-  expect(ended).toMatchObject({ code, stdout: expect.stringContaining(words) });
-});
+])(
+  "a custom lab's layout decides the verdict on a dump that %s",
+  async (_, height, code, words) => {
+    const dump = write(folder, "orchard.bin", orchardDump(8, 40, height));
+    const ended = await job({
+      LAB: "orchard",
+      PROGRAM: script(folder, "port.sh", `cat '${dump}'`),
+    });
+    expect(ended).toMatchObject({ code, stdout: expect.stringContaining(words) });
+  },
+);
 
 test.each(["rust", "go", "cpp"])(
   "%s_curl.yml builds the program and runs the job",
@@ -395,12 +403,12 @@ test.each(EXIT_CASES)("%s is a rejection in the job: %s", async (body, isRejecti
   expect(code).toBe(isRejection ? 0 : 1);
 });
 
-test("a gateway's page isn't taken for an input", async () => {
+test("a gateway's HTML page isn't mistaken for an input file", async () => {
   const ORACLE = await gateway((path) => (path.includes("lab-files") ? page(200) : undefined));
   expect((await job({ ORACLE, LAB: "invalid", PROGRAM: "false" })).code).toBe(1);
 });
 
-test("a job that knows only flags gets no case of a lab with inputs, and no empty suite", async () => {
+test("an old script that supports only flags can't pass a lab with input files", async () => {
   const url = `${oracle.url}/v1/labs/suite/suites/published?format=`;
   expect((await fetch(`${url}text`)).ok).toBe(false);
   expect(await (await fetch(`${url}job`)).text()).toMatch(/^total 4\n((accept|reject) .*\n){4}$/);
@@ -428,7 +436,7 @@ test.each([
   ["passing", RIGHT],
   ["failing", "false"],
 ])(
-  "a job that the oracle rejects clears the reports of a %s job, but no log that has one",
+  "a job that the oracle rejects clears the reports of a %s job, but not logs that contain one",
   async (_, PROGRAM) => {
     const cwd = temporaryFolder();
     const runJob = (LAB: string, reports: string[]) =>

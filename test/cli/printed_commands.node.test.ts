@@ -65,7 +65,7 @@ async function exportedLab(): Promise<string> {
   return lab;
 }
 
-describe("a rerun ends as the log says", () => {
+describe("a logged rerun command gives the same result", () => {
   /** Examines both programs, and checks that the logged rerun of `bad` fails the same way. */
   async function expectSameEnd(args: readonly string[], good: string, bad: string) {
     const file = join(temporaryFolder(), "report.json");
@@ -114,7 +114,7 @@ describe("a rerun ends as the log says", () => {
   });
 });
 
-describe("a next step is neither what just ran, nor refused", () => {
+describe("a suggested next step is accepted, and doesn't repeat an earlier command", () => {
   /** Runs a command, then the first one in its log, and so on. Returns names and exit codes. */
   async function follow(first: readonly string[], max = 3): Promise<string[]> {
     const ran: string[] = [];
@@ -149,10 +149,13 @@ describe("a next step is neither what just ran, nor refused", () => {
     ]);
   });
 
-  test.each(["exam", "bisect"])("%s takes no export for a reference program", async (name) => {
-    const args = [`--lab=${await exportedLab()}`, "--scenario=D", `--program=${shell(WRONG)}`];
-    expect(await follow([name, ...args])).toEqual([`${name} 1`]);
-  });
+  test.each(["exam", "bisect"])(
+    "%s doesn't treat an exported lab as having a reference program",
+    async (name) => {
+      const args = [`--lab=${await exportedLab()}`, "--scenario=D", `--program=${shell(WRONG)}`];
+      expect(await follow([name, ...args])).toEqual([`${name} 1`]);
+    },
+  );
 
   test("a program that changed after recording isn't compared with itself", async () => {
     const folder = temporaryFolder();
@@ -174,7 +177,7 @@ describe("a next step is neither what just ran, nor refused", () => {
     expect((await assay(["bisect", ...args, "--without=digests"])).code).toBe(0);
   });
 
-  test("record takes the option that it advises", async () => {
+  test("record accepts the option that it suggests", async () => {
     const hex = `case "$* " in *"--dump "*) ${FULL} "$@" | od -An -tx1; exit ;; esac`;
     const args = [`--lab=${await exportedLab()}`, `--program=${shell(`${hex}; ${CORRECT}`)}`];
     const record = ["record", ...args, "--scenario=A", "--update=A"];

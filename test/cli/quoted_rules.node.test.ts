@@ -66,7 +66,7 @@ test("a leader that steps down without a message breaks the rule for stepping do
   expect(ruleFor("Follower")).toBe('raft.md, "on_tick"');
 });
 
-test("a rule is found by its effect, even if another procedure has it", () => {
+test("a rule is found by its effect, even if that effect is in a called procedure", () => {
   const sought = leading('zab.md, "Ack{z}"', "zab#try_commit.d");
   expect(ruleWith(sought)).toMatchObject({
     section: 'zab.md, "Node state"',
@@ -145,13 +145,13 @@ test.each<[string, SuspectedRules, string]>([
   expect(ruleWith(sought)?.lines.join("\n")).toContain(text);
 });
 
-test("a quoted step stands under the item that lists it", () => {
+test("a quoted step appears below its parent list item", () => {
   const { lines } = quoteOf(buildRulePath(["zab#on_tick.Looking", "zab#on_tick.Leading.1"])[0]);
   const step = lines.findIndex((line) => line.includes("1. If t >= election_deadline"));
   expect(lines[step - 1]).toContain("Leading");
 });
 
-describe("values that no dump has", () => {
+describe("values that aren't in the dump", () => {
   test("come with the steps that set them, if the rule reads them", () => {
     const rule = ruleWith(setting(REPLY, "commit_index"));
     const earlier =
@@ -313,7 +313,7 @@ describe.each(LABS)("the rules of $id", (lab) => {
     }
   });
 
-  test("every named place has a rule that contains its keyword", async () => {
+  test("every entry in `places` points to a rule that contains its keyword", async () => {
     for (const [name, { section, word }] of Object.entries(lab.places ?? {})) {
       const steps = stepsOfChange(lab.id, section, word).flatMap(
         (id) => stepOf(id) ?? findRule(id)?.steps ?? [],

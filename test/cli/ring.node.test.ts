@@ -27,7 +27,7 @@ test.each([
   expect(ended.stdout).toContain(shown);
 });
 
-test("an exam runs its first suite, and a wrong program is diagnosed", async () => {
+test("an exam of a newly registered lab runs its first suite, and diagnoses a wrong program", async () => {
   const folder = temporaryFolder();
   const wrong = await runCli("mutant ring value-kept --seed 1 --stations 3 --ticks 40".split(" "));
   write(folder, "hash", wrong.stdout);
@@ -46,7 +46,7 @@ test("an exam runs its first suite, and a wrong program is diagnosed", async () 
   expect(code).toBe(1);
 });
 
-test("the web UI shows its run", async () => {
+test("the web UI shows a run of a newly registered lab", async () => {
   const { HANDLERS } = await import("../../src/web/engine/engine.ts");
   expect(structuredClone(await HANDLERS.lab({ lab: "ring" })).id).toBe("ring");
   const subject = { lab: "ring", scenario: "R1", parameters: {}, after: null };

@@ -112,7 +112,7 @@ async function examineDrawn({ programs, isRandom, isCross, failsFast, known }) {
   return examine(["exam", ...common, "--jobs=1", ...list, ...(failsFast ? ["--fail-fast"] : [])]);
 }
 
-test("every format passes exactly if the exit code is 0", async () => {
+test("every format shows a pass if and only if the exit code is 0", async () => {
   const codes = new Set();
   const property = fc.asyncProperty(exams, async (exam) => {
     const result = await examineDrawn(exam);
@@ -132,7 +132,7 @@ test("every format passes exactly if the exit code is 0", async () => {
   expect(codes).toEqual(new Set([0, 1, 2]));
 });
 
-test("--fail-fast ends with 1, though it leaves a correct program unfinished", async () => {
+test("--fail-fast exits with 1, though it leaves a correct program unfinished", async () => {
   const programs = [Array(3).fill("right"), Array(3).fill("wrong")];
   const { code, reports } = await examineDrawn({ programs, failsFast: true });
   const { runs } = JSON.parse(reports.sarif);
@@ -179,7 +179,7 @@ test("a file that the command reads isn't emptied, but a report in the lab's fol
   expect([code, left]).toEqual([2, [...Object.values(read), ""]]);
 });
 
-test("after a signal, random starts no run in an own lab, and reports the finished ones", async () => {
+test("after a signal, random starts no more runs in a custom lab, and reports the finished ones", async () => {
   const runs = write(temporaryFolder(), "runs", "");
   const body = `echo >>${runs}; [ $(wc -l <${runs}) -le 3 ] || { ${ANSWERS.hang}; }; echo wrong`;
   const programs = [
@@ -220,7 +220,7 @@ test.each([
 test.each([
   [[afterA(ANSWERS.hang)]],
   [[`--program=${mutantProgram("zab none")}`, afterA(ANSWERS.hang), "--cross"]],
-])("a signal in the opening of auto keeps the finished cases (%#)", async (programs) => {
+])("a signal during the auto suite's probes keeps the finished cases (%#)", async (programs) => {
   const result = await examine(["exam", ...PLAIN, "--suite=auto", ...programs]);
   expectLaw(result);
   const { cases, interrupted } = JSON.parse(result.reports.json);

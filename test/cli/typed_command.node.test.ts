@@ -41,7 +41,7 @@ test("the printed command names a package that npm installed for one run", () =>
   expect(typed("npm:@owner/assay@1.0.0", npx)).toBe(scoped);
 });
 
-test("reports print commands that begin with it", async () => {
+test("commands in reports begin with the path that the user typed", async () => {
   const folder = temporaryFolder();
   const dump = simulate(published("D"));
   const [a, b] = [write(folder, "a", dump), write(folder, "b", dump.subarray(1))];

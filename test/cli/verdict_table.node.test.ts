@@ -171,7 +171,7 @@ const reportOf = async (kind: LabKind, command: string, fault: string, ...more: 
 test.each([
   ["does nothing wrong", "hash, dump and digests in 2 cases"],
   ["refuses all outputs but the hash", "hash in 2 cases; not compared: dump and digests"],
-])("the pass of a program that %s says what was compared", async (name, line) => {
+])("the passing log of a program that %s says what was compared", async (name, line) => {
   for (const command of ["exam", "exam --cross"]) {
     expect((await runCommand("built-in", command, faultOf(name))).stdout).toContain(
       `compared  ${line}\n`,
@@ -180,7 +180,7 @@ test.each([
 });
 
 test.each(["does nothing wrong", "refuses all outputs but the hash"])(
-  "--cross suggests the suite auto to a program that %s",
+  "--cross suggests the auto suite to a program that %s",
   async (name) => {
     const programs = [0, 1].flatMap(() => ["--program", programOf("built-in", faultOf(name))]);
     const { stdout } = await runCli(["exam", "--cross", "--lab", "kv", ...programs]);
@@ -198,7 +198,7 @@ test("programs with the same corrupt dumps don't pass by agreeing", async () => 
   ).toBe(1);
 });
 
-test("an ignored flag is named, with the suite that does without it", async () => {
+test("an ignored flag is reported, along with a suite that doesn't need it", async () => {
   const { stdout } = await runCommand("built-in", "exam", faultOf("ignores a flag"));
   expect(stdout).toContain(
     "your program ignores --cut: its hashes are those of the scenarios without that flag.",
@@ -208,7 +208,7 @@ test("an ignored flag is named, with the suite that does without it", async () =
 
 describe("uninitialised memory", () => {
   test.each(["built-in", "recorded", "inputs"])(
-    "is named only if the variable switches the output: %s",
+    "is reported only if MALLOC_PERTURB_ changes the output: %s",
     async (kind) => {
       const named = async (name: string) =>
         (await reportOf(kind, "exam", faultOf(name))).differing_runs.is_uninitialised;
@@ -218,7 +218,7 @@ describe("uninitialised memory", () => {
   );
 
   test.each(["built-in", "recorded", "inputs"])(
-    "is named by the curl job too: %s",
+    "is reported by the curl job too: %s",
     { tags: "deep" },
     async (kind) => {
       const named = async (name: string) =>
@@ -228,7 +228,7 @@ describe("uninitialised memory", () => {
     },
   );
 
-  test("keeps the user's setting", async () => {
+  test("is tested without overriding the user's MALLOC_PERTURB_", async () => {
     const program = programOf("recorded", `[ "$MALLOC_PERTURB_" = 0 ] || exit 9`);
     const args = ["exam", "--lab", await labOf("recorded"), "--program", program];
     expect((await runCli(args, { env: { MALLOC_PERTURB_: "0" } })).code).toBe(0);
@@ -263,11 +263,17 @@ describe("rejections", () => {
     expect((await runCli(["exam", "--lab", lab, "--program", program])).code).toBe(0);
   });
 
-  test.each(["0", "127", "256", "one", "[]"])("can't have the code %s", async (codes) => {
-    const lab = writeLab(`rejected: a.in\nrejection-codes: ${codes}`, { "a.in": "" });
-    const { code, stderr } = await runCli(["exam", "--lab", lab, "--program", "false"]);
-    expect([code, stderr]).toEqual([2, expect.stringMatching(/lab.yaml.*3.*rejection-codes has/)]);
-  });
+  test.each(["0", "127", "256", "one", "[]"])(
+    "can't be configured with rejection-codes: %s",
+    async (codes) => {
+      const lab = writeLab(`rejected: a.in\nrejection-codes: ${codes}`, { "a.in": "" });
+      const { code, stderr } = await runCli(["exam", "--lab", lab, "--program", "false"]);
+      expect([code, stderr]).toEqual([
+        2,
+        expect.stringMatching(/lab.yaml.*3.*rejection-codes has/),
+      ]);
+    },
+  );
 });
 
 test("a panic is never a known failure", async () => {
@@ -283,7 +289,7 @@ test("a panic is never a known failure", async () => {
 });
 
 test.each(Object.keys(COMMANDS.recorded))(
-  "%s shows an output that all cases gave",
+  "%s reports that all cases gave the same output",
   async (command) => {
     const { stdout } = await runCommand("recorded", command, "echo usage; exit");
     expect(stdout).toContain('all 2 cases gave the same output, which begins "usage\\n"');

@@ -34,7 +34,7 @@ describe("annotate", () => {
     expect(JSON.parse(stdout).fields.at(-1)).toMatchObject({ offset: 0, field: "hp", value: "85" });
   });
 
-  test("lists packed files for git, by the paths that diff takes", async () => {
+  test("lists an archive's files for git, using the same paths as diff", async () => {
     const zip = zipSync({ "a.txt": Buffer.from("one\ntwo\n"), "b.cbor": fromHex("8105") });
     const { stdout } = await annotate("a.zip.gz", gzipSync(zip), "--format", "names");
     expect(stdout).toContain('[name="a.txt"].content | one\n[name="a.txt"].content | two\n');
@@ -71,7 +71,7 @@ describe("a recorded lab", () => {
   const run = (command, program, ...options) =>
     runCli([command, "--lab", lab, "--reference", right, "--program", program, ...options]);
 
-  test("exam reads dumps by a .proto file, and its commands keep that", async () => {
+  test("exam parses dumps with --proto, and keeps the option in the commands that it prints", async () => {
     const { code, stdout } = await run("exam", wrong, "--proto", proto);
     expect([code, stdout]).toEqual([1, expect.stringContaining("hp is 1, expected 85")]);
     expect(stdout).toContain(`--proto ${proto}`);
@@ -84,7 +84,7 @@ describe("a recorded lab", () => {
     expect((await random("--ignore", "value spelling")).code).toBe(0);
   });
 
-  test("an encoding is refused", async () => {
+  test("--as rejects an encoding such as hex", async () => {
     expect((await run("exam", right, "--as", "hex")).code).toBe(2);
   });
 });

@@ -391,7 +391,7 @@ describe("assay diff", () => {
   test.each([
     ["one dump", DUMP, "two dumps are expected: A B"],
     ["standard input twice", "- -", "both dumps are -; expected at most one"],
-    ["two files that are no dumps", `${rubbish} ${rubbish}`, "neither file reads as a dump of zab"],
+    ["two files that aren't dumps", `${rubbish} ${rubbish}`, "neither file reads as a dump of zab"],
   ])("refuses %s", async (_, line, message) => {
     const ended = await runCli(words(`diff --lab zab ${line}`));
     expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
@@ -407,7 +407,7 @@ describe("assay exam", () => {
     expect(stdout).toMatch(/\n\n6 passed, 0 failed, 0 in trouble\n$/);
   });
 
-  test("prints the report of the first failure, of each with --details, and exits with 1", async () => {
+  test("reports the first failure, or all with --details, and exits with 1", async () => {
     const { code, stdout, stderr } = await exam(HALF_WRONG);
     expect([code, withoutProgress(stderr)]).toEqual([1, ""]);
     expect(stdout.split("\n")[0]).toBe("2 of 6 cases failed: B, D");
@@ -485,7 +485,7 @@ describe("assay exam", () => {
     expect(stdout).toMatch(/\n3 passed, 2 failed, 1 in trouble\n$/);
   });
 
-  test("says how many known bugs are ruled out by passing the suite catalogue", async () => {
+  test("says how many known bugs are ruled out by passing the catalogue suite", async () => {
     const lab = findLab("zab");
     const all = suiteCases(lab, "catalogue").map(({ scenario }) => scenario);
     const right = program(folder, "catalogue", all);
@@ -741,7 +741,7 @@ describe("colour and progress", () => {
     ["--color always and NO_COLOR", "--color always", { env: { NO_COLOR: "1" } }, true],
     ["--color auto", "--color auto", {}, false],
     ["a terminal and another format", "--format markdown", { isTerminal: true }, false],
-  ])("with %s: colour only where it belongs", async (_, line, environment, isColored) => {
+  ])("colour is on or off as expected with %s", async (_, line, environment, isColored) => {
     const { code, stdout } = await verify(line, environment);
     expect(code).toBe(1);
     expect(stdout.includes(`${ESCAPE}[`)).toBe(isColored);
@@ -821,7 +821,7 @@ describe("assay random", () => {
     expect((await random(crashing, "--count 3 --seed 8")).stdout).not.toBe(first.stdout);
   });
 
-  test("prints the totals for a correct program, and says that it has no --digests", async () => {
+  test("prints the totals for a correct program, and says that it lacks --digests", async () => {
     const scenarios = randomCases(A.lab, new Draws({ hi: 0, lo: 5 }), 4);
     const command = program(
       folder,

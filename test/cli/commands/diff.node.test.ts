@@ -40,7 +40,7 @@ async function diff(a: Uint8Array | string, b: Uint8Array | string, ...options: 
   return { code, first: all.split("\n")[0], all, stderr };
 }
 
-test("--proto finds imports from a root above the file, also by two paths", async () => {
+test("--proto finds imports in a parent folder, even if a file is imported by two paths", async () => {
   mkdirSync(join(folder, "farm/v1"), { recursive: true });
   const proto = (name: string, text: string) =>
     write(folder, `farm/v1/${name}.proto`, `syntax = "proto3"; package farm; ${text}`);
@@ -165,7 +165,7 @@ test.each([
   [["--ignore", "unused_bits_after_level"], 0],
   [["--only", "level"], 0],
   [["--only", "unused_bits_after_level"], 1],
-])("other unused bits with %j give exit code %i", async (options, exit) => {
+])("different unused bits with %j give exit code %i", async (options, exit) => {
   const bits = write(folder, "bits.ksy", "meta: {id: t}\nseq: [{id: level, type: b3}]");
   const { code } = await diff(
     Uint8Array.of(0xa0),
@@ -248,7 +248,7 @@ describe("trailing data is named, without lab-specific advice", () => {
       'byte 8: line[2] is there, but not expected: {"a":2}',
     ],
     ['{"a":1}\n', '{"a":1}\nend', [], "byte 8: line[2] is there, but not expected: end"],
-  ])("%j and %j", async (expected, actual, options, line) => {
+  ])("expected %j, actual %j", async (expected, actual, options, line) => {
     const { first, all } = await diff(expected, actual, ...options);
     expect(first?.replace(/^\S+ +b\.bin, /, "")).toBe(line);
     expect(all).not.toContain("standard error");
@@ -315,7 +315,7 @@ describe("assay diff without a layout", () => {
   });
 });
 
-test("assay diff compares members of JSON by their names", async () => {
+test("assay diff compares JSON fields by name", async () => {
   const steps = (gas: number) => `{"pc":1,"gas":${gas}}\n{"pc":2,"gas":${gas}}\n`;
   const compared = (...options: string[]) => diff(steps(7), steps(8), ...options);
   expect((await compared()).first).toBe(
@@ -397,7 +397,7 @@ describe("assay diff of two folders", () => {
     ["--only new", 1, "new is only in"],
     ["--ignore run.log,new,out", 2, "leaves no file, so nothing would be compared"],
     ["--ignore new,0..9999", 0, "2 files agree, but in run.log nothing was compared"],
-  ])("takes the names of files: %s", async (options, exitCode, text) => {
+  ])("selects files by name: %s", async (options, exitCode, text) => {
     const files = folders(
       { out: GAME, "run.log": GAME },
       { out: GAME, "run.log": wrong, new: GAME },
@@ -499,15 +499,18 @@ describe("assay diff of two folders", () => {
   test.each([
     ["identical", 1, 0, /^MATCH /],
     ["different", 2, 2, /^NO VERDICT .* image not compared/],
-  ])("an option that doesn't fit %s images", async (name, last, code, text) => {
-    const filesWith = (t, byte) => ({
-      state: Buffer.from(`{"t":${t}}`),
-      image: Buffer.of(0xff, 0, byte),
-    });
-    const both = folders(filesWith(1, 1), filesWith(2, last), name);
-    const ended = await runCli(["diff", ...both, "--ignore", "t"]);
-    expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
-  });
+  ])(
+    "ignoring a JSON field gives a verdict on binary files only if they are equal: %s",
+    async (name, last, code, text) => {
+      const filesWith = (t, byte) => ({
+        state: Buffer.from(`{"t":${t}}`),
+        image: Buffer.of(0xff, 0, byte),
+      });
+      const both = folders(filesWith(1, 1), filesWith(2, last), name);
+      const ended = await runCli(["diff", ...both, "--ignore", "t"]);
+      expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
+    },
+  );
 
   test("reports what a match leaves out", async () => {
     const steps = (b: number) => {

@@ -25,21 +25,24 @@ testRows(1, [
   ["kv", "commit-late", "everything", false],
   ["zab", "ahead-follows+counter-from-zero", "everything", true],
   ["zab", "delay-by-tick+links-not-fifo", "hash", false],
-])("explain keeps the laws for %s with %s and %s", async (lab, bugs, kind, hasTrace) => {
-  const { stdout, stderr } = await runOn("explain", lab, bugs, kind);
-  const exam = await runOn("exam", lab, bugs, kind, "--suite", "auto", "--format", "json");
-  const [findings] = JSON.parse(exam.stdout).answer.split(/\n+next {2}/);
-  expect(stdout).toContain(findings);
-  expect(stdout).not.toContain("assay explain");
+])(
+  "explain agrees with exam, and points to one run and step: %s, %s, %s",
+  async (lab, bugs, kind, hasTrace) => {
+    const { stdout, stderr } = await runOn("explain", lab, bugs, kind);
+    const exam = await runOn("exam", lab, bugs, kind, "--suite", "auto", "--format", "json");
+    const [findings] = JSON.parse(exam.stdout).answer.split(/\n+next {2}/);
+    expect(stdout).toContain(findings);
+    expect(stdout).not.toContain("assay explain");
 
-  expectOneRunAndStep(stdout);
-  const trace = /^trace +assay (.*)/m.exec(stdout)?.[1];
-  expect(trace !== undefined, stdout).toBe(hasTrace);
-  if (trace) expect((await runCli(trace.split(" "))).code).toBe(0);
+    expectOneRunAndStep(stdout);
+    const trace = /^trace +assay (.*)/m.exec(stdout)?.[1];
+    expect(trace !== undefined, stdout).toBe(hasTrace);
+    if (trace) expect((await runCli(trace.split(" "))).code).toBe(0);
 
-  const steps = stderr.match(/assay explain: \D*/g);
-  expect([...new Set(steps)]).toEqual(steps);
-});
+    const steps = stderr.match(/assay explain: \D*/g);
+    expect([...new Set(steps)]).toEqual(steps);
+  },
+);
 
 async function explainWithJson(bugs: string, kind: string) {
   const folder = temporaryFolder();
@@ -57,7 +60,9 @@ test("unpublished runs don't refute the cause of the published hashes", async ()
   expect([status, explanations[0].changes[0].bug]).toEqual(["explained", "counter-from-zero"]);
 });
 
-test("they do if the program prints Assay's digests", { tags: "deep" }, async () => {
+test("unpublished runs refute that cause if the program prints Assay's digests", {
+  tags: "deep",
+}, async () => {
   const { status } = await explainWithJson(COURSE_WITH_BUG, "everything");
   expect(status).toBe("unexplained");
 });

@@ -21,7 +21,7 @@ function contents(lab: string): Record<string, string> {
   );
 }
 
-test("a reference's dumps are stored, and nothing changes without a reason", async () => {
+test("a reference's dumps are stored, and recording again changes nothing", async () => {
   const lab = orchardFolder(folder, "kept");
   const first = await record(lab, reference);
   expect(first).toMatchObject({ code: 0, stderr: "" });
@@ -109,7 +109,7 @@ test("changed flags update the dump, and a changed layout updates the annotated 
   expect(after["summer.bin"]).toBe(before["summer.bin"]);
 });
 
-test("a dump that is text is shown as it is, and one without a case is named", async () => {
+test("a text dump is stored unchanged, and a dump without a case is reported", async () => {
   const lab = orchardFolder(folder, "texts");
   rmSync(join(lab, "layout.ksy"));
   const text = script(folder, "text.sh", "case $* in *--digests) exit 2; esac; echo height: $2");
@@ -182,7 +182,7 @@ test("two recordings of one folder wait for each other, and keep all cases", {
 test.each([
   ["was killed", { pid: 2 ** 30, host: hostname() }],
   ["ran in a container that is gone", { pid: 1, host: "elsewhere" }],
-])("a recording that %s blocks nobody", async (_, owner) => {
+])("the lock of a recording that %s doesn't block later ones", async (_, owner) => {
   const place = temporaryFolder();
   write(place, ".assay-record", JSON.stringify(owner));
   expect(
@@ -280,7 +280,7 @@ test.each([
   });
 });
 
-test("only --update removes digests that the program can't renew, and says so", async () => {
+test("only --update removes digests that the program can't regenerate, and says so", async () => {
   const lab = await recordedLab();
   await record(lab, versioned(1, "exit 2"));
   expect(contents(lab)["a.digests"]).toBeDefined();
