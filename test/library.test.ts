@@ -70,7 +70,7 @@ test("a request may have unrelated keys, even with a parameter's name", async ()
 });
 
 test.each([
-  ["an unknown lab", { lab: "x" }, "not-found", 'there is no lab "x"; expected one of '],
+  ["an unknown lab", { lab: "x" }, "not-found", 'unknown lab "x"; expected one of '],
   ["an unknown scenario", { lab: "zab", scenario: "Z" }, "invalid-parameters", 'scenario is "Z"'],
   ["both ways", { ...D, parameters: { seed: 1 } }, "invalid-parameters", "seed can't be combined"],
   [

@@ -58,7 +58,7 @@ test("a guessed scenario stays a guess in links and on other tabs until it is co
 }, async () => {
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
-  await page.getByText("Scenario K02 is a guess").waitFor();
+  await page.getByText("Assuming scenario K02.").waitFor();
   await page
     .locator(".meaning")
     .getByText(/raftctl --seed \d+ --nodes 5/)
@@ -68,15 +68,15 @@ test("a guessed scenario stays a guess in links and on other tabs until it is co
   const linkOf = async (of: Page) =>
     new URL(await copiedBy(of.getByRole("button", { name: "Copy link" }))).hash;
   const other = await open(await linkOf(page));
-  await other.getByText("Scenario K02 is a guess").waitFor();
+  await other.getByText("Assuming scenario K02.").waitFor();
   await other.getByRole("link", { name: "Suites" }).click();
   await other.getByRole("heading", { name: "Suites", exact: true }).waitFor();
   await other.getByRole("link", { name: "Verify", exact: true }).first().click();
-  await other.getByText("Scenario K02 is a guess").waitFor();
+  await other.getByText("Assuming scenario K02.").waitFor();
   const said = await other.locator(".verify").innerText();
-  expect(said.match(/guess|probably|if this is/gi)).toEqual(["guess"]);
+  expect(said.match(/assuming|guess|probably|if this is/gi)).toEqual(["Assuming"]);
   await confirm(other, "K02");
-  await other.getByText("is a guess").waitFor({ state: "detached" });
+  await other.getByText("Assuming scenario").waitFor({ state: "detached" });
   expect(await linkOf(other)).not.toContain("guess");
 });
 
@@ -85,8 +85,8 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
 }, async () => {
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
-  await page.getByText("Scenario K02 is a guess").waitFor();
-  await page.getByText(/^With this change, scenario K02 differs from tick 1275 on/).waitFor();
+  await page.getByText("Assuming scenario K02.").waitFor();
+  await page.getByText(/^With this change, scenario K02 diverges in tick 1275/).waitFor();
   await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page
@@ -99,7 +99,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) {
     expect(text).toContain("scenario K02 (guessed)");
-    expect(text).toMatch(/Scenario K02 is a guess\..* in scenario T17 too\./);
+    expect(text).toMatch(/Assuming scenario K02\..* also produce this dump in scenario T17\./);
   }
   await page.getByText("Files, commands and background").click();
   expect(reportSchema.parse(JSON.parse(await savedBy(page, "Report (JSON)"))).guess).toEqual({
@@ -112,7 +112,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   await confirm(page, "T17");
   await page.getByText("Checked as Raft, scenario T17").waitFor();
   await page.locator(".why[aria-busy=false]").waitFor();
-  for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
+  for (const text of await sharedBy(page)) expect(text).not.toMatch(/guess|Assuming scenario/);
 });
 
 test("the web UI, its text and its report agree", {
@@ -126,7 +126,7 @@ test("the web UI, its text and its report agree", {
   expect(await page.locator("#replay").textContent()).toBe("What this cause does to the run");
   // One cause, its effect, one next step and the bytes are visible without expanding anything.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
-    "likely Votes go by the log's length instead of its last term",
+    "likely Votes are based on the log's length instead of its last term",
   ]);
   expect(await page.locator(".other-causes .finding").count()).toBe(1);
   expect(await page.locator(".replay .moment").textContent()).toMatch(/^Tick 1275, in both runs/);
@@ -136,7 +136,7 @@ test("the web UI, its text and its report agree", {
   const shared = await sharedBy(page);
   for (const text of shared) {
     expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
-    expect(text).toContain("differs from tick 1275 on");
+    expect(text).toContain("diverges in tick 1275");
   }
   expect(shared[0]).not.toContain("changes");
   // The text is the short report; the saved one has the folded causes too.
@@ -159,7 +159,7 @@ test("an earlier dump doesn't change the causes of the next one", { tags: "deep"
   await page.locator(".verdict.match").waitFor();
   await dropFile(page, "wrong.bin", dumpOf("K02", "commit-any-term"));
   await page.locator(".why[aria-busy=false]").waitFor();
-  expect(await page.locator(".finding h3").first().textContent()).toContain("Entries of earlier");
+  expect(await page.locator(".finding h3").first().textContent()).toContain("Entries from earlier");
 });
 
 test("a command in UTF-16 names the run; on a phone, the rule's link doesn't overlap the text", {
@@ -257,8 +257,8 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   expect(await page.locator(".runbook").innerText()).toContain("splitmix64");
   await dropFile(page, "digests.txt", await digestsFileOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
-  await page.getByText("Another cause may then show.").waitFor();
-  await page.getByText("node 1's election timer runs out", { exact: true }).waitFor();
+  await page.getByText("That may reveal another cause.").waitFor();
+  await page.getByText("node 1's election timer expires", { exact: true }).waitFor();
   await page.getByText("nodes[1].current_term: 0 -> 1").waitFor();
   expect(await violations(page)).toEqual([]);
   for (const text of await sharedBy(page)) expect(text).toContain("in part: The quorum is one");

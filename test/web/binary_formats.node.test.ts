@@ -59,7 +59,7 @@ test("binary formats show a table, their bytes, and other interpretations", {
 
   await dropFiles(page, { "a.cbor": fromHex(RIGHT), "b.cbor": fromHex(WRONG).slice(0, -1) });
   await shows(page, ".verdict", "the file can't be read as cbor");
-  await shows(page, ".result", "cbor, by the file name");
+  await shows(page, ".result", "cbor, based on the file name");
   await shows(page, ".differences", "hp");
   await click(page, "Read as bytes");
   await shows(page, ".verdict", "byte 4");
@@ -69,7 +69,7 @@ test("binary formats show a table, their bytes, and other interpretations", {
   await shows(page, ".result", "they are gzip");
   await click(page, "Read as base64");
   await shows(page, ".verdict", "hp is 8, expected 7");
-  await shows(page, ".result", "gzip, by the first bytes; inside as json");
+  await shows(page, ".result", "gzip, based on the first bytes; contents as json");
   await click(page, "Ignore hp");
   await shows(page, ".verdict", "MATCH");
 });

@@ -125,7 +125,7 @@ describe("two files", () => {
     const page = await openCompare();
     await dropFile(page, "orchard.ksy", bytes(LAYOUT));
     await dropFile(page, "a.bin", RIGHT);
-    await page.getByText("orchard.ksy:1: the import tree isn't there").waitFor();
+    await page.getByText("orchard.ksy:1: import tree not found").waitFor();
     await dropFile(page, "tree.ksy", bytes(TREE));
     await page.getByText("Add a second file").waitFor();
     await expect.poll(() => textOf(page.locator(".tree"))).toContain("trees[2]");
@@ -229,7 +229,7 @@ describe("two files", () => {
     const page = await openCompare();
     await dropFiles(page, { "a.log": served(10, 387), "b.log": served(11, 381) });
     await verdict(page).getByText("line[41] is").waitFor();
-    await page.getByText("pid= values, the first difference is in line 41.").waitFor();
+    await page.getByText("pid= values, the first difference is on line 41.").waitFor();
     await ignoreTimeAndPid(page);
     await expect
       .poll(() => page.locator(".differences tbody th").allInnerTexts())
@@ -284,9 +284,9 @@ describe("two files", () => {
     const page = await openCompare();
     const right = bytes('{"a":1,"b":2}');
     await dropFiles(page, { "a.json": right, "b.json": bytes('{"a":1,}') });
-    await verdict(page).getByText('not valid JSON: unexpected "}" after "," in line 1').waitFor();
+    await verdict(page).getByText('not valid JSON: unexpected "}" after "," at line 1').waitFor();
     await dropFiles(page, { "a.json": right, "b.json": bytes('{"b":2,"a":1}') });
-    await verdict(page).getByText("the values are the same, but the members").waitFor();
+    await verdict(page).getByText("the values are the same, but the fields").waitFor();
     await page.getByRole("button", { name: "Ignore member order" }).click();
     await said(page, "MATCH b.json: everything that is compared agrees");
   });

@@ -90,8 +90,8 @@ test("JSON is shown as a table of its values, however the files are formatted", 
     ["u[0].t", "1", "5", "differs in all 2 elements of u"],
     ["z", '{"k": 3}', null, ""],
     ["n", null, '""', ""],
-    ["u[0].r", "1.0", "1", "same value, other spelling, in all 2 elements of u"],
-    ["the file", '"v" comes first', '"u" comes first', "members in another order"],
+    ["u[0].r", "1.0", "1", "same value, different spelling, in all 2 elements of u"],
+    ["the file", '"v" comes first', '"u" comes first', "fields in another order"],
   ]);
   expect(found.ignorable).toEqual(["v", "u[].t", "z", "n", "value spelling", "member order"]);
 });

@@ -88,12 +88,14 @@ describe("from the verdict to the run", () => {
         name: "Tick 715, in both runs: Node 1 gets AppendReply from node 0",
       })
       .waitFor();
-    await right.locator(".does", { hasText: "commit_index of node 1 is 24" }).waitFor();
-    await wrong.locator(".does", { hasText: "commit_index of node 1 is 25" }).waitFor();
+    await right.locator(".does", { hasText: "Node 1's commit_index is 24" }).waitFor();
+    await wrong.locator(".does", { hasText: "Node 1's commit_index is 25" }).waitFor();
     expect(await page.locator(".differing").allTextContents()).toEqual(
       [24, 25].map((count) => `Node 1: commit_index ${count}`),
     );
-    await page.getByText("Entries of earlier terms wrongly commit by counting.").waitFor();
+    await page
+      .getByText("Entries from earlier terms are wrongly committed by counting replicas.")
+      .waitFor();
     const entry = ".entry[data-change=differs]";
     expect(await page.locator(entry).allTextContents()).toEqual([
       "cmd-24term 1pending",
@@ -161,7 +163,7 @@ describe("from the verdict to the run", () => {
   }, async () => {
     const bug = "node.Node.onRequestVote:operand-left-out:0dvkyye";
     const page = await open(`#explore?lab=raft&scenario=A&bug=${bug}`);
-    await page.getByText("Votes are granted or denied wrongly.").waitFor();
+    await page.getByText("The wrong votes are granted or denied.").waitFor();
     const code = page.locator(".departure-head code:visible");
     expect(await code.count()).toBe(0);
     await page.getByText("What the change does").click();
@@ -175,13 +177,13 @@ describe("from the verdict to the run", () => {
     const name = "The bug takes effect in tick 244, and first shows in tick 491";
     await page.getByRole("heading", { name }).waitFor();
     await side(page, "With the bug")
-      .getByText(/election_deadline of node \d is 491/)
+      .getByText(/Node \d's election_deadline is 491/)
       .waitFor();
   });
 
   test("a broken invariant leads to its tick", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=paxos&scenario=K05&bug=recovery-first-promise");
-    await page.getByText("breaks the invariant agreement").waitFor();
+    await page.getByText("violates the agreement invariant").waitFor();
     await page.getByRole("button", { name: "Tick 651" }).click();
     await expect.poll(() => tickIn(page)).toBe("651");
     await page.getByRole("button", { name: "Tick 647" }).click();
@@ -268,7 +270,7 @@ describe("from the verdict to the run", () => {
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));
-    const said = `Your digests: the first wrong line is line ${Number(tick) + 1}, of tick ${tick}.`;
+    const said = `Your digests: the first wrong line is line ${Number(tick) + 1} (tick ${tick}).`;
     await page.getByRole("heading", { name: said }).waitFor();
     const cause = "The leader does not accept its own epoch";
     await page.getByRole("heading", { name: cause }).waitFor();
@@ -297,7 +299,9 @@ describe("from the verdict to the run", () => {
 
   test("an unknown bug gets an error, and the correct run is shown", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=zab&scenario=A&bug=no-such-bug");
-    await page.getByText('bug is "no-such-bug"; expected a known bug of zab').waitFor();
+    await page
+      .getByText('unknown bug "no-such-bug"; expected a known bug or mutation of zab')
+      .waitFor();
     await page.getByRole("region", { name: "What happens in this run" }).waitFor();
   });
 

@@ -37,8 +37,8 @@ const finding = (more: Partial<FindingDocument>): FindingDocument => ({
 
 test.each([
   ["a-bug", true, "found", ""],
-  ["a-bug", false, "likely", " Other causes may do so too."],
-  [null, true, "likely", " It is not a known bug, so a similar mistake may do so too."],
+  ["a-bug", false, "likely", " Other causes are possible."],
+  [null, true, "likely", " It isn't a known bug, so the real cause may only be similar."],
 ])('a cause explains its "found" or "likely" label: %s, %s', (bug, isOnly, label, reason) => {
   const cause = causeOf(finding({ bug }), isOnly);
   expect(certaintyLabel(cause)).toBe(label);

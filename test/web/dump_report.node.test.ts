@@ -93,13 +93,15 @@ test("the bytes precede the runbook, the cause and the drawings, and don't wait 
 
 test("a found bug has its fix and no next step; its effects and the rerun command are folded", async () => {
   const page = await verify("lab=zab&scenario=A", EXAMPLE);
-  const simulated = /differs from tick 166 on.*history-contiguous/s;
+  const simulated = /diverges in tick 166.*history-contiguous/s;
   const short = await shortReport(page);
   expect(short).toContain("Increment first");
-  expect(short).not.toMatch(/Next:|differs from tick|history-contiguous/);
+  expect(short).not.toMatch(/Next:|(diverges|differs) in tick|history-contiguous/);
   await page.getByText("What this bug does").click();
   expect(await shortReport(page)).toMatch(simulated);
-  expect(await details(page)).toMatch(/This state is impossible.*YOUR_PROGRAM --seed 42 .* \| /s);
+  expect(await details(page)).toMatch(
+    /No correct run reaches this state.*YOUR_PROGRAM --seed 42 .* \| /s,
+  );
   expect(await page.locator(".verify").innerText()).not.toContain("zabctl");
   const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
   expect(text).toMatch(/^MISMATCH.*\^\^.*runbook.*cause.*fix/s);
@@ -127,7 +129,7 @@ test("another leader is named, and the causes that may fit by chance are folded"
 }, async () => {
   const page = await verify("lab=zab&scenario=A", CORRECT.with(16, 2).with(252, 1));
   expect(await shortReport(page)).toMatch(
-    /Runbook: .*only in which node leads: node 0, expected node 2.*vote-lower-id/s,
+    /Runbook: .*Only the leader differs: it is node 0, expected node 2.*vote-lower-id/s,
   );
   expect(await page.locator(".finding:visible").count()).toBe(1);
   await page.getByText("that may fit by chance").click();

@@ -25,7 +25,7 @@ const CUT_OFF = [0, 1, 2, 3].flatMap((id) => [`700,1500,4,${id}`, `700,1500,${id
 const ELECTION = `#explore?lab=zab&seed=1&nodes=5&rounds=3000&proposals=12&outage=${CUT_OFF}`;
 
 /** Events of Raft's scenario A. */
-const TIMEOUT = "Node 1's election timer runs out.";
+const TIMEOUT = "Node 1's election timer expires.";
 const ASKED = "Node 0 gets RequestVote from node 1, which asks for a vote in term 1.";
 const HEARTBEAT =
   "Node 0 gets AppendEntries from node 1, which leads term 1 and has no new entries.";
@@ -464,7 +464,7 @@ describe("a run", () => {
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=A&tick=300`);
     await act(page, 2, "Block its messages");
-    await expect.poll(() => textOf(caption(page))).toBe("Node 2's election timer runs out.");
+    await expect.poll(() => textOf(caption(page))).toBe("Node 2's election timer expires.");
     expect(await violations(page)).toEqual([]);
   });
 

@@ -395,7 +395,9 @@ describe("a dropped file", () => {
     await dropFile(page, "dump.bin", dumpWith(published(raft, "A")).with(8, 200));
     const why = page.getByRole("region", { name: "Why" });
     await why.getByRole("heading", { name: "This node_count is impossible" }).waitFor();
-    expect(await seen(why)).toContain("With 200, the dump can't be read. With 3, it can.");
+    expect(await seen(why)).toContain(
+      "The dump can't be parsed with the value 200, but can with 3.",
+    );
   });
 
   test("is recognised as a run log by its first lines", { tags: "deep" }, async () => {
@@ -419,7 +421,7 @@ describe("a dropped file", () => {
     const page = await open();
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
     await page.getByText("Raft, scenario B").waitFor();
-    await page.getByText("The dump was written by PowerShell's >").first().waitFor();
+    await page.getByText("PowerShell's > converted the dump to text").first().waitFor();
     await page
       .getByText(/cmd \/c "\S*PROGRAM .* --dump > dump.bin"/)
       .first()
@@ -524,7 +526,7 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
     .getByText(/^This is a dump of Raft, /)
     .first()
     .waitFor();
-  expect(await page.getByText("rules are broken").count()).toBe(0);
+  expect(await page.getByText(/violates \d+ invariant/).count()).toBe(0);
   await page.getByRole("button", { name: /^Verify against Raft/ }).click();
   await page.getByText("Checked as Raft").waitFor();
 });
@@ -542,7 +544,7 @@ test("a link that was cut short says so, and the dump can be dropped instead", {
 }, async () => {
   const cut = Buffer.from(WRONG).toString("base64url").slice(0, -200);
   const page = await open(`#verify?lab=raft&scenario=B&dump_bytes=${WRONG.length}&dump=${cut}`);
-  await page.getByText("This link cannot be shown: it was cut short").waitFor();
+  await page.getByText("This link cannot be shown: it was truncated").waitFor();
   expect(await page.locator(".verdict").count()).toBe(0);
   await dropFile(page, "dump.bin", WRONG);
   await page.locator(".verdict.mismatch").waitFor();

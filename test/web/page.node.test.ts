@@ -69,7 +69,7 @@ describe("a dropped event log", () => {
     await alert.waitFor();
     await expect
       .poll(() => textOf(alert))
-      .toContain('line 1 has the type "Nonsense"; expected one of Look');
+      .toContain('line 1 has type "Nonsense"; expected one of Look');
     expect(page.url()).toContain("#verify");
   });
 

@@ -74,7 +74,7 @@ describe("an event log", () => {
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));
     const { causes } = (await reported(text)).answer;
-    expect(causes[0]?.title).toBe("The election timer runs out in the wrong tick");
+    expect(causes[0]?.title).toBe("The election timer expires in the wrong tick");
     for (const name of causes.flatMap(({ findings }) => findings.map(runnableBugId))) {
       expect(linesOf(await withBug(name))).toBe(text);
     }
@@ -107,7 +107,7 @@ test("a timer that isn't reset leads to the message that should have reset it", 
     diagnoses: false,
   });
   expect(divergence?.sentence).toMatch(
-    /that fits a missing reset in tick \d+, when node \d gets AppendEntries/,
+    /this suggests a missing reset in tick \d+ \(when node \d gets AppendEntries/,
   );
   expect(divergence?.rules[0]?.section).toContain("AppendEntries");
 });

@@ -74,6 +74,6 @@ test("two and three dumps of a replaced lab get their field and row", {
     const text = await page.locator(".compare").innerText();
     expect(text).toMatch(/runbook/i);
     expect(text).toContain("they weren't checked against ours");
-    expect(text).not.toMatch(/built-in specification|expected dump/);
+    expect(text).not.toMatch(/agrees? with Assay's specification|expected dump/);
   }
 });

@@ -62,7 +62,7 @@ test("several dumps narrow the causes to the one that reproduces them all, and a
   await page.getByText(together).waitFor();
   await page.getByText("Checked as Raft, scenario K02").waitFor();
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
-    expect.stringContaining("Entries of earlier terms"),
+    expect.stringContaining("Entries from earlier terms"),
   ]);
   await page.getByText("This reproduces your 5 dumps exactly.").waitFor();
   expect(await page.locator(".next-step").count()).toBe(0);
@@ -219,7 +219,7 @@ test("three dumps of one scenario are compared with each other", { tags: "deep" 
     .locator(".result")
     .getByText("cpp.bin differs from rust.bin at 0x10: 4 bytes are missing")
     .waitFor();
-  await page.getByText("cpp.bin agrees with the built-in specification, in scenario A").waitFor();
+  await page.getByText("cpp.bin agrees with Assay's specification, in scenario A").waitFor();
   expect(await page.locator(".compare").textContent()).not.toContain("what's wrong in");
   expect(await violations(page)).toEqual([]);
   await dropFiles(page, { a: old, b: old, c: old });

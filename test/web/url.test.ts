@@ -44,7 +44,7 @@ const subject = fc.record({
   parameters: fc.dictionary(name, text, { noNullPrototype: true }),
   after,
 });
-const NO_PAGE = 'there is no page "nothing"; expected one of verify, explore, compare, suites, api';
+const NO_PAGE = 'unknown page "nothing"; expected one of verify, explore, compare, suites, api';
 const UNREADABLE = [
   'sha256 is "xyz"; expected 64 hex digits',
   'dump is "%"; expected bytes in base64url',
@@ -120,10 +120,10 @@ describe("the URL", () => {
     const whole = fragmentOf({ ...EMPTY_STATE, dump: new Uint8Array(20).fill(7) });
     for (let end = whole.indexOf("="); end < whole.length; end++) {
       const { dump, parseErrors } = parseFragment(whole.slice(0, end));
-      expect([dump, ...parseErrors]).toEqual([null, expect.stringContaining("it was cut short")]);
+      expect([dump, ...parseErrors]).toEqual([null, expect.stringContaining("it was truncated")]);
     }
     expect(parseFragment(`${whole}AA`).parseErrors).toEqual([
-      expect.stringContaining("it was changed"),
+      expect.stringContaining("it was altered"),
     ]);
   });
 

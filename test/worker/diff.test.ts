@@ -36,7 +36,7 @@ async function problemOf(response: Response): Promise<string> {
 test("the files of a layout have one limit together", async () => {
   const long = `${LAYOUT}# ${"x".repeat(300_000)}`;
   expect(await problemOf(await send([...BOTH, layout(long, "a.ksy"), layout(long, "b.ksy")]))).toBe(
-    `400 layout has ${2 * long.length} bytes in all its files; expected at most 524288 (layout_characters). assay diff takes larger files`,
+    `400 layout has ${2 * long.length} bytes in total; expected at most 524288 (layout_characters). Use assay diff for larger files`,
   );
 });
 
@@ -135,11 +135,11 @@ describe("two dumps", () => {
 });
 
 test.each<[string, readonly Part[], string]>([
-  ["a dump is missing", BOTH.slice(0, 1), "400 actual is missing; expected -F actual=@FILE"],
+  ["a dump is missing", BOTH.slice(0, 1), "400 actual is missing; pass -F actual=@FILE"],
   [
     "a dump is given twice",
     [...BOTH, ["actual", GO, "go.bin"]],
-    "400 actual is given 2 times; expected it once",
+    "400 actual appears 2 times; send it once",
   ],
   [
     "the name of a file is sent",
@@ -147,22 +147,22 @@ test.each<[string, readonly Part[], string]>([
       ["expected", "rust.bin"],
       ["actual", GO, "go.bin"],
     ],
-    '400 expected is the text "rust.bin"; expected a file, with its name: -F expected=@rust.bin',
+    '400 expected is the string "rust.bin"; to upload the file, pass -F expected=@rust.bin',
   ],
   [
     "a part is unknown",
     [...BOTH, ["labs", "zab"]],
-    "400 labs is not known; expected one of expected, actual, layout, as, proto, message, ignore, only, tolerance, lab, details",
+    "400 labs is unknown; expected one of expected, actual, layout, as, proto, message, ignore, only, tolerance, lab, details",
   ],
   [
     "a parameter is a part",
     [...BOTH, ["format", "text"]],
-    "400 format was sent as a form field; expected it in the URL: /v1/diff?format=…",
+    "400 format was sent as a form field; put it in the URL: /v1/diff?format=…",
   ],
   [
     "a dump is too large",
     [BOTH[0] as Part, ["actual", new Uint8Array(2 ** 21 + 1), "b"]],
-    "400 actual has 2097153 bytes; expected at most 2097152. assay diff takes larger files",
+    "400 actual has 2097153 bytes; expected at most 2097152. Use assay diff for larger files",
   ],
   [
     "a layout is empty",
@@ -172,12 +172,12 @@ test.each<[string, readonly Part[], string]>([
   [
     "an import is missing",
     [...BOTH, layout("meta: {id: a, imports: [b]}\nseq: []")],
-    "400 layout.ksy:1: the import b isn't there; expected the file b.ksy",
+    "400 layout.ksy:1: import b not found; looked for b.ksy",
   ],
   [
     "a field has no layout",
     [...BOTH, ["ignore", "saved_at"]],
-    '400 ignore is "saved_at", which needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as, or bytes such as 16..23',
+    '400 ignore is "saved_at", which needs field names, but a file has an unknown binary format; pass a layout or --as FORMAT, or a byte range such as 16..23',
   ],
   [
     "nothing has a name",
@@ -186,7 +186,7 @@ test.each<[string, readonly Part[], string]>([
       ["actual", "[]", "b.json"],
       ["only", "hp"],
     ],
-    "400 only compares nothing: neither file has hp",
+    "400 only selects nothing: neither file has hp",
   ],
   [
     "an ignored field isn't there",
@@ -209,7 +209,7 @@ test("members of JSON may differ, or are all that is compared", async () => {
   expect((await reportWith(["only", "[].hp"])).verdict).toBe("match");
   const mistyped = await send([...files, ["only", "[].hp"], ["only", "[].di"]]);
   expect(mistyped.status).toBe(400);
-  expect(await mistyped.text()).toContain("no file has it");
+  expect(await mistyped.text()).toContain("isn't in any of the files");
   const { verdict, reproduce } = await reportWith(["only", "[].id"]);
   expect(verdict).toBe("mismatch");
   expect(reproduce.program).toBe("assay diff a.json b.json --only '[].id'");
@@ -231,7 +231,9 @@ test("a lab may be named", async () => {
   const swapped = await (await send(parts(dump.slice(0, 20), dump))).json<Report>();
   expect([swapped.verdict, swapped.notes?.length]).toEqual(["truncated", 1]);
   const cut = dump.slice(0, 20);
-  expect(await problemOf(await send(parts(cut, cut)))).toMatch(/^400 neither file reads/);
+  expect(await problemOf(await send(parts(cut, cut)))).toMatch(
+    /^400 neither file is a valid zab dump/,
+  );
 });
 
 test("a body that isn't a form gets an example of the correct command", async () => {
@@ -252,7 +254,7 @@ test("an incomplete form is rejected", async () => {
   const post = (body: string, type = "multipart/form-data; boundary=x") =>
     call("/v1/diff", { method: "POST", body, headers: { "Content-Type": type } }).then(problemOf);
   const head = '--x\r\nContent-Disposition: form-data; name="expected"; filename="a"\r\n\r\n';
-  expect(await post(`${head}abc`)).toBe("400 the form breaks off: its last boundary is missing");
+  expect(await post(`${head}abc`)).toBe("400 the form is truncated: its last boundary is missing");
   expect(await post("abc")).toBe("400 the form's boundary isn't in the body");
   expect(await post(head, "multipart/form-data")).toContain("Content-Type has no boundary");
   expect(await post("--x\r\n\r\nabc\r\n--x--")).toBe(
@@ -264,7 +266,7 @@ test("a layout that never ends still gives a report, with a note", { tags: "deep
   const endless = "meta: {id: a}\nseq: [{id: b, size: 0, repeat: eos}]";
   const report = await (await send([...BOTH, layout(endless)])).json<Report>();
   expect([report.verdict, report.first_divergence?.field]).toEqual(["mismatch", "@0x00"]);
-  expect(report.files?.notes[0]).toContain("rust.bin: can't be read to its end");
+  expect(report.files?.notes[0]).toContain("rust.bin: can't be fully parsed");
 });
 
 test("the value of a word in a log may differ", async () => {

@@ -84,10 +84,10 @@ describe("the digests of a run", () => {
 
   test.each([
     ["scenario=A&until=1001", "until", "at most 1000"],
-    ["scenario=A&from=9&until=8", "from", "at most until"],
+    ["scenario=A&from=9&until=8", "from", "must not be greater than until"],
     ["scenario=A&stride=0", "stride", "1 .. 4294967295"],
     ["scenario=A&step=0", "step", "1 .. 4294967295"],
-    ["scenario=A&stride=2&step=2", "step", "an older name of stride, and both are given"],
+    ["scenario=A&stride=2&step=2", "step", "the old name for stride; pass only one of them"],
     ["scenario=A&step=2&step=2", "step", "2 times"],
     ["scenario=A&after=5", "after", "not a parameter here"],
     ["seed=1&nodes=3&rounds=20001&proposals=0", "until", "more than 20000 digests"],
@@ -104,7 +104,7 @@ describe("the digests of a run", () => {
     expect(problem.detail).toContain("bytes to hash");
     expect(problem.errors[0]).toMatchObject({ parameter: "until" });
     const { detail } = problem.errors[0] as { detail: string };
-    const until = /expected until at most (\d+)/.exec(detail)?.[1];
+    const until = /use until <= (\d+)/.exec(detail)?.[1];
     expect((await call(`/v1/labs/zab/digests?${query}&until=${until}`)).status).toBe(200);
   });
 });
@@ -147,10 +147,10 @@ describe("the state after a step", () => {
   });
 
   test.each([
-    ["scenario=A&after=1000", "a tick 0 .. 999"],
-    ["scenario=A&after=-1", "a tick 0 .. 999"],
+    ["scenario=A&after=1000", "a tick in 0 .. 999"],
+    ["scenario=A&after=-1", "a tick in 0 .. 999"],
     ["seed=1&nodes=1&rounds=0&proposals=0&after=0", "the run has no tick"],
-    ["after=3", "no scenario is given"],
+    ["after=3", "missing scenario"],
   ])("is rejected for %s", async (query, words) => {
     const problem = await getJson<ProblemBody>(`/v1/labs/zab/expected?${query}`, 400);
     expect(problem.detail).toContain(words);
@@ -159,7 +159,7 @@ describe("the state after a step", () => {
   test("is rejected with the lab's own word for a step", async () => {
     const path = "/v1/labs/kv/expected?scenario=A&after=999999999";
     const { detail } = await getJson<ProblemBody>(path, 400);
-    expect(detail).toContain("expected an operation 0 .. ");
+    expect(detail).toContain("expected an operation in 0 .. ");
   });
 
   test("has an annotated dump", async () => {

@@ -133,7 +133,7 @@ describe("a list of digests", () => {
     const response = await post(path("zab", "scenario=A&fail=1"), wrong, headers);
     expect(response.status).toBe(422);
     expect(await response.text()).toMatch(
-      /^MISMATCH {2}zab scenario A: the first wrong line is line 170, of tick 169\n/,
+      /^MISMATCH {2}zab scenario A: the first wrong line is line 170 \(tick 169\)\n/,
     );
     const right = await post(path("zab", "scenario=A&fail=1&format=text"), OF_A);
     expect(right.status).toBe(200);
@@ -241,12 +241,12 @@ describe("a bisection", () => {
         await post("/v1/labs/zab/bisect?scenario=A&format=text", JSON.stringify({ digests }))
       ).text();
     expect(await send([])).toBe(
-      "ASK  zab scenario A: send the hash of the state after tick 999 too (11 at most to go)\n" +
+      "ASK  zab scenario A: send the hash of the state after tick 999 too (at most 11 to go)\n" +
         "  run       zabctl --seed 42 --nodes 3 --rounds 1000 --proposals 5 --dump-after 999 | sha256sum\n" +
         "  append    999 <the 64 hex digits>  to your lines, and send them all again\n",
     );
     expect(await send([{ step: 0, sha256: NOBODY }])).toMatch(
-      /^DIVERGENCE {2}zab scenario A: the first state that is wrong is the one after tick 0\n {2}cause .*\n {2}course /,
+      /^DIVERGENCE {2}zab scenario A: the first wrong state is the one after tick 0\n {2}cause .*\n {2}course /,
     );
   });
 
@@ -257,7 +257,12 @@ describe("a bisection", () => {
     ["{}", 400, "/digests", 'digests is missing; expected {"digests": []}'],
     ['{"digests": "x"}', 400, "/digests", 'digests is "x"; expected {"digests": []}'],
     ['{"digests": [{"step": 1}]}', 400, "/digests/0/sha256", "digests.0.sha256 is missing;"],
-    [`{"digests": [{"step": 1000, "sha256": "${NOBODY}"}]}`, 400, "/digests/0/step", "0 .. 999"],
+    [
+      `{"digests": [{"step": 1000, "sha256": "${NOBODY}"}]}`,
+      400,
+      "/digests/0/step",
+      "from 0 to 999",
+    ],
     [
       `{"digests": [{"step": -1, "sha256": "${NOBODY}"}]}`,
       400,
@@ -265,12 +270,12 @@ describe("a bisection", () => {
       "digests.0.step is -1;",
     ],
     ['{"digests": [], "of": "state"}', 400, "/of", 'of is "state";'],
-    ['{"digests": [], "digests": []}', 400, "/digests", "digests is given twice; expected {"],
+    ['{"digests": [], "digests": []}', 400, "/digests", "digests appears twice; expected {"],
     [
       `{"digests": [{"step": 1, "sha256": "${NOBODY}", "st\\u0065p": 2}]}`,
       400,
       "/digests/0/step",
-      "digests.0.step is given twice;",
+      "digests.0.step appears twice;",
     ],
     [
       `{"of": ${"[".repeat(16_000)}${"]".repeat(16_000)}}`,
@@ -278,12 +283,12 @@ describe("a bisection", () => {
       `/of${"/0".repeat(15)}`,
       "is more than 16 levels deep",
     ],
-    ['{"digests": [], "off": 1}', 400, "", 'the body has "off", which is not known;'],
+    ['{"digests": [], "off": 1}', 400, "", 'the body has unknown field "off";'],
     [
       JSON.stringify({ digests: [NOBODY, "1".repeat(64)].map((sha256) => ({ step: 4, sha256 })) }),
       400,
       "/digests/1/sha256",
-      "tick 4 has two hashes",
+      "tick 4 has two different hashes",
     ],
     [
       JSON.stringify({
@@ -331,10 +336,10 @@ describe("a bisection", () => {
       69,
       'line 2 is "hello"; expected "T <64 hex digits>"',
     ],
-    ["a tick too late", `1000 ${NOBODY}\n`, "", 0, "step is 1000; expected a tick 0 .. 999"],
-    ["two hashes", `4 ${NOBODY}\n4 ${"1".repeat(64)}\n`, "", 67, "has two hashes"],
+    ["a tick too late", `1000 ${NOBODY}\n`, "", 0, "step is 1000; expected a tick from 0 to 999"],
+    ["two hashes", `4 ${NOBODY}\n4 ${"1".repeat(64)}\n`, "", 67, "has two different hashes"],
     ["201 lines", `4 ${NOBODY}\n`.repeat(201), "", 13_400, "201 states; expected at most 200"],
-    ["a query beside JSON", '{"digests": []}', "&of=digest", undefined, "as a member of the body"],
+    ["a query beside JSON", '{"digests": []}', "&of=digest", undefined, 'put "of" in the body'],
   ])("rejects lines with %s", async (_, body, query, offset, words) => {
     const response = await post(`/v1/labs/zab/bisect?scenario=A${query}`, body);
     const { errors } = await problemOf(response, 400);

@@ -26,7 +26,7 @@ describe("the events of a run", () => {
 
   test.each([
     ["scenario=A&until=1001", "until", "at most 1000"],
-    ["scenario=A&from=3&until=2", "from", "at most until, which is 2"],
+    ["scenario=A&from=3&until=2", "from", "from (3) must not be greater than until (2)"],
     ["scenario=A&stride=2", "stride", "not a parameter here"],
     ["scenario=A&after=3", "after", "not a parameter here"],
   ])("are rejected for %s", async (query, parameter, words) => {
@@ -39,8 +39,8 @@ describe("the events of a run", () => {
     const query = "seed=1&ops=200000&keys=2&workload=default";
     const problem = await getJson<ProblemBody>(`/v1/labs/kv/events?${query}`, 400);
     expect(problem).toMatchObject({ code: "work-limit-exceeded" });
-    expect(problem.detail).toContain("more than 100000 events");
-    expect(problem.detail).toContain("until at most 100000");
+    expect(problem.detail).toContain("exceeds 100000 events");
+    expect(problem.detail).toContain("set until to at most 100000");
     const rest = await call(`/v1/labs/kv/events?${query}&from=199999`);
     expect((await rest.text()).match(/\n/g)).toHaveLength(1);
   });
@@ -92,9 +92,9 @@ describe("a submitted event log", () => {
   });
 
   test.each([
-    ["{}\n", 0, "line 1 is of the kind (none)"],
+    ["{}\n", 0, "line 1 has kind (none)"],
     ["x".repeat(10_000), 0, "line 1 has more than 4096 bytes"],
-    ["\u00e9\n", 0, "line 1 has a byte that is not ASCII"],
+    ["\u00e9\n", 0, "line 1 has a non-ASCII byte"],
   ])("with an invalid line is rejected: %j", async (body, offset, words) => {
     const response = await post(path("zab", "scenario=A"), body);
     expect(response.status).toBe(400);

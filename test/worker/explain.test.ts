@@ -108,12 +108,8 @@ describe("explain", () => {
   });
 
   test.each([
-    ["text", "text/plain; charset=utf-8", /^OPEN {2}more output of the program is needed/],
-    [
-      "markdown",
-      "text/markdown; charset=utf-8",
-      /^## OPEN {2}more output of the program is needed/,
-    ],
+    ["text", "text/plain; charset=utf-8", /^OPEN {2}more output is needed/],
+    ["markdown", "text/markdown; charset=utf-8", /^## OPEN {2}more output is needed/],
   ])("answers as %s", async (format, type, begin) => {
     const response = await post(`/v1/labs/zab/explain?format=${format}`, '{"observations":[]}');
     expect(response.headers.get("Content-Type")).toBe(type);
@@ -139,7 +135,7 @@ describe("explain", () => {
         { scenario: "A", sha256: null },
       ],
       "/observations/1",
-      "expected each scenario once",
+      "send each scenario once",
     ],
   ])("rejects %j, with a pointer to it", async (observations, pointer, why) => {
     const response = await post("/v1/labs/kv/explain", JSON.stringify({ observations }), JSON_TYPE);

@@ -127,7 +127,7 @@ describe("an MCP client", () => {
   test.each<[string, string, Record<string, unknown>, RegExp]>([
     ["an unknown lab", "expected", { lab: "nosuch", scenario: "A" }, /lab/],
     ["an unknown scenario", "expected", { lab: "zab", scenario: "Z9" }, /Z9.*expected one of/s],
-    ["no scenario", "expected", { lab: "zab" }, /no scenario is given/],
+    ["no scenario", "expected", { lab: "zab" }, /missing scenario/],
     [
       "a scenario by id and by parameters",
       "expected",
@@ -136,12 +136,12 @@ describe("an MCP client", () => {
     ],
     ["a parameter out of bounds", "trace", { lab: "zab", parameters: { nodes: 99 } }, /nodes is/],
     ["an unknown member", "expected", { lab: "zab", scenario: "A", format: "svg" }, /format/],
-    ["no submission", "verify", { lab: "zab", scenario: "A" }, /none is given; expected exactly/],
+    ["no submission", "verify", { lab: "zab", scenario: "A" }, /missing output; pass exactly/],
     [
       "two submissions",
       "verify",
       { lab: "zab", scenario: "A", dump_hex: "00", sha256: "0".repeat(64) },
-      /sha256 and dump_hex are given/,
+      /can't combine sha256 and dump_hex/,
     ],
     ["half a byte", "verify", { lab: "zab", scenario: "A", dump_hex: "0" }, /dump_hex/],
     ["invalid base64", "verify", { lab: "zab", scenario: "A", dump_base64: "*" }, /not base64/],
@@ -155,7 +155,7 @@ describe("an MCP client", () => {
       "an answer that is too large",
       "trace",
       { lab: "zab", scenario: "B", all: true },
-      new RegExp(`more than ${LIMITS.mcp_answer_bytes} bytes; expected a smaller window`),
+      new RegExp(`exceeds ${LIMITS.mcp_answer_bytes} bytes; use a smaller range`),
     ],
   ])("gets an error that explains %s", async (_, tool, given, why) => {
     const { isError, text } = await use(tool, given);

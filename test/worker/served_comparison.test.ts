@@ -118,7 +118,7 @@ test("the built-in hashes don't say which of three dumps is correct", async () =
   const files = named([A, A.with(EPOCH_AT, 9), A.with(EPOCH_AT, 9)]);
   const builtIn = await groupFiles({ layouts: [], files });
   const served = await groupFiles({ ...OPTIONS, files });
-  expect(builtIn.sentences.join()).toContain("built-in");
-  expect(served.sentences.join()).not.toContain("built-in");
+  expect(builtIn.sentences.join()).toContain("Assay's specification");
+  expect(served.sentences.join()).not.toContain("Assay's specification");
   expect(served.sentences.join()).toContain("nodes[0].current_epoch");
 });

@@ -43,7 +43,7 @@ test("a match says that its case was recognised", async () => {
 test("an old scenario that the served lab lacks gets no verdict", async () => {
   expect(await ask("verify", zab.scenarios[0].sha256)).toMatchObject({
     status: 400,
-    detail: expect.stringContaining("identifies no case of myzab"),
+    detail: expect.stringContaining("can't infer the case in myzab"),
   });
 });
 

@@ -169,16 +169,16 @@ describe.each([
     ["the form has 2 files", (dump) => form([FILE, dump], [FILE, dump])],
     ["the form is empty", () => form()],
     ["the form is empty", () => form(['name="dump"; filename=""', ""])],
-    ['"dump" is the text "dump.bin"', () => form(['name="dump"', "dump.bin"])],
-    ['"scenario" is the text "B"', (dump) => form([FILE, dump], ['name="scenario"', "B"])],
+    ['"dump" is the string "dump.bin"', () => form(['name="dump"', "dump.bin"])],
+    ['"scenario" is the string "B"', (dump) => form([FILE, dump], ['name="scenario"', "B"])],
     ["sha256 is not a hash", (dump) => form([FILE, dump], [HASH, "abc"])],
     ["sha256 is not a hash", () => urlEncoded("sha256=abc")],
     ["the form has 2 fields", () => urlEncoded(`sha256=${OTHER}&seed=1`)],
     ["belongs in the URL", () => urlEncoded(`scenario=B&sha256=${OTHER}`)],
     ["belongs in the URL", () => json({ scenario: "B", sha256: OTHER })],
-    ["sha256 is given twice", () => form([HASH, OTHER], [HASH, OTHER])],
-    ["but the dump has the hash", (dump) => form([FILE, dump], [HASH, OTHER])],
-    ["but the dump has the hash", (dump) => json({ dump: base64(dump), sha256: OTHER })],
+    ["sha256 appears twice", () => form([HASH, OTHER], [HASH, OTHER])],
+    ["but the dump hashes to", (dump) => form([FILE, dump], [HASH, OTHER])],
+    ["but the dump hashes to", (dump) => json({ dump: base64(dump), sha256: OTHER })],
     ["dump is not base64", () => json({ dump: "a-b_" })],
     ["sha256 is missing", () => json({ dump: null })],
     ["dump is [1]", () => json({ dump: [1] })],
@@ -254,13 +254,13 @@ test("a wrong dump that looks like a misnamed hash is a mismatch if the lab's du
 
 test.each(["zab", "odd"])("%s asks for the scenario in the URL", async (lab) => {
   const response = await post(`/v1/labs/${lab}/verify`, form(['name="scenario"', "A"]));
-  const detail = expect.stringContaining("no scenario is given in the URL, where it belongs");
+  const detail = expect.stringContaining("missing scenario in the URL");
   expect(await response.json()).toMatchObject({ status: 400, detail });
 });
 
 test("/v1/verify tells a large dump to name its lab", async () => {
   const body = new Uint8Array(LIMITS.kept_submission_bytes + 1);
-  const detail = expect.stringContaining("name the lab and the scenario");
+  const detail = expect.stringContaining("specify the lab and scenario");
   expect(await (await post("/v1/verify", { body })).json()).toMatchObject({ status: 413, detail });
 });
 

@@ -134,7 +134,7 @@ describe("the score of a suite", () => {
       expect(scenarios).toHaveLength(size);
       expect(score.suite.version).toBe(version);
       const text = await (await post(`${path}&format=text`, given.join(""), TEXT)).text();
-      expect(text).toContain(`version ${suite.version} also has ${suite.scenarios[size]?.id}`);
+      expect(text).toContain(`version ${suite.version} adds ${suite.scenarios[size]?.id}`);
       expect((await post(path, given.slice(1).join(""), TEXT)).status).toBe(422);
       // Listing a newer scenario, even without a hash, makes the oracle score the current version.
       const crashed = `${given.join("")}${suite.scenarios.at(-1)?.id}\n`;
@@ -244,18 +244,18 @@ describe("the score of a suite", () => {
   >([
     ["an empty body", "\n \n", TEXT, { offset: 0 }, "the body has no lines"],
     ["an unknown id", `A ${ZERO}\nK99 ${ZERO}\n`, TEXT, { offset: 67 }, 'no scenario "K99"'],
-    ["a duplicate id without hashes", "A \nA\n", TEXT, { offset: 3 }, "line 2: A is given twice"],
+    ["a duplicate id without hashes", "A \nA\n", TEXT, { offset: 3 }, "line 2: A appears twice"],
     ["a short hash", `B ${ZERO.slice(1)}`, TEXT, { offset: 0 }, "the hash of B is invalid"],
     ["an additional word", `B ${ZERO} x`, TEXT, { offset: 0 }, "the hash of B is invalid"],
-    ["a duplicate id", `A ${ZERO}\nA ${ZERO}`, TEXT, { offset: 67 }, "line 2: A is given twice"],
-    ["bytes that aren't text", Uint8Array.of(0xff), TEXT, {}, "not UTF-8"],
+    ["a duplicate id", `A ${ZERO}\nA ${ZERO}`, TEXT, { offset: 67 }, "line 2: A appears twice"],
+    ["bytes that aren't text", Uint8Array.of(0xff), TEXT, {}, "not valid UTF-8"],
     ["text that isn't JSON", "A", JSON_TYPE, { pointer: "" }, "not JSON"],
     [
       "an unknown member",
       '{"hashes":{},"x":1}',
       JSON_TYPE,
       { pointer: "" },
-      'the body has "x", which is not known',
+      'the body has unknown field "x"',
     ],
     ["an array", "[]", JSON_TYPE, { pointer: "" }, "expected"],
     [
@@ -272,14 +272,14 @@ describe("the score of a suite", () => {
       `{"hashes":{"__proto__":"${ZERO}"}}`,
       JSON_TYPE,
       { pointer: "/hashes/__proto__" },
-      "hashes.__proto__ is not known; expected",
+      "hashes.__proto__ is an unknown field; expected",
     ],
     [
       "a duplicate id in JSON",
       `{"hashes":{"A":"${ZERO}","\\u0041":"${ZERO}"}}`,
       JSON_TYPE,
       { pointer: "/hashes/A" },
-      "hashes.A is given twice; expected",
+      "hashes.A appears twice; expected",
     ],
   ])("rejects %s, and names it: %s", async (_, body, headers, where, words) => {
     const response = await post(`${PUBLISHED}/score`, body, headers);

@@ -76,7 +76,7 @@ describe("the trace of a run", () => {
 
   test.each([
     ["scenario=A&until=1001", "until", "at most 1000"],
-    ["scenario=A&from=3&until=2", "from", "at most until, which is 2"],
+    ["scenario=A&from=3&until=2", "from", "from (3) must not be greater than until (2)"],
     ["scenario=A&fields=some", "fields", '"scope" or "all"'],
     ["scenario=A&changes=yes", "changes", '"0" or "1"'],
     ["scenario=A&after=3", "after", "not a parameter here"],
@@ -91,7 +91,7 @@ describe("the trace of a run", () => {
     const query = "seed=1&nodes=20&rounds=6000&proposals=0";
     const problem = await getJson<ProblemBody>(`/v1/labs/zab/trace?${query}`, 400);
     expect(problem).toMatchObject({ code: "work-limit-exceeded" });
-    expect(problem.detail).toContain("more than 100000 rows (the limit was reached at step 5000)");
+    expect(problem.detail).toContain("more than 100000 rows (limit reached at step 5000)");
   });
 });
 

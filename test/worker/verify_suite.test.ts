@@ -62,9 +62,9 @@ test("the report quotes the rule of the first wrong event", { tags: "deep" }, as
 
 test.each<[Record<string, string>, string]>([
   [{ Z: ZERO }, 'no case "Z"'],
-  [{ A: ZERO, "kv/A": A.sha256 }, "kv/A is given twice"],
+  [{ A: ZERO, "kv/A": A.sha256 }, "kv/A appears twice"],
   [{ "A:exit": "no" }, "A:exit"],
-  [{ ":program": "p", ":starts": "0.hash\0" }, "breaks off"],
+  [{ ":program": "p", ":starts": "0.hash\0" }, ":starts is truncated"],
   [{ ":program": "p", ":protocol": "99" }, "update the oracle"],
   [{ ":program": "p", ":notes": "suite older" }, "the suite changed"],
 ])("%j is refused", async (parts, words) => {

@@ -21,7 +21,7 @@ function refusals(text: string, shape: BodyShape<unknown> = anything): readonly 
 
 const twice = (pointer: string, name: string): ProblemItem => ({
   pointer,
-  detail: `${name} is given twice; expected something else`,
+  detail: `${name} appears twice; expected something else`,
 });
 
 test.each<[string, string, ProblemItem[]]>([
@@ -37,7 +37,7 @@ test.each<[string, string, ProblemItem[]]>([
   ["called __proto__", '{"__proto__":1,"__proto__":2}', [twice("/__proto__", "__proto__")]],
 ])("rejects a duplicate member %s", (_, text, expected) => {
   const [first, ...more] = refusals(text);
-  const found = first?.detail.includes("not known") ? more : [first, ...more];
+  const found = first?.detail.includes("unknown field") ? more : [first, ...more];
   expect(found).toEqual(expected);
 });
 
@@ -62,7 +62,7 @@ test("rejects __proto__ at any level and in any spelling", () => {
     expect(refusals(text)).toEqual([
       {
         pointer: "/a/0/__proto__",
-        detail: "a.0.__proto__ is not known; expected something else",
+        detail: "a.0.__proto__ is an unknown field; expected something else",
       },
     ]);
   }
@@ -109,7 +109,7 @@ test("reads any JSON like JSON.parse, and rejects it with a duplicate member", a
         .flatMap((character) => character.split(""))
         .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
       const repeated = `${text.slice(0, -1)},"${escaped.join("")}":0}`;
-      expect(refusals(repeated)[0]?.detail).toContain("is given twice");
+      expect(refusals(repeated)[0]?.detail).toContain("appears twice");
     }),
   );
 });

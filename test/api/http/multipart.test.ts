@@ -38,5 +38,5 @@ test("drops a file's folders, and accepts names without quotes", () => {
 
 test("rejects a part that is encoded as text", () => {
   const head = "Content-Disposition: form-data; name=a\r\nContent-Transfer-Encoding: base64";
-  expect(() => read(head)).toThrow("a is encoded as base64; expected the bytes themselves");
+  expect(() => read(head)).toThrow("a is encoded as base64; expected raw bytes");
 });

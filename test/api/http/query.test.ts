@@ -50,7 +50,7 @@ describe("a parameter that was renamed", () => {
     "is rejected if both names are given: %s",
     (query) => {
       const both = refusals(query).filter(({ parameter }) => parameter === "step");
-      const detail = "step is an older name of stride, and both are given; expected one of them";
+      const detail = "step is the old name for stride; pass only one of them";
       expect(both).toEqual([{ parameter: "step", detail }]);
     },
   );
@@ -60,7 +60,7 @@ test.each([
   ["events=true", "events", 'events is "true"; expected "0" or "1"'],
   ["events=01", "events", 'expected "0" or "1"'],
   ["events=", "events", 'expected "0" or "1"'],
-  ["from=1&from=1", "from", "from is given 2 times; expected it once"],
+  ["from=1&from=1", "from", "from appears 2 times; pass it once"],
   ["step=0", "step", 'step is "0"; expected a decimal integer 1 .. 4294967295'],
   ["older_name=1", "older_name", "expected one of from, events, format, stride, seed, after"],
   ["__proto__=1", "__proto__", "is not a parameter here"],
