@@ -48,13 +48,13 @@ function leading(sections: string | string[], ...steps: RuleId[]): SuspectedRule
 function setting(section: string, field: string, isChanging = true): SuspectedRules {
   const cause = { by: "message", section, event: null } as const;
   const lab = findLab(section.split(".")[0] ?? "");
-  return ruleOfField(lab, `nodes[0].${field}`, [{ cause, isChanging }], false);
+  return ruleOfField(lab, `nodes[0].${field}`, [{ cause, isChanging, isActive: true }], false);
 }
 
 const resetIn = (id: string, section: string): SuspectedRules =>
   ruleOfTimer(
     findLab(id),
-    { kind: "kept", cause: { by: "message", section, event: null } },
+    { kind: "kept", cause: { by: "message", section, event: null }, is_certain: true },
     "election",
   );
 
@@ -198,7 +198,7 @@ describe("values that aren't in the dump", () => {
     ],
     [
       "none for a deadline",
-      ruleOfTimer(findLab("zab"), { kind: "reckoned", cause: null }, "heartbeat"),
+      ruleOfTimer(findLab("zab"), { kind: "reckoned", cause: null, is_certain: true }, "heartbeat"),
       undefined,
     ],
   ])("are found: %s", (_, sought, names) => {
@@ -213,9 +213,9 @@ test("a wrong heartbeat timer doesn't lead to the rule of the election timer", (
     section: 'raft.md, "RequestVoteReply{term, granted}"',
     event: null,
   } as const;
-  expect(ruleWith(ruleOfTimer(raft, { kind: "kept", cause }, "heartbeat"))?.place).toMatch(
-    /: become_leader$/,
-  );
+  expect(
+    ruleWith(ruleOfTimer(raft, { kind: "kept", cause, is_certain: true }, "heartbeat"))?.place,
+  ).toMatch(/: become_leader$/);
 });
 
 test("the divergence's quote is used if the mutation is in the same rule", () => {
@@ -233,7 +233,7 @@ test("the divergence's quote is used if the mutation is in the same rule", () =>
 
 describe("the rule for a wrong field", () => {
   const acting = (by: "message" | "timer", section: string, isChanging: boolean) => [
-    { cause: { by, section, event: null }, isChanging },
+    { cause: { by, section, event: null }, isChanging, isActive: true },
   ];
 
   test("a value that changes with the role leads to the procedure that runs", () => {
