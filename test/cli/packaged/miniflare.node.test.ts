@@ -171,7 +171,7 @@ test("wrong options, and a missing Miniflare, are named", () => {
     "serve: unknown option lab; expected port or labs",
     'serve: port is "80"; expected a number from 0 to 65535',
     "serve: labs must be an array of folders",
-    'serve: "zab" in labs isn't a folder',
+    `serve: "zab" in labs isn't a folder`,
     expect.stringContaining(`npm install miniflare@${packageJson.devDependencies.miniflare}`),
   ]);
 });
