@@ -105,8 +105,8 @@ describe("in a built-in lab", () => {
     ["cpp:zab/A", NEW, "unexpectedly-passed"],
   ])("a failure is known if the unlisted programs agree: %s", async (entry, cpp, outcome) => {
     const list = `--known-failing=${write(folder, "known.txt", entry)}`;
-    const found = await reported("exam", ...A, list, ...crossing(NEW, NEW, cpp));
-    expect(found.exam.cases[0]?.outcome).toBe(outcome);
+    const result = await reported("exam", ...A, list, ...crossing(NEW, NEW, cpp));
+    expect(result.exam.cases[0]?.outcome).toBe(outcome);
   });
 
   test.each([
@@ -130,9 +130,14 @@ describe("in a built-in lab", () => {
 
   test("random scenarios are grouped and shrunk", { tags: "deep" }, async () => {
     const [late, other] = [mutantProgram("kv commit-late"), mutantProgram("kv value-unreduced")];
-    const found = await reported("random", "--lab=kv", "--count=1", ...crossing(late, other, late));
-    expect([found.code, found.cross?.groups]).toEqual([1, [["rust", "cpp"], ["go"]]]);
-    expect(found.exam.cases[0]?.note).toContain("shrunk");
+    const result = await reported(
+      "random",
+      "--lab=kv",
+      "--count=1",
+      ...crossing(late, other, late),
+    );
+    expect([result.code, result.cross?.groups]).toEqual([1, [["rust", "cpp"], ["go"]]]);
+    expect(result.exam.cases[0]?.note).toContain("shrunk");
   });
 });
 

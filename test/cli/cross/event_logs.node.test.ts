@@ -25,9 +25,12 @@ test.each([
   ["the end", "seq 8", { line: 9, lines: ["9", null] }, "(ends here)"],
   ["the form", "seq -f 'tick %g' 9", { line: 1, before: [] }, "| tick 1"],
   ["nothing", "seq 9", { line: null, is_whole: true }, "are equal in this run"],
-])("logs that differ in %s", async (_, events, found, words) => {
+])("logs that differ in %s", async (_, events, difference, words) => {
   const { code, stdout, exam: report } = await exam(NINE, logging("b", events));
-  expect([code, report.cross.logs]).toMatchObject([1, [{ from: "rust", name: "go", ...found }]]);
+  expect([code, report.cross.logs]).toMatchObject([
+    1,
+    [{ from: "rust", name: "go", ...difference }],
+  ]);
   expect(stdout).toContain(words);
 });
 

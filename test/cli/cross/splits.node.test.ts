@@ -51,10 +51,10 @@ const printedBy = async (command: string) => (await run("sh", ["-c", command])).
 
 test("ports that share another rule pass in a few lines", async () => {
   const { code, stdout, exam } = await cross(withTimeouts("hash", 100, 100, 100));
-  expect([code, exam.cases.some((one) => one.cross.baseline.agreeing.length === 0)]).toEqual([
-    0,
-    true,
-  ]);
+  expect([
+    code,
+    exam.cases.some((testCase) => testCase.cross.baseline.agreeing.length === 0),
+  ]).toEqual([0, true]);
   expect(stdout).toContain("rust, go and cpp match 6 of 6 published hashes.\n");
   expect(stdout.split("\n").length).toBeLessThan(14);
 });
@@ -124,7 +124,7 @@ test("two event logs lead, with one run and no advice of the runbook", async () 
 
 test("swapped fields are named, and so is an invariant that only one port breaks", async () => {
   const [current, accepted] = ["current", "accepted"].map(
-    (one) => `\tb = le.AppendUint32(b, n.${one}Epoch)\n`,
+    (epoch) => `\tb = le.AppendUint32(b, n.${epoch}Epoch)\n`,
   );
   const edit = { file: "internal/zab/dump.go", from: current + accepted, to: accepted + current };
   const swapped = await buildBroken(GO, zab, temporaryFolder(), edit);
@@ -134,7 +134,7 @@ test("swapped fields are named, and so is an invariant that only one port breaks
     "longer.sh",
     `exec $(echo "$*" | sed 's/--rounds 7 /--rounds 6 /')`,
   );
-  const programs = [ports[150], swapped].map((one) => `${longer} ${asKind(zab, one, "dump")}`);
+  const programs = [ports[150], swapped].map((port) => `${longer} ${asKind(zab, port, "dump")}`);
   const { stdout } = await cross(programs, "exam", "--suite=basic", "--scenario=B05");
   expect(stdout).toMatch(/^bytes +current_epoch and accepted_epoch are swapped/m);
   expect(stdout).toMatch(

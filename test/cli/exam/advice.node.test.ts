@@ -18,10 +18,10 @@ testRows(1, ["text", "markdown", "github", "tap"])(
   "a pass of a smaller suite names the next command in one line, as %s",
   async (format: string) => {
     const next = `: assay exam --lab kv --program '${RIGHT}'`;
-    const one = await assay("exam", RIGHT, "--format", format);
-    expect(one.stdout).toContain(`${next} --suite auto`);
-    const two = await assay("exam", RIGHT, ...TWO, `env ${RIGHT}`, "--format", format);
-    expect(two.stdout).toContain(`${next} --program 'env ${RIGHT}' --suite auto`);
+    const single = await assay("exam", RIGHT, "--format", format);
+    expect(single.stdout).toContain(`${next} --suite auto`);
+    const pair = await assay("exam", RIGHT, ...TWO, `env ${RIGHT}`, "--format", format);
+    expect(pair.stdout).toContain(`${next} --program 'env ${RIGHT}' --suite auto`);
   },
 );
 

@@ -137,7 +137,7 @@ describe("a suite in a file", () => {
   test("may give the expected hash in a column after the flags", () => {
     const hash = "AB".repeat(32);
     const text = `${FLAGS}\t366\t${hash}\tone\n${OTHER}\t${hash}\n${OTHER} --partition 0,1\tx`;
-    const stated = parseSuite(zab, text, "x").map((one) => one.stated_sha256);
+    const stated = parseSuite(zab, text, "x").map((testCase) => testCase.stated_sha256);
     expect(stated).toEqual([hash.toLowerCase(), hash.toLowerCase(), undefined]);
   });
 
@@ -175,8 +175,8 @@ describe("a suite in a file", () => {
 
   test("warns of each name that it doesn't use", () => {
     const warnings: string[] = [];
-    parseSuite(zab, `${FLAGS}\tfast\n${OTHER}\tfast\n${OTHER}\ta b`, "x", (one) =>
-      warnings.push(one),
+    parseSuite(zab, `${FLAGS}\tfast\n${OTHER}\tfast\n${OTHER}\ta b`, "x", (warning) =>
+      warnings.push(warning),
     );
     expect(warnings).toEqual([
       'assay: x, line 2: "fast" already names another scenario; using zab/x-95e03cb7',

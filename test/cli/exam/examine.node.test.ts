@@ -29,17 +29,17 @@ async function outcomeOf(command: string, scenario: Scenario = A) {
 
 describe("a program that prints", () => {
   test("the correct hash for any flags passes", async () => {
-    const one = await outcomeOf(`printf ${HASH_OF_A} #`);
-    expect(one).toMatchObject({ outcome: "passed", trouble: null, note: null });
-    expect(one.report).toMatchObject({ verdict: "match", actual: { size_bytes: null } });
-    expect(one.seconds).toBeGreaterThan(0);
+    const result = await outcomeOf(`printf ${HASH_OF_A} #`);
+    expect(result).toMatchObject({ outcome: "passed", trouble: null, note: null });
+    expect(result.report).toMatchObject({ verdict: "match", actual: { size_bytes: null } });
+    expect(result.seconds).toBeGreaterThan(0);
   });
 
   test.each([0, 13, 29, 365])("a dump with a wrong byte %i fails there", async (offset) => {
     const folder = temporaryFolder();
-    const one = await outcomeOf(program(folder, "wrong", [A], flip(offset)));
-    expect(one).toMatchObject({ outcome: "failed", note: null });
-    expect(one.report?.first_divergence).toMatchObject({ offset });
+    const result = await outcomeOf(program(folder, "wrong", [A], flip(offset)));
+    expect(result).toMatchObject({ outcome: "failed", note: null });
+    expect(result.report?.first_divergence).toMatchObject({ offset });
   });
 
   test("a truncated dump fails at its end", async () => {
@@ -103,10 +103,10 @@ describe("a program that prints", () => {
     ],
     ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
   ])("%s is an error", async (_, body, message) => {
-    const one = await outcomeOf(script(temporaryFolder(), "p.sh", `${body}; echo log >&2`));
-    expect(one).toMatchObject({ outcome: "trouble", report: null });
-    expect(one.trouble).toMatchObject({ kind: "bad-output", stderr: "log\n" });
-    expect(one.trouble?.message).toContain(message);
+    const result = await outcomeOf(script(temporaryFolder(), "p.sh", `${body}; echo log >&2`));
+    expect(result).toMatchObject({ outcome: "trouble", report: null });
+    expect(result.trouble).toMatchObject({ kind: "bad-output", stderr: "log\n" });
+    expect(result.trouble?.message).toContain(message);
   });
 
   test("the expected dump and a wrong hash is an error, because only its hash function is wrong", async () => {
@@ -142,8 +142,8 @@ describe("a program that prints", () => {
   test("a wrong hash that changes fails, even if the dump happens to be correct", async () => {
     const folder = temporaryFolder();
     const body = `case "$*" in *--dump*) exec ${program(folder, "right", [A])} "$@" ;; esac; printf %064d $$`;
-    const one = await outcomeOf(script(folder, "p.sh", body));
-    expect(one).toMatchObject({ outcome: "failed", dump_fault: "other-hash" });
+    const result = await outcomeOf(script(folder, "p.sh", body));
+    expect(result).toMatchObject({ outcome: "failed", dump_fault: "other-hash" });
   });
 
   test.each([
@@ -156,9 +156,9 @@ describe("a program that prints", () => {
     ["crashes on --dump", "kill -SEGV $$", ": with --dump, the program was killed by SIGSEGV"],
   ])("a wrong hash and %s fails without a location", async (_, onDump, why) => {
     const body = `case "$*" in *--dump*) ${onDump} ;; *) printf ${OTHER} ;; esac`;
-    const one = await outcomeOf(script(temporaryFolder(), "p.sh", body));
-    expect(one).toMatchObject({ outcome: "failed", note: `the wrong field is unknown${why}` });
-    expect(one.report).toMatchObject({ verdict: "mismatch", first_divergence: null });
+    const result = await outcomeOf(script(temporaryFolder(), "p.sh", body));
+    expect(result).toMatchObject({ outcome: "failed", note: `the wrong field is unknown${why}` });
+    expect(result.report).toMatchObject({ verdict: "mismatch", first_divergence: null });
   });
 });
 
@@ -188,12 +188,12 @@ test.each([
   };
   const unable = { onHash: refuse, onDump: refuse };
   const exam = { checker: unable, timeoutMilliseconds: 30_000, without: [] };
-  const one = await examine(
+  const result = await examine(
     { ...exam, program: `printf ${HASH_OF_A} #` },
     { name: "x", scenario: A },
   );
-  expect(one).toMatchObject({ outcome: "trouble", report: null, trouble: { kind: "oracle" } });
-  expect(one.trouble?.message).toContain(message);
+  expect(result).toMatchObject({ outcome: "trouble", report: null, trouble: { kind: "oracle" } });
+  expect(result.trouble?.message).toContain(message);
 });
 
 test("a case's command is the program's command followed by the scenario's flags", () => {
@@ -251,44 +251,45 @@ describe("shrink", () => {
     [
       "that needs three nodes",
       zab(BIG),
-      (one: Scenario) => Number(value(one, "nodes")) >= 3,
+      (scenario: Scenario) => Number(value(scenario, "nodes")) >= 3,
       "zabctl --seed 0 --nodes 3 --rounds 0 --proposals 0",
     ],
     [
       "that needs a broken link",
       zab(BIG),
-      (one: Scenario) => /\b7,8\b/.test(value(one, "partition") ?? ""),
+      (scenario: Scenario) => /\b7,8\b/.test(value(scenario, "partition") ?? ""),
       "zabctl --seed 0 --nodes 9 --rounds 0 --proposals 0 --partition 7,8",
     ],
     [
       "that needs at least 70 proposals",
       zab(BIG),
-      (one: Scenario) => Number(value(one, "proposals")) >= 70,
+      (scenario: Scenario) => Number(value(scenario, "proposals")) >= 70,
       "zabctl --seed 0 --nodes 1 --rounds 0 --proposals 70",
     ],
     [
       "that needs a seed of more than 32 bits",
       zab(BIG),
-      (one: Scenario) => BigInt(value(one, "seed") ?? 0) > 0xffff_ffffn,
+      (scenario: Scenario) => BigInt(value(scenario, "seed") ?? 0) > 0xffff_ffffn,
       "zabctl --seed 18446744073709551615 --nodes 1 --rounds 0 --proposals 0",
     ],
     [
       "of kv that needs a cut replica",
       kv("--seed 9 --ops 500 --keys 9 --scenario partition --cut 1,2,3 --cut-from 1 --replica 4"),
-      (one: Scenario) => (value(one, "cut") ?? "").includes("2"),
+      (scenario: Scenario) => (value(scenario, "cut") ?? "").includes("2"),
       "kvctl --seed 0 --ops 0 --keys 1 --scenario partition --cut 2",
     ],
     ["that fails only as it is", zab(BIG), () => false, `zabctl ${BIG}`],
   ])("finds the simplest scenario %s", async (_, failing, stillFails, command) => {
     expect(
-      (await shrink(failing, FULL_EFFORT.shrinkAttempts, async (one) => stillFails(one))).command,
+      (await shrink(failing, FULL_EFFORT.shrinkAttempts, async (scenario) => stillFails(scenario)))
+        .command,
     ).toBe(command);
   });
 
   test("tries at most 300 scenarios, all of them valid", async () => {
     const tried: string[] = [];
-    await shrink(zab(BIG), FULL_EFFORT.shrinkAttempts, async (one) => {
-      tried.push(one.command);
+    await shrink(zab(BIG), FULL_EFFORT.shrinkAttempts, async (scenario) => {
+      tried.push(scenario.command);
       return tried.length % 7 === 0;
     });
     expect(tried.length).toBeLessThanOrEqual(300);
@@ -297,9 +298,9 @@ describe("shrink", () => {
 
   test("returns the last scenario that failed", async () => {
     let last = "";
-    const shrunk = await shrink(zab(BIG), FULL_EFFORT.shrinkAttempts, async (one) => {
-      const fails = Number(value(one, "proposals")) % 2 === 1;
-      if (fails) last = one.command;
+    const shrunk = await shrink(zab(BIG), FULL_EFFORT.shrinkAttempts, async (scenario) => {
+      const fails = Number(value(scenario, "proposals")) % 2 === 1;
+      if (fails) last = scenario.command;
       return fails;
     });
     expect(shrunk.command).toBe(last);
@@ -317,7 +318,7 @@ test("only the first failures are diagnosed, and the others say so", async () =>
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
   const planned = await planProgram(examinerOf(exam), customLabPlanner(named), { jobs: 4 });
   const { rows } = await examineAll([planned], named, { jobs: 4 });
-  const notes = rows.map(([one]) => [one?.note, one?.report?.diagnosis === null]);
+  const notes = rows.map(([result]) => [result?.note, result?.report?.diagnosis === null]);
   const said = "not diagnosed: only the first 25 failures are diagnosed";
   expect(notes).toEqual([
     ...Array.from({ length: LIMITS.diagnosed_cases }, () => [null, false]),

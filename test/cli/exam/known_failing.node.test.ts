@@ -20,10 +20,10 @@ const gone = (name: string): Case =>
 function check(text: string, given: readonly Case[], others: readonly string[] = []) {
   const list = new KnownFailing(text, "list.txt");
   const checked = list.apply(
-    given.map((one) => [one]),
+    given.map((testCase) => [testCase]),
     others,
   );
-  const cases = checked.rows.flatMap(([one]) => one ?? []);
+  const cases = checked.rows.flatMap(([testCase]) => testCase ?? []);
   return {
     outcomes: cases.map(({ outcome }) => outcome),
     notes: cases.map(({ note }) => note),
@@ -358,7 +358,9 @@ describe("a known-failing list of two programs", () => {
     const list = new KnownFailing(text, "list.txt", [], ["rust", "go"]);
     const checked = list.apply(rows);
     return {
-      outcomes: checked.rows.map((row) => row.map((one) => `${one?.outcome ?? null}`).join(" ")),
+      outcomes: checked.rows.map((row) =>
+        row.map((testCase) => `${testCase?.outcome ?? null}`).join(" "),
+      ),
       stale: checked.stale,
       isWrong: list.isWrong(checked),
       corrected: list.corrected(checked.rows),

@@ -22,8 +22,8 @@ import {
 const folder = temporaryFolder();
 const ALL = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 const wrongIn = (name: string, ids: string, offset: number) =>
-  program(folder, name, ALL, (dump, one) =>
-    ids.includes(one.published?.id ?? "") ? flip(offset)(dump, one) : dump,
+  program(folder, name, ALL, (dump, scenario) =>
+    ids.includes(scenario.published?.id ?? "") ? flip(offset)(dump, scenario) : dump,
   );
 const RIGHT = program(folder, "right", ALL);
 const HALF = wrongIn("half", "BD", 0x1d);
@@ -31,7 +31,13 @@ const HALF = wrongIn("half", "BD", 0x1d);
 const OTHER = wrongIn("other", "D", 0x1d);
 
 const exam = (commands: readonly string[], ...more: readonly string[]) =>
-  runCli(["exam", "--lab", "zab", ...commands.flatMap((one) => ["--program", one]), ...more]);
+  runCli([
+    "exam",
+    "--lab",
+    "zab",
+    ...commands.flatMap((command) => ["--program", command]),
+    ...more,
+  ]);
 
 test("an exam prints the answer for each program, then a table and the totals", async () => {
   const { code, stdout, stderr } = await exam([RIGHT, HALF, OTHER], "--names", "rust,go,c++");

@@ -19,13 +19,13 @@ const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
  * one.
  */
 async function placeOf(lab: Lab, bug: string): Promise<string | null> {
-  const scenarios = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
+  const scenarios = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps)) {
     const eventLog = eventLogOf(scenario, { bugs: [{ bug, variant: 0 }] });
     if (eventLog === eventLogOf(scenario)) continue;
     const bytes = new TextEncoder().encode(eventLog);
-    const found = await checkEvents(scenario, whole(scenario), async (push) => push(bytes));
-    const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
+    const findings = await checkEvents(scenario, whole(scenario), async (push) => push(bytes));
+    const { first_difference: first } = eventsReport(findings, await computeVersions(lab), null);
     return first && (quoteOf(eventDivergence(lab, first).rule.paths[0])?.place ?? null);
   }
   return null;

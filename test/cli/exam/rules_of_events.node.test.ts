@@ -17,8 +17,8 @@ async function quoteFor(id: string, edit: (eventLog: string) => string, areState
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");
   const range = { from: 0, until: scenario.steps };
   const bytes = new TextEncoder().encode(edit([...streamEventLog(scenario, range)].join("")));
-  const found = await checkEvents(scenario, range, async (push) => push(bytes));
-  const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
+  const findings = await checkEvents(scenario, range, async (push) => push(bytes));
+  const { first_difference: first } = eventsReport(findings, await computeVersions(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
   return quoteOf(eventDivergence(lab, first, areStatesRight).rule.paths[0])
     ?.lines.join(" ")
@@ -91,10 +91,10 @@ test.each([
   const eventLog = [...streamEventLog(scenario, range)]
     .join("")
     .replace(/("sent".*"index":)\d+/g, (all, head) => (count++ === nth ? `${head}77` : all));
-  const found = await checkEvents(scenario, range, async (push) =>
+  const findings = await checkEvents(scenario, range, async (push) =>
     push(new TextEncoder().encode(eventLog)),
   );
-  const { first_difference: first } = eventsReport(found, await computeVersions(lab), null);
+  const { first_difference: first } = eventsReport(findings, await computeVersions(lab), null);
   if (!first?.expected) throw new Error("the edit changes nothing");
   const interval = finished(intervalBefore(scenario, first.expected, "next_index"));
   const divergence = eventDivergence(lab, first, true, interval);

@@ -76,7 +76,7 @@ test.for([
   ["paxos", "nodes[].learned_len", ["learned_len"]],
   ["paxos", "nodes[].learned[].value_len", ["learned-value"]],
 ] as const)("the hint of %s for %s holds for every value", ([id, kind, rows]) => {
-  const lab = LABS.find((one) => one.id === id) as Lab;
+  const lab = LABS.find((candidate) => candidate.id === id) as Lab;
   const hint = runbookHints(lab).get(kind) ?? "";
   const quoted = lab.runbook
     .filter(({ culprit }) => hint.includes(culprit))

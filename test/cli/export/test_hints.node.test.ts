@@ -48,7 +48,7 @@ async function builtTest({ language, file, build }: Compiler, source?: string) {
     cwd,
   });
   await runCli(["export", "--lab=lab", "--test", language, "."], { cwd });
-  const { fillIn } = TEST_PROJECTS.find((one) => one.language === language) as TestProject;
+  const { fillIn } = TEST_PROJECTS.find((project) => project.language === language) as TestProject;
   const program = write(cwd, "program", '#!/bin/sh\nexec cat "actual/$2"\n');
   write(cwd, file, fillIn(readFileSync(source ?? join(cwd, file), "utf8"), program));
   expect(await run("sh", ["-c", `chmod +x program && ${build}`], { cwd })).toMatchObject({

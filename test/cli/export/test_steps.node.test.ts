@@ -206,7 +206,7 @@ async function followSteps({ language, folder, files, usual }: Layout): Promise<
     });
   }
   expect(await build(PORT)).toBeNull();
-  const { fillIn } = TEST_PROJECTS.find((one) => one.language === language) as TestProject;
+  const { fillIn } = TEST_PROJECTS.find((project) => project.language === language) as TestProject;
   write(cwd, file, fillIn(readFileSync(join(cwd, file), "utf8"), programOf(PORT, "kvctl")));
   expect(await shell(commands.at(-1) ?? "")).toEqual({ passes: true, log: expect.any(String) });
 }

@@ -32,7 +32,7 @@ test("only files that the oracle reads are deployed, including shared layouts", 
   const files = readdirSync(join(page, "labs"), { recursive: true, withFileTypes: true });
   expect(
     files
-      .filter((one) => one.isFile())
+      .filter((entry) => entry.isFile())
       .map(({ name }) => name)
       .toSorted(),
   ).toEqual(["cases.tsv", "index.json", "layout.ksy", "manifest.json", "spring.bin", "tree.ksy"]);
@@ -115,7 +115,7 @@ test("a lab with inputs opens from its deployed files, which are only those of i
   };
   const { cases, files } = await openRecordedLab("suite", { read });
   expect(
-    await Promise.all(filesOfCases(cases).map((one) => readListedFile(files, one))),
+    await Promise.all(filesOfCases(cases).map((file) => readListedFile(files, file))),
   ).toHaveLength(5);
   expect(await read("ok/unpaired.out")).toBeNull();
 });

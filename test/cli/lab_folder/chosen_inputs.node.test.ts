@@ -42,8 +42,8 @@ test.each<[string, Files, string, number]>([
   await buildLabs(join(folder, ".."), page);
   const { read } = folderFiles(join(page, "labs/suite"));
   for (const lab of [await openLabFolder(folder), await openRecordedLab("suite", { read })]) {
-    const found = lab.cases.map(({ name, isRejected }) => (isRejected ? `!${name}` : name));
-    expect([found.join(" "), lab.leftOut]).toEqual([names, leftOut]);
+    const caseNames = lab.cases.map(({ name, isRejected }) => (isRejected ? `!${name}` : name));
+    expect([caseNames.join(" "), lab.leftOut]).toEqual([names, leftOut]);
   }
 });
 

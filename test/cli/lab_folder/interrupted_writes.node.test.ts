@@ -43,9 +43,9 @@ async function runBroken(words: string[], lab: string, at: number, fault: (typeo
 async function stateOf(folder: string): Promise<string> {
   try {
     const lab = await openLabFolder(folder);
-    const cases = lab.cases.map(async (one) => [
-      (await readGoldenDump(lab, one)).sha256,
-      await readGoldenDigests(lab, one),
+    const cases = lab.cases.map(async (testCase) => [
+      (await readGoldenDump(lab, testCase)).sha256,
+      await readGoldenDigests(lab, testCase),
     ]);
     return JSON.stringify(await Promise.all(cases));
   } catch (error) {

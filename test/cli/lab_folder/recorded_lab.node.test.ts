@@ -254,7 +254,12 @@ describe("exam", () => {
     expect({ code, totals: value.totals }).toMatchObject({ code: 0, totals: { known_failing: 2 } });
     const formats = ["markdown", "junit", "sarif", "github", "tap", "html"];
     const files = formats.map((format) => join(folder, `report.${format}`));
-    const outputs = formats.flatMap((one, i) => ["--format", one, "--output", files[i] ?? ""]);
+    const outputs = formats.flatMap((format, i) => [
+      "--format",
+      format,
+      "--output",
+      files[i] ?? "",
+    ]);
     await exam("--program", late, "--scenario", "spring", ...outputs);
     for (const file of files) expect(readFileSync(file, "utf8")).toContain("orchard/spring");
   });
@@ -288,9 +293,9 @@ describe("exam", () => {
     expect(none).toMatchObject({ code: 2, stdout: "" });
     expect(none.stderr).toContain("/fresh has no recorded dumps; run assay record, or pass --ref");
     await runCli(["record", "--lab", fresh, "--program", reference, "--scenario", "spring"]);
-    const one = await runCli(["exam", "--lab", fresh, "--program", reference]);
-    expect(one.code).toBe(2);
-    expect(one.stdout).toContain("/golden/summer.bin: not recorded yet; run assay record");
+    const partial = await runCli(["exam", "--lab", fresh, "--program", reference]);
+    expect(partial.code).toBe(2);
+    expect(partial.stdout).toContain("/golden/summer.bin: not recorded yet; run assay record");
     const live = ["--reference", reference, "--program", late, "--scenario", "summer"];
     expect((await runCli(["exam", "--lab", fresh, ...live])).stdout).toContain("expected 45\n");
   });
@@ -432,9 +437,9 @@ describe("bisect without a layout", () => {
     ["has brackets", '"hp (1)":', '["hp (1)"] is 2, expected 1'],
     ["is repeated", '"hp":0,"hp":', "hp (2nd) is 2, expected 1"],
   ])("names a wrong member that %s, among reordered members", async (name, hp, words) => {
-    const one = writing(`a${name.length}`, `echo '{"u":{"x":0,"t":'$t'},${hp}1}'`);
-    const other = writing(`b${name.length}`, `echo '{"u":{"t":'$t',"x":0},${hp}2}'`);
-    const { stdout } = await bisect(other, one);
+    const correct = writing(`a${name.length}`, `echo '{"u":{"x":0,"t":'$t'},${hp}1}'`);
+    const incorrect = writing(`b${name.length}`, `echo '{"u":{"t":'$t',"x":0},${hp}2}'`);
+    const { stdout } = await bisect(incorrect, correct);
     expect(stdout).toContain(words);
     expect(stdout.includes("the rest differs")).toBe(true);
   });

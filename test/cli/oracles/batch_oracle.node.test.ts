@@ -109,9 +109,9 @@ test.each([
 });
 
 test("reports have the oracle's version", async () => {
-  const { url } = await proxy((one) => ({
-    ...one,
-    versions: { ...one.versions, engine: "9.9.9" },
+  const { url } = await proxy((response) => ({
+    ...response,
+    versions: { ...response.versions, engine: "9.9.9" },
   }));
   for (const command of [correct(), wrong()]) {
     const { report } = await exam(url, command, "--scenario", "A");
@@ -121,16 +121,19 @@ test("reports have the oracle's version", async () => {
 });
 
 test("an oracle with another specification is asked about each case", async () => {
-  const { url, asked } = await proxy((one) => ({
-    ...one,
-    versions: { ...one.versions, specification: "zab-99" },
+  const { url, asked } = await proxy((response) => ({
+    ...response,
+    versions: { ...response.versions, specification: "zab-99" },
   }));
   expect((await exam(url, correct())).code).toBe(0);
   expect(asked).toEqual(["verdicts", ...SCENARIOS.map(() => "verify")]);
 });
 
 test("cases that an answer leaves out are sent again", async () => {
-  const { url, asked } = await proxy((one) => ({ ...one, verdicts: one.verdicts.slice(0, 4) }));
+  const { url, asked } = await proxy((response) => ({
+    ...response,
+    verdicts: response.verdicts.slice(0, 4),
+  }));
   expect([(await exam(url, correct())).code, asked.length]).toEqual([0, 3]);
 });
 

@@ -71,7 +71,9 @@ test.each([
 test("all environments have the same name, but their own rate limits", () => {
   const configs = ENVIRONMENTS.map(read);
   expect(new Set(configs.map(({ name }) => name))).toEqual(new Set(["assay"]));
-  const namespaces = configs.flatMap(({ ratelimits }) => ratelimits.map((one) => one.namespace_id));
+  const namespaces = configs.flatMap(({ ratelimits }) =>
+    ratelimits.map((limit) => limit.namespace_id),
+  );
   expect(new Set(namespaces).size).toBe(ENVIRONMENTS.length);
 });
 

@@ -75,7 +75,7 @@ test("20 jobs at once get the logs of single ones", async () => {
     [WRONG]: await job(local, { PROGRAM: WRONG }),
   };
   expect(await Promise.all(programs.map((PROGRAM) => job(deployed, { PROGRAM })))).toEqual(
-    programs.map((one) => alone[one]),
+    programs.map((command) => alone[command]),
   );
 });
 

@@ -325,7 +325,7 @@ describe("an oracle over HTTP", () => {
       ["X-Key: ", "ASSAY_HEADERS: line 1 has no value for X-Key"],
     ])("refuses ASSAY_HEADERS %j without printing the secret", async (headers, message) => {
       const { url } = await guarded();
-      const error = await answerWith(url, headers).catch((one) => one);
+      const error = await answerWith(url, headers).catch((reason) => reason);
       expect(error.message).toContain(message);
       expect(error.message).not.toContain(SECRET);
     });

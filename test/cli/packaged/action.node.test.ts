@@ -293,10 +293,10 @@ describe.concurrent("scripts/action.sh", () => {
     expect(acted.log).toMatch(/^case +rust +go\nzab\/D +passed +failed, byte 29$/m);
     expect(acted.commands[0]).toMatch(/^::error title=go%3Azab\/D%3A failed::/);
     expect(acted.summary).toContain("## Assay: go did not pass");
-    const { programs: found } = programsExamSchema.parse(
+    const { programs: examined } = programsExamSchema.parse(
       JSON.parse(readFileSync(acted.outputs["json"] as string, "utf8")),
     );
-    expect(found.map(({ name }) => name)).toEqual(["rust", "go"]);
+    expect(examined.map(({ name }) => name)).toEqual(["rust", "go"]);
   });
 
   test("the steps of three_ports.yml pass ports that share a rule, and name one that doesn't", {

@@ -62,7 +62,9 @@ describe("the tarball", () => {
       expect(existsSync(join(root, file)), file).toBe(true);
     }
     expect(readdirSync(root)).not.toContain("src");
-    const maps = readdirSync(root, { recursive: true }).filter((one) => /\.map$/.test(String(one)));
+    const maps = readdirSync(root, { recursive: true }).filter((path) =>
+      /\.map$/.test(String(path)),
+    );
     expect(maps).toEqual([]);
   });
 
@@ -92,15 +94,15 @@ describe("the tarball", () => {
 
   test("can be loaded with require", async () => {
     const script =
-      'require("assay").expected({ lab: "zab", scenario: "A" }).then((one) => console.log(one.provenance))';
+      'require("assay").expected({ lab: "zab", scenario: "A" }).then((result) => console.log(result.provenance))';
     const { code, stdout } = await run(process.execPath, ["-e", script], { cwd: folder });
     expect({ code, stdout }).toEqual({ code: 0, stdout: "published\n" });
   });
 
   test("has no dependencies", () => {
-    expect(readdirSync(join(folder, "node_modules")).filter((one) => !one.startsWith("."))).toEqual(
-      ["assay"],
-    );
+    expect(
+      readdirSync(join(folder, "node_modules")).filter((name) => !name.startsWith(".")),
+    ).toEqual(["assay"]);
     expect(packageJson.dependencies).toBeUndefined();
   });
 

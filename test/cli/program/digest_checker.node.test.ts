@@ -52,11 +52,11 @@ const printing = async (name: string, wrong: readonly number[]): Promise<string>
 
 describe("a program with the correct hash", () => {
   test("and correct digests passes", async () => {
-    const one = await examine(programOf("right.sh", await printing("right", [])), {
+    const result = await examine(programOf("right.sh", await printing("right", [])), {
       name: "x",
       scenario: A,
     });
-    expect(one).toMatchObject({ outcome: "passed", note: null, listing: { verdict: "match" } });
+    expect(result).toMatchObject({ outcome: "passed", note: null, listing: { verdict: "match" } });
   });
 
   test.each([
@@ -80,20 +80,20 @@ describe("a program with the correct hash", () => {
   ])("and --digests output %s: %s", async (name, change, outcome) => {
     const file = write(folder, `${name.length}.txt`, change(await digestLines(A)));
     const exam = programOf(`${name.length}.sh`, `cat ${file}`);
-    const one = await examine(exam, { name: "x", scenario: A });
-    expect(one.outcome).toBe(outcome);
+    const result = await examine(exam, { name: "x", scenario: A });
+    expect(result.outcome).toBe(outcome);
     if (outcome === "trouble") {
-      expect(one.trouble?.message).toMatch(
+      expect(result.trouble?.message).toMatch(
         /^invalid --digests output: line 1 is ".*; expected "0 </,
       );
-      expect(one.command).toMatch(/ --digests$/);
+      expect(result.command).toMatch(/ --digests$/);
     }
   });
 
   test("fails if some states during the run are wrong", async () => {
     const exam = programOf("heals.sh", await printing("heals", [7, 8]));
-    const one = await examine(exam, { name: "x", scenario: A });
-    expect(one).toMatchObject({
+    const result = await examine(exam, { name: "x", scenario: A });
+    expect(result).toMatchObject({
       outcome: "failed",
       listing: { verdict: "mismatch", first_step: 7, agrees_again: 9 },
     });
@@ -107,12 +107,12 @@ describe("a program with the correct hash", () => {
     const lines = extra_lines > 0 ? `${right}${A.steps} ${ZERO}\n` : right.replace(/[^\n]*\n$/, "");
     const file = write(folder, `${extra_lines}.txt`, lines);
     const exam = programOf(`${extra_lines}.sh`, `cat ${file}`);
-    const one = await examine(exam, { name, scenario: A });
-    expect(one).toMatchObject({
+    const result = await examine(exam, { name, scenario: A });
+    expect(result).toMatchObject({
       outcome: "failed",
       listing: { verdict: "mismatch", first_step: null, extra_lines },
     });
-    expect(caseSummary(one)).toContain(words);
+    expect(caseSummary(result)).toContain(words);
   });
 
   test.each([
@@ -121,8 +121,8 @@ describe("a program with the correct hash", () => {
     ["prints something else only for --digests", "echo x", "trouble"],
   ])("has no digests compared if it %s", async (name, answer, outcome) => {
     const exam = programOf(`${name}.sh`.replaceAll(" ", "-"), answer);
-    const one = await examine(exam, { name: "x", scenario: A });
-    expect([one.outcome, one.listing]).toEqual([outcome, undefined]);
+    const result = await examine(exam, { name: "x", scenario: A });
+    expect([result.outcome, result.listing]).toEqual([outcome, undefined]);
   });
 });
 
@@ -187,8 +187,8 @@ describe("a run with more steps than fit into one response", () => {
 test("a fingerprint names events and fields of the first wrong step without indices", async () => {
   const exam = programOf("timer.sh", await printing("timer", [160, 161, 162, 163, 164, 165]));
   const scenario = A;
-  const one = await examine(exam, { name: "x", scenario });
-  const { events, fields } = fingerprintFailure(exam, one);
+  const result = await examine(exam, { name: "x", scenario });
+  const { events, fields } = fingerprintFailure(exam, result);
   for (const text of [...events, ...fields]) expect(text).not.toMatch(/\[\d/);
 });
 

@@ -76,7 +76,7 @@ describe("shrinking", () => {
     const [pattern, source] = [readPattern(words), draws()];
     let flags = drawFlags(pattern, source);
     while (!fails(flagText(flags))) flags = drawFlags(pattern, source);
-    const shrunk = await shrinkFlags(flags, 2, async (one) => fails(flagText(one)));
+    const shrunk = await shrinkFlags(flags, 2, async (candidate) => fails(flagText(candidate)));
     return flagText(shrunk);
   };
 
@@ -94,9 +94,9 @@ describe("shrinking", () => {
     ["a choice", (flags) => flags.includes("late"), "--a 0 --frost late --name ''"],
   ])("ends with %s, and without optional flags", async (_, fails, expected) => {
     const words = ["--a", "0..9999", "--frost", "none|late|early", "--name", "text:0..9"];
-    const found = await smallest(fails, ...words, "[--snow]");
-    if (typeof expected === "string") expect(found).toBe(expected);
-    else expect(found).toMatch(expected);
+    const flags = await smallest(fails, ...words, "[--snow]");
+    if (typeof expected === "string") expect(flags).toBe(expected);
+    else expect(flags).toMatch(expected);
   });
 
   test("only tries flags that fit the pattern", () => {

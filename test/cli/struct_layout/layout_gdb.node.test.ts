@@ -56,7 +56,8 @@ function fieldsIn(text: string) {
   return { fields, size: at / 8 };
 }
 
-const compared = (text: string) => [...fieldsIn(text).fields].filter(([, one]) => !one.isIgnored);
+const compared = (text: string) =>
+  [...fieldsIn(text).fields].filter(([, field]) => !field.isIgnored);
 const comparedPaths = (text: string) => compared(text).map(([path]) => path);
 const bitsOf = ({ offset, width }) => Array.from({ length: width }, (_, i) => offset + i);
 
