@@ -15,7 +15,7 @@ test.each([
   ["end before the run", 6, digests("aXcd"), [1, 4, 5]],
   ["go beyond the run", 2, digests("aXcY"), [1]],
   ["begin with another step", 4, digests("abcd", 1), [0, 1, 2, 3]],
-])("digests that %s prove nothing", (_, steps, actual, expected) => {
+])("steps stay unproven where the digests %s", (_, steps, actual, expected) => {
   const { count, at } = unprovenSteps({ first: 0, steps }, digests("abcd"), actual);
   expect(Array.from({ length: count }, (_, i) => at(i))).toEqual(expected);
 });
@@ -26,12 +26,15 @@ test.each([
   [90, [190], { step: 190, skipped: null }],
   [3, [8, 10], { step: null, skipped: { count: 96, from: 6, to: 196 } }],
   [3, [8, 198], { step: 198, skipped: { count: 89, from: 6, to: 192 } }],
-])("a budget of %i even steps, of which %j are wrong", async (budget, wrong, expected) => {
-  let runs = 0;
-  const isWrongAfter = async (step: number) => ++runs > 0 && wrong.includes(step);
-  const even = { count: 100, at: (i: number) => 2 * i };
-  expect(await searchUnproven({ isWrongAfter }, even, () => runs >= budget)).toEqual(expected);
-});
+])(
+  "with a budget of %i runs and wrong steps %j, the search reports a step or what it skipped",
+  async (budget, wrong, expected) => {
+    let runs = 0;
+    const isWrongAfter = async (step: number) => ++runs > 0 && wrong.includes(step);
+    const even = { count: 100, at: (i: number) => 2 * i };
+    expect(await searchUnproven({ isWrongAfter }, even, () => runs >= budget)).toEqual(expected);
+  },
+);
 
 const folder = temporaryFolder();
 const lab = join(folder, "tank");
@@ -68,13 +71,13 @@ test.each([
   ["blind-then-seen", "case $t in 7) digest=7-0 level=0 ;; 8) level=0 ;; esac", 7],
   ["reordered", `[ $t != 7 ] || spare=1 form='{"level":%s,"id":1,"spare":%s}'`, 7],
   ["ignored", "[ $t != 7 ] || spare=1", null],
-])("the program %s is judged in every step", async (name, change, step) => {
+])("bisect checks every step when a field is ignored: %s", async (name, change, step) => {
   const { code, stdout } = await runCli([...call(name, change), "--reference", reference]);
   expect(code).toBe(step === null ? 0 : 1);
   expect(caseIn(stdout).command.endsWith(`--dump-after ${step}`)).toBe(step !== null);
 });
 
-test("a spent budget is no pass", async () => {
+test("bisect exits with 2 if its budget runs out before every step is compared", async () => {
   let seconds = 0;
   const effort = { ...UNTIMED, now: () => 1000 * seconds++ };
   const args = [...call("slow", `spare=1; ${BLIP}`), "--reference", reference, "--budget=3"];
@@ -83,7 +86,7 @@ test("a spent budget is no pass", async () => {
   expect(caseIn(stdout).trouble.message).toContain("37 steps from 2 to 38");
 });
 
-test("recorded digests decide only if they are all equal", async () => {
+test("with an ignored field and no reference, bisect passes equal digests and can't judge others", async () => {
   await runCli(["record", "--lab", lab, "--program", reference]);
   expect((await runCli(call("same", ":"))).code).toBe(0);
   const { code, stderr } = await runCli(call("other", BLIP));

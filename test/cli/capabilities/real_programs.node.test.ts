@@ -91,7 +91,7 @@ test.each([
 const FULL = mutantProgram("kv none");
 const withFault = (name: string, fault: string) => script(folder, name, `${fault}\n${FULL} "$@"`);
 
-test("a dump in hex is said to break the contract", async () => {
+test("a hex dump fails, and is reported as text instead of raw bytes", async () => {
   const program = withFault(
     "hex.sh",
     `case "$*" in *--dump) ${FULL} "$@" | od -An -vtx1; exit ;; esac`,
@@ -100,7 +100,7 @@ test("a dump in hex is said to break the contract", async () => {
   expect(await onBothRoutes(program)).toEqual([told, told]);
 });
 
-test("the job takes a dump alone, and says that it compared no hash", async () => {
+test("the curl job passes a program with only --dump, unless the hash is required", async () => {
   const program = withFault("dump.sh", `case "$*" in *--dump) ;; *) exit 2 ;; esac`);
   expect((await onBothRoutes(program))[1]).toEqual(passes("not compared: hash")[1]);
   expect((await onBothRoutes(program, { require: "hash" }))[1]).toEqual(
@@ -108,10 +108,10 @@ test("the job takes a dump alone, and says that it compared no hash", async () =
   );
 });
 
-describe("what is required", () => {
+describe("a required flag", () => {
   const require = "dump,digests,cut";
 
-  test("passes if it is there; a flag that the suite lacks adds its probes", async () => {
+  test("passes if supported, with extra scenarios if the suite doesn't use it", async () => {
     expect(await onBothRoutes(FULL, { require })).toEqual(passes("4 passed"));
   });
 
@@ -133,7 +133,7 @@ describe("what is required", () => {
   });
 });
 
-describe("a report between logs", () => {
+describe("a crash report buried in stderr", () => {
   test("is found and shown", async () => {
     const program = withFault(
       "logs.sh",

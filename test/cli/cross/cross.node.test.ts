@@ -67,7 +67,7 @@ describe("in a built-in lab", () => {
     expect(cross?.baseline?.agreeing).toEqual([]);
   });
 
-  test("programs that crash agree with nobody", async () => {
+  test("programs that crash don't count as agreeing with each other", async () => {
     const { code, cross } = await exam("false", "false", OLD);
     expect(code).toBe(2);
     expect(cross).toMatchObject({
@@ -76,7 +76,7 @@ describe("in a built-in lab", () => {
     });
   });
 
-  test("a case in trouble is no wrong published hash", async () => {
+  test("a crash isn't reported as a mismatch with the published hash", async () => {
     const { stdout } = await exam(OLD, "false");
     expect(stdout).not.toContain("match the published hash");
     const details = await runCli(["exam", ...A, ...crossing(OLD, "false"), "--details"]);
@@ -119,7 +119,7 @@ describe("in a built-in lab", () => {
     });
   });
 
-  test("a shared timer change is marked, though only digests show it", {
+  test("programs that share a timer change pass, with a note that their digests differ from Assay's", {
     tags: "deep",
   }, async () => {
     const changed = mutantProgram("zab timers-40-150-150");
@@ -180,7 +180,7 @@ describe("in a folder", () => {
     expect(exam.cases.map(({ outcome }) => outcome)).toEqual(["trouble", "passed"]);
   });
 
-  test("the layout names and ignores fields, and recorded dumps decide nothing", async () => {
+  test("the lab's layout applies, but its recorded dumps don't affect the verdict", async () => {
     const orchard = temporaryFolder();
     writeOrchard(orchard);
     const programs = [41, 41, 40].map((height, i) =>

@@ -25,7 +25,7 @@ test.each([
   ["the end", "seq 8", { line: 9, lines: ["9", null] }, "(ends here)"],
   ["the form", "seq -f 'tick %g' 9", { line: 1, before: [] }, "| tick 1"],
   ["nothing", "seq 9", { line: null, is_whole: true }, "are equal in this run"],
-])("logs that differ in %s", async (_, events, difference, words) => {
+])("the report compares event logs that differ in %s", async (_, events, difference, words) => {
   const { code, stdout, exam: report } = await exam(NINE, logging("b", events));
   expect([code, report.cross.logs]).toMatchObject([
     1,
@@ -34,7 +34,7 @@ test.each([
   expect(stdout).toContain(words);
 });
 
-test("two programs, three, and random flags get the same line, early in the log", async () => {
+test("the first differing event is near the top, with two programs, three, or random flags", async () => {
   const odd = logging("b", "seq 9 | sed s/7/x/");
   const random = ["random", `--lab=${lab}`, ...crossing(NINE, odd), "--", "--n", "1..3"];
   for (const { stdout } of [
@@ -45,13 +45,13 @@ test("two programs, three, and random flags get the same line, early in the log"
     expect(stdout.split("\n").slice(0, 10).join("\n")).toMatch(/rust +\| 7\n +go +\| x$/m);
 });
 
-test("logs never decide, and aren't asked for after a pass", async () => {
+test("programs with equal dumps pass without being asked for event logs", async () => {
   write(folder, "starts", "");
   expect((await exam(NINE, logging("a", "seq 3"))).code).toBe(0);
   expect(readFileSync(STARTS, "utf8")).not.toContain("--events");
 });
 
-test("a program without a log is named, and one that agrees with it can stand in", async () => {
+test("a program without --events is reported, unless an agreeing program can supply the log", async () => {
   const [silent, odd] = [logging("a", "exit 2"), logging("b", "seq 3")];
   expect((await exam(silent, odd)).exam.cross).toMatchObject({ lacks_events: ["rust"] });
   expect((await exam(silent, odd, NINE)).exam.cross.logs).toMatchObject([{ from: "cpp", line: 4 }]);

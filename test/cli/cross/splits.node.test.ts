@@ -49,7 +49,7 @@ async function cross(programs: string[], ...command: string[]) {
 
 const printedBy = async (command: string) => (await run("sh", ["-c", command])).stdout;
 
-test("ports that share another rule pass in a few lines", async () => {
+test("ports that share a nonstandard timeout pass, with a short log", async () => {
   const { code, stdout, exam } = await cross(withTimeouts("hash", 100, 100, 100));
   expect([
     code,
@@ -63,7 +63,7 @@ test.each([
   ["hash", []],
   ["dump", []],
   ["hash", ["random", "--count=40"]],
-])("the odd port gets its tick, by the %s %j", async (kind, command) => {
+])("the report finds the tick where one port diverges, using the %s %j", async (kind, command) => {
   const programs = withTimeouts(kind, 60, 100, 100);
   const { code, stdout, exam } = await cross(programs, ...command);
   const [{ difference, step, commands, equal_flags }] = exam.cross.splits;
@@ -80,7 +80,7 @@ test.each([
   );
 });
 
-test("the JSON has Assay's events only for a port that has had its states", async () => {
+test("the JSON attributes Assay's events only to a port whose earlier states match Assay's", async () => {
   const sideOf = async (programs) => (await cross(programs)).exam.cross.splits[0].specified;
   const programs = withTimeouts("hash", 100, 100, 150);
   expect(await sideOf(programs)).toMatchObject({
@@ -96,7 +96,7 @@ test("the JSON has Assay's events only for a port that has had its states", asyn
   expect(await sideOf(programs.map((program) => `${detour} ${program}`))).toBeNull();
 });
 
-test("beside a port with Assay's rules, the odd one gets the plain exam's answer, and the details have the line", async () => {
+test("if its peers follow Assay's specification, a differing port is diagnosed as in a plain exam", async () => {
   const leadOf = async (...programs: string[]) => {
     const { stdout, exam } = await cross(programs);
     expect(exam.cross.odd).toMatchObject([{ name: "rust", like: "go" }]);
@@ -113,7 +113,7 @@ test("beside a port with Assay's rules, the odd one gets the plain exam's answer
   expect(await leadOf(odd, correct, correct)).toEqual(await leadOf(odd, correct));
 });
 
-test("two event logs lead, with one run and no advice of the runbook", async () => {
+test("if neither port follows Assay, the report starts with their event logs and omits the runbook", async () => {
   const { stdout } = await cross(withTimeouts("everything", 60, 100));
   expect(stdout).toMatch(
     /^.*; go differs from rust\nlogs +The event logs of rust and go first differ /,
@@ -142,12 +142,12 @@ test("swapped fields are named, and so is an invariant that only one port breaks
   );
 });
 
-test("a majority with another rule isn't checked against Assay's", async () => {
+test("the differing port isn't diagnosed if the majority departs from Assay's specification", async () => {
   const { exam } = await cross(withTimeouts("hash", 100, 100, 150));
   expect([exam.cross.odd, exam.cross.splits[0].difference.name]).toEqual([undefined, "cpp"]);
 });
 
-test("a nondeterministic port is named, and gets no tick", async () => {
+test("a nondeterministic port is reported without a first differing tick", async () => {
   const random = asKind(zab, script(temporaryFolder(), "random.sh", "printf %064d $$"), "hash");
   const { exam, stdout } = await cross([...withTimeouts("hash", 100, 100), random], "exam");
   expect(stdout.match(/^\w+(?= +cpp: the program is nondeterministic)/gm)).toEqual(["cause"]);
@@ -165,23 +165,26 @@ const withWrongHash = (program: string) =>
     `case "$*" in *--dump* | *--digests* | *--events*) ;; *"--nodes 5"*) { ${program} "$@" --dump; echo; } | sha256sum | head -c 64; exit ;; esac; exec ${program} "$@"`,
   );
 
-test.each(["hash", "dump"])("equal dumps lead to SHA-256, if the peer has a %s", async (kind) => {
-  const programs = [...withTimeouts(kind, 100), ...withTimeouts("dump", 100).map(withWrongHash)];
-  const { code, stdout, exam } = await cross(programs, "exam", "--suite=basic");
-  const failed = exam.cases.find(({ outcome }) => outcome === "failed");
-  expect([code, failed.cross.own_failures]).toEqual([
-    1,
-    [{ name: "go", kind: "other-hash", same_dump_as: "rust" }],
-  ]);
-  expect(stdout.match(/^(wrong|check|split|next|FAILED) .*/gm)).toEqual([
-    `wrong     In ${failed.name.slice("zab/".length)}, the dumps of rust and go agree, but go prints a hash that doesn't match them.`,
-    expect.stringMatching(/^check .*SHA-256/),
-    `FAILED  ${failed.name}`,
-  ]);
-  expect(stdout).not.toContain("deterministic");
-});
+test.each(["hash", "dump"])(
+  "a wrong hash of an agreed dump is blamed on SHA-256, if the peer prints a %s",
+  async (kind) => {
+    const programs = [...withTimeouts(kind, 100), ...withTimeouts("dump", 100).map(withWrongHash)];
+    const { code, stdout, exam } = await cross(programs, "exam", "--suite=basic");
+    const failed = exam.cases.find(({ outcome }) => outcome === "failed");
+    expect([code, failed.cross.own_failures]).toEqual([
+      1,
+      [{ name: "go", kind: "other-hash", same_dump_as: "rust" }],
+    ]);
+    expect(stdout.match(/^(wrong|check|split|next|FAILED) .*/gm)).toEqual([
+      `wrong     In ${failed.name.slice("zab/".length)}, the dumps of rust and go agree, but go prints a hash that doesn't match them.`,
+      expect.stringMatching(/^check .*SHA-256/),
+      `FAILED  ${failed.name}`,
+    ]);
+    expect(stdout).not.toContain("deterministic");
+  },
+);
 
-test("ports that agree on a hash which isn't their dump's aren't sent to SHA-256", async () => {
+test("SHA-256 isn't blamed if all ports print the same hash, which doesn't match their dump", async () => {
   const [port] = withTimeouts("dump", 100);
   const body = `${port} "$@" && case "$*" in *--dump*) echo ;; esac`;
   const longer = script(temporaryFolder(), "longer_dump.sh", body);

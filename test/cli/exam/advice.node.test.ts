@@ -43,7 +43,7 @@ testRows(1, [
   expect(stdout).not.toContain("\\x09");
 });
 
-test("no flags are blamed if the program refuses everything", async () => {
+test("no flag is blamed if the program rejects every scenario", async () => {
   const { stdout } = await assay(
     "exam",
     shell("exit 2"),
@@ -56,7 +56,7 @@ test("no flags are blamed if the program refuses everything", async () => {
 });
 
 testRows(1, [["exam"], ["random", "--count", "3"], ["explain"]])(
-  "assay %s calls changing hashes random, and prints no command with a refused flag",
+  "assay %s reports changing hashes as nondeterminism, and suggests no command with a rejected flag",
   async (command: string, ...more: string[]) => {
     const program = shell('case "$*" in *--d*|*--events*) exit 2 ;; esac; printf %064d $$');
     const { code, stdout } = await assay(command, program, ...more);

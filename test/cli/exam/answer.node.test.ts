@@ -40,7 +40,7 @@ describe.each(["exam", "job"] as const)("by %s", (route) => {
   const examine = (lab: string, program: string, suite: string) =>
     routesOf(lab, () => oracle.url)[route](program, suite);
 
-  test("a wrong published hash comes before what other rules do in other runs", async () => {
+  test("a wrong published hash is reported first, even if the program follows the course's rules", async () => {
     // Only scenario F has this partition.
     const program = shell(`${refusing("*--digests*|*--events*|*--dump-after*")}
 exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --proposals 9 --partition 0,1 /')`);
@@ -55,7 +55,7 @@ exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --pr
     expect(linesAt("course", stdout)).toEqual([]);
   });
 
-  test("other rules in the digests alone get the option that leaves those out", async () => {
+  test("if only the digests differ, the course line suggests excluding them", async () => {
     const { code, stdout } = await examine("zab", OTHER_RULES, "published");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^.*; only the digests differ; the published hashes match\n/);
@@ -63,7 +63,7 @@ exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --pr
   });
 
   test.each(["dump", "hash"] as const)(
-    "two leaders in one term get no excuse, with only the %s",
+    "two leaders in one term are never attributed to the course, with only the %s",
     async (kind) => {
       const { code, stdout } = await examine("raft", asKind(raft, splitBrain, kind), "basic");
       expect(code).toBe(1);
@@ -73,7 +73,7 @@ exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --pr
   );
 });
 
-test("a protocol bug from one scenario is found only if the dump breaks an invariant", async () => {
+test("with one scenario, a protocol bug is labelled 'likely' unless the dump violates an invariant", async () => {
   const labelOf = async (bug: string) => {
     const args = ["exam", "--lab=zab", "--scenario=A", `--program=${mutantProgram(`zab ${bug}`)}`];
     return linesAt("cause", (await runCli(args, { effort: BRIEF })).stdout)[0]?.split(":")[0];
@@ -83,7 +83,7 @@ test("a protocol bug from one scenario is found only if the dump breaks an invar
   expect(await labelOf("role-from-one")).toBe("found");
 });
 
-test("the job names a wrong step that heals in a user's lab", async () => {
+test("the curl job reports a wrong step in a custom lab, even if later steps are correct", async () => {
   const counter = (wrongStep: number) =>
     shell(
       `case $3 in --dump) echo "$2" ;; --digests) seq 0 $(($2 - 1)) | awk '{ print $1, "h" ($1 == ${wrongStep}) }' ;; *) exit 2 ;; esac`,

@@ -22,12 +22,12 @@ const EXAM = [
 test.each([
   ["alone", ["--program", WRONG]],
   ["with --cross", ["--cross", "--program", CORRECT, "--program", WRONG]],
-])("an exam finds a heal() that replays nobody, %s", async (_, programs) => {
+])("an exam finds a heal() that doesn't catch followers up, %s", async (_, programs) => {
   const { code, stdout } = await runCli([...EXAM, ...programs], { effort: BRIEF });
   expect([code, /^wrong +Replica 3 hasn't converged/m.test(stdout)]).toEqual([1, true]);
 });
 
-test("a scenario's name takes --replica and --stop, but no other parameter", async () => {
+test("a scenario id can be combined with --replica and --stop, but no other parameter", async () => {
   const named = ["expected", "--lab", "kv", "--scenario", "B"];
   const { stdout } = await runCli([...named, "--replica", "3", "--stop", "heal"]);
   expect(stdout).toMatch(/^0b1a11b8/);

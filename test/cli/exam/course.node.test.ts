@@ -23,7 +23,7 @@ async function examWith(bug: string, ...more: string[]) {
 
 const LARGER = ["--suite", "thorough", "--skip", "T*"];
 
-test("a rule of the course is no bug in any format, and gets one line after the answer", async () => {
+test("no format calls a course rule a bug, and the text log has one course line", async () => {
   const exam = await examWith("no-noop", ...LARGER);
   expect(exam.conclusion).toMatchObject({ beyond_course: true, has_published_hashes: true });
   const [count, answer, ...rest] = REPORT_FORMATS.text.render(exam).split("\n");
@@ -46,14 +46,17 @@ test("a rule of the course is no bug in any format, and gets one line after the 
   }
 });
 
-testRows(0, ["vote-ignores-log", "payload-two-digits"])("%s stays a bug", async (bug: string) => {
-  const exam = await examWith(bug, "--suite", "thorough");
-  expect(chooseAnswer(exam).lead.mayFollowCourse).toBe(false);
-  expect(REPORT_FORMATS.text.render(exam)).toMatch(/^fix /m);
-});
+testRows(0, ["vote-ignores-log", "payload-two-digits"])(
+  "%s is reported as a bug, not as a course rule",
+  async (bug: string) => {
+    const exam = await examWith(bug, "--suite", "thorough");
+    expect(chooseAnswer(exam).lead.mayFollowCourse).toBe(false);
+    expect(REPORT_FORMATS.text.render(exam)).toMatch(/^fix /m);
+  },
+);
 
 testRows(1, [["bisect", "--scenario", "B35"], ["random", "--count", "30"], ["explain"]])(
-  "assay %s calls a rule of the course no bug",
+  "assay %s doesn't call a course rule a bug",
   async (command: string, ...more: string[]) => {
     const { code, stdout } = await assay(command, "next-index-plus-one", ...more);
     expect(code).toBe(1);
@@ -62,7 +65,7 @@ testRows(1, [["bisect", "--scenario", "B35"], ["random", "--count", "30"], ["exp
   },
 );
 
-test("a pass of the published suite names both ways on", async () => {
+test("passing the published suite suggests the auto suite, with and without --cross", async () => {
   const log = REPORT_FORMATS.text.render(await examWith("none"));
   expect(log).toMatch(/^next .* --suite auto --cross\n .* --suite auto$/m);
 });

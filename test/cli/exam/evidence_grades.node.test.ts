@@ -66,33 +66,43 @@ const labelsOf = (log: string) => log.match(/^(shows in|shown by|[a-zA-Z]+)(?= {
 describe.each(Object.keys(ROUTES))("by %s", (route) => {
   const options = { tags: route === "job" ? [] : ["deep"] };
 
-  test("a known cause follows the count, with one scenario and no rule", options, async () => {
-    const log = await logOf(route, "settled nodes don't answer");
-    expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\ncause {5}/);
-    expect(log).toMatch(/\n\d+ passed, \d+ failed, 0 in trouble\n$/);
-    expect(labelsOf(log)).toEqual(["cause", "evidence", "effect", "fix", "FAILED", "MISMATCH"]);
-  });
+  test(
+    "a known cause comes right after the failure count, with one scenario and no quoted rule",
+    options,
+    async () => {
+      const log = await logOf(route, "settled nodes don't answer");
+      expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\ncause {5}/);
+      expect(log).toMatch(/\n\d+ passed, \d+ failed, 0 in trouble\n$/);
+      expect(labelsOf(log)).toEqual(["cause", "evidence", "effect", "fix", "FAILED", "MISMATCH"]);
+    },
+  );
 
-  test("a timer's state names its deadline, and links the rule", options, async () => {
-    const log = await logOf(route, "a late Vote restarts the timer");
-    expect(linesAt("rule", log)).toEqual([]);
-    const [place, link] = linesAt("shows in", log);
-    expect(place).toContain("on_tick");
-    expect(linesAt("or", log)[0]).toMatch(
-      /election_deadline, .* \(the node has since received .*Vote/,
-    );
-    const [next, contract] = linesAt("next", log);
-    expect(next).toBe(
-      "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:",
-    );
-    if (route !== "job") return expect(contract).toBe("conformance/README.md#events");
-    for (const address of [link, contract]) {
-      const page = await (await fetch(address)).text();
-      expect(page).toContain(`id="${new URL(address).hash.slice(1)}"`);
-    }
-  });
+  test(
+    "a state changed by a timer lists the deadline as a suspect, and links to the rule",
+    options,
+    async () => {
+      const log = await logOf(route, "a late Vote restarts the timer");
+      expect(linesAt("rule", log)).toEqual([]);
+      const [place, link] = linesAt("shows in", log);
+      expect(place).toContain("on_tick");
+      expect(linesAt("or", log)[0]).toMatch(
+        /election_deadline, .* \(the node has since received .*Vote/,
+      );
+      const [next, contract] = linesAt("next", log);
+      expect(next).toBe(
+        "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:",
+      );
+      if (route !== "job") return expect(contract).toBe("conformance/README.md#events");
+      for (const address of [link, contract]) {
+        const page = await (await fetch(address)).text();
+        expect(page).toContain(`id="${new URL(address).hash.slice(1)}"`);
+      }
+    },
+  );
 
-  test("a node that a correct run leaves alone gets no rule", { tags: "deep" }, async () => {
+  test("no rule is quoted if the wrong node does nothing in that tick of a correct run", {
+    tags: "deep",
+  }, async () => {
     const log = await logOf(route, "most messages arrive too early");
     expect([linesAt("rule", log), linesAt("shows in", log)]).toEqual([[], []]);
     expect(linesAt("suspect", log)[0]).toContain("the sender or delay of a message");
@@ -116,7 +126,9 @@ testRows(0, ["a late Vote restarts the timer", "a leader commits too much, even 
   },
 );
 
-test("a program that prints nothing for --events has no events", { tags: "deep" }, async () => {
+test("a program that prints nothing for --events is advised to add it", {
+  tags: "deep",
+}, async () => {
   const program = asKind(zab, await programIn("a leader commits too much, even alone"), "dump");
   const silent = script(
     temporaryFolder(),

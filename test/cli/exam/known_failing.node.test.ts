@@ -209,7 +209,7 @@ describe("a known-failing list", () => {
     expect(checked).toMatchObject({ outcomes, stale, corrected: corrected ?? list });
   });
 
-  test.each(TABLE)("needs no second correction: %s", (_, list, cases) => {
+  test.each(TABLE)("is stable after one correction: %s", (_, list, cases) => {
     const { corrected } = check(list, cases);
     const again = check(corrected, cases);
     expect(again.isWrong).toBe(false);
@@ -371,7 +371,7 @@ describe("a known-failing list of two programs", () => {
     expect(checkRows(list, rows)).toMatchObject({ outcomes, stale, corrected: corrected ?? list });
   });
 
-  test.each(PROGRAMS_TABLE)("needs no second correction if %s", (_, list, rows) => {
+  test.each(PROGRAMS_TABLE)("is stable after one correction if %s", (_, list, rows) => {
     const { corrected } = checkRows(list, rows);
     expect(checkRows(corrected, rows)).toMatchObject({ isWrong: false, stale: [], corrected });
   });

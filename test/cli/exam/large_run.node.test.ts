@@ -52,7 +52,7 @@ test("only a timeout or a plain refusal skips the large run", async () => {
   expect(await outcomeOf("sleep 600 #", IMPATIENT)).toBe("timed-out");
 });
 
-test("the large run needs a program that passes everything else", async () => {
+test("the large run is skipped if another case failed", async () => {
   expect(await outcomeOf("false", BRIEF, "failed")).toBe("not-run");
 });
 
@@ -61,7 +61,7 @@ test.each([
   ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, 2, BRIEF],
   ["crashes only once", `mkdir "$0.crashed" 2>/dev/null && kill -SEGV $$`, 2, BRIEF],
 ])(
-  "explain has an exam's verdict if the large run %s",
+  "explain gives the same verdict as an exam if the large run %s",
   { tags: "deep" },
   async (_, fault, expected, effort) => {
     const sha256 = await largeHash();

@@ -81,7 +81,16 @@ describe.each(Object.keys(ROUTES))("%s", (route) => {
   });
 });
 
-test.each([[[]], [CROSS]])("a selection keeps its requirement: %j", async (more) => {
-  const exam = command("exam", "--suite=auto", "--scenario=S001", "--require=dump,outage", ...more);
-  expect([(await exam(FULL)).code, (await exam(PLAIN)).code]).toEqual([0, 2]);
-});
+test.each([[[]], [CROSS]])(
+  "--require still applies when --scenario selects one case: %j",
+  async (more) => {
+    const exam = command(
+      "exam",
+      "--suite=auto",
+      "--scenario=S001",
+      "--require=dump,outage",
+      ...more,
+    );
+    expect([(await exam(FULL)).code, (await exam(PLAIN)).code]).toEqual([0, 2]);
+  },
+);

@@ -15,7 +15,7 @@ const WRONG = script(
 test.each([
   ["alone", ["--program", WRONG]],
   ["with --cross", ["--cross", "--program", CORRECT, "--program", WRONG]],
-])("an exam leads with what all failures share, %s", async (_, programs) => {
+])("an exam reports the parameter range that all failures share, %s", async (_, programs) => {
   const exam = ["exam", "--lab", "kv", "--suite", "thorough", ...programs];
   const { code, stdout } = await runCli(exam, { effort: BRIEF });
   expect(code).toBe(1);
@@ -24,7 +24,7 @@ test.each([
   ]);
 });
 
-test("explain gives the course as no excuse for a dump with a newline after it", {
+test("explain reports a dump's trailing newline as a contract violation, with no course line", {
   tags: "deep",
 }, async () => {
   const port = mutantProgram("raft next-index-plus-one");

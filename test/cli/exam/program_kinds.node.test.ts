@@ -87,7 +87,7 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
   });
 
   test.each(Object.keys(ROUTES))(
-    "and a bug gets its operation and rule by %s",
+    "and a bug is told the wrong operation and its rule by %s",
     options,
     async (route) => {
       const { code, stdout, stderr } = await ROUTES[route](
@@ -156,7 +156,7 @@ test("the job finds the operation for a program that has only a dump", async () 
   expect(linesAt("fails", (await ROUTES.job(program, "auto")).stdout)[0]).toMatch(/ --dump$/);
 });
 
-test("a program that runs no tick is told so, and gets no bug or rule", async () => {
+test("a program that dumps its initial state is told so, with no cause or rule", async () => {
   const idle = `case "$*" in *--d*) exit 2 ;; esac; ${mutantProgram("zab none")} $1 $2 $3 $4 --rounds 0 --proposals 0`;
   const program = script(cwd, "idle.sh", idle);
   const { code, stdout } = await assay("exam", "--lab=zab", "--program", program);
@@ -177,7 +177,7 @@ test("--list has the cases of auto for an optional flag only if that is required
   expect(await list("--require=outage")).toContain("--outage");
 });
 
-test("a route that can't run auto says so", async () => {
+test("the HTTP suite routes explain that they can't serve the auto suite", async () => {
   const url = `${oracle.url}/v1/labs/kv/suites/auto`;
   const form = new FormData();
   form.set("A", kv.scenarios[0].sha256);

@@ -109,7 +109,7 @@ test("an exam of one program has the same report with and without --names", asyn
   );
 });
 
-test("--fail-fast still completes the row", async () => {
+test("--fail-fast still runs the failing case on every program", async () => {
   const { code, stdout } = await exam([HALF, RIGHT], "--fail-fast", "--jobs", "1");
   expect(code).toBe(1);
   expect(stdout.match(/^zab\/.*$/gm)).toEqual([

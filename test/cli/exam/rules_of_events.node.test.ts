@@ -37,9 +37,12 @@ test.each([
   ["paxos", "Promise", "accepts_len", "`Promise{b, accepts}`, with all of them"],
   ["zab", "Heartbeat", "counter", "`Heartbeat{new_epoch, last_zxid, last_committed}`"],
   ["zab", "NewEpoch", "counter", "6. Broadcast `NewEpoch{"],
-])("a wrong value leads to the step that gives it: %s %s %s", async (id, type, member, text) => {
-  expect(await quoteFor(id, withValue(type, member), true)).toContain(text);
-});
+])(
+  "a wrong message field quotes the rule step that sets it: %s %s %s",
+  async (id, type, member, text) => {
+    expect(await quoteFor(id, withValue(type, member), true)).toContain(text);
+  },
+);
 
 test("the rule that sets a dumped value is quoted only if the states may be wrong", async () => {
   const edit = withValue("Promise", "accepts_len");
@@ -47,7 +50,7 @@ test("the rule that sets a dumped value is quoted only if the states may be wron
   expect(await quoteFor("paxos", edit, true)).not.toContain("accepts[slot] =");
 });
 
-test("a wrong value that a new leader proposes again leads to the merging of promises", () => {
+test("a wrong re-proposed value quotes the rule for merging promises", () => {
   const accept = { kind: "sent", from: 0, type: "Accept" };
   const sought = ruleOfEvent(findLab("paxos"), {
     kind: "different",
@@ -62,12 +65,12 @@ test("a wrong value that a new leader proposes again leads to the merging of pro
   );
 });
 
-test("a command that isn't proposed leads to the schedule and to the choice of the leader", async () => {
+test("a missing proposal quotes the Schedule and Inject rules", async () => {
   const edit = (eventLog: string) => eventLog.replace(/.*"injected".*\n/, "");
   expect(await quoteFor("raft", edit, true)).toMatch(/Schedule\..*Inject\./);
 });
 
-test("a missing reply to a newer term leads to the step before the handlers too", async () => {
+test("a missing reply to a newer term also quotes the step that runs before any handler", async () => {
   const without = (type: string) => (eventLog: string) =>
     eventLog.replace(new RegExp(`.*"sent".*"${type}".*\\n`), "");
   expect(await quoteFor("raft", without("RequestVoteReply"), true)).toContain("Before any handler");
@@ -81,7 +84,7 @@ test.each([
     / It sent the correct value in tick \d+, and no rule changes next_index in between\.$/,
   ],
   [2, 'raft.md, "AppendReply{term, ok, match, n}"', /expires\.$/],
-])("a wrong next_index in AppendEntries %i leads to %s", async (nth, name, sentence) => {
+])("a wrong next_index in AppendEntries %i quotes %s", async (nth, name, sentence) => {
   const lab = findLab("raft");
   // The proposal waits for the first leader, which therefore sends two AppendEntries before any
   // reply.
@@ -102,7 +105,7 @@ test.each([
   expect(quoteOf(divergence.rule.paths[0])?.path.at(-1)).toBe(name);
 });
 
-test("nodes that tick in another order lead to the cluster loop", async () => {
+test("nodes that tick in the wrong order get a quote from the cluster loop", async () => {
   const edit = (eventLog: string) => eventLog.replace(/^(.*\n.*\n)(.*\n.*\n)/, "$2$1");
   expect(await quoteFor("zab", edit, true)).toContain("on every node in ascending id");
 });

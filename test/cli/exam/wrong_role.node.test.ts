@@ -3,7 +3,7 @@ import { explainReportSchema } from "../../../src/report/explain/explain_schema.
 import { BRIEF } from "../efforts.ts";
 import { mutantProgram, runCli } from "../support.ts";
 
-test("a wrong role comes before the messages that follow from it in the same tick", {
+test("explain reports a wrong role rather than the wrong messages it causes in the same tick", {
   tags: "deep",
 }, async () => {
   const program = mutantProgram("zab ahead-follows");

@@ -33,7 +33,7 @@ test("the ports' tests are the exported ones (npm run golden)", async () => {
 });
 
 test.for(LABS)(
-  "a changed byte has the same field, and a hint, in the exported $id",
+  "the exported $id layout locates a changed byte in the same field as the built-in lab, with a hint",
   async (lab) => {
     const exportedLab = join(ROOT, "conformance/ports/testdata", lab.id);
     const layout = [{ name: "layout.ksy", text: read(exportedLab, "layout.ksy") }];
@@ -120,7 +120,7 @@ test("no file is overwritten, but a test can be added", async () => {
   ]);
 });
 
-test("adding a test gives a lab no lab.yaml", async () => {
+test("adding a test doesn't create a lab.yaml", async () => {
   const lab = join(temporaryFolder(), "store");
   await exported("--lab=kv", lab);
   rmSync(join(lab, "lab.yaml"));
@@ -144,7 +144,7 @@ test("a second lab's test is named after it", async () => {
 });
 
 test.for(["go", "rust", "cpp"])(
-  "a second export keeps the %s test, and renews the table",
+  "a second export keeps the %s test, and regenerates offsets.tsv",
   async (name) => {
     const cwd = temporaryFolder();
     const assay = (words: string) => runCli(["export", ...words.split(" ")], { cwd });
@@ -163,7 +163,7 @@ test.for(["go", "rust", "cpp"])(
   },
 );
 
-test("export and the table say that digests aren't compared, if the lab has some", async () => {
+test("export and offsets.tsv say that digests aren't compared, if the lab has some", async () => {
   const lab = join(temporaryFolder(), "store");
   const again = async () => (await exported("--lab", lab, "--test=go")).stdout;
   await exported("--lab=kv", lab);
@@ -174,7 +174,7 @@ test("export and the table say that digests aren't compared, if the lab has some
   expect(rowsOf(lab, "note")).toEqual([]);
 });
 
-test("the name of a built-in lab doesn't hide a folder in silence", async () => {
+test("Assay warns if a built-in lab's name shadows a folder", async () => {
   const cwd = temporaryFolder();
   await runCli(["export", "--lab=kv", "--suite=catalogue", "kv"], { cwd });
   expect(await runCli(["expected", "--lab=kv", "--scenario=K01"], { cwd })).toMatchObject({
@@ -183,7 +183,7 @@ test("the name of a built-in lab doesn't hide a folder in silence", async () => 
   });
 });
 
-test("assay record renews the table, and empties it while a case isn't recorded", async () => {
+test("assay record regenerates offsets.tsv, and empties it while a case isn't recorded", async () => {
   const folder = temporaryFolder();
   const lab = join(folder, "store");
   await exported("--lab=kv", "--suite=catalogue", "--test=cpp", lab);
@@ -219,7 +219,7 @@ test("assay record renews the table, and empties it while a case isn't recorded"
   expect(rowsOf(lab, "case").map(([name]) => name)).toEqual(["K01", "more", "random-1"]);
 });
 
-test("a lab of input files gets a table, unless its options let bytes differ", async () => {
+test("a lab of input files gets an offsets.tsv, unless its options let bytes differ", async () => {
   const lab = temporaryFolder();
   for (const file of ["a.in", "a.out", "b.bad"]) write(lab, file, "00");
   const config = 'assay: 1\ninput: "*.in"\nexpected: "*.out"\nrejected: "*.bad"\n';

@@ -151,7 +151,7 @@ test.for(LANGUAGES)(
   },
 );
 
-test("go test repeats no cached pass after a lab outside the module has changed", {
+test("go test doesn't reuse a cached pass after a lab outside the module has changed", {
   tags: "deep",
 }, async () => {
   const cwd = temporaryFolder();

@@ -72,7 +72,7 @@ test.each([
   }
 });
 
-test("a lab from the suite auto answers to that name", { tags: "deep" }, async () => {
+test("a lab exported from the auto suite remembers that suite", { tags: "deep" }, async () => {
   const lab = join(temporaryFolder(), "ours");
   await runCli(["export", "--lab=kv", "--suite=auto", lab]);
   const { source } = await withSource(await openLabFolder(lab), REGISTRY);

@@ -234,7 +234,7 @@ test.for(LAYOUTS)("export names the files to edit for $name, once", async (layou
   expect(again.stdout).not.toContain(", change ");
 });
 
-test("a test that a subfolder's CMakeLists.txt has needs only enable_testing()", async () => {
+test("a test already listed in a subfolder's CMakeLists.txt needs only enable_testing()", async () => {
   const cwd = temporaryFolder();
   append(cwd, { "tests/CMakeLists.txt": "" });
   append(cwd, (await exportTest(cwd, "cpp", "tests")).added);
@@ -272,26 +272,29 @@ test.for([
   { target: "assay_test", isReleased: false, defined: ["assay_test"] },
   { target: "unit", isReleased: true, defined: [] },
   { target: "unit", isReleased: false, defined: ["assay_test"] },
-])("the macro goes only to a test's own target: %j", async ({ target, isReleased, defined }) => {
-  const cwd = temporaryFolder();
-  const file = "tests/assay_test.cpp";
-  const lines = `enable_testing()\nadd_executable(${target} ${file})\nadd_test(NAME all COMMAND ${target})\n`;
-  append(cwd, { "CMakeLists.txt": CMAKE + lines });
-  if (isReleased) {
-    const source = readFileSync(
-      join(ROOT, "fixtures/released/exported_0.10/assay_test.cpp"),
-      "utf8",
-    );
-    append(cwd, { [file]: source.replace('"lab"', JSON.stringify(relative(cwd, lab))) });
-  }
-  const { added, stdout } = await exportTest(cwd, "cpp", "tests");
-  expect(stdout.match(/(?<=definitions\()\w+/g) ?? []).toEqual(defined);
-  expect(stdout.includes("add_executable")).toBe(target === "unit" && !isReleased);
-  append(cwd, added);
-  expect((await exportTest(cwd, "cpp", "tests")).added).toEqual({});
-});
+])(
+  "ASSAY_MAIN is defined only for the test's own CMake target: %j",
+  async ({ target, isReleased, defined }) => {
+    const cwd = temporaryFolder();
+    const file = "tests/assay_test.cpp";
+    const lines = `enable_testing()\nadd_executable(${target} ${file})\nadd_test(NAME all COMMAND ${target})\n`;
+    append(cwd, { "CMakeLists.txt": CMAKE + lines });
+    if (isReleased) {
+      const source = readFileSync(
+        join(ROOT, "fixtures/released/exported_0.10/assay_test.cpp"),
+        "utf8",
+      );
+      append(cwd, { [file]: source.replace('"lab"', JSON.stringify(relative(cwd, lab))) });
+    }
+    const { added, stdout } = await exportTest(cwd, "cpp", "tests");
+    expect(stdout.match(/(?<=definitions\()\w+/g) ?? []).toEqual(defined);
+    expect(stdout.includes("add_executable")).toBe(target === "unit" && !isReleased);
+    append(cwd, added);
+    expect((await exportTest(cwd, "cpp", "tests")).added).toEqual({});
+  },
+);
 
-test("a test that is older than its project is kept, and gets the lab's new path", async () => {
+test("a test exported before its project existed is kept, and export prints the lab's new path", async () => {
   const cwd = temporaryFolder();
   await exportTest(cwd, "rust", "rust/tests");
   append(cwd, { "Cargo.toml": crate("p") });

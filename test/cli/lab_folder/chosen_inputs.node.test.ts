@@ -70,7 +70,7 @@ test("files that may be lost cases are named, unless they are skipped", async ()
 });
 
 test.each(["layout.ksy", "golden", "t/b"])(
-  "a broken link at %s isn't a missing file",
+  "a broken link at %s is an error, not treated as a missing file",
   async (path) => {
     const lab = writeLab("input: t/*", empty("t/a"));
     symlinkSync("gone", join(lab, path));
@@ -94,7 +94,7 @@ test("the build names a lab with more files than Cloudflare takes", () => {
 });
 
 test.each(["t/a", "t/new", "layout.ksy"])(
-  "a served lab stays open until %s is written",
+  "a served lab is reloaded only once %s changes",
   async (path) => {
     const watched = new WatchedLab(writeLab("input: t/*", empty("t/a")));
     vi.setSystemTime(Date.now() + 60_000);

@@ -58,15 +58,18 @@ test.each([
   ["an outdated hash", storedLab(`1\t3\t${sha256("old").toUpperCase()}\ta`, PANIC)],
   ["another file", storedLab(SAVING, 'echo log >"$1"; printf new')],
   ["no file", storedLab(SAVING, PANIC)],
-])("the printed command settles a lab with %s", async (_, { lab, program, wrong }) => {
-  const { code, stdout } = await assay("exam", lab, program, "--format=json");
-  expect(code).toBe(2);
-  expect(await codeOf("record", lab, `env ${program}`)).not.toBe(0);
-  const command = JSON.parse(stdout).notes.at(-1).split("(it keeps the dumps): ")[1];
-  const words = await run("sh", ["-c", `assay() { printf '%s\\n' "$@"; }; ${command}`]);
-  expect((await runCli(words.stdout.trim().split("\n"))).code).toBe(0);
-  expect([await codeOf("exam", lab, program), await codeOf("exam", lab, wrong)]).toEqual([0, 1]);
-});
+])(
+  "an ambiguous old lab with %s passes after running the printed command",
+  async (_, { lab, program, wrong }) => {
+    const { code, stdout } = await assay("exam", lab, program, "--format=json");
+    expect(code).toBe(2);
+    expect(await codeOf("record", lab, `env ${program}`)).not.toBe(0);
+    const command = JSON.parse(stdout).notes.at(-1).split("(it keeps the dumps): ")[1];
+    const words = await run("sh", ["-c", `assay() { printf '%s\\n' "$@"; }; ${command}`]);
+    expect((await runCli(words.stdout.trim().split("\n"))).code).toBe(0);
+    expect([await codeOf("exam", lab, program), await codeOf("exam", lab, wrong)]).toEqual([0, 1]);
+  },
+);
 
 test("a lab of 0.9.0 keeps its manifest, and takes a program with only a hash", async () => {
   const { lab, program } = storedLab(TABLE, dumping("exit 2"));
@@ -75,14 +78,14 @@ test("a lab of 0.9.0 keeps its manifest, and takes a program with only a hash", 
   expect(await codeOf("exam", lab, programOf(`echo ${sha256("new")}`))).toBe(0);
 });
 
-test("a new recording leaves no doubt", async () => {
+test("a newly recorded lab is never suspected of coming from 0.8.0", async () => {
   const lab = writeLab("", { "cases.tsv": SAVING });
   await assay("record", lab, programOf('printf new >"$1"'));
   const { code, stdout } = await assay("exam", lab, programOf('echo log >"$1"; printf new'));
   expect([code, stdout]).toEqual([1, expect.not.stringContaining("0.8.0")]);
 });
 
-test("the job passes a plain placeholder on", async () => {
+test("the curl job passes {dump} literally in a lab recorded by 0.8.0", async () => {
   const { lab, program, wrong } = storedLab(SAVING, 'printf "new $1"', "new {dump}");
   const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
   try {

@@ -46,7 +46,7 @@ test.each([
   }
 });
 
-test("the lab gives its hash, but no dump, and takes no other output for a hash", async () => {
+test("a hash-only lab prints its hash, but can't print a dump, export a test or record a non-hash", async () => {
   expect((await assay("expected")).stdout).toBe(hash("sha256", "new"));
   expect((await assay("expected", "--format=dump")).code).toBe(2);
   expect((await assay("export", "--test=go")).code).toBe(2);

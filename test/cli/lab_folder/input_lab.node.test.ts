@@ -175,7 +175,7 @@ test("diff and verify take the lab's options, and a flag adds to them", async ()
   }
 });
 
-test("tables and summaries have the report's offset, not that of white space", async () => {
+test("tables and summaries show the report's offset, not that of an earlier whitespace difference", async () => {
   const lab = writeLab("input: in\nexpected: out\nignore: member order", {
     in: '{"a":1}',
     out: '{ "a": 2 }',
@@ -186,7 +186,7 @@ test("tables and summaries have the report's offset, not that of white space", a
   }
 });
 
-test("a layout's texts of several lines are printed without escapes", async () => {
+test("a layout's multi-line strings are printed without escapes", async () => {
   const layout =
     'meta: {id: a}\nseq: [{id: n, type: u1, doc: "One\\ntwo", -assay-culprit: "Three\\nfour"}]';
   const lab = writeLab("input: in\nexpected: out\nlayout: a.ksy", {

@@ -92,21 +92,26 @@ async function breakRecording(fault: (typeof FAULTS)[number], program: string): 
   await breakEachWrite(original, fault, (lab) => [...record(lab), "--update=*"], record);
 }
 
-test("a recording that is killed while it removes digests leaves no weaker lab", () =>
+test("a recording killed while removing digests never leaves a usable half-written lab", () =>
   breakRecording("is killed", programOf("old", "exit 2")));
 
-test.for(FAULTS)("a recording that %s leaves no weaker lab", { tags: "deep" }, (fault) =>
-  breakRecording(fault, programOf("new", "echo 0 bb")),
+test.for(FAULTS)(
+  "a recording that %s never leaves a usable half-written lab",
+  { tags: "deep" },
+  (fault) => breakRecording(fault, programOf("new", "echo 0 bb")),
 );
 
-test.for(FAULTS)("an export that %s leaves no weaker lab", { tags: "deep" }, (fault) =>
-  breakEachWrite(temporaryFolder(), fault, (lab) => [
-    "export",
-    "--lab=kv",
-    "--suite=catalogue",
-    "--test=go",
-    lab,
-  ]),
+test.for(FAULTS)(
+  "an export that %s never leaves a usable half-written lab",
+  { tags: "deep" },
+  (fault) =>
+    breakEachWrite(temporaryFolder(), fault, (lab) => [
+      "export",
+      "--lab=kv",
+      "--suite=catalogue",
+      "--test=go",
+      lab,
+    ]),
 );
 
 test("dumps that don't fit into memory come back unchanged", () => {

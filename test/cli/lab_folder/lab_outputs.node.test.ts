@@ -79,20 +79,23 @@ test.each([
   ["recorded", "hash"],
   ["unasked", "bytes"],
   ["saving", "file"],
-] as const)("the lab %s fails only the wrong program of the kind %s", async (id, kind) => {
-  const [lab, correct] = [LABS[id], programOf(kind, "new")];
-  const flags = kind === "file" ? ["--out={dump}", "$a b|$a b"] : ["1..2"];
-  for (const [failed, program] of [correct, programOf(kind, "old")].entries()) {
-    const codes = [
-      await codeOf("exam", lab, program),
-      await codeOf("exam", id, program, "--endpoint", oracle.url),
-      await codeOf("exam", lab, program, "--cross", "--program", `env ${correct}`, "--names=a,b"),
-      await codeOf("random", lab, program, "--reference", correct, "--count=1", "--", ...flags),
-    ];
-    expect(codes).toEqual(codes.map(() => failed));
-    expect((await examOfJob(id, program)).totals).toMatchObject({ passed: 1 - failed, failed });
-  }
-});
+] as const)(
+  "the %s lab passes a correct program and fails a wrong one, with output kind %s",
+  async (id, kind) => {
+    const [lab, correct] = [LABS[id], programOf(kind, "new")];
+    const flags = kind === "file" ? ["--out={dump}", "$a b|$a b"] : ["1..2"];
+    for (const [failed, program] of [correct, programOf(kind, "old")].entries()) {
+      const codes = [
+        await codeOf("exam", lab, program),
+        await codeOf("exam", id, program, "--endpoint", oracle.url),
+        await codeOf("exam", lab, program, "--cross", "--program", `env ${correct}`, "--names=a,b"),
+        await codeOf("random", lab, program, "--reference", correct, "--count=1", "--", ...flags),
+      ];
+      expect(codes).toEqual(codes.map(() => failed));
+      expect((await examOfJob(id, program)).totals).toMatchObject({ passed: 1 - failed, failed });
+    }
+  },
+);
 
 test.each([
   ["new", "old"],
@@ -104,7 +107,7 @@ test.each([
   expect((await examOfJob("table", program)).totals.passed).toBe(0);
 });
 
-test("only the table changes its hash, and record follows it", async () => {
+test("a hash in cases.tsv overrides --update, and record accepts only a matching dump", async () => {
   const lab = writeLab("", tableOf("old"));
   const [before, after] = [programOf("both", "old"), programOf("both", "new")];
   expect(await codeOf("record", lab, programOf("hash", "old"))).toBe(0);
@@ -127,7 +130,7 @@ test.each([
   expect([await record("old"), await record("new")]).toEqual([2, 0]);
 });
 
-test("a refusal of --dump names the remedy", async () => {
+test("a program that rejects --dump gets advice on lab.yaml's output setting", async () => {
   const program = programOf("bytes", "new");
   const { stdout } = await assay("exam", LABS.table, program, "--format=json");
   expect(JSON.parse(stdout).notes).toEqual([OUTPUT_ADVICE]);
@@ -145,7 +148,7 @@ test.each(["post_dumps.sh", "post_dumps_0.8.sh"])(
   },
 );
 
-test("a job for a replaced lab names the replacement", async () => {
+test("the curl job suggests the custom lab that replaces a built-in one", async () => {
   expect((await job("zab", "false")).stdout).toContain("LAB=myzab");
 });
 
@@ -160,7 +163,7 @@ test.each([
   expect(stdout.split("\n").filter((line) => line.includes("--digests"))).toHaveLength(lines);
 });
 
-test("hashes under another title still decide after a recording", async () => {
+test("hashes in a column not titled sha256 still decide after a recording", async () => {
   const lab = writeLab("", { "cases.tsv": `label\targs\texpected\na\t1\t${sha256("new")}\n` });
   expect(await codeOf("record", lab, programOf("both", "new"))).toBe(0);
   expect(await codeOf("record", lab, programOf("both", "old"), "--update=*")).toBe(2);

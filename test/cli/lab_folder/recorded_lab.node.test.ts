@@ -326,7 +326,7 @@ describe("bisect", () => {
     "case $day in 3 | 5[1-9] | [6-9]?) height=$((height + 1)) ;; esac",
   );
 
-  test("claims no more than it compared", async () => {
+  test("says when earlier steps weren't compared", async () => {
     const short = await bisect(silent(twice), reference, "--", "--days", "31");
     expect(short.stdout).toMatch(/^the first wrong step is 2\n/);
     const long = await bisect(silent(twice), reference, "--scenario", "summer");
@@ -419,7 +419,7 @@ describe("bisect without a layout", () => {
   const right = writing("json", `printf '{"id":%s,"pos":{"x":%s,"y":2}}' "$$" "$t"`);
   const value = "$((t > 4 ? t + 1 : t))";
 
-  test("skips reordered and ignored members", async () => {
+  test("skips reordered and ignored fields", async () => {
     const other = writing("turned", `printf '{"pos":{"y":2,"x":%s},"id":%s}' "${value}" "$$"`);
     const { code, stdout } = await bisect(other, right, "--ignore", "id");
     expect(code).toBe(1);
@@ -436,7 +436,7 @@ describe("bisect without a layout", () => {
   test.each([
     ["has brackets", '"hp (1)":', '["hp (1)"] is 2, expected 1'],
     ["is repeated", '"hp":0,"hp":', "hp (2nd) is 2, expected 1"],
-  ])("names a wrong member that %s, among reordered members", async (name, hp, words) => {
+  ])("names a wrong field that %s, among reordered fields", async (name, hp, words) => {
     const correct = writing(`a${name.length}`, `echo '{"u":{"x":0,"t":'$t'},${hp}1}'`);
     const incorrect = writing(`b${name.length}`, `echo '{"u":{"t":'$t',"x":0},${hp}2}'`);
     const { stdout } = await bisect(incorrect, correct);
@@ -444,7 +444,7 @@ describe("bisect without a layout", () => {
     expect(stdout.includes("the rest differs")).toBe(true);
   });
 
-  test("names a missing element among reordered members", async () => {
+  test("names a missing element among reordered fields", async () => {
     const units = '{"id":2,"hp":1},{"id":3,"hp":\'$t\'}';
     const all = writing("all", `echo '{"u":[{"id":1,"hp":1},${units}],"t":0}'`);
     const fewer = writing("fewer", `echo '{"t":0,"u":[${units}]}'`);
@@ -452,20 +452,20 @@ describe("bisect without a layout", () => {
     expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining("u[id=1] is") });
   });
 
-  test("doesn't take a change in an ignored member as proof that --dump-after works", async () => {
+  test("doesn't take a change in an ignored field as proof that --dump-after works", async () => {
     const still = writing("still", `printf '{"id":%s,"x":1}' "$$"`);
     const { code, stdout } = await bisect(still, still, "--ignore", "id");
     expect(code).toBe(2);
     expect(stdout).toContain("it ignores --dump-after, or its state never changes");
   });
 
-  test("verify doesn't call a hash wrong if a member is ignored", async () => {
+  test("verify doesn't call a hash wrong if a field is ignored", async () => {
     const options = ["--lab", texts, "--reference", right, "--ignore", "id"];
     const { code, stderr } = await runCli(["verify", ...options, "--sha256", "0".repeat(64)]);
     expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining("id may differ") });
   });
 
-  test("exam skips ignored members too", async () => {
+  test("exam skips ignored fields too", async () => {
     const exam = (program: string, ...options: string[]) =>
       runCli(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);
     expect((await exam(right)).stdout).toContain("the program is nondeterministic: id changed");

@@ -86,7 +86,7 @@ test.each([
   ["inputs", "cat", 0, [...batches(2), "n100.in", "n105.in"]],
   ["inputs", "sed s/n/m/", 1, [...batches(4), "n100.in", "n100.out", "n105.in"]],
 ] as const)(
-  "case %#: a lab of %s gives its folder's results",
+  "case %#: a served lab of %s gives the same results as its folder, in few requests",
   async (id, program, code, wanted) => {
     const { url, asked } = await proxy();
     const result = await exam(["--endpoint", url, "--lab", id], program);

@@ -102,11 +102,15 @@ test.each([
 test.each([
   ["zab none", 0, 3],
   ["zab counter-from-zero", 1, 2],
-])("auto ends for %s with %i after %i requests", { tags: "deep" }, async (words, code, count) => {
-  const { url, asked } = await proxy();
-  const result = await exam(url, mutantProgram(words), "--suite", "auto");
-  expect([result.code, asked.length]).toEqual([code, count]);
-});
+])(
+  "the auto suite on %s exits with %i after %i requests",
+  { tags: "deep" },
+  async (words, code, count) => {
+    const { url, asked } = await proxy();
+    const result = await exam(url, mutantProgram(words), "--suite", "auto");
+    expect([result.code, asked.length]).toEqual([code, count]);
+  },
+);
 
 test("reports have the oracle's version", async () => {
   const { url } = await proxy((response) => ({
@@ -185,7 +189,7 @@ describe("the oracle decides", () => {
   test.each([
     ["an answer", withVerdicts((some) => some), 1],
     ["a busy oracle", withVerdicts(() => 429), 0],
-  ])("after SIGTERM too: with %s, the report has the failure", async (_, change, passed) => {
+  ])("even after SIGTERM: with %s, the report has the failure", async (_, change, passed) => {
     const folder = temporaryFolder();
     const body = `case "$*" in *--dump*|*--digests*) exit 2;; "${A.flags}") printf ${HASH_OF_A};;
       "${published("B").flags}") printf %064d 0;; *) echo $$ > ${folder}/pid; exec sleep 60;; esac`;
@@ -198,7 +202,7 @@ describe("the oracle decides", () => {
     expect(await report).toMatchObject({ totals: { passed, failed: 1 } });
   });
 
-  test("before --fail-fast stops", async () => {
+  test("whether a case failed before --fail-fast stops", async () => {
     const { url, asked } = await proxy(
       withVerdicts(() => 503),
       toNowhere,

@@ -47,7 +47,7 @@ test.each(ENVIRONMENTS)("the diagnosis has its full budget: env %j", (env) => {
   expect(read(env).vars["DIAGNOSIS_WORK"]).toBe(LIMITS.diagnosis_work);
 });
 
-test("a deployment soon reaches the Durable Object", () => {
+test("new code reaches the Durable Object after a short, bounded delay", () => {
   expect(read("").durable_objects.code_update_strategy).toEqual({ mode: "deferred", max_delay: 5 });
 });
 

@@ -62,13 +62,13 @@ test.each([
   ["has a known bug", { PROGRAM: mutantProgram("kv commit-late"), LAB: "kv" }, 1, "commit-late"],
   ["has an unknown fault", { PROGRAM: WRONG }, 1, "0x1d"],
   ["fails a user's lab", { PROGRAM: "sed s/:9,/:2,/", LAB: "some" }, 1, "n is 2, expected 9"],
-])("a program that %s gets the local log", async (_, env, code, words) => {
+])("a program that %s gets the same log as from the local oracle", async (_, env, code, words) => {
   const [actual, expected] = await Promise.all([job(deployed, env), job(local, env)]);
   expect(actual).toEqual({ code, log: expect.stringContaining(words) });
   expect(actual).toEqual(expected);
 });
 
-test("20 jobs at once get the logs of single ones", async () => {
+test("20 concurrent jobs get the same logs as when run alone", async () => {
   const programs = Array.from({ length: 20 }, (_, i) => (i % 4 === 0 ? WRONG : RIGHT));
   const alone = {
     [RIGHT]: await job(local, { PROGRAM: RIGHT }),
@@ -104,9 +104,13 @@ test("no request reads more files than the free plan allows", async () => {
 test.each([
   ["cat", "700 passed"],
   ["sed s/x/y/", "700 failed"],
-])("the same with 700 inputs: %s", { tags: "deep" }, async (program, totals) => {
-  await expectFewReads("many", program, totals);
-});
+])(
+  "no request exceeds the free plan's file reads with 700 inputs: %s",
+  { tags: "deep" },
+  async (program, totals) => {
+    await expectFewReads("many", program, totals);
+  },
+);
 
 test("large bodies stream through, also compressed or refused", async () => {
   const dump = Buffer.from(await (await fetch(`${deployed.url}${LARGE}&format=dump`)).bytes());

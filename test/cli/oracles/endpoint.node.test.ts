@@ -189,7 +189,7 @@ describe("an oracle over HTTP", () => {
     });
   });
 
-  test("may be newer and send unknown members", async () => {
+  test("may be newer and send unknown fields", async () => {
     const newer = changed(({ versions, ...report }) => ({
       ...report,
       versions: { ...versions, added_later: "x" },
@@ -273,7 +273,7 @@ describe("an oracle over HTTP", () => {
     expect(proxyFor(protocol, env)).toBe(proxy);
   });
 
-  test("whose report lacks a member is an error that names the member", async () => {
+  test("whose report lacks a field is an error that names the field", async () => {
     const { url } = await serve(changed(({ unseen: _, ...report }) => report));
     const asked = new RemoteChecker(url).onHash(A, NOBODY, "place");
     await expect(asked).rejects.toThrow(/this version can't parse \(unseen: /);

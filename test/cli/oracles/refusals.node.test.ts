@@ -80,7 +80,7 @@ test("a client over the rate limit gets 429", async () => {
   expect(refusals).toContainEqual([429, "too-many-requests"]);
 });
 
-test("the largest body gets its refusal", async () => {
+test("an error response reaches a client that sends the largest allowed body", async () => {
   expect(await sized(`${VERIFY}Z`, [], LIMITS.body_bytes)).toEqual([400, "invalid-parameters"]);
 });
 

@@ -48,7 +48,7 @@ test.each(["known bug", "mutation"] as const)(
   },
 );
 
-test("each dump of a scenario gets its own response again", async () => {
+test("repeated posts of different dumps for one scenario each get their own report", async () => {
   const scenario = scenarioById(zab, "C");
   const dumps = [simulate(scenario), ...(await wrongDumps(scenario, "known bug", 12))];
   for (const dump of [...dumps, ...dumps]) {

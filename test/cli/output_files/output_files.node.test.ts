@@ -145,7 +145,7 @@ test.each([
 });
 
 test.each(["exam --program cat old.xml", "exam --programme 'cat old.xml'", `verify ${ZAB}`])(
-  "the rejected command assay %s keeps even a report",
+  "the rejected command assay %s keeps an old report, which may be an input",
   async (command) => {
     const cwd = newProject();
     const before = readFolder(cwd);

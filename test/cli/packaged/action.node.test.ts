@@ -69,7 +69,7 @@ describe("action.yml", () => {
     for (const input of inputs) expect(SCRIPT).toContain(`\${${variable(input)}`);
   });
 
-  test("runs no expression, because an input could be code", () => {
+  test("has no expressions in its script, because an input could inject code", () => {
     expect(action.runs.using).toBe("composite");
     expect(action.runs.steps).toHaveLength(1);
     expect(step).toMatchObject({
@@ -110,7 +110,7 @@ test("the action installs the package of its own version by its hash, or runs th
   }
 });
 
-test("the release workflow runs only for a tag of its version, can't write here, and runs no expression", () => {
+test("release.yml runs only for its version's tag, can't write to the repository, and has no expressions in its run steps", () => {
   const workflow = load(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8"));
   expect(workflow.on).toEqual({ push: { tags: ["v*"] } });
   expect(workflow.permissions).toEqual({ contents: "read" });
@@ -128,7 +128,7 @@ test("the release workflow runs only for a tag of its version, can't write here,
   );
 });
 
-test("the workflow for changes may only read, and runs no expression", () => {
+test("ci.yml has read-only permissions and no expressions in its run steps", () => {
   const workflow = load(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
   expect(workflow).toMatchObject({
     on: { push: { branches: ["main"] } },

@@ -105,7 +105,7 @@ test.each(["node:test", "vitest"])(
   },
 );
 
-test("the lines of shell learn the oracle's URL, and stop it", async () => {
+test("the shell example gets the oracle's URL, then stops the oracle", async () => {
   const script = `${exampleWith("assay serve --port 0")}echo " $ORACLE $server"`;
   const bin = join(project, "node_modules/.bin");
   const env = { PATH: [bin, dirname(process.execPath), process.env.PATH].join(delimiter) };

@@ -154,7 +154,7 @@ test("the bundler still supports the versions that is_node_recent accepts", () =
   expect(packages["node_modules/rolldown"].engines.node).toBe("^20.19.0 || >=22.12.0");
 });
 
-test("packages are installed again if the list has changed, whatever the clock says", async () => {
+test("packages are reinstalled if the lockfile's contents change, regardless of timestamps", async () => {
   const folder = checkout();
   await setup(folder);
   const list = join(folder, "package-lock.json");

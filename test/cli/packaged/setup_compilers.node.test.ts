@@ -94,7 +94,10 @@ test.each([
   ["1.19.8", [], "GOTOOLCHAIN=local", [], "~/fakes"],
   ["1.22.2", [], "", [], "~/switched/bin"],
   ["1.24.0", [], "", [], "~/fakes"],
-])("Go %s with %j and the settings file %j", async (version, settings, file, calls, path) => {
-  const fakes = { ...APT, ...COMPILERS, id: "echo 0", go: fakeGo(version) };
-  expect(await setUp(fakes, settings, file)).toMatchObject({ calls, path });
-});
+])(
+  "Go %s is replaced only if it is too old and settings allow it: %j, go.env %j",
+  async (version, settings, file, calls, path) => {
+    const fakes = { ...APT, ...COMPILERS, id: "echo 0", go: fakeGo(version) };
+    expect(await setUp(fakes, settings, file)).toMatchObject({ calls, path });
+  },
+);

@@ -288,7 +288,7 @@ describe("a program that times out", () => {
     await expectEnded(pid);
   });
 
-  test("isn't waited for because of a child in another session", async () => {
+  test("is reported without waiting for a child in another session", async () => {
     const detach = `const child = child_process.spawn("sleep", ["600"], { detached: true, stdio: "inherit" });
       fs.writeFileSync(process.argv[1], child.pid + os.EOL);`;
     const { result, pid } = await timeOut(`"${process.execPath}" -e '${detach}' $1`);

@@ -38,7 +38,7 @@ describe("a pattern", () => {
     }
   });
 
-  test("draws texts of any length, also with characters of several bytes", () => {
+  test("draws empty strings and multi-byte characters", () => {
     const words = drawn(200, "text:0..3");
     expect(words).toContain("''");
     expect(words.some((word) => /[^\x20-\x7e]/.test(word))).toBe(true);

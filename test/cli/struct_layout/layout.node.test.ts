@@ -178,7 +178,7 @@ test("if types are missing in the output of gdb, the command to get them is prin
 
 const TOTAL = (size: number) => `/* total size (bytes): ${size} */\n}\n`;
 
-test("a gap is compared if a base or a missing line may explain it", () => {
+test("a gap isn't treated as padding if a base class or a missing line may explain it", () => {
   const derived = `type = struct Two : public Entity, public Pos {
 /*      8      |       4 */    int score;
 ${TOTAL(12)}`;

@@ -133,7 +133,7 @@ int main() {}`,
     ]);
   });
 
-  test("characters differ after a zero, and padding doesn't", async () => {
+  test("a char array is compared past its NUL, but padding is ignored", async () => {
     const source = "typedef struct { char cells[3]; int n; } Board; Board b; int main(void) {}";
     const layout = write(
       folder,
