@@ -9,11 +9,11 @@ test.each([0, 3, 4, 65_535, 65_536, 131_073, SIZE - 1])(
     const expected = new Uint8Array(SIZE + 2).map((_, i) => i % 251).subarray(2);
     const actual = new Uint8Array(SIZE + 1);
     actual.set(expected, 1);
-    const [one, other] = [viewOf(expected), viewOf(actual)];
-    expect(equalAfter(one, 0, other, 1, SIZE)).toBe(SIZE);
+    const [expectedView, actualView] = [viewOf(expected), viewOf(actual)];
+    expect(equalAfter(expectedView, 0, actualView, 1, SIZE)).toBe(SIZE);
     actual[1 + at] = 255;
-    expect(equalAfter(one, 0, other, 1, SIZE)).toBe(at);
-    expect(equalAfter(one, 0, other, 1, at >> 1)).toBe(at >> 1);
-    expect(equalBefore(one, SIZE, other, SIZE + 1, SIZE)).toBe(SIZE - 1 - at);
+    expect(equalAfter(expectedView, 0, actualView, 1, SIZE)).toBe(at);
+    expect(equalAfter(expectedView, 0, actualView, 1, at >> 1)).toBe(at >> 1);
+    expect(equalBefore(expectedView, SIZE, actualView, SIZE + 1, SIZE)).toBe(SIZE - 1 - at);
   },
 );

@@ -54,9 +54,9 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   const wrong = dump.map((byte, i) => (i % 9 === 0 ? byte ^ 1 : byte));
   const aligned = () => alignFields(kv.field_map, dump, wrong);
   const digests = async (runContext?: RunContext) => {
-    const found = [];
-    for await (const digest of computeDigests(long, range, { runContext })) found.push(digest);
-    return found;
+    const results = [];
+    for await (const digest of computeDigests(long, range, { runContext })) results.push(digest);
+    return results;
   };
   testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(3, [
     ["a simulation", 20, (runContext) => runInSlices(simulateInSlices(long), runContext)],
@@ -90,11 +90,11 @@ describe("long work gives the same result with pauses, and stops if a pause thro
       const scenario = published(lab, "A");
       const expected = async () => toExpected(scenario, simulate(scenario));
       const diagnosed = async (
-        one: Awaited<ReturnType<typeof expected>>,
+        target: Awaited<ReturnType<typeof expected>>,
         runContext?: RunContext,
       ) =>
         checkSubmission(
-          one,
+          target,
           { kind: "hash", sha256: "0".repeat(64) },
           "diagnosis",
           REGISTRY,

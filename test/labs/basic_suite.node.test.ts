@@ -22,7 +22,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
 
 function basicOf(lab: Lab): Scenario[] {
-  return basicScenarios(lab).map((one) => instantiateScenario(lab, one));
+  return basicScenarios(lab).map((listed) => instantiateScenario(lab, listed));
 }
 
 describe.each(LABS)("the suite basic of $id", (lab) => {
@@ -41,9 +41,9 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
 
   test("suggests only its own scenarios, and no other suite suggests them", () => {
     const next = (some: Scenario[]) =>
-      some.flatMap((one) => bugsUndetectedBy(one)?.next?.scenario ?? []);
+      some.flatMap((scenario) => bugsUndetectedBy(scenario)?.next?.scenario ?? []);
     const own = new Set(basicScenarios(lab).map(({ id }) => id));
-    const others = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
+    const others = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
     expect(next(scenarios).filter((id) => !own.has(id))).toEqual([]);
     expect(next(others).filter((id) => own.has(id))).toEqual([]);
   });
@@ -68,10 +68,10 @@ test.each(LABS.filter((lab) => lab.timer_constants))(
   { tags: "deep" },
   async (lab) => {
     const runs = await MutationRuns.of(lab);
-    const trials = basicOf(lab).map((one) => new Trial(runs, one));
+    const trials = basicOf(lab).map((scenario) => new Trial(runs, scenario));
     const timers = (await targetsOf(runs)).filter(({ kind }) => kind === "timer");
     expect(timers.map(({ id }) => id)).toContain("timers-50-200-150");
-    expect(timers.filter((one) => !trials.some((trial) => trial.catches(one)))).toEqual([]);
+    expect(timers.filter((timer) => !trials.some((trial) => trial.catches(timer)))).toEqual([]);
   },
 );
 
@@ -92,7 +92,7 @@ test("mutations in groups are caught as they are alone", { tags: "deep" }, async
   const runs = await MutationRuns.of(kv);
   const targets = await targetsOf(runs);
   const trial = () => new Trial(runs, scenarioById(kv, "K01"));
-  const alone = targets.filter((one) => trial().catches(one));
+  const alone = targets.filter((target) => trial().catches(target));
   expect(new Set(new OpenTargets(runs, targets).caughtBy(trial()))).toEqual(new Set(alone));
 });
 
@@ -103,8 +103,8 @@ test("random scenarios reveal what a weak suite misses", { tags: "deep" }, async
 
 test("the search gives the same suite for the same seed", { tags: "deep" }, async () => {
   const search = async (seed: number) => {
-    const found = await searchBasic(kv, { candidates: 20, seed, max: 40, progress: () => {} });
-    return found.map(({ flags }) => flags);
+    const suite = await searchBasic(kv, { candidates: 20, seed, max: 40, progress: () => {} });
+    return suite.map(({ flags }) => flags);
   };
   const first = await search(1);
   expect(await search(1)).toEqual(first);

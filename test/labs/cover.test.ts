@@ -23,8 +23,10 @@ function everyCover(sets: readonly bigint[], everything: bigint): number[][] {
 test("finds the same smallest covers as a search through every subset", async () => {
   await fc.assert(
     fc.property(fc.array(fc.bigInt(0n, 63n), { maxLength: 8 }), fc.bigInt(0n, 63n), (sets, all) => {
-      const found = smallestCovers(sets, all, 6, UNBOUNDED).map((cover) => cover.toSorted().join());
-      expect(new Set(found)).toEqual(new Set(everyCover(sets, all).map((cover) => cover.join())));
+      const covers = smallestCovers(sets, all, 6, UNBOUNDED).map((cover) =>
+        cover.toSorted().join(),
+      );
+      expect(new Set(covers)).toEqual(new Set(everyCover(sets, all).map((cover) => cover.join())));
     }),
     { numRuns: 500 },
   );

@@ -115,11 +115,11 @@ describe("the cut switch", () => {
           `${second} to ${isOff}`,
         ]);
       }
-      const one = switched(both, plugIn(a, 600));
-      expect(reported(one)).toContain(
+      const reconnected = switched(both, plugIn(a, 600));
+      expect(reported(reconnected)).toContain(
         `${second} to ${nodes === 2 ? "900: every link is cut" : isOff}`,
       );
-      const [scenario] = one;
+      const [scenario] = reconnected;
       const links = cutsIn(scenario)
         .filter(({ until }) => until === 900)
         .flatMap((cut) => cut.links);
@@ -127,9 +127,9 @@ describe("the cut switch", () => {
         expect(links).toContainEqual({ src: b, dst: other });
         expect(links).toContainEqual({ src: other, dst: b });
       }
-      expect(reported(switched(one, plugIn(b, 700))).every((cut) => !cut.includes("900"))).toBe(
-        true,
-      );
+      expect(
+        reported(switched(reconnected, plugIn(b, 700))).every((cut) => !cut.includes("900")),
+      ).toBe(true);
     },
   );
 
@@ -228,16 +228,16 @@ describe("an added cut", () => {
 
   test("replaces the cut in kv, or extends it if both last equally long", () => {
     const first = scenarioOf("kv", "seed=1&ops=40&keys=4&workload=default");
-    const one = changed(first, [], { ...cut, from: 10, until: 20 });
-    expect(one.flags).toBe(
+    const oneCut = changed(first, [], { ...cut, from: 10, until: 20 });
+    expect(oneCut.flags).toBe(
       "--seed 1 --ops 40 --keys 4 --scenario partition --cut 2 --cut-from 10 --cut-until 20",
     );
-    const two = changed(one, [0], { ...cut, node: 0, from: 10, until: 20 });
-    expect(cutsIn(two)).toMatchObject([
+    const twoCuts = changed(oneCut, [0], { ...cut, node: 0, from: 10, until: 20 });
+    expect(cutsIn(twoCuts)).toMatchObject([
       { from: 10, until: 20, nodes: [0, 2], words: "replicas 0 and 2 are cut off" },
     ]);
-    const other = changed(two, [0], { ...cut, node: 4, from: 10, until: 21 });
-    expect(cutsIn(other).map(({ nodes }) => nodes)).toEqual([[4]]);
-    expect(changed(other, [], null).flags).toBe(first.flags);
+    const replaced = changed(twoCuts, [0], { ...cut, node: 4, from: 10, until: 21 });
+    expect(cutsIn(replaced).map(({ nodes }) => nodes)).toEqual([[4]]);
+    expect(changed(replaced, [], null).flags).toBe(first.flags);
   });
 });

@@ -28,8 +28,8 @@ const parameter = {
 const ofDump = { id: "at-all", statement: "Something.", breaches: () => [] };
 if (row === undefined || bug === undefined || event === undefined) throw new Error("no lab");
 
-test.each(LABS)("the definition of $id has no issues", (one) => {
-  expect(findLabIssues(one)).toEqual([]);
+test.each(LABS)("the definition of $id has no issues", (builtIn) => {
+  expect(findLabIssues(builtIn)).toEqual([]);
 });
 
 test.each(REGISTRY)("the registry has the correct names for $id", async (entry) => {

@@ -41,11 +41,11 @@ function shortScenarios(lab: Lab): Scenario[] {
 }
 
 /** Whether two runs differ in their state after any step. */
-function differ(one: Run, other: Run): boolean {
-  for (let i = 0; i < one.steps; i++) {
-    one.step();
-    other.step();
-    if (!areEqual(one.digestInput(), other.digestInput())) return true;
+function differ(runA: Run, runB: Run): boolean {
+  for (let i = 0; i < runA.steps; i++) {
+    runA.step();
+    runB.step();
+    if (!areEqual(runA.digestInput(), runB.digestInput())) return true;
   }
   return false;
 }
@@ -64,10 +64,12 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
   test.each(ids.filter((id) => !isOfLargeRun(id)))(
     "%s can be seen in a listed scenario",
     (misreading) => {
-      const found = scenarios.findIndex((one) => differ(one.start(), one.start({ misreading })));
-      expect(found).toBeGreaterThanOrEqual(0);
+      const index = scenarios.findIndex((scenario) =>
+        differ(scenario.start(), scenario.start({ misreading })),
+      );
+      expect(index).toBeGreaterThanOrEqual(0);
       // Try this scenario first next time: it likely reveals the next misreading too.
-      scenarios.unshift(...scenarios.splice(found, 1));
+      scenarios.unshift(...scenarios.splice(index, 1));
     },
   );
 

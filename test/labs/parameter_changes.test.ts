@@ -5,7 +5,7 @@ import { parameterChangesOf } from "../../src/labs/parts/parameter_changes.ts";
 /** The flags of a changed scenario; null if the change doesn't apply to it. */
 function taken(lab: string, parameters: Record<string, string>, id: string): string | null {
   const { parameters: declaration, scenario } = findLab(lab);
-  const change = parameterChangesOf(declaration).find((one) => one.id === id);
+  const change = parameterChangesOf(declaration).find((candidate) => candidate.id === id);
   if (change === undefined) throw new Error(`there is no change ${id}`);
   return change.of(scenario(new Map(Object.entries(parameters))))?.flags ?? null;
 }

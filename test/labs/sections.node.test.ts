@@ -43,7 +43,9 @@ test.each(LABS)("every section that a cause in $id cites has the rule's key term
     const delays = changes.filter(({ of, word }) => of === "misreading" && word === "delay");
     for (const { section } of delays) expect(section).toBe(arrival);
   }
-  const distinct = new Map(cited.map((one) => [`${one.section}: ${one.word}`, one]));
+  const distinct = new Map(
+    cited.map((citation) => [`${citation.section}: ${citation.word}`, citation]),
+  );
   const wrong = [...distinct].filter(([, { section, word }]) => {
     const text = textOf(section);
     return text === "" || !text.includes(KEY_TERMS[word] ?? word.toLowerCase());
@@ -56,7 +58,9 @@ test.each(LABS)("every section that $id names exists on its page", (lab) => {
   const headings = [...readFileSync(page, "utf8").matchAll(/^#+ (.*)$/gm)].map(([, text]) => text);
   const named = [...(lab.messages ?? []), ...(lab.timers ?? []), ...lab.events];
   expect(named.length).toBeGreaterThan(0);
-  expect(named.map(({ section }) => section).filter((one) => !headings.includes(one))).toEqual([]);
+  expect(named.map(({ section }) => section).filter((title) => !headings.includes(title))).toEqual(
+    [],
+  );
 });
 
 test.each(LABS)("$id describes every type of message, in the order of its scope", (lab) => {

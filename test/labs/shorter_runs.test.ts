@@ -14,8 +14,8 @@ describe.each(LABS)("a random run of $id", (lab) => {
 
   test("has the same state and messages if it ends earlier", () => {
     let compared = 0;
-    for (const scenario of scenarios.flatMap((one) =>
-      [one, one.pinned() ?? [], one.steadyVariants()].flat(),
+    for (const scenario of scenarios.flatMap((drawn) =>
+      [drawn, drawn.pinned() ?? [], drawn.steadyVariants()].flat(),
     )) {
       const step = draws.below(scenario.steps);
       const shorter = scenario.shortened(step + 1);
@@ -34,7 +34,7 @@ describe.each(LABS)("a random run of $id", (lab) => {
   });
 
   test("ends in the same state if its schedule is spelled out", () => {
-    for (const scenario of scenarios.filter((one) => one.pinned() !== null)) {
+    for (const scenario of scenarios.filter((drawn) => drawn.pinned() !== null)) {
       expect(
         areEqual(runScenarioSync(scenario.pinned()).dump(), runScenarioSync(scenario).dump()),
         scenario.flags,

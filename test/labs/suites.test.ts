@@ -50,7 +50,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
       const expected = await toExpected(scenario, simulate(scenario));
       expect([id, expected.sha256, expected.dump.length]).toEqual([id, sha256, size_bytes]);
       expect(scenario.listed?.id).toBe(id);
-      const isPublished = lab.scenarios.some((one) => one.id === id);
+      const isPublished = lab.scenarios.some((listed) => listed.id === id);
       expect(expected.provenance).toBe(isPublished ? "published" : "computed");
     }
   });
@@ -60,7 +60,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
     for (const { id, digests_sha256 } of sample) {
       expect([id, await digestsSha256(scenarioById(lab, id))]).toEqual([id, digests_sha256]);
     }
-    expect(suite.scenarios.filter((one) => one.digests_sha256 === "")).toEqual([]);
+    expect(suite.scenarios.filter((listed) => listed.digests_sha256 === "")).toEqual([]);
   });
 
   test("fails exactly the bugs in its table, in every variant", () => {
@@ -120,8 +120,8 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
 
     test("has the scenarios of the other suites, and at most forty more", () => {
       const others = diagnosticSuites(lab.suites)
-        .filter((one) => one !== suite)
-        .flatMap((one) => one.scenarios);
+        .filter((candidate) => candidate !== suite)
+        .flatMap((smaller) => smaller.scenarios);
       expect(suite.scenarios.slice(0, others.length)).toEqual(others);
       expect(suite.scenarios.length - others.length).toBeLessThanOrEqual(40);
     });
@@ -149,7 +149,7 @@ test.each([
   ["catalogue", "catalogue"],
 ])("the suite %s is found as %s, and keeps the requested id", (id, today) => {
   const { suites } = LABS[0];
-  const suite = suites.find((one) => one.id === today);
+  const suite = suites.find((candidate) => candidate.id === today);
   expect(suite).toBeDefined();
   expect(suiteById(suites, id)).toEqual({ ...suite, id });
 });

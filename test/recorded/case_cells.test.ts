@@ -65,8 +65,10 @@ test.each([
   [`run 1\tA\t${HASH}`, { ...CASE, name: "run-1" }],
   ['"Old Tom"\t"a"', { name: "a", flags: '"Old Tom"' }],
   ["flags\tname\thash\n1\ta\tlater", { name: "a", flags: "1" }],
-])("%j stays as an earlier version recorded it", (text, one) => {
-  expect(readCases("c", text, { recorded: new Map([[one.name, one]]) })).toMatchObject([one]);
+])("%j stays as an earlier version recorded it", (text, testCase) => {
+  expect(readCases("c", text, { recorded: new Map([[testCase.name, testCase]]) })).toMatchObject([
+    testCase,
+  ]);
 });
 
 test.each([

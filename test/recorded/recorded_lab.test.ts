@@ -19,9 +19,9 @@ function open(files: ReadonlyMap<string, string | Uint8Array>) {
 
 async function checked(dump: Uint8Array) {
   const lab = await open(orchardFiles());
-  const one = recordedCase(lab, "orchard/spring");
-  const right = await readGoldenDump(lab, one);
-  return checkRecorded(lab, one, right, dump, { name: "dump.bin" }, REPRODUCE);
+  const testCase = recordedCase(lab, "orchard/spring");
+  const right = await readGoldenDump(lab, testCase);
+  return checkRecorded(lab, testCase, right, dump, { name: "dump.bin" }, REPRODUCE);
 }
 
 test("a dump is compared with the recorded one, without the fields that may differ", async () => {
@@ -40,10 +40,10 @@ test("a wrong hash proves nothing if a field may differ", async () => {
   const files = orchardFiles();
   const hashOf = async () => {
     const lab = await open(files);
-    const one = recordedCase(lab, "spring");
-    const right = await readGoldenDump(lab, one);
-    expect(checkRecordedHash(lab, one, right, right.sha256, REPRODUCE).verdict).toBe("match");
-    return checkRecordedHash(lab, one, right, "0".repeat(64), REPRODUCE);
+    const testCase = recordedCase(lab, "spring");
+    const right = await readGoldenDump(lab, testCase);
+    expect(checkRecordedHash(lab, testCase, right, right.sha256, REPRODUCE).verdict).toBe("match");
+    return checkRecordedHash(lab, testCase, right, "0".repeat(64), REPRODUCE);
   };
   await expect(hashOf()).rejects.toThrow("saved_at may differ; send the dump itself");
   files.delete("layout.ksy");

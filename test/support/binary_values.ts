@@ -18,7 +18,7 @@ export const anyValue = fc.letrec((tie) => ({
 /** Converts a value to the form that `readAs` returns. `nothing` is the format's word for null. */
 export function asRead(value, nothing) {
   if (value === null || typeof value === "boolean") return `${value ?? nothing}`;
-  if (Array.isArray(value)) return value.map((one) => asRead(one, nothing));
+  if (Array.isArray(value)) return value.map((element) => asRead(element, nothing));
   if (typeof value !== "object" || value instanceof Uint8Array) return value;
-  return new Map(Object.entries(value).map(([name, one]) => [name, asRead(one, nothing)]));
+  return new Map(Object.entries(value).map(([name, field]) => [name, asRead(field, nothing)]));
 }

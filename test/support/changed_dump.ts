@@ -20,7 +20,7 @@ export async function changedDump(
     if (change.part.of !== of || change.bugs.length > 0) continue;
     if (of === "simulation" && change.precomputedOutcome(scenario.listed?.id ?? "") !== "d")
       continue;
-    if (!(await change.describe()).some((one) => sentence.test(one.sentence))) continue;
+    if (!(await change.describe()).some((mutation) => sentence.test(mutation.sentence))) continue;
     const run = change.start(scenario);
     if (run === null) continue;
     while (run.step_index < run.steps) run.step();

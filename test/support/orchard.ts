@@ -18,7 +18,7 @@ types:
 `;
 
 export const orchardDump = (saved_at: number, ...heights: readonly number[]): Buffer =>
-  Buffer.from([...Buffer.from("ORC1"), saved_at, ...heights.flatMap((one) => [1, one, 0])]);
+  Buffer.from([...Buffer.from("ORC1"), saved_at, ...heights.flatMap((height) => [1, height, 0])]);
 
 const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 

@@ -4,7 +4,7 @@ import { published } from "./scenarios.ts";
 
 /** The expected output of `--digests` for a published scenario. */
 export async function publishedDigests(id: string, scenarioId: string): Promise<string> {
-  const lab = LABS.find((one) => one.id === id);
+  const lab = LABS.find((candidate) => candidate.id === id);
   if (lab === undefined) throw new Error(`no lab ${id}`);
   const scenario = published(lab, scenarioId);
   let lines = "";

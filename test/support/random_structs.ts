@@ -68,7 +68,10 @@ export async function randomStructs(seed: number, count: number): Promise<string
     for (let left = Math.min(i, below(3)); left > 0; left--) {
       const base = pick(structs);
       // Inheriting from the same base twice would make its members ambiguous.
-      if (base.leaves.length > 20 || base.ancestors.some((one) => ancestors.includes(one)))
+      if (
+        base.leaves.length > 20 ||
+        base.ancestors.some((ancestor) => ancestors.includes(ancestor))
+      )
         continue;
       bases.push(base);
       ancestors.push(...base.ancestors);

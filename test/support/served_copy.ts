@@ -15,7 +15,7 @@ export const dumpOfListed = (lab: Lab, index: number) =>
 /** The files of a copy of `lab`, whose layout `edit` may change. */
 export function copyOf(lab: Lab, edit = (layout: string) => layout): Map<string, string> {
   const cases = lab.suites.find(({ id }) => id === "catalogue")?.scenarios ?? [];
-  const lines = cases.map((one) => `${instantiateScenario(lab, one).flags}\t${one.id}\n`);
+  const lines = cases.map((listed) => `${instantiateScenario(lab, listed).flags}\t${listed.id}\n`);
   return new Map([
     ["cases.tsv", lines.join("")],
     ["layout.ksy", edit(kaitaiText(lab.id, lab.layout, runbookHints(lab)))],

@@ -52,11 +52,15 @@ export const SLIPS = {
   "nobody is replayed": () => undefined,
   "only the first is replayed": ([first], leader) => replay(first, leader),
   "the replay ends early": (healed, { log, commit }) => {
-    for (const one of healed) replay(one, { log, commit: commit - 1 });
+    for (const replica of healed) replay(replica, { log, commit: commit - 1 });
   },
   "the states are merged": (healed, { log, commit, state }) => {
-    for (const one of healed)
-      Object.assign(one, { log: [...log], commit, state: new Map([...one.state, ...state]) });
+    for (const replica of healed)
+      Object.assign(replica, {
+        log: [...log],
+        commit,
+        state: new Map([...replica.state, ...state]),
+      });
   },
 };
 
@@ -122,7 +126,7 @@ export function runStore(store: SimpleStore, line: string) {
     if (heals) {
       const wrongHeal = store.heal ?? SLIPS[slip] ?? WRONG_REPLAYS[slip];
       if (wrongHeal) wrongHeal(away, leader);
-      else for (const one of away) replay(one, leader);
+      else for (const replica of away) replay(replica, leader);
       if (slip !== "the cut isn't cleared") away = [];
       if (flags.stop && slip !== "the stop comes after the proposal") break;
     }
@@ -132,15 +136,15 @@ export function runStore(store: SimpleStore, line: string) {
       draw() % 10000n,
     ];
     leader.log.push([`k${key}`, kind === 3n ? null : value]);
-    const connected = replicas.filter((one) => !away.includes(one));
+    const connected = replicas.filter((replica) => !away.includes(replica));
     if (slip === "proposals stop at a quorum") connected.length = 3;
-    for (const one of connected.slice(1)) {
-      if (one.log.length === leader.log.length - 1) one.log.push(leader.log.at(-1));
-      else replay(one, leader);
+    for (const replica of connected.slice(1)) {
+      if (replica.log.length === leader.log.length - 1) replica.log.push(leader.log.at(-1));
+      else replay(replica, leader);
     }
-    for (const one of connected) commitTo(one, leader.log.length);
+    for (const replica of connected) commitTo(replica, leader.log.length);
     if (flags.digests)
-      digests += `${i} ${hash("sha256", Buffer.concat(replicas.map((one) => snapshotOf(one))))}\n`;
+      digests += `${i} ${hash("sha256", Buffer.concat(replicas.map((replica) => snapshotOf(replica))))}\n`;
     if (heals && flags.stop) break;
   }
   const dump = written(snapshotOf(replicas[Number(flags.replica ?? 0)], order));

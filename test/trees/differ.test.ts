@@ -29,7 +29,9 @@ test.each([6, 10, 5000])(
 );
 
 test("indexes and counts include the equal ends that were skipped", () => {
-  const actual = units(5000).map((one, i) => (i === 2000 || i === 2500 ? { ...one, hp: i } : one));
+  const actual = units(5000).map((unit, i) =>
+    i === 2000 || i === 2500 ? { ...unit, hp: i } : unit,
+  );
   expect(jsonDiff(json(units(5000)), json(actual)).differences).toMatchObject([
     {
       path: [{ index: 2000 }, { name: "hp" }],
@@ -186,7 +188,7 @@ describe("floats", () => {
   });
 
   test("with a tolerance don't hide which element is missing", () => {
-    const [expected, actual] = [1.5, 1.5001].map((hp) => units(9).map((one) => ({ ...one, hp })));
+    const [expected, actual] = [1.5, 1.5001].map((hp) => units(9).map((unit) => ({ ...unit, hp })));
     const tolerance = { absolute: 0.01 };
     expect(describeJsonDiff(json(expected), json(actual?.toSpliced(3, 1)), { tolerance })).toEqual([
       "missing [id=103]",

@@ -23,8 +23,8 @@ test.each([
   [1, 1 + 2 ** -22, "f4", 2],
   [-Number.MIN_VALUE, Number.MIN_VALUE, "f8", 2],
   [0, -0, "f8", 0],
-] as const)("%d and %d as %s are %d ulp apart", (one, other, type, ulp) => {
-  expect(distanceOf(one, other, type).ulp).toBe(ulp);
+] as const)("%d and %d as %s are %d ulp apart", (a, b, type, ulp) => {
+  expect(distanceOf(a, b, type).ulp).toBe(ulp);
 });
 
 test("no tolerance makes a number match NaN or an infinity", () => {

@@ -143,7 +143,7 @@ describe("where a text fits two notations", () => {
     ["hex", ["[10 4 8]", "b'0a0408'"], ["0a0408", "0a0408"]],
     ["hex", ["0a0408", "CgQI"], ["0a0408", "0a0408"]],
   ])("--as %s reads %j", (named, texts, bytes) => {
-    expect(read(texts, named).map((one) => one[1])).toEqual(bytes);
+    expect(read(texts, named).map((result) => result[1])).toEqual(bytes);
   });
 
   test("an explicit encoding must apply to at least one text", () => {
@@ -172,7 +172,10 @@ test.each([
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 70, size: "max" }), (bytes) => {
       const text = print(bytes);
       const line = inOneLine(text, detectNotations([text], named)[0], bytes);
-      expect([text, line].map((one) => read([one], named)[0][1])).toEqual([hex(bytes), hex(bytes)]);
+      expect([text, line].map((pasted) => read([pasted], named)[0][1])).toEqual([
+        hex(bytes),
+        hex(bytes),
+      ]);
     }),
     { seed: 1, numRuns: 200 },
   );

@@ -50,11 +50,11 @@ describe.each(SAVED)("a text saved as %s", (_, save) => {
   test.each([1, 2, 3, 1000])(
     "has the same lines if it arrives in chunks of %i bytes",
     async (size) => {
-      const found: object[] = [];
+      const received: object[] = [];
       const lines = new SubmittedLines(100, "a line", async (line) => {
         const { number, offset, count } = lines;
-        expect(count).toBe(found.length + 1);
-        found.push({ number, offset, text: new TextDecoder().decode(line) });
+        expect(count).toBe(received.length + 1);
+        received.push({ number, offset, text: new TextDecoder().decode(line) });
       });
       const bytes = save(TEXT);
       const buffer = new Uint8Array(size);
@@ -65,7 +65,7 @@ describe.each(SAVED)("a text saved as %s", (_, save) => {
         buffer.fill(0);
       }
       await lines.finish();
-      expect(found).toEqual(expected);
+      expect(received).toEqual(expected);
     },
   );
 });
@@ -91,11 +91,11 @@ test("a text in another encoding is read as windows-1252, and marked as such", (
 
 test("an empty text and one of a single byte are valid", async () => {
   for (const bytes of [new Uint8Array(0), utf8("x")]) {
-    const found: number[] = [];
-    const lines = new SubmittedLines(9, "a line", async (line) => void found.push(line.length));
+    const lengths: number[] = [];
+    const lines = new SubmittedLines(9, "a line", async (line) => void lengths.push(line.length));
     await lines.push(bytes);
     await lines.finish();
-    expect(found).toEqual(bytes.length === 0 ? [] : [1]);
+    expect(lengths).toEqual(bytes.length === 0 ? [] : [1]);
     expect([...new InputText(bytes).lines()]).toHaveLength(bytes.length);
   }
 });

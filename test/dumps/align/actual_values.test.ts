@@ -39,7 +39,7 @@ test.each([
   );
   const listed = differences?.groups.flatMap(({ fields }) => fields) ?? [];
   const unequal = listed
-    .filter((one) => one.actual_value !== one.expected_value)
+    .filter((field) => field.actual_value !== field.expected_value)
     .map(({ field, actual_value }) => [field.replace("nodes[0].", ""), actual_value]);
   expect(listed.length).toBeGreaterThan(10);
   expect(Object.fromEntries(unequal)).toEqual(others);

@@ -32,7 +32,7 @@ const SUBJECTS = LABS.flatMap((lab) =>
 ).filter(({ dump }) => weight(dump) >= 20);
 
 /** Each lab's first published dump with enough non-zero bytes. */
-const FIRSTS = LABS.flatMap((lab) => SUBJECTS.find((one) => one.lab === lab) ?? []);
+const FIRSTS = LABS.flatMap((lab) => SUBJECTS.find((candidate) => candidate.lab === lab) ?? []);
 
 test("if both dumps parse, only whole elements are reported as missing or extra", () => {
   for (const { id, field_map } of LABS) {
@@ -40,9 +40,9 @@ test("if both dumps parse, only whole elements are reported as missing or extra"
       ({ dump }) => dump,
     );
     for (const actual of others.slice(0, 4)) {
-      const found = finished(align.alignDumps(field_map, expected as Uint8Array, actual));
-      if ("skipped" in found) continue;
-      const moved = found.edits.filter(({ root }) => /inserted|removed/.test(root.kind));
+      const alignment = finished(align.alignDumps(field_map, expected as Uint8Array, actual));
+      if ("skipped" in alignment) continue;
+      const moved = alignment.edits.filter(({ root }) => /inserted|removed/.test(root.kind));
       const fields = moved.filter(({ site, detail }) => {
         return !site.kind.endsWith("[]") && detail.what !== "inserted-beside";
       });
@@ -512,8 +512,8 @@ test("finds insertions at five places of a large dump, reading each byte only a 
   const places = [100, 400_001, 900_002, 1_300_003, 1_900_004];
   for (const place of places.toReversed()) actual = insert(actual, place, Uint8Array.of(0xfe));
   const meter = { steps: 0 };
-  const found = aligned(lab.field_map, dump, actual, undefined, meter);
-  expect(found).toMatchObject({ equal_bytes: dump.length, unaligned_actual_bytes: 5 });
+  const alignment = aligned(lab.field_map, dump, actual, undefined, meter);
+  expect(alignment).toMatchObject({ equal_bytes: dump.length, unaligned_actual_bytes: 5 });
   expect(meter.steps).toBeLessThan(4 * dump.length);
 });
 
@@ -590,7 +590,7 @@ describe("recognises damage:", () => {
   });
 
   test("one byte too many, at every offset", () => {
-    for (const { lab, dump } of SUBJECTS.filter((one) => one.dump.length < 300)) {
+    for (const { lab, dump } of SUBJECTS.filter((candidate) => candidate.dump.length < 300)) {
       for (let at = 0; at <= dump.length; at++) {
         const actual = insert(dump, at, Uint8Array.of(0xee));
         const alignment = alignFields(lab.field_map, dump, actual);
@@ -610,19 +610,24 @@ describe("recognises damage:", () => {
         fc.nat(4000),
         foreign,
         foreign,
-        ({ lab, dump }, p, q, one, two) => {
+        ({ lab, dump }, p, q, earlier, later) => {
           const first = p % (dump.length - 40);
           const second = first + 24 + (q % (dump.length - first - 24));
-          const actual = insert(insert(dump, second, two), first, one);
+          const actual = insert(insert(dump, second, later), first, earlier);
           expect(alignFields(lab.field_map, dump, actual)).toMatchObject({
             edits_total: 2,
             edits: [
-              { kind: "inserted", offset: first, actual_offset: first, size_actual: one.length },
+              {
+                kind: "inserted",
+                offset: first,
+                actual_offset: first,
+                size_actual: earlier.length,
+              },
               {
                 kind: "inserted",
                 offset: second,
-                actual_offset: second + one.length,
-                size_actual: two.length,
+                actual_offset: second + earlier.length,
+                size_actual: later.length,
               },
             ],
           });

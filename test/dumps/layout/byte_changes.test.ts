@@ -42,7 +42,7 @@ const RIGHT =
 
 /** Encodes the state with the byte change `id`, and returns it in hex. */
 function written(id: string, state = STATE): string {
-  const change = byteChangesOf(layout as Layout<never>).find((one) => one.id === id);
+  const change = byteChangesOf(layout as Layout<never>).find((candidate) => candidate.id === id);
   if (change === undefined) throw new Error(`there is no change ${id}`);
   return hex(encode(change.layout as Layout<State>, state));
 }

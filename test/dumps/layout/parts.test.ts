@@ -134,8 +134,8 @@ describe("a missing integer", () => {
     ],
   ])("of the type %s is written as %j", (type, none, bytes, decoded) => {
     const of = (value: number | null) => {
-      const one: Layout<null> = [integerOrNone(type, "it", none, () => value)];
-      return fieldsOf(new FieldMap(one), encode(one, null))[0];
+      const single: Layout<null> = [integerOrNone(type, "it", none, () => value)];
+      return fieldsOf(new FieldMap(single), encode(single, null))[0];
     };
     expect(of(null)).toEqual([0, bytes, "it", decoded]);
     expect(String(of(1)?.[3])).toBe("1");
@@ -387,10 +387,10 @@ describe("compares keys:", () => {
 
   test("integers are compared by value", async () => {
     const value = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
-    const one: Layout<number> = [i32be("key", (of: number) => of)];
+    const keyLayout: Layout<number> = [i32be("key", (of: number) => of)];
     await fc.assert(
       fc.property(value, value, (a, b) => {
-        expect(Math.sign(compareKeys("i32be", encode(one, a), encode(one, b)))).toBe(
+        expect(Math.sign(compareKeys("i32be", encode(keyLayout, a), encode(keyLayout, b)))).toBe(
           Math.sign(a - b),
         );
       }),

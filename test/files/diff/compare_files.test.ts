@@ -24,7 +24,7 @@ types:
  */
 const bytes = fc
   .uint8Array({ maxLength: 120, max: 255 })
-  .map((all) => all.map((one) => (one % 7) * 41));
+  .map((all) => all.map((byte) => (byte % 7) * 41));
 
 test.each([
   ["without a layout", null],
@@ -74,9 +74,9 @@ test.each([
   ["one\ntwo\n", "one\n2\nthree\n", 'line[2] is "2", expected "two"', 4],
 ])(
   "a difference in a text is described, in UTF-8 and UTF-16: %s",
-  async (one, other, finding, at) => {
-    const texts = [one, other].map((text) => Buffer.from(text));
-    const wide = [one, other].map((text) => Buffer.from(`\ufeff${text}`, "utf16le"));
+  async (expected, actual, finding, at) => {
+    const texts = [expected, actual].map((text) => Buffer.from(text));
+    const wide = [expected, actual].map((text) => Buffer.from(`\ufeff${text}`, "utf16le"));
     for (const [files, offset] of [
       [texts, at],
       [wide, 2 + 2 * at],
@@ -93,54 +93,54 @@ describe("names of lines in plain text", () => {
   const texts = [Buffer.from("a\nb\nc\n"), Buffer.from("a\nB\nc\n")] as const;
 
   test("--only doesn't hide the line that it names", async () => {
-    const found = await compareFiles(texts, null, {
+    const findings = await compareFiles(texts, null, {
       ignoredPaths: [],
       only: ["line[2]"],
       spans: [],
     });
-    expect(found.comparison.verdict).toBe("mismatch");
-    expect(found.text?.notes).toEqual([{ why: "all-lines", name: "line[2]" }]);
+    expect(findings.comparison.verdict).toBe("mismatch");
+    expect(findings.text?.notes).toEqual([{ why: "all-lines", name: "line[2]" }]);
   });
 
   test("an ignored line is reported as differing only if it differs", async () => {
     const ignoredPaths = ["line[1]", "line[2]", "line[3]", "line[999999999999]"];
-    const found = await compareFiles(texts, null, { ignoredPaths, spans: [] });
-    expect(found.comparison.verdict).toBe("match");
-    expect(found.ignored.map(({ path }) => path)).toEqual(["line[2]"]);
+    const findings = await compareFiles(texts, null, { ignoredPaths, spans: [] });
+    expect(findings.comparison.verdict).toBe("match");
+    expect(findings.ignored.map(({ path }) => path)).toEqual(["line[2]"]);
   });
 
   test.each([
     ["at the end", "a\nb\n", "a\n"],
     ["in the middle", "a\nb\nc\n", "a\nc\n"],
     ["before other differences", "a\nb\nc\nd\n", "a\nc\nd\ne\n"],
-  ])("a line that only one file has is not both wrong and ignored: %s", async (_, one, other) => {
-    const files = [Buffer.from(one), Buffer.from(other)] as const;
+  ])("a line that only one file has is not both wrong and ignored: %s", async (_, textA, textB) => {
+    const files = [Buffer.from(textA), Buffer.from(textB)] as const;
     for (const pair of [files, [files[1], files[0]] as const]) {
-      const found = await compareFiles(pair, null, { ignoredPaths: ["line[2]"], spans: [] });
-      const isWrong = found.text?.diff.differences.some(({ path }) => path[1].index === 2);
-      expect(found.comparison.verdict).not.toBe("match");
-      expect(found.ignored.length).toBe(isWrong ? 0 : 1);
+      const findings = await compareFiles(pair, null, { ignoredPaths: ["line[2]"], spans: [] });
+      const isWrong = findings.text?.diff.differences.some(({ path }) => path[1].index === 2);
+      expect(findings.comparison.verdict).not.toBe("match");
+      expect(findings.ignored.length).toBe(isWrong ? 0 : 1);
     }
   });
 });
 
 test("a line that is shown with other bytes than its ignored ones has a note", async () => {
   const texts = [Buffer.from("t=123 x=1\n"), Buffer.from("t=456 x=2\n")] as const;
-  const found = await compareFiles(texts, null, {
+  const findings = await compareFiles(texts, null, {
     ignoredPaths: [],
     spans: [{ from: 2, until: 4 }],
   });
-  expect(found.text?.notes).toEqual([{ why: "spans" }]);
+  expect(findings.text?.notes).toEqual([{ why: "spans" }]);
 });
 
 describe("ignored bytes don't make JSON look invalid", () => {
   async function reported(actual: string, ignoredPaths: string[] = []) {
     const texts = [Buffer.from('{"t":"12","x":1}'), Buffer.from(actual)] as const;
-    const found = await compareFiles(texts, null, {
+    const findings = await compareFiles(texts, null, {
       ignoredPaths,
       spans: [{ from: 6, until: 9 }],
     });
-    return reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "").files;
+    return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "").files;
   }
 
   test("valid JSON is compared as it is, and a note says so", async () => {
@@ -166,17 +166,17 @@ test.each([
   ["beginning", `${LONG}1\nb\n`, `${LONG}2\n${LONG}1\nb\n`],
 ])("changed lines may reach far into the equal %s", async (_, expected, actual) => {
   const texts = [Buffer.from(expected), Buffer.from(actual)] as const;
-  const found = await compareFiles(texts, null, { ignoredPaths: [], spans: [] });
-  const { alignment } = reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "");
+  const findings = await compareFiles(texts, null, { ignoredPaths: [], spans: [] });
+  const { alignment } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
   const { equal_bytes = 0, unaligned_actual_bytes = 0 } = alignment ?? {};
   expect(equal_bytes + unaligned_actual_bytes).toBe(actual.length);
 });
 
 test("an ignored line of another length doesn't shift the changes after it", async () => {
   const texts = [Buffer.from("y\nb\n"), Buffer.from(`${LONG}\n\nb\n`)] as const;
-  const found = await compareFiles(texts, null, { ignoredPaths: ["line[1]"], spans: [] });
+  const findings = await compareFiles(texts, null, { ignoredPaths: ["line[1]"], spans: [] });
   const { alignment, files } = reportOfFiles(
-    found,
+    findings,
     { expected: "a", actual: "b", layout: null },
     "",
   );

@@ -6,7 +6,7 @@ import { reportLines } from "../../support/reported.ts";
 
 /** Compares two files, given as strings with one character per byte. */
 async function reportOn(expected: string, actual: string) {
-  const bytesOf = (text: string) => Uint8Array.from(text, (one) => one.charCodeAt(0));
+  const bytesOf = (text: string) => Uint8Array.from(text, (character) => character.charCodeAt(0));
   const files = [bytesOf(expected), bytesOf(actual)] as const;
   const findings = await compareFiles([...files], null, { ignoredPaths: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");

@@ -38,10 +38,10 @@ const tar = (...entries: [string, string][]) =>
 
 describe("a name in the data wins", () => {
   test("over the list of lines", async () => {
-    const found = await differences('{"line":1,"a":1}\n{}', '{"line":2,"a":2}\n{}', {
+    const rows = await differences('{"line":1,"a":1}\n{}', '{"line":2,"a":2}\n{}', {
       ignore: ["line"],
     });
-    expect(found).toEqual([["changed", "line[1].a", "1", "2"]]);
+    expect(rows).toEqual([["changed", "line[1].a", "1", "2"]]);
   });
 
   test("over a mask", async () => {
@@ -100,10 +100,10 @@ describe("a tolerance", () => {
     ["fa3f800000", "fb3ff0000000000100", "mismatch"],
     ["fa4b800000", "1a01000001", "mismatch"],
     ["fa3f800000", "fa3f800001", "match"],
-  ])("counts ulp between %s and %s in the wider type", async (one, other, verdict) => {
+  ])("counts ulp between %s and %s in the wider type", async (fileA, fileB, verdict) => {
     const inCbor = { as: "cbor", tolerance: ["ulp=1"] };
-    expect(await verdictOn(one, other, inCbor)).toBe(verdict);
-    expect(await verdictOn(other, one, inCbor)).toBe(verdict);
+    expect(await verdictOn(fileA, fileB, inCbor)).toBe(verdict);
+    expect(await verdictOn(fileB, fileA, inCbor)).toBe(verdict);
   });
 });
 

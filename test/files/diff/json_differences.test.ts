@@ -275,8 +275,11 @@ describe("another spelling of the same value", () => {
     const code = fc.oneof(...[0x7f, 0x7ff, 0xffff, 0x10ffff].map((max) => fc.nat(max)));
     await fc.assert(
       fc.property(fc.array(code), (codes) => {
-        const one = String.fromCodePoint(...codes);
-        const [expected, actual] = [JSON.stringify(one), `"${one.replace(/./gs, escaped)}"`];
+        const decoded = String.fromCodePoint(...codes);
+        const [expected, actual] = [
+          JSON.stringify(decoded),
+          `"${decoded.replace(/./gs, escaped)}"`,
+        ];
         const whats = jsonDiff(`[${expected}]`, `[${actual}]`).differences.map(({ what }) => what);
         expect(whats).toEqual(expected === actual ? [] : ["respelled"]);
       }),
@@ -293,8 +296,8 @@ describe("another spelling of the same value", () => {
   });
 
   test("in many places doesn't crowd out a wrong value", async () => {
-    const textOf = (one: string, v: number) =>
-      `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${one}`)},"v":${v}}`;
+    const textOf = (filler: string, v: number) =>
+      `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${filler}`)},"v":${v}}`;
     expect((await reportLines(textOf("1", 1), textOf("1.0", 5)))[0]).toBe("v is 5, expected 1");
   });
 
@@ -340,7 +343,7 @@ test("lines of JSON are compared by their values", async () => {
 });
 
 test("two JSON texts differ exactly if their values or the order of members differ", async () => {
-  const value = fc.jsonValue({ maxDepth: 3 }).map((one) => ({ one }));
+  const value = fc.jsonValue({ maxDepth: 3 }).map((inner) => ({ inner }));
   await fc.assert(
     fc.property(value, value, fc.boolean(), (a, b, isSame) => {
       const texts = [JSON.stringify(a), JSON.stringify(isSame ? a : b, null, 1)] as const;
@@ -404,7 +407,7 @@ describe("elements that only one file has", () => {
   const orders = [11, 12, 13, 14, 15, 16, 17, 18, 19].map((id) => ({ id, sum: id % 10, at: 0 }));
   const without = (...ids: number[]) => orders.filter(({ id }) => !ids.includes(id));
   const changed = (all: typeof orders, id: number, change: object) =>
-    all.map((one) => (one.id === id ? { ...one, ...change } : one));
+    all.map((order) => (order.id === id ? { ...order, ...change } : order));
   const reportedFor = (actual: object[], names = {}) =>
     reportLines(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
   const rowsOf = (actual: object[]) => {

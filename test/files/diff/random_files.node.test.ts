@@ -39,7 +39,7 @@ const RARE = [
 ] as const;
 
 test.each(RARE)("reports about rare %s with seed %i are true", async (name, seed, samples) => {
-  const [subject] = SUBJECTS.filter((one) => one.name === name) as [Subject<unknown>];
+  const [subject] = SUBJECTS.filter((candidate) => candidate.name === name) as [Subject<unknown>];
   for (const sample of samples) {
     expect(await findFalseStatements(subject, Choices.random(seed, sample))).toEqual([]);
   }

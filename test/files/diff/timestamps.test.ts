@@ -100,8 +100,8 @@ test("with ignored timestamps, logs match exactly if all else is the same", asyn
     minLength: Number.POSITIVE_INFINITY,
   });
   await fc.assert(
-    fc.property(text, fc.option(text, { freq: 2 }), times, async (one, other, time) => {
-      const [a, b] = [one.join(""), (other ?? one).join("")];
+    fc.property(text, fc.option(text, { freq: 2 }), times, async (lines, otherLines, time) => {
+      const [a, b] = [lines.join(""), (otherLines ?? lines).join("")];
       const timed = (all: string) => utf8Bytes(all.replaceAll("@", () => time.next().value));
       const { comparison } = await compareFiles([timed(a), timed(b)], null, {
         ...IGNORED,

@@ -21,8 +21,8 @@ test.each([
     [["value spelling", "line[1]", '","', String.raw`"\t"`, 5]],
   ],
   ["a cut row", TABLE.slice(0, -4), [["changed", "line[5]", '"4,dog,5"', '"4,do"']]],
-])("a table is compared by rows and columns: %s", async (_, actual, found) => {
-  expect(await differences(TABLE, actual, {}, ".csv")).toEqual(found);
+])("a table is compared by rows and columns: %s", async (_, actual, expected) => {
+  expect(await differences(TABLE, actual, {}, ".csv")).toEqual(expected);
 });
 
 test.each([
@@ -90,8 +90,8 @@ test("the first divergence of a table is a line of text", async () => {
 
 test("a line of very many cells is compared whole, to its last one", async () => {
   const wide = (last: number) => `${TABLE}${",".repeat(9000)}${last}\n`;
-  const found = await differences(wide(1), wide(2), { ignore: ["name"] }, ".csv");
-  expect(found).toMatchObject([
+  const rows = await differences(wide(1), wide(2), { ignore: ["name"] }, ".csv");
+  expect(rows).toMatchObject([
     ["changed", "line[6]", expect.stringContaining("1"), expect.stringContaining("2")],
   ]);
 });
@@ -109,8 +109,8 @@ test.each([
   ["plain quotes in TSV", ".tsv", 'i\tt\tn\n1\t"a\t5\n2\tx\t#\n3\t1"\t7\n', "line[3].n"],
   ["quoted cells in TSV", ".tsv", 'i\tt\n1\t"a\tb"\n2\t"c\n#"\n', "line[3].t"],
 ])("a table may have %s", async (_, ending, text, path) => {
-  const found = await differences(text.replace("#", "6"), text.replace("#", "9"), {}, ending);
-  expect(found.map((one) => one.slice(0, 2))).toEqual([["changed", path]]);
+  const rows = await differences(text.replace("#", "6"), text.replace("#", "9"), {}, ending);
+  expect(rows.map((row) => row.slice(0, 2))).toEqual([["changed", path]]);
 });
 
 test("CR is a line end", async () => {

@@ -10,7 +10,7 @@ const units = Array.from({ length: 200 }, (_, id) => ({ id, tags: ["a", [id]] })
 
 test.each([
   ["one text", JSON.stringify({ a: { units, more: units }, units }, null, 1)],
-  ["lines", [units, ...units, { units }].map((one) => JSON.stringify(one)).join("\n")],
+  ["lines", [units, ...units, { units }].map((value) => JSON.stringify(value)).join("\n")],
 ])(
   "resuming from the scan of a similar file gives the same result as a full scan: %s",
   async (_, text) => {

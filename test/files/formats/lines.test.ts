@@ -31,8 +31,8 @@ test.each([
       ["line ends", "line[1]", "LF", "CR LF", 3],
     ],
   ],
-])("text is compared by its lines: %s", async (_, actual, found) => {
-  expect(await differences(TEXT, actual)).toEqual(found);
+])("text is compared by its lines: %s", async (_, actual, expected) => {
+  expect(await differences(TEXT, actual)).toEqual(expected);
 });
 
 test.each([
@@ -101,16 +101,21 @@ test("the changes turn the expected text into the actual one", async () => {
   await fc.assert(
     fc.property(fc.tuple(text, text), async (given) => {
       const texts = given.map(([lines, isEnded]) => lines.join("\n") + (isEnded ? "\n" : ""));
-      const [expected, actual] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
-      const { text: found } = await compareFiles([expected, actual], null, {
+      const [expected, actual] = texts.map((content) => Buffer.from(content)) as [Buffer, Buffer];
+      const { text: textDiff } = await compareFiles([expected, actual], null, {
         ignoredPaths: [],
         spans: [],
       });
-      expect(found === null).toBe(expected.equals(actual));
-      if (found?.changes == null) return;
+      expect(textDiff === null).toBe(expected.equals(actual));
+      if (textDiff?.changes == null) return;
       const parts: Buffer[] = [];
       let done = 0;
-      for (const { expected_offset, expected_size, actual_offset, actual_size } of found.changes) {
+      for (const {
+        expected_offset,
+        expected_size,
+        actual_offset,
+        actual_size,
+      } of textDiff.changes) {
         parts.push(expected.subarray(done, expected_offset));
         parts.push(actual.subarray(actual_offset, actual_offset + actual_size));
         done = expected_offset + expected_size;

@@ -19,7 +19,7 @@ function instrumented(text: string): { mutations: readonly InstrumentedMutation[
   const source = parse("labs/some/node.ts", text);
   const signatures = new Map<string, (string | null)[][]>();
   for (const [name, types] of signaturesOf(source)) signatures.set(name, [types]);
-  const found: InstrumentationState = {
+  const state: InstrumentationState = {
     specification: new Specification([{ name: "some.md", text: PAGE }]),
     except: new Set(["NONE"]),
     beside: new Set(["observer"]),
@@ -34,8 +34,8 @@ function instrumented(text: string): { mutations: readonly InstrumentedMutation[
     ids: new Set(),
     publishedIds: {},
   };
-  const code = new Instrumenter({ path: "labs/some/node.ts" }, source, found).run();
-  return { mutations: found.mutations, code };
+  const code = new Instrumenter({ path: "labs/some/node.ts" }, source, state).run();
+  return { mutations: state.mutations, code };
 }
 
 function sentences(text: string): string[] {

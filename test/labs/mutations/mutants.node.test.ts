@@ -34,9 +34,9 @@ function ended(start: () => Run): string {
 }
 
 async function numberBy(mutations: Mutations, sentence: string): Promise<number> {
-  const found = (await mutations.describe()).find((mutation) => mutation.sentence === sentence);
-  if (found === undefined) throw new Error(`no mutant says ${sentence}`);
-  return found.number;
+  const match = (await mutations.describe()).find((mutation) => mutation.sentence === sentence);
+  if (match === undefined) throw new Error(`no mutant says ${sentence}`);
+  return match.number;
 }
 
 /** Scenarios small enough to run every mutant of a lab. */

@@ -25,8 +25,8 @@ test.each([
   ["a declaration that is gone", "a b c", "a c", {}],
   ["declarations in another order", "a b c", "c a b", {}],
 ])("renames are distinguished from other edits: %s", (_, listed, declared, renamings) => {
-  const found = renamingsOf(listed.split(" "), declared.split(" "));
-  expect(Object.fromEntries(found)).toEqual(renamings);
+  const detected = renamingsOf(listed.split(" "), declared.split(" "));
+  expect(Object.fromEntries(detected)).toEqual(renamings);
 });
 
 const KEYWORDS = new Set(["constructor", "from", "any", "type", "of"]);

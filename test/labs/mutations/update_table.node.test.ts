@@ -31,8 +31,8 @@ test("a class stays whole and keeps its known bug when new members sort first in
 }, async () => {
   const row = table.classes.find(({ members, bugs }) => members.length > 2 && bugs.length === 1);
   const bug = row?.bugs[0]?.bug as string;
-  const classes = table.classes.map((one) =>
-    one === row ? { ...one, members: one.members.slice(2) } : one,
+  const classes = table.classes.map((candidate) =>
+    candidate === row ? { ...candidate, members: candidate.members.slice(2) } : candidate,
   );
   const after = await update({ ...table, classes }, bug);
   expect(linked(after, bug)).toContainEqual(row);

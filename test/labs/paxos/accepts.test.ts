@@ -33,7 +33,7 @@ test("remembered accepts equal a copy for as long as a Promise may be under way"
           accepts.set(slot, i + 1, tick);
           twin = new Map(twin).set(slot, i + 1);
         }
-        for (const then of remembered.filter((one) => tick - one.tick <= ASKED_WITHIN)) {
+        for (const then of remembered.filter((snapshot) => tick - snapshot.tick <= ASKED_WITHIN)) {
           const read = accepts.rememberedAt(then.version);
           const entries = [...read].flatMap((pvalue, at) => (pvalue === 0 ? [] : [[at, pvalue]]));
           expect(entries).toEqual([...then.twin].toSorted(([a], [b]) => a - b));

@@ -72,8 +72,9 @@ describe("under faults", () => {
           while (cluster.tick < parameters.rounds) {
             if (cluster.tick === parameters.rounds - UNDER_WAY) scheduledBefore = cluster.scheduled;
             cluster.step();
-            const found = checker.check();
-            if (found.length > 0) throw new Error(`after tick ${cluster.tick - 1}: ${found}`);
+            const violations = checker.check();
+            if (violations.length > 0)
+              throw new Error(`after tick ${cluster.tick - 1}: ${violations}`);
           }
           expectSettled(cluster, scheduledBefore);
           if (cluster.nodes.some(({ learned }) => learned.no_ops > 0)) noOps++;

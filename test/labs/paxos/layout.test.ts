@@ -87,25 +87,25 @@ describe("the final state of scenario", () => {
   ])(
     "%s has %d nodes with node %d as leader in round 1, and %d learned values each",
     (id, nodes, leader, values) => {
-      const found = valuesIn(id);
+      const fields = valuesIn(id);
       for (let i = 0; i < nodes; i++) {
         const of = `nodes[${i}]`;
-        expect(found.get(`${of}.role`)).toBe(i === leader ? "Leader (2)" : "Follower (0)");
-        expect(found.get(`${of}.promised.round`)).toBe(1);
-        expect(found.get(`${of}.promised.proposer`)).toBe(leader);
-        expect(found.get(`${of}.learned_len`)).toBe(values);
+        expect(fields.get(`${of}.role`)).toBe(i === leader ? "Leader (2)" : "Follower (0)");
+        expect(fields.get(`${of}.promised.round`)).toBe(1);
+        expect(fields.get(`${of}.promised.proposer`)).toBe(leader);
+        expect(fields.get(`${of}.learned_len`)).toBe(values);
       }
     },
   );
 
   test("E has node 0 alone with ballot (4, 0), and node 1 leading node 2 with (1, 1)", () => {
-    const found = valuesIn("E");
-    expect([0, 1, 2].map((i) => found.get(`nodes[${i}].role`))).toEqual([
+    const fields = valuesIn("E");
+    expect([0, 1, 2].map((i) => fields.get(`nodes[${i}].role`))).toEqual([
       "Candidate (1)",
       "Leader (2)",
       "Follower (0)",
     ]);
-    expect([0, 1, 2].map((i) => found.get(`nodes[${i}].promised.round`))).toEqual([4, 1, 1]);
-    expect([0, 1, 2].map((i) => found.get(`nodes[${i}].learned_len`))).toEqual([0, 3, 3]);
+    expect([0, 1, 2].map((i) => fields.get(`nodes[${i}].promised.round`))).toEqual([4, 1, 1]);
+    expect([0, 1, 2].map((i) => fields.get(`nodes[${i}].learned_len`))).toEqual([0, 3, 3]);
   });
 });

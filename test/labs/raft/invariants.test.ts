@@ -56,8 +56,9 @@ describe("under faults", () => {
           const checker = new InvariantChecker(cluster);
           const step = (): void => {
             cluster.step();
-            const found = checker.check();
-            if (found.length > 0) throw new Error(`after tick ${cluster.tick - 1}: ${found}`);
+            const violations = checker.check();
+            if (violations.length > 0)
+              throw new Error(`after tick ${cluster.tick - 1}: ${violations}`);
           };
           const ends = Math.max(parameters.rounds, ...parameters.outage.map(({ until }) => until));
           while (cluster.tick < ends) step();

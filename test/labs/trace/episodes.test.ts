@@ -36,7 +36,9 @@ class Witness {
 
   hasElectionTimer(node: number, step: number): boolean {
     const events = this.lines[step]?.events ?? [];
-    return events.some((one) => isTimer(one) && one.node === node && one.timer === "election");
+    return events.some(
+      (event) => isTimer(event) && event.node === node && event.timer === "election",
+    );
   }
 
   commands(node: number, from: number, until: number): unknown[] {
@@ -242,7 +244,7 @@ test("a run without an election says so", () => {
 test("each term has its own election, and the reason if it fails", () => {
   const raft = findLab("raft");
   const episodes = episodesOf(scenarioById(raft, "T16"));
-  expect(reported(episodes).filter((one) => one.includes(" Term "))).toEqual([
+  expect(reported(episodes).filter((line) => line.includes(" Term "))).toEqual([
     "234-237 Term 1: node 1 is elected",
     "443-594 Term 2: nobody wins, votes for node 2 are lost",
     "594-884 Term 3: nobody wins, votes for node 2 are lost",

@@ -62,8 +62,8 @@ test("histories that share transactions behave like separate arrays", async () =
         for (const zxid of lasts) {
           const bound = { epoch: tree.epoch(zxid), counter: tree.counter(zxid), proposal: 0 };
           const highest = twin.findLast((transaction) => compare(transaction, bound) <= 0);
-          const found = tree.highestAtMost(last, zxid);
-          expect([tree.epoch(found), tree.counter(found)]).toEqual([
+          const entry = tree.highestAtMost(last, zxid);
+          expect([tree.epoch(entry), tree.counter(entry)]).toEqual([
             highest?.epoch ?? 0,
             highest?.counter ?? 0,
           ]);

@@ -42,10 +42,10 @@ describe("the final state of a published scenario", () => {
     ["E", ["Looking (0)", "Following (1)", "Leading (2)"]],
   ])("has the correct roles in %s", (id, roles) => {
     const fields = fieldsOf(zab.field_map, simulate(published(zab, id)));
-    const found = fields
+    const actual = fields
       .filter(([, , path]) => path.endsWith(".role"))
       .map(([, , , value]) => value);
-    expect(found).toEqual(roles);
+    expect(actual).toEqual(roles);
   });
 
   test("has nodes of 33 bytes in C", () => {

@@ -1,6 +1,6 @@
 import type { Suite } from "../../../src/labs/parts/suite.ts";
 import { suitesOf } from "../../../src/labs/parts/suite_data.ts";
-import found from "./suites.json" with { type: "json" };
+import suiteData from "./suites.json" with { type: "json" };
 
 /**
  * Give `suitesOf` the published scenarios, or [], and the lab's data/<id>/suites.json. These
@@ -49,4 +49,4 @@ const examples: Suite = {
   mutation: null,
 };
 
-export const suites = [examples, ...suitesOf([], found)] as const;
+export const suites = [examples, ...suitesOf([], suiteData)] as const;

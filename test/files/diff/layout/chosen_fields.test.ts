@@ -43,8 +43,8 @@ types:
   body:
     meta: {endian: {switch-on: _root.order, cases: {0: le, 1: be}}}
     seq: [{id: hp, type: u2}]`;
-  const { comparison, layout: found } = await checked(text, "000100", "010100", ["body.hp"]);
-  const { wrong } = found ?? {};
+  const { comparison, layout: byLayout } = await checked(text, "000100", "010100", ["body.hp"]);
+  const { wrong } = byLayout ?? {};
   expect(comparison).toMatchObject({ verdict: "mismatch", first: { path: "body.hp", offset: 1 } });
   expect(wrong).toMatchObject({ expected: "1", actual: "256" });
 });

@@ -179,12 +179,12 @@ types: {mark: {seq: [{id: bits, type: b3}]}}`;
 });
 
 /** A layout for a list of tagged items. The arguments are the fields of its two switch cases. */
-function tagged(one: string, other: string): string {
+function tagged(firstCase: string, secondCase: string): string {
   return `seq: [{id: items, type: item, repeat: eos}]
 types:
   item: {seq: [{id: tag, type: u1}, {id: body, type: {switch-on: tag, cases: {1: one, 2: other}}}]}
-  one: {seq: [${one}]}
-  other: {seq: [${other}]}`;
+  one: {seq: [${firstCase}]}
+  other: {seq: [${secondCase}]}`;
 }
 
 describe("a finding is only reported if it reproduces the actual dump", () => {
@@ -246,8 +246,11 @@ types: {unit: {seq: [{id: id, type: u1}, {id: name, type: strz}]}}`;
     [`0${units.length}`, ...units.map(([id, name]) => `0${id}${name}00`), "0700"].join("");
   const units = fc.array(unit, { maxLength: 6 });
   await fc.assert(
-    fc.property(units, units, fc.nat(6), async (one, other, same) => {
-      const [expected, actual] = [dump(one), dump([...one.slice(0, same), ...other].slice(0, 9))];
+    fc.property(units, units, fc.nat(6), async (original, appended, same) => {
+      const [expected, actual] = [
+        dump(original),
+        dump([...original.slice(0, same), ...appended].slice(0, 9)),
+      ];
       const { alignment } = await checked(fields, expected, actual);
       if ("skipped" in alignment || alignment.reordered.length > 0) return;
       let [given, at] = ["", 0];
@@ -270,9 +273,12 @@ test.each([
   async (_, expected, actual, wrong) => {
     const layout = `seq: [{id: n, type: u2}, {id: items, type: item, repeat: expr, repeat-expr: n}]
 types: {item: {seq: [{id: len, type: u1}, {id: name, type: str, size: len}, {id: hp, type: u2}]}}`;
-    const dumps = [expected, actual].map((one) => one.replaceAll(" ", "")) as [string, string];
-    const { comparison, layout: found } = await checked(layout, ...dumps);
-    const { cause } = found ?? {};
+    const dumps = [expected, actual].map((digits) => digits.replaceAll(" ", "")) as [
+      string,
+      string,
+    ];
+    const { comparison, layout: byLayout } = await checked(layout, ...dumps);
+    const { cause } = byLayout ?? {};
     expect(cause).not.toBeNull();
     expect(comparison.differing_fields).toBe(wrong);
   },
@@ -343,8 +349,8 @@ describe("an ignored field hides nothing where the layout doesn't fit", () => {
     ["in one of its elements", "u2", "090102", "090103"],
     ["right behind it", "u1", "020102", "020103"],
   ])("%s", async (_, type, expected, actual) => {
-    const found = await checked(listOf(type), expected, actual);
-    const { verdict, files } = reportOfFiles(found, NAMES, "");
+    const findings = await checked(listOf(type), expected, actual);
+    const { verdict, files } = reportOfFiles(findings, NAMES, "");
     expect(verdict).toBe("mismatch");
     expect(files?.notes[0]).toMatch(/^ignored fields were compared too/);
     const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${listOf(type)}`, () => null);
@@ -361,8 +367,8 @@ test("a chosen field that isn't compared is named", async () => {
   const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${MISSING}`, () => null);
   const files = [fromHex("0001000000"), fromHex("0201000000")] as const;
   const only = ["has", "hp", "at"];
-  const found = await compareFiles(files, layout, { ignoredPaths: [], only, spans: [] });
-  expect(reportOfFiles(found, NAMES, "").files?.notes).toEqual([
+  const findings = await compareFiles(files, layout, { ignoredPaths: [], only, spans: [] });
+  expect(reportOfFiles(findings, NAMES, "").files?.notes).toEqual([
     "--only has compares nothing: neither file has it, or it is ignored",
     "--only hp compares nothing: neither file has it, or it is ignored",
   ]);
@@ -370,8 +376,8 @@ test("a chosen field that isn't compared is named", async () => {
 
 test("a cause doesn't claim ignored bytes", async () => {
   const fields = "seq: [{id: at, type: u1}, {id: hp, type: u2}]";
-  const found = await checked(fields, "010700", "090007", ["at"]);
-  expect(reportOfFiles(found, NAMES, "").files?.cause?.description).toBe(
+  const findings = await checked(fields, "010700", "090007", ["at"]);
+  expect(reportOfFiles(findings, NAMES, "").files?.cause?.description).toBe(
     "the other byte order of hp reproduces these bytes exactly, apart from ignored ones",
   );
 });

@@ -14,8 +14,8 @@ const checked = (mark, tolerance) =>
   compareFiles(FILES, layoutWith(mark), { ignoredPaths: [], spans: [], tolerance });
 
 test("without a tolerance, the largest distance is measured", async () => {
-  const { comparison, layout: found } = await checked("");
-  const { distances } = found ?? {};
+  const { comparison, layout: byLayout } = await checked("");
+  const { distances } = byLayout ?? {};
   expect(comparison.first.path).toBe("y[1]");
   expect(distances.floats).toMatchObject({ count: 2, max: { ulp: 3 } });
 });

@@ -27,7 +27,7 @@ function boardOf(rows: readonly string[], history: readonly number[]): Uint8Arra
         "LIFE",
         String.fromCharCode(rows.length),
         ...rows,
-        ...history.map((one) => String.fromCharCode(one)),
+        ...history.map((byte) => String.fromCharCode(byte)),
       ].join(""),
       "latin1",
     ),
@@ -141,8 +141,8 @@ types:
   }
 
   test("and lengths that count characters are named beside other differences", async () => {
-    const found = birds([1, 8, 4, "Zoë "], [2, 7, 3, "Pip"], [3, 9, 3, "Coo"], [4, 6, 3, "Noë"]);
-    expect(await notesOf(found)).toEqual([
+    const actual = birds([1, 8, 4, "Zoë "], [2, 7, 3, "Pip"], [3, 9, 3, "Coo"], [4, 6, 3, "Noë"]);
+    expect(await notesOf(actual)).toEqual([
       "  elements  birds[id=2].hp is 7, expected 9",
       "            birds[id=4].hp is 6, expected 9",
       "  note      birds[].len counts characters instead of bytes in 2 elements",
@@ -152,19 +152,19 @@ types:
   test("and a text that ends with a NUL doesn't hide them", async () => {
     const text = layout.text.replace("size: len}", "size: len}, {id: song, type: strz}");
     const singing = readLayout("t.ksy", text, () => null);
-    const [one, other] = [
+    const [expected, actual] = [
       birds([1, 9, 4, "Zoë8\0"], [2, 9, 3, "Pip7\0"]),
       birds([1, 9, 3, "Zoë8\0"], [2, 5, 3, "Pip7\0"]),
     ];
-    expect(await notesOf(other, one, singing)).toEqual([
+    expect(await notesOf(actual, expected, singing)).toEqual([
       "  elements  birds[id=2].hp is 5, expected 9",
       "  note      birds[].len counts characters instead of bytes in 1 element",
     ]);
   });
 
   test("and elements after a length that is merely wrong aren't named", async () => {
-    const found = birds([1, 9, 5, "Zoë "], [2, 7, 4, "Pip"], [3, 9, 3, "Coo"], [4, 6, 4, "Noë"]);
-    expect(await notesOf(found)).toEqual([
+    const actual = birds([1, 9, 5, "Zoë "], [2, 7, 4, "Pip"], [3, 9, 3, "Coo"], [4, 6, 4, "Noë"]);
+    expect(await notesOf(actual)).toEqual([
       expect.stringMatching(/^ {2}note {6}b\.bin: can't be read to its end: birds\[/),
     ]);
   });

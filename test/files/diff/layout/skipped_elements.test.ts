@@ -72,7 +72,7 @@ test("skipping equal elements changes no finding", { tags: "deep" }, async () =>
   );
   await fc.assert(
     fc.property(fc.array(change, { minLength: 1, maxLength: 2 }), (changes) => {
-      const actual = dumpOf(changes.reduce((ships, one) => one(ships), SHIPS));
+      const actual = dumpOf(changes.reduce((ships, apply) => apply(ships), SHIPS));
       expect(compared(actual, 64)).toEqual(compared(actual, 2 * EXPECTED.length));
     }),
     { numRuns: 60 },

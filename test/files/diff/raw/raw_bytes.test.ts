@@ -62,17 +62,19 @@ describe("an observation", () => {
     ["zeros", "01 000000 f1f2f3f4 02", "01 f1f2f3f4 000000 02"],
   ];
 
-  test.each(FITTING)("finds %s in %s, in both directions", async (kind, one, other) => {
-    for (const { files } of [await compareHex(one, other), await compareHex(other, one)]) {
+  test.each(FITTING)("finds %s in %s, in both directions", async (kind, fileA, fileB) => {
+    for (const { files } of [await compareHex(fileA, fileB), await compareHex(fileB, fileA)]) {
       expect([files?.observation, files?.order]).toEqual([kind, null]);
     }
   });
 
   test.each(FITTING)(
     "of %s isn't made if another byte differs beside %s",
-    async (_, one, other) => {
-      expect((await compareHex(`e1${one}`, `e2${other}`)).files?.observation).toBeUndefined();
-      expect((await compareHex(one, `${other.slice(0, -2)}e2`)).files?.observation).toBeUndefined();
+    async (_, fileA, fileB) => {
+      expect((await compareHex(`e1${fileA}`, `e2${fileB}`)).files?.observation).toBeUndefined();
+      expect(
+        (await compareHex(fileA, `${fileB.slice(0, -2)}e2`)).files?.observation,
+      ).toBeUndefined();
     },
   );
 
@@ -103,16 +105,16 @@ describe("an observation", () => {
 });
 
 test("two digests are called digests, unless they have much in common", async () => {
-  const [one, other] = [await textSha256("a"), await textSha256("b")];
-  expect((await compareHex(one, other)).files?.hint).toBe(
+  const [hashA, hashB] = [await textSha256("a"), await textSha256("b")];
+  expect((await compareHex(hashA, hashB)).files?.hint).toBe(
     "both look like digests of 256 bits, which don't show where their inputs differ; compare the bytes that were hashed",
   );
   for (const line of ["#", "#  out.bin\n", "SHA2-256(out.bin)= #\n", "sha256:#\r\n"]) {
-    const files = await filesOf(line.replace("#", one), line.replace("#", other));
+    const files = await filesOf(line.replace("#", hashA), line.replace("#", hashB));
     expect(files?.observation).toBe("digests");
   }
-  for (const near of [one.toUpperCase(), `00${one.slice(2)}`]) {
-    expect((await filesOf(one, near))?.observation).toBeUndefined();
+  for (const near of [hashA.toUpperCase(), `00${hashA.slice(2)}`]) {
+    expect((await filesOf(hashA, near))?.observation).toBeUndefined();
   }
 });
 

@@ -32,7 +32,7 @@ test.each([
 test("a fixed distance holds for every byte that differs", async () => {
   const some = (max: number, minLength: number, maxLength: number) =>
     fc.array(fc.nat(max), { minLength, maxLength });
-  let found = 0;
+  let detections = 0;
   await fc.assert(
     fc.property(
       fc.nat(20),
@@ -44,7 +44,7 @@ test("a fixed distance holds for every byte that differs", async () => {
         const files = differingAt(offsets);
         const reported = findRecurringBytes(...files, equalEnds(...files));
         if (reported === null) return;
-        found++;
+        detections++;
         const { offset, size, distance, places, isUnbroken } = reported;
         expect(offsets.filter((at) => at < offset || (at - offset) % distance >= size)).toEqual([]);
         const numbers = new Set(offsets.map((at) => Math.floor((at - offset) / distance)));
@@ -56,5 +56,5 @@ test("a fixed distance holds for every byte that differs", async () => {
     ),
     { seed: 1, numRuns: 500 },
   );
-  expect(found).toBeGreaterThan(100);
+  expect(detections).toBeGreaterThan(100);
 });

@@ -73,12 +73,12 @@ test.each([
   ["a1 6161 01", "b801 6161 01", "", "a map of definite length", "a map with its length in 1 byte"],
   ["a1 01 02", "a1 1801 02", "1", "an integer in its first byte", "uint8"],
   ["81 f97e00", "81 f97e01", "[0]", "0xf97e00", "0xf97e01"],
-])("%s and %s differ in spelling", async (one, other, path, expected, actual) => {
-  expect(await differencesOf(one, other, { as })).toEqual([
+])("%s and %s differ in spelling", async (fileA, fileB, path, expected, actual) => {
+  expect(await differencesOf(fileA, fileB, { as })).toEqual([
     ["respelled", path, expected, actual, "value spelling"],
   ]);
-  expect(await verdictOn(one, other, { as })).toBe("mismatch");
-  expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("match");
+  expect(await verdictOn(fileA, fileB, { as })).toBe("mismatch");
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["value spelling"] })).toBe("match");
 });
 
 test.each([
@@ -89,9 +89,9 @@ test.each([
   ["minus zero", "81 00", "81 f98000"],
   ["the next integer", "81 1b0020000000000001", "81 fb4340000000000000"],
   ["another order of elements", "82 01 02", "82 02 01"],
-])("%s is more than a spelling difference", async (_, one, other) => {
+])("%s is more than a spelling difference", async (_, fileA, fileB) => {
   const ignore = ["value spelling", "member order"];
-  expect(await verdictOn(one, other, { as, ignore })).toBe("mismatch");
+  expect(await verdictOn(fileA, fileB, { as, ignore })).toBe("mismatch");
 });
 
 test("ignoring member order doesn't hide a spelling difference", async () => {
@@ -133,18 +133,18 @@ test("every byte counts", () =>
 test.each([
   ["a1616101", "d9d9f7 a1616101"],
   ["81 f5", "81 d9d9f7 d9d9f7 f5"],
-])("the tag 55799 is only a spelling difference: %s, %s", async (one, other) => {
-  expect(await verdictOn(one, other, { as: "cbor", ignore: ["member order"] })).toBe("mismatch");
-  expect(await verdictOn(one, other, { as: "cbor", ignore: ["value spelling"] })).toBe("match");
+])("the tag 55799 is only a spelling difference: %s, %s", async (fileA, fileB) => {
+  expect(await verdictOn(fileA, fileB, { as: "cbor", ignore: ["member order"] })).toBe("mismatch");
+  expect(await verdictOn(fileA, fileB, { as: "cbor", ignore: ["value spelling"] })).toBe("match");
 });
 
 test.each([
   ["long bytes", ...["01", "02"].map((last) => `591000 ${"00".repeat(4095)}${last}`)],
   ["long lists", ...["01", "02"].map((last) => `98c8 ${"00".repeat(199)}${last}`)],
   ["a float and the integer that it prints as", "fa5f000000", "1b80000000000000c0"],
-])("keys are compared whole: %s", async (_, one, other) => {
+])("keys are compared whole: %s", async (_, keyA, keyB) => {
   const options = { as: "cbor", ignore: ["key types", "value spelling"] };
-  expect(await verdictOn(`a1 ${one} 00`, `a1 ${other} 00`, options)).toBe("mismatch");
+  expect(await verdictOn(`a1 ${keyA} 00`, `a1 ${keyB} 00`, options)).toBe("mismatch");
 });
 
 test.each([
@@ -152,9 +152,12 @@ test.each([
   ["caf5", "caF5", "", '"aF5"'],
   ["caf5", "caf4", ".cbor", '"af4"'],
   ["820102", "820103", ".cbor", "3"],
-])("--as cbor tells CBOR from hex: %s, %s", async (one, other, ending, actual) => {
-  const found = await differencesOf(Buffer.from(one), Buffer.from(other), { as: "cbor", ending });
-  expect(found.map((difference) => difference[3])).toEqual([actual]);
+])("--as cbor tells CBOR from hex: %s, %s", async (fileA, fileB, ending, actual) => {
+  const differences = await differencesOf(Buffer.from(fileA), Buffer.from(fileB), {
+    as: "cbor",
+    ending,
+  });
+  expect(differences.map((difference) => difference[3])).toEqual([actual]);
 });
 
 test.each(["a", "tag55799.a"])("--ignore %s leads through the tag 55799", async (name) => {

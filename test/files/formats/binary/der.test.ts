@@ -19,7 +19,7 @@ const { item } = fc.letrec((tie) => {
   const list = (make) =>
     fc
       .array(tie("item"), { maxLength: 4 })
-      .map((all) => [make(all.map(([one]) => one)), all.map(([, one]) => one)]);
+      .map((all) => [make(all.map(([written]) => written)), all.map(([, expected]) => expected)]);
   const text = (Type, unit) => fc.string({ unit }).map((value) => [new Type({ value }), value]);
   const anyDate = fc
     .integer({ min: 0, max: 2 ** 31 - 1 })
@@ -106,11 +106,11 @@ test.each([
 });
 
 test("an added NULL is reported, but the changed length isn't", async () => {
-  const [one, other] = [
+  const [fileA, fileB] = [
     "3012 0410 300e 3009 0607 2a8648ce3d0201 020101",
     "3014 0412 3010 300b 0607 2a8648ce3d0201 0500 020101",
   ];
-  const { files } = await reportOn(one, other);
+  const { files } = await reportOn(fileA, fileB);
   expect([files.finding, files.besides]).toEqual([
     "[0][0][0][1] is there, but not expected: NULL",
     [],
@@ -151,10 +151,12 @@ test.each([
     "a BIT STRING",
     "a BIT STRING in pieces of indefinite length",
   ],
-])("%s and %s differ in spelling", async (one, other, expected, actual) => {
-  const found = await differencesOf(one, other, { as });
-  expect(found).toEqual([["respelled", expect.any(String), expected, actual, "value spelling"]]);
-  expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("match");
+])("%s and %s differ in spelling", async (fileA, fileB, expected, actual) => {
+  const differences = await differencesOf(fileA, fileB, { as });
+  expect(differences).toEqual([
+    ["respelled", expect.any(String), expected, actual, "value spelling"],
+  ]);
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["value spelling"] })).toBe("match");
 });
 
 test.each([
@@ -167,18 +169,18 @@ test.each([
   ],
   ["another kind of string", "0401 ff", "0302 00ff"],
   ["the order in a SEQUENCE", "3006 020101 020102", "3006 020102 020101"],
-])("%s is more than a difference in spelling or order", async (_, one, other) => {
+])("%s is more than a difference in spelling or order", async (_, fileA, fileB) => {
   const ignore = ["value spelling", "member order"];
-  expect(await verdictOn(one, other, { as, ignore })).not.toBe("match");
+  expect(await verdictOn(fileA, fileB, { as, ignore })).not.toBe("match");
 });
 
 test.each([
   ["3106 020101 020102", "3106 020102 020101"],
   ["310a 3003020101 3003020102", "310a 3003020102 3003020101"],
   ["3106 800101 810101", "3106 810101 800101"],
-])("reordering the SET %s doesn't change its value", async (one, other) => {
-  expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("mismatch");
-  expect(await verdictOn(one, other, { as, ignore: ["member order"] })).toBe("match");
+])("reordering the SET %s doesn't change its value", async (fileA, fileB) => {
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["value spelling"] })).toBe("mismatch");
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["member order"] })).toBe("match");
 });
 
 test("every byte counts", async () => {
@@ -221,7 +223,10 @@ test.each([
   ["0403 0c0161", "0403 130161", "a PrintableString"],
   ["0402 3000", "0403 308100", "SEQUENCE with its length in 2 bytes []"],
   ["0408 3106 020101 020102", "0408 3106 020102 020101", "2"],
-])("the strings %s and %s differ, though their bytes parse alike", async (one, other, actual) => {
-  const found = await differencesOf(one, other, { as, ignore: ["value spelling", "member order"] });
-  expect(found[0][3]).toBe(actual);
+])("the strings %s and %s differ, though their bytes parse alike", async (fileA, fileB, actual) => {
+  const differences = await differencesOf(fileA, fileB, {
+    as,
+    ignore: ["value spelling", "member order"],
+  });
+  expect(differences[0][3]).toBe(actual);
 });

@@ -43,7 +43,8 @@ test("every byte counts", async () => {
 });
 
 describe.each(["gzip", "deflate"])("inside %s", (method) => {
-  const both = (one, other) => Promise.all([packed(one, method), packed(other, method)]);
+  const both = (contentA, contentB) =>
+    Promise.all([packed(contentA, method), packed(contentB, method)]);
 
   test("names refer to the decompressed file", async () => {
     const files = await both('{"hp":85,"at":1}', '{"hp":1,"at":2}');
@@ -71,7 +72,7 @@ describe.each(["gzip", "deflate"])("inside %s", (method) => {
 });
 
 test("--as with a binary format applies to the content", async () => {
-  const files = await Promise.all(["8101", "8102"].map((one) => packed(fromHex(one))));
+  const files = await Promise.all(["8101", "8102"].map((digits) => packed(fromHex(digits))));
   expect(await differencesOf(...files, { as: "cbor" })).toEqual([["changed", "[0]", "1", "2"]]);
 });
 
@@ -115,6 +116,6 @@ test("a content above the limit isn't unpacked", async () => {
 test("nested compression has a depth limit", async () => {
   let files = ["one", "two"];
   for (let i = 0; i <= LIMITS.nested_files; i++)
-    files = await Promise.all(files.map((one) => packed(one)));
+    files = await Promise.all(files.map((file) => packed(file)));
   expect((await reportOn(...files)).files.faults).toMatchObject([{ is_limit: true }]);
 });

@@ -16,7 +16,7 @@ test("reads what @msgpack/msgpack writes", async () => {
   await fc.assert(
     fc.property(fc.array(anyValue, { minLength: 1, maxLength: 3 }), (values) => {
       const stream = Buffer.concat(values.map((value) => encode(value)));
-      expect(readAs(MSGPACK, stream).values).toEqual(values.map((one) => asRead(one, "nil")));
+      expect(readAs(MSGPACK, stream).values).toEqual(values.map((value) => asRead(value, "nil")));
     }),
     { numRuns: 300 },
   );
@@ -41,8 +41,8 @@ test.each([
   ["91 a161", "91 d90161", "[0]", "fixstr", "str8"],
   ["91 01", "dc0001 01", "", "an array in its shortest form", "array16"],
   ["91 d6ff00000001", "91 d7ff0000000000000001", "[0]", "timestamp32", "timestamp64"],
-])("%s and %s differ in spelling", async (one, other, path, expected, actual) => {
-  expect(await differencesOf(one, other, { as })).toEqual([
+])("%s and %s differ in spelling", async (fileA, fileB, path, expected, actual) => {
+  expect(await differencesOf(fileA, fileB, { as })).toEqual([
     ["respelled", path, expected, actual, "value spelling"],
   ]);
 });

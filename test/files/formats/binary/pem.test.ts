@@ -64,8 +64,8 @@ test.each([
   [key("01"), `é\n${key("01")}`, ["added", "text_before", null, '"é\\n"']],
   [`${key("01")}a`, `${key("01")}b`, ["changed", "text_after", '"a"', '"b"']],
   [block("6f70 00"), block("6f70 01"), ["changed", "", "0x00", "0x01"]],
-])("blocks, labels and the text around them: %#", async (one, other, difference) => {
-  expect(await differencesOf(...files(one, other))).toEqual([difference]);
+])("blocks, labels and the text around them: %#", async (fileA, fileB, difference) => {
+  expect(await differencesOf(...files(fileA, fileB))).toEqual([difference]);
 });
 
 test("every byte counts", async () => {

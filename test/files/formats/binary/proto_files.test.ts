@@ -50,8 +50,8 @@ test("a oneof may have a group", async () => {
 test.each([
   ["08 ffffffffffffffffff01", "08 ffffffff0f"],
   ["2801 2802", "2a02 0102"],
-])("the schema shows that %s and %s are the same", async (one, other) => {
-  expect(await verdictOn(one, other, { ...ORDER, ignore: ["value spelling"] })).toBe("match");
+])("the schema shows that %s and %s are the same", async (fileA, fileB) => {
+  expect(await verdictOn(fileA, fileB, { ...ORDER, ignore: ["value spelling"] })).toBe("match");
 });
 
 const integer = (bits, isSigned) =>
@@ -63,8 +63,8 @@ const SCALARS = {
     ["int", "uint", "sint", "fixed", "sfixed"].flatMap((name) =>
       [32n, 64n].map((bits) => [
         name + bits,
-        integer(bits, !/^[uf]/.test(name)).map((one) =>
-          Number.isSafeInteger(Number(one)) ? Number(one) : one,
+        integer(bits, !/^[uf]/.test(name)).map((value) =>
+          Number.isSafeInteger(Number(value)) ? Number(value) : value,
         ),
       ]),
     ),
@@ -105,8 +105,8 @@ test.each([
   ["0801", "0801 0d05000000", [["added", "1", null, "fixed32 5"]]],
   ["0802", "0801 0802", [["added", "overwritten-id", null, "1"]]],
   ["3802", "3001 3802", [["added", "overwritten-user", null, "1"]]],
-])("%s against %s", async (one, other, differences) => {
-  expect(await differencesOf(one, other, ORDER)).toEqual(differences);
+])("%s against %s", async (fileA, fileB, differences) => {
+  expect(await differencesOf(fileA, fileB, ORDER)).toEqual(differences);
 });
 
 test.each([
@@ -117,10 +117,10 @@ test.each([
   ["true as 2", "4801", "4802", "value spelling"],
   ["a short negative int32", "08ffffffffffffffffff01", "08ffffffff0f", "value spelling"],
   ["the order of entries", "22030a0161 22030a0162", "22030a0162 22030a0161", "member order"],
-])("%s changes only the encoding", async (_, one, other, form) => {
-  const forms = (await differencesOf(one, other, ORDER)).map((difference) => difference[4]);
+])("%s changes only the encoding", async (_, fileA, fileB, form) => {
+  const forms = (await differencesOf(fileA, fileB, ORDER)).map((difference) => difference[4]);
   expect(new Set(forms)).toEqual(new Set([form]));
-  expect(await verdictOn(one, other, { ...ORDER, ignore: [form] })).toBe("match");
+  expect(await verdictOn(fileA, fileB, { ...ORDER, ignore: [form] })).toBe("match");
 });
 
 test.each([
@@ -136,8 +136,8 @@ test.each([
     "22050a01611001 22050a01611002",
     "22050a01611002 22050a01611001",
   ],
-])("%s changes more than the encoding", async (_, one, other) => {
-  expect(await verdictOn(one, other, { ...ORDER, ignore: FORMS })).not.toBe("match");
+])("%s changes more than the encoding", async (_, fileA, fileB) => {
+  expect(await verdictOn(fileA, fileB, { ...ORDER, ignore: FORMS })).not.toBe("match");
 });
 
 test.each([

@@ -44,7 +44,7 @@ test("guesses what @bufbuild/protobuf writes", async () => {
     Array.isArray(value)
       ? value.map(asRead)
       : typeof value === "object"
-        ? new Map(Object.entries(value).map(([name, one]) => [name, asRead(one)]))
+        ? new Map(Object.entries(value).map(([name, field]) => [name, asRead(field)]))
         : value;
   await fc.assert(
     fc.property(message, (value) => {
@@ -131,12 +131,12 @@ test.each([
     "a group in its shortest form",
     "a group with its end tag padded to 2 bytes",
   ],
-])("%s and %s differ in spelling", async (one, other, path, expected, actual) => {
-  expect(await differencesOf(one, other, { as })).toEqual([
+])("%s and %s differ in spelling", async (fileA, fileB, path, expected, actual) => {
+  expect(await differencesOf(fileA, fileB, { as })).toEqual([
     ["respelled", path, expected, actual, "value spelling"],
   ]);
-  expect(await verdictOn(one, other, { as, ignore: ["member order"] })).toBe("mismatch");
-  expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("match");
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["member order"] })).toBe("mismatch");
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["value spelling"] })).toBe("match");
 });
 
 test.each([
@@ -156,10 +156,10 @@ test.each([
       "a list with [1] after field 1",
     ],
   ],
-])("%s and %s differ in order", async (one, other, difference) => {
-  expect(await differencesOf(one, other, { as })).toEqual([[...difference, "member order"]]);
-  expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("mismatch");
-  expect(await verdictOn(one, other, { as, ignore: ["member order"] })).toBe("match");
+])("%s and %s differ in order", async (fileA, fileB, difference) => {
+  expect(await differencesOf(fileA, fileB, { as })).toEqual([[...difference, "member order"]]);
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["value spelling"] })).toBe("mismatch");
+  expect(await verdictOn(fileA, fileB, { as, ignore: ["member order"] })).toBe("match");
 });
 
 test.each([
@@ -171,8 +171,8 @@ test.each([
   ["an integer that is NaN as a float", "0d0000803f 0dffffffff", "0d0000803f 0dfeffffff"],
   ["minus zero", "0d0000803f 1500000080", "0d0000803f"],
   ["a large number beside a negative one", "08ffffffffffffffffff01", "08ffffffff1f"],
-])("%s changes more than the encoding", async (_, one, other) => {
-  expect(await verdictOn(one, other, { as, ignore: FORMS })).not.toBe("match");
+])("%s changes more than the encoding", async (_, fileA, fileB) => {
+  expect(await verdictOn(fileA, fileB, { as, ignore: FORMS })).not.toBe("match");
 });
 
 test.each([
@@ -192,8 +192,8 @@ test.each([
       ["added", "1[1].unreadable", null, "0xff"],
     ],
   ],
-])("%s", async (_, one, other, differences) => {
-  expect(await differencesOf(one, other, { as })).toEqual(differences);
+])("%s", async (_, fileA, fileB, differences) => {
+  expect(await differencesOf(fileA, fileB, { as })).toEqual(differences);
 });
 
 test.each([
@@ -202,8 +202,8 @@ test.each([
   ["0801 089601", "0a 03 019601", "[1, 150]", "a packed list [1, 150]"],
   ["0d0000803f 0d00000040", "0a 08 0000803f00000040", "[1, 2]", "a packed list [1, 2]"],
   ["0801 0802 0803", "0801 0a020203", "[1, 2, 3]", "a list of 2 packed at [1] [1, 2, 3]"],
-])("only a schema tells whether %s and %s are the same", async (one, other, expected, actual) => {
-  const { files } = await reportOn(one, other, { as, ignore: FORMS });
+])("only a schema tells whether %s and %s are the same", async (fileA, fileB, expected, actual) => {
+  const { files } = await reportOn(fileA, fileB, { as, ignore: FORMS });
   expect(files.differences).toMatchObject([{ what: "changed", expected, actual }]);
   expect(files.finding).toContain("(may be the same value; --proto would tell)");
 });
@@ -212,8 +212,8 @@ test.each([
   ["08 ffffffffffffffffff01", "08 feffffff0f"],
   ["08 35", "0a 01 36"],
   ["0801 0802", "0a 02 0103"],
-])("%s and %s differ under every schema", async (one, other) => {
-  const { verdict, files } = await reportOn(one, other, { as });
+])("%s and %s differ under every schema", async (fileA, fileB) => {
+  const { verdict, files } = await reportOn(fileA, fileB, { as });
   expect([verdict, files.finding.includes("--proto")]).toEqual(["mismatch", false]);
 });
 
@@ -243,8 +243,8 @@ describe("recognition", () => {
       },
       { 1: [{ 1: 3, 2: 25 }] },
     ],
-  ])("accepts %j", async (one, other) => {
-    expect(await formatOf(encode(one), encode(other))).toBe("protobuf");
+  ])("accepts %j", async (fileA, fileB) => {
+    expect(await formatOf(encode(fileA), encode(fileB))).toBe("protobuf");
   });
 
   test.each([
@@ -252,8 +252,8 @@ describe("recognition", () => {
     ["a struct", "08000000 10000000 18000000", "08000000 10000000 19000000"],
     ["equal bytes", "15".repeat(200), `${"15".repeat(199)}16`],
     ["equal pairs", "0801".repeat(200), `${"0801".repeat(199)}0802`],
-  ])("doesn't accept %s", async (_, one, other) => {
-    expect(await formatOf(one, other)).not.toBe("protobuf");
+  ])("doesn't accept %s", async (_, fileA, fileB) => {
+    expect(await formatOf(fileA, fileB)).not.toBe("protobuf");
   });
 
   test("uses the file name", async () => {

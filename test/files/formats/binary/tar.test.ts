@@ -57,9 +57,9 @@ const tar = (...entries) => Buffer.concat([...entries, Buffer.alloc(1024)]);
 function entriesOf(file) {
   const { values, parseError } = readAs(TAR, file);
   expect(parseError).toBeNull();
-  return values[0].get("content").map((one) => ({
-    ...Object.fromEntries(one),
-    content: Buffer.from(one.get("content").unpack()),
+  return values[0].get("content").map((member) => ({
+    ...Object.fromEntries(member),
+    content: Buffer.from(member.get("content").unpack()),
   }));
 }
 
@@ -109,7 +109,7 @@ const LONG_NAMES = [
 ];
 
 test("ustar, PAX and GNU spell the same long name", async () => {
-  const files = LONG_NAMES.map((one) => tar(one));
+  const files = LONG_NAMES.map((bytes) => tar(bytes));
   expect(files.map((file) => entriesOf(file)[0].name)).toEqual([LONG, LONG, LONG]);
   for (const other of files.slice(1)) {
     expect(await verdictOn(files[0], other, { ignore: ["value spelling"] })).toBe("match");
@@ -154,12 +154,12 @@ describe.each([
   ["value spelling", tar(A), tar(entry({ magic: GNU, mode: "   644 " }, "1\n"))],
   ["value spelling", tar(A), tar(A, Buffer.alloc(8192))],
   ["global_comment", ...["1", "2"].map((id) => tar(pax([`comment=${id}`], { type: "g" }), A))],
-])("%s", (name, one, other) => {
+])("%s", (name, fileA, fileB) => {
   test("is one difference, and only its own name hides it", async () => {
-    expect(await differencesOf(one, other)).toHaveLength(1);
-    expect(await verdictOn(one, other, { ignore: [name] })).toBe("match");
-    const ignore = ["mode", "owner", "member order"].filter((one) => one !== name);
-    expect(await verdictOn(one, other, { ignore })).not.toBe("match");
+    expect(await differencesOf(fileA, fileB)).toHaveLength(1);
+    expect(await verdictOn(fileA, fileB, { ignore: [name] })).toBe("match");
+    const ignore = ["mode", "owner", "member order"].filter((option) => option !== name);
+    expect(await verdictOn(fileA, fileB, { ignore })).not.toBe("match");
   });
 });
 
@@ -180,13 +180,15 @@ test("a hard link has the content of its target", async () => {
 });
 
 test("a global header holds for every entry", async () => {
-  const [one, other] = ["1", "2"].map((id) => pax([`comment=${id}`], { type: "g" }));
-  expect(await verdictOn(tar(one, B), tar(one, A, B), { ignore: ["a"] })).toBe("match");
-  expect(await verdictOn(tar(one, A, B), tar(other, A, B), { ignore: ["a"] })).toBe("mismatch");
+  const [headerA, headerB] = ["1", "2"].map((id) => pax([`comment=${id}`], { type: "g" }));
+  expect(await verdictOn(tar(headerA, B), tar(headerA, A, B), { ignore: ["a"] })).toBe("match");
+  expect(await verdictOn(tar(headerA, A, B), tar(headerB, A, B), { ignore: ["a"] })).toBe(
+    "mismatch",
+  );
 });
 
 test("tar.gz", async () => {
-  const files = [A, entry({ mode: "0000600" }, "1\n")].map((one) => gzipSync(tar(one, B)));
+  const files = [A, entry({ mode: "0000600" }, "1\n")].map((first) => gzipSync(tar(first, B)));
   expect(await sentencesOn(...files)).toEqual([
     "the contents are the same; a has mode 0600, expected 0644",
   ]);

@@ -68,7 +68,7 @@ async function entriesOf(file) {
 test("reads what fflate writes", async () => {
   const name = fc.string({ unit: "grapheme", maxLength: 8 }).map((text) => `f${text}`);
   const files = fc.uniqueArray(fc.tuple(name, fc.uint8Array()), {
-    selector: ([one]) => one,
+    selector: ([path]) => path,
     maxLength: 4,
   });
   const [level, mode] = [fc.constantFrom(0, 1, 9), fc.integer({ min: 0o600, max: 0o677 })];
@@ -133,13 +133,13 @@ describe.each([
   ["value spelling", zip(), streamed(Object.entries(FILES))],
   ["archive_comment", PLAIN, PLAIN.replace(/7a$/, "7b")],
   ["lib/a.json", zip(), zip({ ...FILES, "lib/a.json": "{}" })],
-])("%s", (name, one, other) => {
+])("%s", (name, fileA, fileB) => {
   test("is one difference, and only its own name hides it", async () => {
-    expect(await differencesOf(one, other)).toHaveLength(name.endsWith("json") ? 2 : 1);
-    expect(await verdictOn(one, other, { ignore: [name] })).toBe("match");
+    expect(await differencesOf(fileA, fileB)).toHaveLength(name.endsWith("json") ? 2 : 1);
+    expect(await verdictOn(fileA, fileB, { ignore: [name] })).toBe("match");
     const others = ["mode", "time", "member order", "value spelling", "README"];
-    const ignore = others.filter((one) => one !== name);
-    expect(await verdictOn(one, other, { ignore })).not.toBe("match");
+    const ignore = others.filter((option) => option !== name);
+    expect(await verdictOn(fileA, fileB, { ignore })).not.toBe("match");
   });
 });
 
@@ -188,8 +188,8 @@ test("entries with the same name keep their order", async () => {
     ["a", "2\n"],
   ];
   const files = [streamed(entries), streamed(entries.toReversed())];
-  const found = await differencesOf(...files, { ignore: ["member order"] });
-  expect(found.map(([, path]) => path)).toEqual([
+  const differences = await differencesOf(...files, { ignore: ["member order"] });
+  expect(differences.map(([, path]) => path)).toEqual([
     '[name="a"].content.line[1]',
     "[name=a (2nd)].content.line[1]",
   ]);
@@ -222,8 +222,8 @@ test.each([
     PLAIN.replace("0708 7a7a", "0708 7a7b"),
   ],
   ["the end record counts 2 entries", PLAIN, PLAIN.replace("0100 0100 48", "0200 0200 48")],
-])("a parse error: %s", async (message, one, other) => {
-  const { verdict, files } = await reportOn(one, other, { ignore: ["value spelling"] });
+])("a parse error: %s", async (message, fileA, fileB) => {
+  const { verdict, files } = await reportOn(fileA, fileB, { ignore: ["value spelling"] });
   expect(verdict).not.toBe("match");
   expect(files.faults).toMatchObject([
     { file: "actual", message: expect.stringContaining(message) },

@@ -42,7 +42,7 @@ function dumpOf(...docks: readonly string[]): Uint8Array {
   ]);
 }
 
-async function found(expected: Uint8Array, actual: Uint8Array): Promise<string[]> {
+async function describeKeyed(expected: Uint8Array, actual: Uint8Array): Promise<string[]> {
   const { keyed } =
     (await compareFiles([expected, actual], layout, { ignoredPaths: [], spans: [] })).layout ?? {};
   return [
@@ -79,7 +79,7 @@ test.each([
   // With duplicate keys, no differences are reported by key.
   [["a7 a8 c9"], ["b8 a7 c5"], []],
 ])("%j and %j", async (expected, actual, words) => {
-  expect(await found(dumpOf(...expected), dumpOf(...actual))).toEqual(words);
+  expect(await describeKeyed(dumpOf(...expected), dumpOf(...actual))).toEqual(words);
 });
 
 test.each([
@@ -130,8 +130,8 @@ test("exactly the missing, new and changed ships are found", { tags: "deep" }, a
       const { cause, keyed } =
         (await compareFiles(dumps, flat, { ignoredPaths: [], spans: [] })).layout ?? {};
       if (cause !== null) return;
-      const found = new Set(keyed?.differences.map(({ path }) => /=(\d+)/.exec(path)?.[1]));
-      expect([...found].sort()).toEqual(wrong.sort());
+      const reportedIds = new Set(keyed?.differences.map(({ path }) => /=(\d+)/.exec(path)?.[1]));
+      expect([...reportedIds].sort()).toEqual(wrong.sort());
       expect(keyed?.total ?? 0).toBe(wrong.length);
     }),
     { numRuns: 200 },

@@ -23,9 +23,9 @@ test("fields cover the whole dump, and bits that share bytes are one field", () 
   const layout = readLayout("t.ksy", LAYOUT, () => null);
   const dump = Uint8Array.from([2, 0x90, 2, 5, 0, 0x12, 0x34, 4, 6, 0, 8, 8, 0x56, 0x78, 9, 9]);
   const steps = new LayoutFields(readKaitaiDump(layout, dump)).cursor();
-  const found: string[] = [];
-  while (steps.next()) found.push(`${steps.offset}+${steps.size} ${steps.path()}`);
-  expect(found).toEqual([
+  const fields: string[] = [];
+  while (steps.next()) fields.push(`${steps.offset}+${steps.size} ${steps.path()}`);
+  expect(fields).toEqual([
     "0+1 head.count",
     "1+1 head.is_open+level",
     "2+1 parts[0].size",

@@ -22,12 +22,16 @@ const bytes = (digits: string) =>
 async function wrong(actual: string, ignored: readonly string[] = []) {
   const dumps = [bytes("02 ac02 07 05 09"), bytes(actual)] as const;
   const layout = readLayout("t.ksy", LAYOUT, () => null);
-  const found = await compareFiles(dumps, layout, { ignoredPaths: ignored, spans: [], only: [] });
+  const findings = await compareFiles(dumps, layout, {
+    ignoredPaths: ignored,
+    spans: [],
+    only: [],
+  });
   return (
-    found.layout?.wrong && [
-      found.comparison.first?.path,
-      found.layout?.wrong.expected,
-      found.layout?.wrong.actual,
+    findings.layout?.wrong && [
+      findings.comparison.first?.path,
+      findings.layout?.wrong.expected,
+      findings.layout?.wrong.actual,
     ]
   );
 }
@@ -51,7 +55,7 @@ instances: {rows: {pos: at, type: row, repeat: expr, repeat-expr: 2}}
 types: {row: {seq: [{id: hp, type: u2}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
   const dumps = [bytes("03 aaaa 0500 0600"), bytes("03 aaaa 0500 0700")] as const;
-  const found = await compareFiles(dumps, layout, { ignoredPaths: [], spans: [], only: [] });
-  expect(found.comparison.first).toMatchObject({ path: "rows[1].hp", field_offset: 5 });
-  expect(found.layout?.wrong).toMatchObject({ kind: "rows[].hp", expected: "6", actual: "7" });
+  const findings = await compareFiles(dumps, layout, { ignoredPaths: [], spans: [], only: [] });
+  expect(findings.comparison.first).toMatchObject({ path: "rows[1].hp", field_offset: 5 });
+  expect(findings.layout?.wrong).toMatchObject({ kind: "rows[].hp", expected: "6", actual: "7" });
 });

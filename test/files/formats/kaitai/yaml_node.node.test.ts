@@ -32,8 +32,8 @@ test("aliases of aliases count as copies", () => {
   const lines = (count: number, of: (before: string) => string) =>
     Array.from({ length: count }, (_, i) => `a${i + 1}: &a${i + 1} [${of(`*a${i}`)}]\n`).join("");
   const read = (text: string) => () => readYaml("t.ksy", `a0: &a0 1\n${text}`);
-  expect(read(lines(30, (one) => `${one}, ${one}`))).toThrow("more than 200000 values");
-  expect(read(lines(70, (one) => one))).toThrow("more than 64 levels");
+  expect(read(lines(30, (alias) => `${alias}, ${alias}`))).toThrow("more than 200000 values");
+  expect(read(lines(70, (alias) => alias))).toThrow("more than 64 levels");
 });
 
 // Users' layouts were written for the slower, more lenient `yaml` package, so Assay's parser must
@@ -44,8 +44,8 @@ test.each(globSync("conformance/**/*.ksy"))(
     const text = readFileSync(file, "utf8");
     const tabbed = text.replaceAll(", ", ",\t");
     const broken = text.replace(/^(meta: \{)(.*)\}$/m, "$1\n  $2\n}");
-    for (const one of [text, tabbed, broken, text.replaceAll("\n", "\r\n")]) {
-      expect(plain(readYaml(file, one))).toEqual(parse(one, { schema: "failsafe" }));
+    for (const variant of [text, tabbed, broken, text.replaceAll("\n", "\r\n")]) {
+      expect(plain(readYaml(file, variant))).toEqual(parse(variant, { schema: "failsafe" }));
     }
   },
 );
