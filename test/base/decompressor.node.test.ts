@@ -52,7 +52,7 @@ test.each([
   expect([1, bytes.length].map((size) => unpack(method, bytes, size))).toEqual([text, text]);
 });
 
-test("nothing is unpacked ahead of the reader", () => {
+test("decompression is lazy: reading one chunk doesn't unpack the rest", () => {
   const decompressor = new Decompressor("gzip");
   const [first] = decompressor.push(gzipSync(new Uint8Array(1 << 20)));
   expect([first?.length, decompressor.isComplete]).toEqual([65_536, false]);

@@ -5,7 +5,7 @@ test.each([
   [6, ["old", "new"]],
   [10, [undefined, "new"]],
   [11, ["old", undefined]],
-])("adding %i bytes to 4 of 10 leaves %j", (bytes, values) => {
+])("adding %i bytes to a 10-byte cache that holds 4 leaves %j", (bytes, values) => {
   const cache = new LruCache<string>(10);
   cache.use("a", "old", 4);
   cache.use("b", "new", bytes);

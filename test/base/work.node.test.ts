@@ -63,7 +63,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     ["digests", 40, digests],
     ["checking hashes", 20, (runContext) => checkStates(long, hashes, "dump", 1e9, runContext)],
     [
-      "a listing that is judged",
+      "checking --digests output",
       20,
       (runContext) => checkDigests(long, all, (push) => push(digestBytes), { runContext }),
     ],

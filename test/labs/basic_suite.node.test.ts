@@ -25,7 +25,7 @@ function basicOf(lab: Lab): Scenario[] {
   return basicScenarios(lab).map((listed) => instantiateScenario(lab, listed));
 }
 
-describe.each(LABS)("the suite basic of $id", (lab) => {
+describe.each(LABS)("the basic suite of $id", (lab) => {
   const scenarios = basicOf(lab);
 
   test("has at most 40 scenarios, with only published flags", () => {
@@ -35,7 +35,7 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
     expect(names.filter((name) => lab.parameters[name]?.extension)).toEqual([]);
   });
 
-  test("isn't needed for a proof", () => {
+  test("is left out of the lab's listed scenarios", () => {
     expect(listedScenarios(lab)).toEqual(lab.suites.at(-1)?.scenarios);
   });
 
@@ -64,7 +64,7 @@ describe.each(LABS)("the suite basic of $id", (lab) => {
 });
 
 test.each(LABS.filter((lab) => lab.timer_constants))(
-  "basic of $id catches every timer constant from half to twice the correct one",
+  "$id's basic suite catches every wrong timer constant from half to twice the correct one",
   { tags: "deep" },
   async (lab) => {
     const runs = await MutationRuns.of(lab);
@@ -75,20 +75,22 @@ test.each(LABS.filter((lab) => lab.timer_constants))(
   },
 );
 
-test("basic of zab has runs that end in each phase of a follower's handshake", () => {
+test("zab's basic suite has runs that end in each phase of a follower's handshake", () => {
   const endings = basicOf(zab).flatMap(endingsOf);
   for (const column of ["accepted_epoch", "current_epoch", "last_committed"]) {
     expect(endings).toContainEqual(expect.stringMatching(`to Following: .*${column}`));
   }
 });
 
-test("basic of zab has a run that ends just after a NewLeader has brought a history", () => {
+test("zab's basic suite has a run that ends just after NewLeader delivers a history", () => {
   expect(basicOf(zab).flatMap(lastEffectsOf)).toContainEqual(
     expect.stringMatching(/^NewLeader .*history_len/),
   );
 });
 
-test("mutations in groups are caught as they are alone", { tags: "deep" }, async () => {
+test("running mutations in groups catches the same ones as running each alone", {
+  tags: "deep",
+}, async () => {
   const runs = await MutationRuns.of(kv);
   const targets = await targetsOf(runs);
   const trial = () => new Trial(runs, scenarioById(kv, "K01"));

@@ -41,7 +41,7 @@ describe.each(LABS)("the known bugs of $id", (lab) => {
 });
 
 describe("the catalogue of bugs", () => {
-  test.each(LABS)("of $id has unique ids, texts and existing runbook rows", (lab) => {
+  test.each(LABS)("of $id has unique ids, complete descriptions and valid runbook rows", (lab) => {
     const ids = lab.bugs.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     const rows = lab.runbook.map(({ id }) => id);

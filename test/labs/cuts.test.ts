@@ -147,7 +147,7 @@ describe("the cut switch", () => {
     ]);
   });
 
-  test("reads outages that cut each link once", () => {
+  test("recognises unplugged nodes from outages that list their shared link only once", () => {
     const links = (from: number, until: number, pairs: string) =>
       pairs
         .split(" ")
@@ -194,7 +194,7 @@ describe("an added cut", () => {
     expect(cutsIn(scenario)).toMatchObject([{ from: 100, until: 300, nodes, words }]);
   });
 
-  test("joins others, which can be removed again, even a partition", () => {
+  test("is added to existing cuts, and each can be removed, even a partition", () => {
     const first = scenarioOf("raft", `${RUN}&partition=0,1&outage=800,2000,3,0,5000,6000,1,0`);
     const scenario = changed(first, places(first), cut);
     expect(cutsIn(scenario).map(({ from, until }) => [from, until])).toEqual([

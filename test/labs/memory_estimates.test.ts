@@ -6,7 +6,7 @@ import { expectedOf } from "../support/diagnoses.ts";
 
 const FLAGS = "--seed 1 --nodes 3 --rounds 10 --proposals 0";
 
-test("a small dump counts with its whole buffer and its scenario's lists", async () => {
+test("the memory estimate includes a dump's whole buffer and its scenario's lists", async () => {
   const expected = await expectedOf(scenarioOfFlags(zab, FLAGS));
   expect(estimateExpectedBytes(expected)).toBeLessThan(10_000);
   const dump = new Uint8Array(50_000).subarray(0, 100);

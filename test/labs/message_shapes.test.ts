@@ -52,7 +52,7 @@ test.each([
   });
 });
 
-test("messages have capacity for the longest contents", () => {
+test("a message has room for the longest payload of any type", () => {
   expect(contentWordsOf(SHAPES)).toBe(4);
   expect(contentWordsOf([])).toBe(0);
 });

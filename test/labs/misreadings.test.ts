@@ -73,7 +73,9 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
     },
   );
 
-  test("with a schedule can be seen in the final dump of the large run", { tags: "deep" }, () => {
+  test("that change the schedule are visible in the final dump of the large run", {
+    tags: "deep",
+  }, () => {
     if (lab.large === undefined) return expect(ids.filter(isOfLargeRun)).toEqual([]);
     const scenario = lab.scenario(lab.large);
     const right = runScenarioSync(scenario).dump();

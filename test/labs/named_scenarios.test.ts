@@ -9,7 +9,7 @@ import { AUTO_SUITES } from "../../src/labs/registry.ts";
 import { expected, verify } from "../../src/library.ts";
 
 describe.each(LABS)("in $id", (lab) => {
-  test("the name of every case gives the run of that case", async () => {
+  test("every case name resolves to that case's scenario", async () => {
     const fixed = lab.suites.flatMap((suite) => casesOf(lab, suite));
     for (const { name, scenario } of [...fixed, ...(await loadAutoSuite(lab)).cases]) {
       for (const given of [name, name.slice(lab.id.length + 1)]) {
@@ -32,7 +32,7 @@ test("only a lab with a large run has the name large", async () => {
   await expect(findScenario(kv, "large")).rejects.toMatchObject({ code: "invalid-parameters" });
 });
 
-test("a listed scenario is found without loading the suite auto", async () => {
+test("a listed scenario is found without loading the auto suite", async () => {
   const load = vi.spyOn(AUTO_SUITES, "raft");
   const lab = { ...raft };
   await findScenario(lab, "K02");
@@ -52,7 +52,7 @@ test.each([
   });
 });
 
-test("the library passes the expected dump of a case of auto, and fails another", async () => {
+test("the library accepts the expected dump of an auto case, and rejects a changed one", async () => {
   const request = { lab: "raft", scenario: "raft/R042" };
   const { cases } = await loadAutoSuite(raft);
   const { sha256, dump } = await expected(request);

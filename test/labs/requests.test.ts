@@ -98,7 +98,7 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     expect(() => of(`${BASE} --request ${many}`)).toThrow(`at most ${LIMITS.request_ticks}`);
   });
 
-  test("appears nowhere unless it is given", () => {
+  test("is absent from listed and random scenarios, and from parameters unless specified", () => {
     expect(of(BASE).parameters).not.toHaveProperty("request");
     expect(of(`${BASE} --request 9,7`).parameters["request"]).toEqual([9, 7]);
     const draws = new Draws({ hi: 0, lo: 1 });

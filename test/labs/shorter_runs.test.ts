@@ -33,7 +33,7 @@ describe.each(LABS)("a random run of $id", (lab) => {
     expect(compared).toBeGreaterThan(20);
   });
 
-  test("ends in the same state if its schedule is spelled out", () => {
+  test("ends in the same state if its proposal ticks are given explicitly", () => {
     for (const scenario of scenarios.filter((drawn) => drawn.pinned() !== null)) {
       expect(
         areEqual(runScenarioSync(scenario.pinned()).dump(), runScenarioSync(scenario).dump()),

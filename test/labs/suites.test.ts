@@ -43,7 +43,7 @@ test.each(LABS)(
   },
 );
 
-describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
+describe.each(SUITES)("the $name suite", ({ lab, suite }) => {
   test("has the hashes and sizes that a simulation gives", async () => {
     for (const { id, sha256, size_bytes } of suite.scenarios) {
       const scenario = scenarioById(lab, id);
@@ -147,7 +147,7 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
 test.each([
   ["complete", "catalogue"],
   ["catalogue", "catalogue"],
-])("the suite %s is found as %s, and keeps the requested id", (id, today) => {
+])("the id %s finds the %s suite, which keeps the requested id", (id, today) => {
   const { suites } = LABS[0];
   const suite = suites.find((candidate) => candidate.id === today);
   expect(suite).toBeDefined();

@@ -19,7 +19,7 @@ const TABLES = [
   `ID | Args | golden\r\n--- | --- | ---\r\nA | run 1 | ${HASH}`,
 ];
 
-test.each(TABLES)("%j has a hash, and takes another line", (text) => {
+test.each(TABLES)("the hash in %j is read, and a case can be appended", (text) => {
   const added = { name: "B", flags: "run 2,3" };
   const line = lineFor(
     readFlagTable(text, () => expect.unreachable()),
@@ -57,7 +57,7 @@ test.each([
   [`-n 1\tA\tsha256:${HASH}`, "column 3 has a hash that wouldn't be checked"],
   ["| name | flags |\n|-|-|\n| A | -n 1|2 |", "c:3: more cells"],
   ["| name | flags |\n|-|-|\n| A | -n 1 |\n-n 2\tB", "c:4: this line isn't in the Markdown"],
-])("%j is refused", (text, message) => {
+])("%j is rejected", (text, message) => {
   expect(() => readCases("c", text)).toThrow(message);
 });
 
@@ -76,7 +76,7 @@ test.each([
   `${HASH}\tA\t-n 1`,
   `| A | \`-n 1\` | ${HASH} |`,
   `Scenario\tWorkload\tResult\nA\t-n 1\t${HASH}`,
-])("the flags of %j are found by their option", (text) => {
+])("the flags column of %j is recognised by its leading dash", (text) => {
   expect(readCases("c", text, { warn: expect.unreachable })).toEqual([{ ...CASE, flags: "-n 1" }]);
 });
 
@@ -100,7 +100,7 @@ test.each([
   ["name | -n 1", "B | -n 2", ["name", "B"]],
   ["name | flags before --dump", "B | -n 2", ["B"]],
   ["Run | Workload", "B | -n 2", ["B"]],
-])("Markdown's dashes below %j lose no case", (first, second, names) => {
+])("a Markdown separator row below %j doesn't drop a case", (first, second, names) => {
   const cases = readCases("c", `${first}\n---|---\n${second}`, { warn: expect.unreachable });
   expect(cases.map(({ name }) => name)).toEqual(names);
 });

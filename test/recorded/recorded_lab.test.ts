@@ -36,7 +36,7 @@ test("a dump is compared with the recorded one, without the fields that may diff
   expect(renderText(right)).toMatch(/^MATCH {2}orchard spring: all bytes agree, except in ignored/);
 });
 
-test("a wrong hash proves nothing if a field may differ", async () => {
+test("a wrong hash gives no verdict if the layout ignores a field", async () => {
   const files = orchardFiles();
   const hashOf = async () => {
     const lab = await open(files);
@@ -90,7 +90,7 @@ test.each([
     "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 11\n",
     "golden/spring.bin: a Git LFS pointer, not the dump; run git lfs pull",
   ],
-])("%s with %j is refused", async (file, content, message) => {
+])("%s with %j is rejected", async (file, content, message) => {
   const files = orchardFiles();
   if (content === null) files.delete(file);
   else files.set(file, content);
@@ -172,7 +172,7 @@ test.each([
   ["-a 1\n-a=1", "c:2: line 1 has the name a-1 too"],
   ["-a 1\tone\n-a \0\ttwo", "c:2: the flags have a NUL"],
   ["é", "c:1: this case needs a name; expected FLAGS<TAB>NAME"],
-])("the cases %j are refused", (text, message) => {
+])("the cases %j are rejected", (text, message) => {
   expect(() => readCases("c", text)).toThrow(message);
 });
 

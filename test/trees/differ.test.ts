@@ -53,7 +53,7 @@ test.each([
   },
 );
 
-test("the end of a long last element isn't sought again for each added one", () => {
+test("a long last element isn't rescanned for each element added after it", () => {
   const long = "x".repeat(1000);
   const [expected, actual] = jsonTrees(json([long]), json([long, ...Array(500).fill(1)])).trees;
   const end = vi.spyOn(expected, "end");
@@ -63,7 +63,7 @@ test("the end of a long last element isn't sought again for each added one", () 
   expect(end.mock.calls.length).toBeLessThan(50);
 });
 
-test("a path counts the earlier members of the same name, also in a long record", () => {
+test("paths number duplicate field names correctly, even in a long record", () => {
   const record = (value: (i: number) => number) =>
     `{${Array.from({ length: 100 }, (_, i) => `"k${i % 40}":${value(i)}`).join()}}`;
   const actual = record((i) => Number([35, 41, 99].includes(i)));
@@ -75,7 +75,7 @@ test("a path counts the earlier members of the same name, also in a long record"
   ).toEqual([[{ name: "k35" }], [{ name: "k1", repeat: 1 }], [{ name: "k19", repeat: 2 }]]);
 });
 
-test("wrong values come first, then added members, spellings and the order of members", () => {
+test("wrong values come first, then added fields, spellings and field order", () => {
   expect(describeJsonDiff('{"a":1,"b":1,"v":1}', '{"b":1.0,"a":1,"x":0,"v":2}')).toEqual([
     "changed v",
     "added x",
@@ -113,7 +113,7 @@ test.each([
   [{ only: ["u[0].hp"], ignoredPaths: ["u[]"] }, ["u[0].hp"]],
   [{ only: ["b"] }, ["b"]],
   [{ only: ["a", "b", "u[id=100]"] }, ["b"]],
-])("the selection %j knows that %j compares nothing", (names, idle) => {
+])("the selection %j reports that %j compares nothing", (names, idle) => {
   const text = (a: number) => json({ a, u: units(1) });
   const { trees, selection } = jsonTrees(text(1), text(2), names);
   expect(finished(selection.uncompared(trees)).map((rule) => rule.text)).toEqual(idle);
@@ -146,12 +146,12 @@ describe("lines of text among JSON lines", () => {
     [later.slice(0, -6), ["changed line[2]"]],
     [`starting:\n${later}`, ["added line[1]"]],
     [later.replace("\n", '\n{"t":\n'), ["added line[2]"]],
-  ])("don't stop names from working: %j", (actual, differences) => {
+  ])("don't prevent --ignore from applying: %j", (actual, differences) => {
     expect(describeJsonDiff(LINES, actual, { ignoredPaths: ["line[].t"] })).toEqual(differences);
   });
 });
 
-test("a lone string is JSON if its spelling may differ", () => {
+test("a top-level string is parsed as JSON if value spelling is ignored", () => {
   expect(jsonDiff('"\\u0061"', '"a"', { ignoredPaths: ["value spelling"] }).isSame).toBe(true);
 });
 
@@ -173,7 +173,7 @@ describe("floats", () => {
     [{ relative: 0.005 }, []],
     [{ relative: 1e-20 }, ["changed y[0] x2"]],
     [{ relative: 1e-20, absolute: 1 }, []],
-  ])("within %j agree", (tolerance, differences) => {
+  ])("agree only if they are within %j", (tolerance, differences) => {
     expect(describeJsonDiff(...texts, { tolerance })).toEqual(differences);
   });
 
@@ -187,7 +187,7 @@ describe("floats", () => {
     expect(jsonDiff(expected, actual, { tolerance: { relative: 1e-3 } }).isSame).toBe(isSame);
   });
 
-  test("with a tolerance don't hide which element is missing", () => {
+  test("that differ within a tolerance don't hide which element is missing", () => {
     const [expected, actual] = [1.5, 1.5001].map((hp) => units(9).map((unit) => ({ ...unit, hp })));
     const tolerance = { absolute: 0.01 };
     expect(describeJsonDiff(json(expected), json(actual?.toSpliced(3, 1)), { tolerance })).toEqual([

@@ -23,7 +23,7 @@ describe("a selection", () => {
     ]);
   });
 
-  test("a key names the only line of a trace", async () => {
+  test("a key selects a line even in a single-line trace", async () => {
     const files = texts('{"level":"debug","n":1}', '{"level":"debug","n":2}');
     expect(await verdictOn(...files, { ignore: ["line[level=debug]"] })).toBe("match");
     expect(await verdictOn(...files, { ignore: ["line[level=info]"] })).toBe("mismatch");
@@ -35,13 +35,13 @@ describe("a selection", () => {
     expect(await verdictOn(...texts(log("error"), ""), { ignore })).toBe("truncated");
   });
 
-  test("a name that a packed file can't have gets a note", async () => {
+  test("ignoring a name in compressed content of unknown format gives a note", async () => {
     const files = [1, 2].map((n) => gzip(Uint8Array.of(0xff, 0, n)));
     const { notes } = (await reportOn(...files, { ignore: ["t"] })).files;
     expect(notes).toEqual([expect.stringContaining("t was not applied")]);
   });
 
-  test("a lost duplicate isn't named by its key, which the file still has", async () => {
+  test("a missing duplicate is reported by index, because the file still has its key", async () => {
     const rows = Array.from({ length: 80 }, (_, id) => ({ id }));
     const files = texts(JSON.stringify(rows.toSpliced(70, 0, { id: 1 })), JSON.stringify(rows));
     expect(await differencesOf(...files)).toEqual([["missing", "[70]", '{"id":1}', null]]);
@@ -101,7 +101,7 @@ describe("a selection", () => {
     ]);
   });
 
-  test("a member named line isn't confused with the file's lines", async () => {
+  test("a field named line isn't confused with the file's lines", async () => {
     const report = await reportOn(...texts('{"line":[1,2,3]}', '{"line":[2,1,3]}'));
     expect([report.files.order.of, report.first_divergence.field]).toEqual(["line", "line"]);
   });
@@ -127,13 +127,13 @@ describe("a limit", () => {
     );
   });
 
-  test("doesn't make a later member look missing", async () => {
+  test("doesn't make a later field look missing", async () => {
     const files = [`a2617401616c${LONG_LIST}`, `a2616c${LONG_LIST}617401`];
     const options = { as: "cbor", runContext, ignore: ["member order"] };
     await expectNoVerdict(reportOn(...files, options), "32000 values");
   });
 
-  test("doesn't turn messages of protobuf into bytes that differ", async () => {
+  test("doesn't cause a mismatch by leaving protobuf messages unparsed", async () => {
     const files = ["01", "02"].map((t) => `0a080a040a0208${t}1001`.repeat(12_000));
     const options = { as: "protobuf", runContext, ignore: ["1[].1.1.1"] };
     await expectNoVerdict(reportOn(...files, options), "32000 values");
@@ -149,7 +149,7 @@ describe("a limit", () => {
     await expectNoVerdict(reportOn(...nested(10_001, "1", "1.0"), { ignore }), "nested");
   });
 
-  test("on columns is named", async () => {
+  test("on columns is reported in the error", async () => {
     const files = texts(...[1, 2].map((t) => `${t}${",0".repeat(5000)}\n`));
     await expectNoVerdict(reportOn(...files, { ending: ".csv", ignore: ["column1"] }), "columns");
   });

@@ -56,7 +56,7 @@ test.each([
   ["string literal", "(b'\\n\\x04'\n b'\\xff')"],
   ["string literal", '"\\n\\004\\377"'],
   ["string literal", "\\n\\x04\\xff"],
-])("%s: %j", (form, text) => {
+])("%s is detected and decoded in %j", (form, text) => {
   expect(read([text])).toEqual([[form, "0a04ff"]]);
 });
 
@@ -109,7 +109,7 @@ test.each([
   ["00000000: 0a04  0803  ....", '1:17 found "0"'],
   ["0000000 040a 0308\n0000004", "1:9 these are words"],
   ["00000000: 64636261  abcd", "1:21 the character column doesn't match the bytes"],
-])("%j is refused at %s", (text, parseError) => {
+])("%j is rejected at %s", (text, parseError) => {
   expect(read([text])[0][1].slice(0, parseError.length)).toBe(parseError);
 });
 
@@ -124,7 +124,7 @@ test.each([
   expect(read([text])).toEqual([null]);
 });
 
-describe("where a text fits two notations", () => {
+describe("when pasted text fits two notations", () => {
   test.each([
     [undefined, ["deadbeef", "3q2+7w=="], ["deadbeef", "deadbeef"]],
     [undefined, ["10 20", "10 4"], ["0a14", "0a04"]],

@@ -33,7 +33,7 @@ const TEXT = "# für mich 🙂\n\nzab/A  \n\tzab/B\n   # x\n\nlast";
 const offsetOf = (save: (text: string) => Uint8Array, line: string): number =>
   save(TEXT.slice(0, TEXT.lastIndexOf("\n", TEXT.indexOf(line)) + 1)).length;
 
-describe.each(SAVED)("a text saved as %s", (_, save) => {
+describe.each(SAVED)("a text file saved as %s", (_, save) => {
   const expected = [
     { number: 3, offset: offsetOf(save, "zab/A"), text: "zab/A" },
     { number: 4, offset: offsetOf(save, "zab/B"), text: "zab/B" },
@@ -76,20 +76,20 @@ test("a body with too many empty lines is rejected early", async () => {
   await expect(lines.push(body)).rejects.toThrow("lines before it; expected a line");
 });
 
-test("a short text may end its lines with CR alone; for a long one that is an error", async () => {
+test("bare CR line endings are accepted in a whole file, but rejected in a stream", async () => {
   const saved = utf8(TEXT.replaceAll("\n", "\r"));
   expect([...new InputText(saved).lines()]).toHaveLength(3);
   const lines = new SubmittedLines(20, "a line", async () => {});
   await expect(lines.push(saved)).rejects.toThrow("the lines end with CR alone");
 });
 
-test("a text in another encoding is read as windows-1252, and marked as such", () => {
+test("non-Unicode input is read as windows-1252, and marked as such", () => {
   const given = new InputText(Uint8Array.of(0x41, 0x20, 0xfc));
   expect([given.text, given.isUnicode]).toEqual(["A ü", false]);
   expect(new InputText(Uint8Array.of(0xff, 0xfe, 0x41)).isUnicode).toBe(false);
 });
 
-test("an empty text and one of a single byte are valid", async () => {
+test("empty input and a single byte are valid", async () => {
   for (const bytes of [new Uint8Array(0), utf8("x")]) {
     const lengths: number[] = [];
     const lines = new SubmittedLines(9, "a line", async (line) => void lengths.push(line.length));

@@ -6,6 +6,6 @@ test.each([
   ["zba", "did you mean zab?"],
   ["k1", "did you mean K01?"],
   ["x", "nothing like it"],
-])("after %s, the hint is: %s", (text, said) => {
+])("the suggestion for %s is: %s", (text, said) => {
   expect(didYouMean(text, ["program", "zab", "K01"], "nothing like it")).toBe(said);
 });

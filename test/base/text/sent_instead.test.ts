@@ -9,6 +9,9 @@ test.each([
   ["a state", `${HASH}\nand more`, null],
   [HASH, HASH, null],
   [`md5 ${"0f".repeat(16)}`, HASH, null],
-])("where the dump is %j, the file %j is the hash %s", (expected, file, hash) => {
-  expect(hashInsteadOf({ dump: utf8Bytes(expected) }, utf8Bytes(file))).toBe(hash);
-});
+])(
+  "if the expected dump is %j, the hash detected in the submitted file %j is %s",
+  (expected, file, hash) => {
+    expect(hashInsteadOf({ dump: utf8Bytes(expected) }, utf8Bytes(file))).toBe(hash);
+  },
+);

@@ -23,6 +23,6 @@ test("a comment begins only at the start of a word", () => {
   expect(splitWords("a#b '#c' # it's", { hasComments: true })).toEqual(["a#b", "#c"]);
 });
 
-test.each(["it's", '"a\\"'])("the open quote in %s is refused", (line) => {
+test.each(["it's", '"a\\"'])("the unclosed quote in %s is rejected", (line) => {
   expect(() => splitWords(line)).toThrow("a quote has no end; expected another");
 });

@@ -45,7 +45,7 @@ test.each([
   expect(Object.fromEntries(unequal)).toEqual(others);
 });
 
-test("without an alignment, a dump that can't be read has no values", async () => {
+test("an unparsable dump without an alignment has null for every actual value", async () => {
   const actual = spliced(wrong, END, 0, 0xff);
   const { comparison } = await checkDumps(zab, [expected, actual], true);
   const dumps = { map: zab.field_map, expected, actual, alignment: null };

@@ -79,7 +79,7 @@ function lines(alignment: Alignment | null): string[] {
   return [...summary, ...listed].map(({ description }) => description);
 }
 
-describe("describes in terms of fields:", () => {
+describe("an alignment describes in terms of fields:", () => {
   test.each<[what: string, lab: Lab, id: string, rule: Rule, reported: string[]]>([
     [
       "a NUL after the magic",
@@ -354,7 +354,7 @@ describe("recognises a different order:", () => {
     ]);
   });
 
-  test("swapped epochs in every node, as soon as they differ", () => {
+  test("swapped epochs in every node, from the first tick in which they differ", () => {
     const swapped: Rule = ({ kind, bytes }, i, all) =>
       kind === "nodes[].current_epoch"
         ? (all[i + 1]?.bytes ?? [])
@@ -685,7 +685,7 @@ describe("recognises damage:", () => {
   });
 });
 
-test("knock-on fields are complete but shifted", () => {
+test("fields that an insertion only shifts count as knock-on fields, not root fields", () => {
   const { lab, dump } = SUBJECTS[0] as (typeof SUBJECTS)[number];
   const actual = insert(dump, 12, Uint8Array.of(0xee));
   const fields = writtenFields(lab.field_map, dump);
@@ -702,7 +702,7 @@ test("knock-on fields are complete but shifted", () => {
   });
 });
 
-test("lists are limited, counts are not", () => {
+test("the listed edits and their bytes are truncated, but the total is exact", () => {
   const alignment = alignRewritten(zab, "B", zerosAfter(/\.payload$/, 1));
   expect(alignment?.edits).toHaveLength(LIMITS.listed_edits);
   expect(alignment?.edits_total).toBe(100);

@@ -77,7 +77,7 @@ describe("a table of fields agrees with a walk over the dump", () => {
   });
 });
 
-test("within its extents, a partial table agrees with one of the whole dump", async () => {
+test("a table built for some byte ranges agrees there with the table of the whole dump", async () => {
   const extents = fc.array(fc.tuple(fc.nat(9999), fc.nat(60)), { maxLength: 4 });
   await fc.assert(
     fc.property(subject, extents, ({ map, dump }, drawn) => {

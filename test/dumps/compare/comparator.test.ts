@@ -219,7 +219,7 @@ test("a submitted history_len of 4294967295 is only compared, never used as a le
   expect(result.groups[0]?.fields[0]?.actual_value).toBe(4294967295);
 });
 
-test("lists are limited, counts are not", () => {
+test("the listed fields and groups are truncated, but their counts are exact", () => {
   const given = new Map([
     ["seed", "7"],
     ["nodes", "20"],
@@ -244,7 +244,7 @@ test("no field uses the kind reserved for the end of the dump", () => {
   expect(zab.field_map.leaves.map(({ kind }) => kind)).not.toContain(END_OF_DUMP);
 });
 
-test("one byte more or less is no match", () => {
+test("an extra or missing final byte prevents a match", () => {
   const dump = simulate(published(zab, "A"));
   const verdicts = [[...dump, 0], [...dump, 10], dump.subarray(0, -1)].map(
     (actual) => compare(zab, dump, Uint8Array.from(actual)).verdict,

@@ -105,7 +105,7 @@ test("sorting a sequence that is sorted already changes nothing", () => {
   expect(written("keys:sorted-as-text")).toBe(RIGHT);
 });
 
-test("a field can only get the value of a neighbour with the same type", () => {
+test("a change copies a neighbouring field's value only if the types are equal", () => {
   const pair: Layout<null> = [u32le("low", () => 1), u32le("high", () => 2), u64le("age", () => 3)];
   const written = byteChangesOf(pair as Layout<never>)
     .filter(({ id }) => id.includes(":value-of-"))

@@ -116,7 +116,7 @@ describe("a field map", () => {
     );
   });
 
-  test("numbers the nodes by the repeat that holds them", () => {
+  test("gives each field the index of its node, or null outside the nodes", () => {
     const dump = encode(layout, {
       big: 0,
       cells: [

@@ -118,7 +118,7 @@ describe("an optional part", () => {
   });
 });
 
-describe("a missing integer", () => {
+describe("a null integer", () => {
   test.each<
     [Parameters<typeof integerOrNone>[0], number | { hi: number; lo: number }, string, unknown]
   >([

@@ -25,7 +25,7 @@ const layout: Layout<Note> = [
 const map = new FieldMap(layout);
 const note: Note = { id: Uint8Array.of(0, 1, 0xfe, 0xff), title: "für \0", body: new Uint8Array() };
 
-describe("bytes and UTF-8 texts", () => {
+describe("bytes and UTF-8 strings", () => {
   test("are written with their lengths in bytes, and read back", () => {
     expect(fieldsOf(map, encode(layout, note))).toEqual([
       [0, "0001feff", "id", "0001feff"],
@@ -36,7 +36,7 @@ describe("bytes and UTF-8 texts", () => {
     ]);
   });
 
-  test("have types and lengths of their own", () => {
+  test("have their own field types, and a fixed size or a length field", () => {
     expect(map.leaves.map(({ type, size, sizeFrom }) => [type, size, sizeFrom])).toEqual([
       ["hex", 4, null],
       ["u8", 1, null],

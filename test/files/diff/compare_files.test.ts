@@ -48,14 +48,14 @@ test.each([
   },
 );
 
-test("the same change at several unnamed places isn't summarised", async () => {
+test("without a layout, repeats of the same change aren't grouped into a pattern", async () => {
   const right = Uint8Array.from({ length: 200 }, (_, i) => (i % 40 === 20 ? 4 : i));
   const wrong = Uint8Array.from([...right.map((byte) => (byte === 4 ? 0 : byte)), 1, 2]);
   const { alignment } = await compareFiles([right, wrong], null, { ignoredPaths: [], spans: [] });
   expect(alignment).toMatchObject({ edits: { length: 7 }, patterns: [] });
 });
 
-test("each wrong place in a large block of bytes is a difference of its own", async () => {
+test("separate wrong bytes in a large bytes field are listed separately", async () => {
   const layout = readLayout("t.ksy", "meta: {id: t}\nseq: [{id: ram, size: 2048}]", () => null);
   const right = new Uint8Array(2048);
   const wrong = Uint8Array.from(right, (_, i) => (i === 0x300 || i === 0x7f0 ? 0xf0 : 0));
@@ -73,7 +73,7 @@ test.each([
   ['{"a": 1, "b": [2]}', '{"x": 0, "a": 1, "b": [3]}', "b[0] is 3, expected 2", 23],
   ["one\ntwo\n", "one\n2\nthree\n", 'line[2] is "2", expected "two"', 4],
 ])(
-  "a difference in a text is described, in UTF-8 and UTF-16: %s",
+  "a text difference is described the same in UTF-8 and UTF-16: %s",
   async (expected, actual, finding, at) => {
     const texts = [expected, actual].map((text) => Buffer.from(text));
     const wide = [expected, actual].map((text) => Buffer.from(`\ufeff${text}`, "utf16le"));
@@ -124,7 +124,7 @@ describe("names of lines in plain text", () => {
   });
 });
 
-test("a line that is shown with other bytes than its ignored ones has a note", async () => {
+test("a note says when a reported line had its ignored bytes replaced", async () => {
   const texts = [Buffer.from("t=123 x=1\n"), Buffer.from("t=456 x=2\n")] as const;
   const findings = await compareFiles(texts, null, {
     ignoredPaths: [],
@@ -151,7 +151,7 @@ describe("ignored bytes don't make JSON look invalid", () => {
     });
   });
 
-  test("names of members still apply", async () => {
+  test("fields can still be ignored by name", async () => {
     expect((await reported('{"t":"1234","x":2}', ["t"]))?.finding).toBe("x is 2, expected 1");
   });
 
@@ -164,13 +164,16 @@ const LONG = "x".repeat(2000);
 test.each([
   ["end", `a\n1${LONG}\n`, `b\n${"y".repeat(500)}\n2${LONG}\n`],
   ["beginning", `${LONG}1\nb\n`, `${LONG}2\n${LONG}1\nb\n`],
-])("changed lines may reach far into the equal %s", async (_, expected, actual) => {
-  const texts = [Buffer.from(expected), Buffer.from(actual)] as const;
-  const findings = await compareFiles(texts, null, { ignoredPaths: [], spans: [] });
-  const { alignment } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
-  const { equal_bytes = 0, unaligned_actual_bytes = 0 } = alignment ?? {};
-  expect(equal_bytes + unaligned_actual_bytes).toBe(actual.length);
-});
+])(
+  "the alignment accounts for every byte if a changed line overlaps the files' common %s",
+  async (_, expected, actual) => {
+    const texts = [Buffer.from(expected), Buffer.from(actual)] as const;
+    const findings = await compareFiles(texts, null, { ignoredPaths: [], spans: [] });
+    const { alignment } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
+    const { equal_bytes = 0, unaligned_actual_bytes = 0 } = alignment ?? {};
+    expect(equal_bytes + unaligned_actual_bytes).toBe(actual.length);
+  },
+);
 
 test("an ignored line of another length doesn't shift the changes after it", async () => {
   const texts = [Buffer.from("y\nb\n"), Buffer.from(`${LONG}\n\nb\n`)] as const;

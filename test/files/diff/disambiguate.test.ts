@@ -59,7 +59,7 @@ test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\
 );
 
 test.each(["tru", "nan", "inf", "None", "0x1f", "'a'", "[1,]", "{a:1}", "2/**/"])(
-  "%s isn't read as a JSON value, even in an ignored member",
+  "%s isn't read as a JSON value, even in an ignored field",
   async (value) => {
     const lines = await reportLines('{"a":1,"b":2}', `{"a":1,"b":${value}}`, {
       ignoredPaths: ["b"],

@@ -36,22 +36,22 @@ const tar = (...entries: [string, string][]) =>
     })),
   );
 
-describe("a name in the data wins", () => {
-  test("over the list of lines", async () => {
+describe("in --ignore, a name in the data takes precedence", () => {
+  test("over the built-in name line", async () => {
     const rows = await differences('{"line":1,"a":1}\n{}', '{"line":2,"a":2}\n{}', {
       ignore: ["line"],
     });
     expect(rows).toEqual([["changed", "line[1].a", "1", "2"]]);
   });
 
-  test("over a mask", async () => {
+  test("over the built-in name timestamps", async () => {
     const table = (n: number) => `timestamps,took\n${n},00:00:0${n}\n`;
     expect(await differences(table(1), table(2), { ignore: ["timestamps"] })).toEqual([
       ["changed", "line[2].took", '"00:00:01"', '"00:00:02"'],
     ]);
   });
 
-  test("over the members of an archive's entries", async () => {
+  test("over an archive entry's built-in fields", async () => {
     const site = (text: string) => tar(["content/a", text], ["b", text]);
     expect(await differencesOf(await site("x"), await site("y"), { ignore: ["content"] })).toEqual([
       ["changed", '[name="b"].content.line[1]', '"x"', '"y"'],
@@ -59,7 +59,7 @@ describe("a name in the data wins", () => {
   });
 });
 
-test("a name selects every entry that has it", async () => {
+test("a name selects all archive entries with that name", async () => {
   const files = [await tar(["a", "2"]), await tar(["a", "2"], ["a", "3"])];
   expect(await verdictOn(...files, { only: ["a"] })).toBe("mismatch");
   expect(await verdictOn(...files, { ignore: ["a"] })).toBe("match");
@@ -90,7 +90,7 @@ describe("a tolerance", () => {
     expect(await differences("a,b\n1, 0.0000000\n", "a,b\n1,-0.0000001\n", options)).toEqual([]);
   });
 
-  test("says why other spaces count", async () => {
+  test("doesn't cover a change in column width, and a note says so", async () => {
     expect((await reportOn("x 1.0\n", "x   1.0000001\n", options)).files?.notes).toContain(
       "the spaces beside a number differ; a tolerance allows that only if the column keeps its width",
     );
@@ -113,12 +113,15 @@ describe("the first line of a match", () => {
     ['{"a":1}', '{"a":2}', "a"],
     ["one\n", "two\n", "line[1]"],
     ["one\n", "two\n", "2..9,0..1"],
-  ])("of %j and %j without %s says that nothing was compared", async (expected, actual, name) => {
-    expect((await reportOn(expected, actual, { ignore: [name] })).files).toMatchObject({
-      caveat: "all-ignored",
-      finding: "nothing was compared: every value is ignored",
-    });
-  });
+  ])(
+    "of %j and %j, ignoring %s, says that nothing was compared",
+    async (expected, actual, name) => {
+      expect((await reportOn(expected, actual, { ignore: [name] })).files).toMatchObject({
+        caveat: "all-ignored",
+        finding: "nothing was compared: every value is ignored",
+      });
+    },
+  );
 
   test.each([
     ["field 1 is a message", "0a0408011002", "0a0410020801", { ignore: ["member order"] }],
@@ -129,7 +132,7 @@ describe("the first line of a match", () => {
       "08011000",
       { ignore: ["value spelling"] },
     ],
-  ])("names the guess that %s", async (guess, expected, actual, options) => {
+  ])("states the assumption that %s", async (guess, expected, actual, options) => {
     expect(
       (await binaryReportOn(expected, actual, { ...options, ending: ".pb" })).files,
     ).toMatchObject({
@@ -138,7 +141,7 @@ describe("the first line of a match", () => {
     });
   });
 
-  test("names no guess that it doesn't need", async () => {
+  test("states no assumption that the match doesn't depend on", async () => {
     const { verdict, files } = await binaryReportOn("0a0208011001", "0a0208011002", {
       ignore: ["2"],
       ending: ".pb",

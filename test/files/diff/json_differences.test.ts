@@ -103,7 +103,7 @@ test.each([
   expect(await reportLines(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
 });
 
-test("a wrong value comes before the order of members, and the advice is given once", async () => {
+test("a wrong value is reported before field order, and the advice is given once", async () => {
   expect(await reportLines('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
     "v is 2, expected 1",
     `besides   the members of the file are in another order: "v" should come before "a"${MAP}`,
@@ -111,20 +111,20 @@ test("a wrong value comes before the order of members, and the advice is given o
   ]);
 });
 
-test("if only the order of members differs, the verdict says that the values are the same", async () => {
+test("if only the field order differs, the verdict says that the values are the same", async () => {
   expect(await reportLines(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
     'the values are the same, but members are in another order in all 3 lines: in line[1], "pc" should come before "gas"',
     ORDER_NOTE,
   ]);
 });
 
-test("an added member comes before the order of members", async () => {
+test("an added field is reported before field order", async () => {
   expect((await reportLines('{"a":1,"b":2}', '{"b":2,"a":1,"c":3}'))[0]).toBe(
     "c is there, but not expected",
   );
 });
 
-test("members in a different order in many places don't crowd out a wrong value", async () => {
+test("reordered fields in many objects don't crowd out a wrong value", async () => {
   const textOf = (inner: string, v: number) =>
     `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${inner}`)},"v":${v}}`;
   const [first] = await reportLines(textOf('{"a":1,"b":2}', 1), textOf('{"b":2,"a":1}', 5));
@@ -135,7 +135,7 @@ test.each([
   ['{"l":[{"y":2,"x":1},3],"a":1}', SAME],
   ['{"l":[{"y":2,"x":5},3],"a":1}', "l[0].x is 5, expected 1"],
   ['{"l":[3,{"y":2,"x":1}],"a":1}', `l has the same 2 elements in another order${MAP}`],
-])("the order of members can be ignored, and hides nothing else: %s", async (actual, first) => {
+])("ignoring field order hides nothing else: %s", async (actual, first) => {
   const lines = await reportLines('{"a":1,"l":[{"x":1,"y":2},3]}', actual, {
     ignoredPaths: ["member order"],
   });
@@ -143,7 +143,7 @@ test.each([
   expect(lines.join()).not.toMatch(/members|neither/);
 });
 
-test("a missing line is found though all others lack a member", async () => {
+test("a missing line is found even if all other lines lack a field", async () => {
   const actual = STEPS.replaceAll(',"refund":0', "").replace(/.*"pc":2.*\n/, "");
   expect(await reportLines(STEPS, actual)).toEqual([
     "refund is missing in all 2 lines",
@@ -151,7 +151,7 @@ test("a missing line is found though all others lack a member", async () => {
   ]);
 });
 
-describe("names choose what is compared", () => {
+describe("--only and --ignore select what is compared", () => {
   const actual = STEPS.replaceAll('"refund":0', '"refund":9').replace('"pc":2', '"pc": 7');
   const DIFFERS = "line[2].pc is 7, expected 2";
   test.each([
@@ -174,7 +174,7 @@ describe("names choose what is compared", () => {
     expect(await reportLines(STEPS, actual, names)).toEqual(lines);
   });
 
-  test("but can't exclude everything", async () => {
+  test("a selection that compares nothing is rejected", async () => {
     await expect(reportLines(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(
       NothingCompared,
     );
@@ -198,14 +198,14 @@ describe("names choose what is compared", () => {
     expect(describeJsonDiff(text, text.replace(value, "9"), names)).toEqual(differences);
   });
 
-  test("also in a file with a single line", async () => {
+  test("line[] also applies to a file with a single line", async () => {
     const [first = ""] = STEPS.split("\n");
     const names = { ignoredPaths: ["line[].refund"] };
     expect(await reportLines(first, first.replace("0}", "1}"), names)).toContain(SAME);
   });
 });
 
-test("each value of a duplicate member name is compared", async () => {
+test("each value of a duplicate field name is compared", async () => {
   expect(await reportLines('{"a":1,"a":2}', '{"a":1,"a":3}')).toEqual(["a (2nd) is 3, expected 2"]);
 });
 
@@ -286,7 +286,7 @@ describe("another spelling of the same value", () => {
     );
   });
 
-  test("doesn't hide a wrong value of the same member", async () => {
+  test("doesn't hide a wrong value of the same field", async () => {
     expect(
       await reportLines('[{"r":1},{"r":2},{"r":3}]', '[{"r":1.0},{"r":2.0},{"r":5.0}]'),
     ).toEqual([
@@ -305,7 +305,7 @@ describe("another spelling of the same value", () => {
     expect((await reportLines("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
   });
 
-  test("is ignored in names too, independently of member order", async () => {
+  test("is ignored in field names too, independently of field order", async () => {
     expect(await reportLines('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
       'the values are the same, but the members of the file are in another order: "<" should come before "b"',
       "ignored   value spelling differs (--ignore)",
@@ -314,7 +314,7 @@ describe("another spelling of the same value", () => {
   });
 });
 
-test("the whole file has a name in sentences", async () => {
+test("a difference in the top-level value is reported for 'the file'", async () => {
   expect(await reportLines('{"a":1}', "[1]")).toEqual(['the file is [1], expected {"a":1}']);
 });
 
@@ -342,7 +342,7 @@ test("lines of JSON are compared by their values", async () => {
   ]);
 });
 
-test("two JSON texts differ exactly if their values or the order of members differ", async () => {
+test("two JSON documents differ if and only if their values or field order differ", async () => {
   const value = fc.jsonValue({ maxDepth: 3 }).map((inner) => ({ inner }));
   await fc.assert(
     fc.property(value, value, fc.boolean(), (a, b, isSame) => {
@@ -431,7 +431,7 @@ describe("elements that only one file has", () => {
     );
   });
 
-  test("a difference in an ignored member doesn't prevent pairing", async () => {
+  test("a difference in an ignored field doesn't prevent pairing", async () => {
     const actual = changed(without(12), 15, { id: 40, at: 1 });
     expect(await reportedFor(actual, { ignoredPaths: ["orders[].at"] })).toContain(
       "besides   orders[id=40].id is 40, expected 15",
@@ -452,12 +452,12 @@ describe("elements that only one file has", () => {
     ]);
   });
 
-  test("are only counted beyond the limit", async () => {
+  test("are listed up to a limit, and the rest are counted", async () => {
     const [, others] = await reportLines(JSON.stringify([...Array(30).keys()]), "[0]");
     expect(others).toMatch(/also missing: \[2\], \[3\], .*, \[21\] and 8 more$/);
   });
 
-  test("a count of elements says so if it leaves out added ones", async () => {
+  test("a count that excludes added elements says that it covers only shared ones", async () => {
     const actual = changed(changed(without(12), 13, { at: 1 }), 14, { at: 1 });
     expect(await reportedFor([...actual, { id: 40, sum: 0, at: 0 }])).toContain(
       "besides   at is 1, expected 0, in 2 of 8 elements of orders that both files have",

@@ -6,15 +6,18 @@ import { verdictOn } from "../../support/binary.ts";
 import { testRows } from "../../support/deep.ts";
 
 // This checks a small sample. `node scripts/laws/main.ts` checks 100,000 pairs.
-testRows(3, Object.keys(LAW_FORMATS))("the laws of a selection hold in %s", async (format) => {
-  const seed = Object.keys(LAW_FORMATS).indexOf(format);
-  const results = [];
-  for (let pair = 0; pair < 12; pair++) results.push(await checkLaws(format, seed, pair));
-  expect(results.flatMap(({ violations }) => violations)).toEqual([]);
-  expect(results.map(({ outcome }) => outcome)).toEqual(
-    expect.arrayContaining(["match", "mismatch"]),
-  );
-});
+testRows(3, Object.keys(LAW_FORMATS))(
+  "--only and --ignore obey their laws on random %s files",
+  async (format) => {
+    const seed = Object.keys(LAW_FORMATS).indexOf(format);
+    const results = [];
+    for (let pair = 0; pair < 12; pair++) results.push(await checkLaws(format, seed, pair));
+    expect(results.flatMap(({ violations }) => violations)).toEqual([]);
+    expect(results.map(({ outcome }) => outcome)).toEqual(
+      expect.arrayContaining(["match", "mismatch"]),
+    );
+  },
+);
 
 /**
  * For each selection option, a value that hides a small change in the field x, or false if the
@@ -27,7 +30,7 @@ const EXCUSES = {
 };
 
 test.each(Object.entries(LAW_FORMATS))(
-  "every option reaches the differ in %s",
+  "every selection option takes effect in %s",
   async (_, format) => {
     const files = [2.5, 2.75].map((x) =>
       format.write(

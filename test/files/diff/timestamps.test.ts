@@ -82,7 +82,7 @@ test("a missing line among similar lines isn't mistaken for changed timestamps",
   ]);
 });
 
-test("in JSON, ignoring timestamps refers to a member of that name", async () => {
+test("in JSON, --ignore timestamps refers to a field of that name", async () => {
   const json = (hour: number) => `{"timestamps":${hour},"at":"${hour}:00:00"}`;
   expect(await reportLines(json(10), json(11), IGNORED)).toEqual([
     'at is "11:00:00", expected "10:00:00"',
@@ -92,7 +92,7 @@ test("in JSON, ignoring timestamps refers to a member of that name", async () =>
   expect(note).toContain("in JSON, name the member with the time");
 });
 
-test("with ignored timestamps, logs match exactly if all else is the same", async () => {
+test("with ignored timestamps, logs match if and only if all else is the same", async () => {
   const text = fc.array(fc.constantFrom("@ a\n", "@ b\n", "@ a\r\n", "a\n", "@ ", "\n"), {
     maxLength: 4,
   });

@@ -49,11 +49,11 @@ test.each([
   ["up to the middle", log((i) => `n=${i}`), log((i) => `n=${i < 20 ? -i : i}`)],
   ["in a few lines", log((i) => `n=${i}`, 4), log((i) => `n=-${i}`, 4)],
   ["after a lost line", log((i) => `pid=1 n=${i}`), log((i) => `pid=2 n=${i + 1}`)],
-])("a word isn't offered if it only differs %s", async (_, a, b) => {
+])("ignoring a named value isn't suggested if it only differs %s", async (_, a, b) => {
   expect((await reportOf(a, b)).files?.varying?.names ?? []).not.toContain("n=");
 });
 
-test("logs match exactly if only ignored parts differ, and the report names each of those", {
+test("logs match if and only if all differences are ignored, and the report lists each", {
   tags: "deep",
 }, async () => {
   const NAMES = ["timestamps", "pid=", "id="];

@@ -35,7 +35,7 @@ test.each([
   [{ only: ["unit price"] }, false],
   [{ tolerance: ["abs=0.2"] }, true],
   [{ tolerance: ["abs=0.05"] }, false],
-])("another price matches with %j: %s", async (options, isSame) => {
+])("with %j, a table with a changed price matches: %s", async (options, isSame) => {
   const { verdict } = await reportOn(TABLE, TABLE.replace("3.50", "3.60"), options);
   expect(verdict === "match").toBe(isSame);
 });
@@ -56,11 +56,16 @@ test("an ignored header may have other names", async () => {
   expect(await differences(TABLE, renamed, { ignore: ["line[1]"] })).toEqual([]);
 });
 
-test.each([[["prise"]], [["name", "prise"]]])("--only %j is refused", async (only) => {
-  await expect(reportOn(TABLE, TABLE.replace("3.50", "3.60"), { only })).rejects.toThrow(/nothing/);
-});
+test.each([[["prise"]], [["name", "prise"]]])(
+  "--only %j is rejected, because a column doesn't exist",
+  async (only) => {
+    await expect(reportOn(TABLE, TABLE.replace("3.50", "3.60"), { only })).rejects.toThrow(
+      /nothing/,
+    );
+  },
+);
 
-test("a timestamp ends with its cell", async () => {
+test("an ignored timestamp doesn't extend into the next cell", async () => {
   const [a, b] = ["00,200", "05,500"].map((end) => `time,status\n2026-01-31T10:00:${end} OK\n`);
   expect(await differences(a, b, { ignore: ["timestamps"] })).toEqual([
     ["changed", "line[2].status", '"200 OK"', '"500 OK"'],
@@ -122,7 +127,7 @@ test("CR is a line end", async () => {
   expect(await differences(expected, actual, { ignore: ["line ends"] }, ".csv")).toEqual([]);
 });
 
-test.each(["2020", "column2"])("a column of a year can be ignored as %s", async (name) => {
+test.each(["2020", "column2"])("a column headed by a year can be ignored as %s", async (name) => {
   const [a, b] = [1, 2].map((value) => `land,2020\nDE,${value}\n`);
   expect((await reportOn(a, b, { ignore: [name] }, ".csv")).verdict).toBe("match");
 });

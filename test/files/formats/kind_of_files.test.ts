@@ -15,7 +15,7 @@ test.each([
   ["a zero at the start", `\0${LONG}`, false],
   ["a binary body after a long header", LONG + "\0\x01".repeat(50), false],
   ["a short binary message", "\x08\x2a", false],
-])("%s", (_, text, is) => {
+])("text detection classifies a file with %s", (_, text, is) => {
   expect(isText(Buffer.from(text, "latin1"))).toBe(is);
 });
 
@@ -44,7 +44,7 @@ test.each([
   expect(files?.notes.some((note) => note.includes("can't be read as"))).toBe(as === "json");
 });
 
-test("an unknown format is refused", async () => {
+test("an unknown format is rejected", async () => {
   await expect(reportOn("a", "b", { as: "xml" })).rejects.toThrow(/one of json, csv, .*, bytes/);
 });
 
@@ -52,7 +52,7 @@ test.each([
   ['{"t":1,"a":1}', '{"t":2,"a":1}', "t"],
   ["t,a\n1,1\n", "t,a\n2,1\n", "t"],
   ["\x1b[1m10:00:01\x1b[0m up\n", "\x1b[1m10:00:02\x1b[0m up\n", "timestamps"],
-])("names apply in every encoding: %j", async (a, b, name) => {
+])("--ignore works in every text encoding: %j", async (a, b, name) => {
   expect(await differences(a, b, { ignore: [name] })).toEqual([]);
   expect(await differences(utf16(a), utf16(b), { ignore: [name] })).toEqual([]);
   for (const saved of [utf16(b), `\ufeff${b}`]) {
@@ -78,7 +78,7 @@ test("a different encoding is shown with the original bytes, and reported after 
   ]);
 });
 
-test("a byte order mark is named", async () => {
+test("an unexpected or missing byte order mark is reported", async () => {
   expect((await reportLines("a\n", "\ufeffa\n"))[0]).toMatch(
     /^the text begins with a byte order mark/,
   );

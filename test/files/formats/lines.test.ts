@@ -82,11 +82,11 @@ test.each([
   ["n=1000", "n=1001"],
   ["v 1.2.3", "v 1.3.3"],
   ["at 10:00:01.1", "at 10:00:01.2"],
-])("%j has no float", async (expected, actual) => {
+])("a tolerance doesn't apply to the numbers in %j", async (expected, actual) => {
   expect((await reportOn(expected, actual, { tolerance: ["abs=5"] })).verdict).toBe("mismatch");
 });
 
-test("a line is found in a text of any size", { tags: "deep" }, async () => {
+test("added and changed lines are found among 300,000 lines", { tags: "deep" }, async () => {
   const lines = Array.from({ length: 300_000 }, (_, i) => `tick ${i} gold ${i % 7}\n`);
   const actual = ["new\n", ...lines].with(-5, "tail\n");
   expect(await differences(lines.join(""), actual.join(""))).toEqual([

@@ -76,7 +76,7 @@ test.each([
   expect(sentences(text)).toContain(sentence);
 });
 
-test("a rule is called by its name", () => {
+test("the sentence for a mutated rule switch uses the switch's name", () => {
   expect(sentences("export const RIGHT = { commits: true };")).toEqual([
     "The rule `commits` is `false` instead of `true`.",
   ]);
@@ -101,7 +101,7 @@ test.each([
   expect(sentences(text).filter((sentence) => banned.test(sentence))).toEqual([]);
 });
 
-test("a rule has the specification's name and section", () => {
+test("a mutation has its procedure's name and section in the specification", () => {
   const [mutation] = instrumented("class A { resetTimer(t) { g(t); } }").mutations;
   expect(mutation).toMatchObject({ where: "reset_timer", section: 'some.md, "Timers"' });
   const [handler] = instrumented("class A { onCommit(t) { g(t); } }").mutations;
@@ -116,7 +116,7 @@ test("an id stays the same when other functions change", () => {
   expect(new Set(ids).size).toBe(ids.length);
 });
 
-test("loops and arrays cost fuel", () => {
+test("instrumented loops and array allocations are charged to the run's fuel budget", () => {
   const { code } = instrumented("function f(n) { while (n > 0) n--; return new Int32Array(n); }");
   expect(code).toContain("if (--$.f < 0) $.out();");
   expect(code).toContain("$.array(Int32Array, n)");

@@ -9,16 +9,19 @@ async function bugsByMutation(lab: Lab) {
   return Object.fromEntries(ofLayout.map(({ id, bugs }) => [id, bugs.map((bug) => bug.id)]));
 }
 
-test.each(LABS)("layout mutations of $id are named as known bugs without a run", async (lab) => {
-  const scenario = () => expect.unreachable("a scenario was simulated");
-  expect(await bugsByMutation({ ...lab, scenario })).toMatchObject({
-    "layout:all:big-endian": ["big-endian"],
-    "layout:magic:nul": ["magic-nul"],
-    "layout:magic:twice": [],
-  });
-});
+test.each(LABS)(
+  "layout mutations of $id are matched to known bugs without a simulation",
+  async (lab) => {
+    const scenario = () => expect.unreachable("a scenario was simulated");
+    expect(await bugsByMutation({ ...lab, scenario })).toMatchObject({
+      "layout:all:big-endian": ["big-endian"],
+      "layout:magic:nul": ["magic-nul"],
+      "layout:magic:twice": [],
+    });
+  },
+);
 
-test("a lab that the build doesn't know finds the same names by simulation", async () => {
+test("a lab without prebuilt data finds the same matches by simulation", async () => {
   const kv = findLab("kv");
   expect(await bugsByMutation({ ...kv, id: "unbuilt" })).toEqual(await bugsByMutation(kv));
 });

@@ -100,7 +100,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     }
   });
 
-  test("are reached by the same run even if others run during its pauses", async () => {
+  test("that a run reaches don't depend on other runs during its pauses", async () => {
     const mutations = await ofLab(lab);
     const long = scenarioOfFlags(lab, LONG[lab.id] as string);
     const reach = mutations.reach(long);

@@ -43,9 +43,9 @@ function renamed(source: string, names: ReadonlySet<string>): string {
  * functions, types and members in the simulation and its kernel.
  */
 const EDITS: Record<string, (path: string, shared: ReadonlySet<string>) => string> = {
-  "every constant, function and member is another": (path, shared) =>
+  "every constant, function and member is renamed": (path, shared) =>
     renamed(sourceOf(path), shared),
-  "every parameter and variable is another": (path) =>
+  "every parameter and variable is renamed": (path) =>
     withLocals(path, sourceOf(path), (_, node) => {
       const locals = localNames(node);
       return (name) => (locals.includes(name) ? `${name}_Renamed` : name);
@@ -86,7 +86,7 @@ test("the generated code has the current names", async () => {
   expect([...modules.values()].join()).toContain("truncateAndReplay_Renamed(");
 });
 
-test("a variable may get a name that a member or another function has too", {
+test("renaming a variable to a name used elsewhere changes no mutation", {
   tags: "deep",
 }, async () => {
   const read = (path: string): string =>

@@ -17,7 +17,7 @@ const action = fc.record({
  */
 const ASKED_WITHIN = 6;
 
-test("remembered accepts equal a copy for as long as a Promise may be under way", async () => {
+test("a snapshot of the accepts stays intact while a Promise may be in flight", async () => {
   let asked = 0;
   await fc.assert(
     fc.property(fc.array(action, { maxLength: 150 }), (actions) => {

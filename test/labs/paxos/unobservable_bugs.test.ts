@@ -19,7 +19,7 @@ test("three bugs can't be seen", () => {
   ]);
 });
 
-test("they send the same number of messages and give the same dumps in random scenarios", () => {
+test("unobservable bugs change neither the message count nor the dumps in random scenarios", () => {
   const draws = new Draws({ hi: 0, lo: 23 });
   let elections = 0;
   for (let i = 0; i < SCENARIOS; i++) {

@@ -38,7 +38,7 @@ test("a node that is cut off loses all messages and keeps starting elections", (
   });
 });
 
-test("a leader that has seen a stray tail appends a no-op with its heartbeat", () => {
+test("a leader that sees extra entries in a follower's log appends a no-op with its heartbeat", () => {
   const flags = "--seed 0 --nodes 3 --rounds 900 --proposals 1 --outage 448,700,0,1,448,700,0,2";
   const events = eventsOf(scenarioOfArguments(raft, flags));
   expect(events.filter(({ kind }) => kind === "no_op")).toEqual([

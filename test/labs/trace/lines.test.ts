@@ -83,7 +83,7 @@ describe("a trace", () => {
       { nodes: "9", rounds: "2000000" },
       4_000_000,
     ],
-  ])("of too many %s is refused", (what, selection, more, limit) => {
+  ])("with too many %s is rejected", (what, selection, more, limit) => {
     const given = { seed: "1", proposals: "0", partition: "0,1", ...more };
     const scenario = zab.scenario(new Map(Object.entries(given)));
     const range = { from: 0, until: scenario.steps, stride: 1 };
@@ -208,7 +208,7 @@ describe("a trace of all fields", () => {
     });
   });
 
-  test("has a table as wide as its rows, and its own limits", () => {
+  test("adds the hidden columns to the table, and has a lower row limit", () => {
     const range = { from: 0, until: 2, stride: 1 };
     const table = traceAsText(zab, traceOf(A, range, { ...NEITHER, fields: "all" }));
     expect(table.split("\n")[0]).toMatch(/history_len +accepted_from +max_seen +vote +vote_view/);

@@ -15,7 +15,7 @@ test.each([
   ["msgpack", "name", [42, 43].map((age) => msgpack({ name: "Ann", age })), ".msgpack"],
   ["protobuf", "name", ["2841", "2842"], ".pb"],
   [undefined, undefined, ["81 01", "81 02"], ".bin"],
-])("%s by %s", async (format, sign, files, ending) => {
+])("the format is recognised as %s by %s", async (format, sign, files, ending) => {
   const report = await reportOn(...files, { ending });
   expect([report.files.format, report.files.recognised_by]).toEqual([format, sign]);
 });
@@ -47,7 +47,7 @@ test("an ignored range refers to byte offsets in the file", async () => {
   );
 });
 
-test("a mistyped name is rejected, even next to a valid one", async () => {
+test("a mistyped name in --only is rejected, even next to a valid one", async () => {
   const only = ["name", "ph"];
   await expect(reportOn(...unitsBy(cbor), { only })).rejects.toThrow("no file has it");
 });
@@ -60,7 +60,7 @@ test("further differences are reported with their offsets", async () => {
   ]);
 });
 
-test("a binary file that looks like text has no line ends to ignore", async () => {
+test("ignoring line ends doesn't hide a difference in a binary file that looks like text", async () => {
   const options = { ending: ".msgpack", ignore: ["line ends"] };
   expect(await verdictOn("41 0a", "41 0d 0a", options).catch(() => "refused")).not.toBe("match");
 });

@@ -133,7 +133,7 @@ const MISTAKES: readonly [string, Partial<Writer>][] = [
   ["the other byte order of ships[].fuel", { fuel: (value) => number("Int", 2, value).reverse() }],
 ];
 
-describe("a mistake is only named if it explains all bytes", () => {
+describe("a cause is reported only if it explains all bytes", () => {
   test.each(MISTAKES)("%s", async (words, mistake) => {
     await fc.assert(
       fc.property(ships, async (all) => {

@@ -54,7 +54,7 @@ seq: [{id: u, type: e, repeat: eos${more}}]
 types: {e: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
 const UNITS = "0105" + "0706" + "0807" + "0908";
 
-describe.each([", -assay-key: id", ""])("a path names an element%s", (key) => {
+describe.each([", -assay-key: id", ""])("a path selects a list element%s", (key) => {
   test.each([
     ["0105" + "0807" + "0908", [], ["u[id=7]"], null],
     ["0105" + "0807" + "0908", [], ["u[1]"], null],

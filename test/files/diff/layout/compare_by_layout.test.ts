@@ -170,7 +170,7 @@ types: {mark: {seq: [{id: bits, type: b3}]}}`;
     expect(await reported(fields, expected, actual, ignored)).toBe(line);
   });
 
-  test("a field is not wrong because fewer bits follow it", async () => {
+  test("a bit field isn't reported just because fewer unused bits follow it", async () => {
     const { comparison } = await checked(PACKED, "01a007", "02a407");
     expect(comparison.groups.flatMap(({ fields }) => fields)).toMatchObject([
       { path: "marks[1].bits", expected_value: null, actual_value: "1" },
@@ -208,7 +208,7 @@ describe("a finding is only reported if it reproduces the actual dump", () => {
     expect(JSON.stringify(report.files)).toContain("x is 0.10000000149011612, expected 0");
   });
 
-  test("a cause doesn't overlook bytes that only seem to be past the end of a text", async () => {
+  test("a cause must also explain bytes that follow a misread string terminator", async () => {
     const fields = `seq: [{id: n, type: u1}, {id: hp, type: u2}, {id: name, type: strz, size: 4}, {id: rest, size-eos: true, -assay-ignore: x}]`;
     // The extra byte makes the layout read a zero byte of hp as part of the name.
     const causeOf = async (actual: string) =>
@@ -228,7 +228,7 @@ describe("a finding is only reported if it reproduces the actual dump", () => {
     });
   });
 
-  test("a field that may differ at one index is compared if its element was moved", async () => {
+  test("a field ignored at one index is compared if its element has moved", async () => {
     const sentence = (actual: string) =>
       reported(SCORES, "0109020803070406", actual, ["scores[0].points"]);
     expect(await sentence("0406030702080109")).toContain("the same 4 elements in another order");
@@ -357,13 +357,13 @@ describe("an ignored field hides nothing where the layout doesn't fit", () => {
     expect(haveSameValues(layout, fromHex(expected), fromHex(actual))).toBe(false);
   });
 
-  test("but it may differ if other fields follow it", async () => {
+  test("but it stays ignored if parsing fails at a later field", async () => {
     const fields = "seq: [{id: at, type: u1}, {id: n, type: u1}, {id: hp, type: u4}]";
     expect(await reported(fields, "010203", "090203", ["at"])).toBe("match");
   });
 });
 
-test("a chosen field that isn't compared is named", async () => {
+test("a note reports each --only field that wasn't compared", async () => {
   const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${MISSING}`, () => null);
   const files = [fromHex("0001000000"), fromHex("0201000000")] as const;
   const only = ["has", "hp", "at"];
@@ -374,7 +374,7 @@ test("a chosen field that isn't compared is named", async () => {
   ]);
 });
 
-test("a cause doesn't claim ignored bytes", async () => {
+test("a cause says that it doesn't cover ignored bytes", async () => {
   const fields = "seq: [{id: at, type: u1}, {id: hp, type: u2}]";
   const findings = await checked(fields, "010700", "090007", ["at"]);
   expect(reportOfFiles(findings, NAMES, "").files?.cause?.description).toBe(

@@ -116,7 +116,7 @@ types:
   expect(text).not.toMatch(/^ {2}bytes/m);
 });
 
-describe("where lengths are wrong, no element is read in the wrong place", () => {
+describe("with wrong length fields, no element is read at the wrong offset", () => {
   const layout = readLayout(
     "t.ksy",
     `
@@ -140,7 +140,7 @@ types:
     return text.split("\n").filter((line) => /^( {2}(elements|note)| {12}birds\[id)/.test(line));
   }
 
-  test("and lengths that count characters are named beside other differences", async () => {
+  test("lengths that count characters are reported along with other differences", async () => {
     const actual = birds([1, 8, 4, "Zoë "], [2, 7, 3, "Pip"], [3, 9, 3, "Coo"], [4, 6, 3, "Noë"]);
     expect(await notesOf(actual)).toEqual([
       "  elements  birds[id=2].hp is 7, expected 9",
@@ -149,7 +149,7 @@ types:
     ]);
   });
 
-  test("and a text that ends with a NUL doesn't hide them", async () => {
+  test("a NUL-terminated string doesn't hide lengths that count characters", async () => {
     const text = layout.text.replace("size: len}", "size: len}, {id: song, type: strz}");
     const singing = readLayout("t.ksy", text, () => null);
     const [expected, actual] = [
@@ -162,7 +162,7 @@ types:
     ]);
   });
 
-  test("and elements after a length that is merely wrong aren't named", async () => {
+  test("elements after an unexplained wrong length aren't reported", async () => {
     const actual = birds([1, 9, 5, "Zoë "], [2, 7, 4, "Pip"], [3, 9, 3, "Coo"], [4, 6, 4, "Noë"]);
     expect(await notesOf(actual)).toEqual([
       expect.stringMatching(/^ {2}note {6}b\.bin: can't be read to its end: birds\[/),

@@ -24,7 +24,7 @@ const DISTINCT = Array.from({ length: 200 }, (_, i) => i + 1);
 const compareEdited = (actual: readonly number[]) =>
   compare(Uint8Array.from(DISTINCT), Uint8Array.from(actual), "bytes");
 
-describe("edits of bytes without names", () => {
+describe("edits in files without a layout", () => {
   test("have their exact ranges, also across rows", async () => {
     const actual = DISTINCT.toSpliced(190, 0, 255).toSpliced(159, 2, 250, 251).toSpliced(126, 4);
     const { alignment } = await compareEdited(actual);
@@ -40,15 +40,18 @@ describe("edits of bytes without names", () => {
     expect(renderText(report)).toContain("30 bytes in 1 place\n");
   });
 
-  test.each([0, 3, 15, 16, 100, 195])("are the only marks in the rows, at byte %i", async (at) => {
-    for (const actual of [DISTINCT.toSpliced(at, 3), DISTINCT.toSpliced(at, 0, 250, 251, 252)]) {
-      const text = renderText(await compareEdited(actual), undefined, true);
-      expect([text.match(/\^\^/g)?.length, text.match(/ --/g)?.length]).toEqual([3, 3]);
-    }
-  });
+  test.each([0, 3, 15, 16, 100, 195])(
+    "are the only bytes marked in the hex rows, for an edit at byte %i",
+    async (at) => {
+      for (const actual of [DISTINCT.toSpliced(at, 3), DISTINCT.toSpliced(at, 0, 250, 251, 252)]) {
+        const text = renderText(await compareEdited(actual), undefined, true);
+        expect([text.match(/\^\^/g)?.length, text.match(/ --/g)?.length]).toEqual([3, 3]);
+      }
+    },
+  );
 });
 
-describe("an observation", () => {
+describe("an observation about raw bytes", () => {
   const [oak, birch] = [hex(utf8("oak")), hex(utf8("birch"))];
   const FITTING = [
     ["byte-order", "01 67120000 05000000", "01 00001267 00000005"],
@@ -69,7 +72,7 @@ describe("an observation", () => {
   });
 
   test.each(FITTING)(
-    "of %s isn't made if another byte differs beside %s",
+    "of %s isn't made for %s if an unrelated byte differs too",
     async (_, fileA, fileB) => {
       expect((await compareHex(`e1${fileA}`, `e2${fileB}`)).files?.observation).toBeUndefined();
       expect(
@@ -104,7 +107,7 @@ describe("an observation", () => {
   });
 });
 
-test("two digests are called digests, unless they have much in common", async () => {
+test("two hashes are recognised as hashes, unless they have much in common", async () => {
   const [hashA, hashB] = [await textSha256("a"), await textSha256("b")];
   expect((await compareHex(hashA, hashB)).files?.hint).toBe(
     "both look like digests of 256 bits, which don't show where their inputs differ; compare the bytes that were hashed",

@@ -29,7 +29,7 @@ test.each([
   expect(report.files?.notes).toEqual(notes);
 });
 
-test("a fixed distance holds for every byte that differs", async () => {
+test("a reported fixed distance covers every differing byte", async () => {
   const some = (max: number, minLength: number, maxLength: number) =>
     fc.array(fc.nat(max), { minLength, maxLength });
   let detections = 0;

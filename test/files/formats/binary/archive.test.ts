@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { timeText } from "../../../../src/files/formats/binary/archive.ts";
 
-test("times have the dates that Date gives them", async () => {
+test("archive timestamps are formatted with the same dates as JavaScript's Date", async () => {
   const leapDays = ["1600-02-29", "1900-02-28", "2000-02-29", "2100-02-28"].map(Date.parse);
   const examples = leapDays.flatMap((ms) => [[ms / 1000], [ms / 1000 + 86_400]]);
   const property = fc.property(fc.integer({ min: -2e10, max: 2e11 }), (seconds) => {

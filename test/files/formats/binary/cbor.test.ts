@@ -46,7 +46,7 @@ test.each([
   ["7f657374726561646d696e67ff", "streaming"],
   ["9f018202039f0405ffff", [1, [2, 3], [4, 5]]],
   ["bf61610161629f0203ffff", new Map(Object.entries({ a: 1, b: [2, 3] }))],
-])("%s", (digits, value) => {
+])("decodes %s", (digits, value) => {
   expect(readAs(CBOR, digits)).toMatchObject({ parseError: null, values: [value] });
 });
 
@@ -123,7 +123,7 @@ test("differences are described in sentences", async () => {
   );
 });
 
-test("every byte counts", () =>
+test("changing any byte gives a difference or a parse error", () =>
   expectEveryByteToCount(
     "bf 6161 9f 1801 c24105 f93c00 ff 01 d879 82 5f4101ff 78026869 f6 f5 ff",
     { as },
@@ -142,7 +142,7 @@ test.each([
   ["long bytes", ...["01", "02"].map((last) => `591000 ${"00".repeat(4095)}${last}`)],
   ["long lists", ...["01", "02"].map((last) => `98c8 ${"00".repeat(199)}${last}`)],
   ["a float and the integer that it prints as", "fa5f000000", "1b80000000000000c0"],
-])("keys are compared whole: %s", async (_, keyA, keyB) => {
+])("map keys are compared in full: %s", async (_, keyA, keyB) => {
   const options = { as: "cbor", ignore: ["key types", "value spelling"] };
   expect(await verdictOn(`a1 ${keyA} 00`, `a1 ${keyB} 00`, options)).toBe("mismatch");
 });
@@ -160,7 +160,7 @@ test.each([
   expect(differences.map((difference) => difference[3])).toEqual([actual]);
 });
 
-test.each(["a", "tag55799.a"])("--ignore %s leads through the tag 55799", async (name) => {
+test.each(["a", "tag55799.a"])("--ignore %s reaches a field inside tag 55799", async (name) => {
   expect(await verdictOn("d9d9f7 a1616101", "d9d9f7 a1616102", { ignore: [name] })).toBe("match");
 });
 

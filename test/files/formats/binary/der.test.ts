@@ -183,7 +183,7 @@ test.each([
   expect(await verdictOn(fileA, fileB, { as, ignore: ["member order"] })).toBe("match");
 });
 
-test("every byte counts", async () => {
+test("changing any byte gives a difference or a parse error", async () => {
   const values =
     "0101ff 02020005 0500 06032a8001 0304 00020101 1e020061 170b323030313031303030305a bf814800 3103800161";
   await expectEveryByteToCount(`3080 ${values} 0000`, { as });
@@ -210,7 +210,7 @@ test.each([
   ["0500 00", 2, "no value begins with 0x00"],
   ["2403 020101", 2, "expected a chunk of the string"],
   ["2d2d2d2d2d", 0, "it begins like PEM"],
-])("%s is broken", (file, offset, message) => {
+])("%s is a parse error", (file, offset, message) => {
   expect(readAs(DER, file).parseError).toMatchObject({ offset, message });
 });
 

@@ -20,7 +20,7 @@ const STORED = "1f8b 08 08 01000000 00 03 6100  01 0300 fcff 68690a  7a7a6fed 03
 const DEFLATED = "1f8b 08 08 01000000 00 03 6100  cbc8e40200  7a7a6fed 03000000";
 const SERVED = { isServed: true, counter: new YieldCounter(), pause: async () => {} };
 
-test("another header around the same content", async () => {
+test("a header difference is reported by field if the content is the same", async () => {
   const { files, first_divergence } = await reportOn(STORED, fromHex(STORED).with(9, 19));
   expect(files.finding).toBe(
     "both unpack to the same 3 bytes; gzip_header.os is 19 (macOS), expected 3 (Unix)",
@@ -36,7 +36,7 @@ test("different compression is only a spelling difference", async () => {
   expect(await verdictOn(STORED, DEFLATED, { ignore: ["value spelling"] })).toBe("match");
 });
 
-test("every byte counts", async () => {
+test("changing any byte gives a difference or a parse error", async () => {
   const all = "1f8b 08 1d 01000000 02 03 0200 7879 6100 6200  cbc8e40200  7a7a6fed 03000000";
   await expectEveryByteToCount(all, { as: "gzip" });
   await expectEveryByteToCount(await packed("hi\n", "deflate"), { as: "zlib" });
@@ -46,7 +46,7 @@ describe.each(["gzip", "deflate"])("inside %s", (method) => {
   const both = (contentA, contentB) =>
     Promise.all([packed(contentA, method), packed(contentB, method)]);
 
-  test("names refer to the decompressed file", async () => {
+  test("--only and --ignore refer to the decompressed file", async () => {
     const files = await both('{"hp":85,"at":1}', '{"hp":1,"at":2}');
     const { differences, inner_formats } = (await reportOn(...files, { ignore: ["at"] })).files;
     expect(differences).toMatchObject([{ path: "hp", actual: "1", actual_inner_offset: 6 }]);
@@ -66,7 +66,7 @@ describe.each(["gzip", "deflate"])("inside %s", (method) => {
     expect(files.finding).toBe("from its byte 1 on, the content has 0xff, expected 0x0102");
   });
 
-  test("white space that no option excuses is a difference", async () => {
+  test("JSON whitespace is a difference by default", async () => {
     expect(await differencesOf(...(await both("[1]", "[ 1]")))).toHaveLength(1);
   });
 });

@@ -60,7 +60,7 @@ test("a longer list isn't a spelling difference", async () => {
   expect(await differencesOf(...files, { as })).toEqual([["added", "[15]", null, "1"]]);
 });
 
-test("a stream is a list", async () => {
+test("concatenated values are compared as a list", async () => {
   expect(await differencesOf("81a16101", "81a16101 81a16102", { as })).toEqual([
     ["added", "[1]", null, "{a: 2}"],
   ]);
@@ -70,7 +70,7 @@ test("the one unused type byte is a parse error", () => {
   expect(readAs(MSGPACK, "92 01 c1").parseError).toMatchObject({ offset: 2 });
 });
 
-test("every byte counts", () =>
+test("changing any byte gives a difference or a parse error", () =>
   expectEveryByteToCount(
     "de0002 a161 93 cc01 d40701 ca3f800000 01 92 c40101 d6ff00000001",
     { as },

@@ -37,7 +37,7 @@ test.each([{}, { as: "pem" }, { as: "der" }])(
   },
 );
 
-test("names of lines keep their meaning", async () => {
+test("line numbers and line ends can still be ignored in a PEM file", async () => {
   const both = files(key("01"), key("02"));
   expect(await verdictOn(...both, { ignore: ["line[3]"] })).toBe("match");
   expect((await reportOn(...both, { ignore: ["line[2]"] })).files.format).toBe("text");
@@ -50,7 +50,7 @@ test.each([
   ["lines of 60 characters", key("01", { width: 60 }), "lines of 60 characters"],
   ["CRLF", key("01").replaceAll("\n", "\r\n"), "CRLF"],
   ["a last line without an end", key("01").trimEnd(), "no final line end"],
-])("spelling: %s", async (_, other, style) => {
+])("%s is only a spelling difference", async (_, other, style) => {
   const both = files(key("01"), other);
   expect(await differencesOf(...both)).toEqual([
     ["respelled", "", expect.any(String), expect.stringContaining(style), "value spelling"],
@@ -64,11 +64,14 @@ test.each([
   [key("01"), `é\n${key("01")}`, ["added", "text_before", null, '"é\\n"']],
   [`${key("01")}a`, `${key("01")}b`, ["changed", "text_after", '"a"', '"b"']],
   [block("6f70 00"), block("6f70 01"), ["changed", "", "0x00", "0x01"]],
-])("blocks, labels and the text around them: %#", async (fileA, fileB, difference) => {
-  expect(await differencesOf(...files(fileA, fileB))).toEqual([difference]);
-});
+])(
+  "differences in blocks, labels and surrounding text are reported: %#",
+  async (fileA, fileB, difference) => {
+    expect(await differencesOf(...files(fileA, fileB))).toEqual([difference]);
+  },
+);
 
-test("every byte counts", async () => {
+test("changing any byte gives a difference or a parse error", async () => {
   const encrypted = block("3000ff", { label: "A" }).replace("\n", "\nProc-Type: 4,ENCRYPTED\n\n");
   const [file] = files(`a\r\n${block("3002 0500", { label: "B" })}b\n${encrypted}c`);
   await expectEveryByteToCount(file, { as: "pem" });
@@ -77,7 +80,7 @@ test("every byte counts", async () => {
 test.each([
   [key("01").slice(0, 60), 26, "the block has no line -----END PUBLIC KEY-----"],
   [key("01").replace("/", "_"), 33, "this character is not base64"],
-])("a broken block is named: %#", async (other, offset, message) => {
+])("a malformed block is reported with its offset: %#", async (other, offset, message) => {
   const { faults } = (await reportOn(...files(key("01"), other))).files;
   expect(faults).toMatchObject([{ file: "actual", offset, message }]);
 });
@@ -85,7 +88,7 @@ test.each([
 test.each([
   (number) => key(number, { label: "PGP MESSAGE" }),
   (number) => JSON.stringify({ key: key(number) }),
-])("other texts with a PEM-like line aren't PEM: %#", async (write) => {
+])("other files with a PEM-like line aren't recognised as PEM: %#", async (write) => {
   expect((await reportOn(...files(write("01"), write("02")))).files.recognised_by).toBeUndefined();
 });
 

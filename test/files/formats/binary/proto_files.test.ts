@@ -105,9 +105,12 @@ test.each([
   ["0801", "0801 0d05000000", [["added", "1", null, "fixed32 5"]]],
   ["0802", "0801 0802", [["added", "overwritten-id", null, "1"]]],
   ["3802", "3001 3802", [["added", "overwritten-user", null, "1"]]],
-])("%s against %s", async (fileA, fileB, differences) => {
-  expect(await differencesOf(fileA, fileB, ORDER)).toEqual(differences);
-});
+])(
+  "the differences between %s and %s use the schema's names",
+  async (fileA, fileB, differences) => {
+    expect(await differencesOf(fileA, fileB, ORDER)).toEqual(differences);
+  },
+);
 
 test.each([
   ["a zero without presence", "4801", "0800 1800 4801", "value spelling"],
@@ -148,11 +151,14 @@ test.each([
     'edition = "2024"; option features.field_presence = IMPLICIT; package p; message M { int32 a = 1; }',
     "match",
   ],
-])("a written zero in %s", async (text, verdict) => {
-  expect(await verdictOn("1001", "0800 1001", { proto: [schema(text)], ignore: FORMS })).toBe(
-    verdict,
-  );
-});
+])(
+  "an explicit zero equals an absent field only with implicit presence: %s",
+  async (text, verdict) => {
+    expect(await verdictOn("1001", "0800 1001", { proto: [schema(text)], ignore: FORMS })).toBe(
+      verdict,
+    );
+  },
+);
 
 test.each([
   [
@@ -227,7 +233,7 @@ test.each([undefined, "hex"])("reads hex by a schema with --as %s", async (as) =
   ]);
 });
 
-test("the main file is the one that no other imports, and the command only names it", async () => {
+test("the main schema is the file that no other imports, and the rerun command lists only it", async () => {
   const proto = [
     schema('syntax = "proto3"; package base; message Id { int32 n = 1; }', "id.proto"),
     ...proto3('import "base/id.proto"; message A { base.Id id = 1; } message B {}'),
@@ -274,11 +280,11 @@ test.each([
     { proto: [...TWO, schema("", "b.proto")] },
     "neither a.proto nor b.proto is imported; expected one file and those that it imports",
   ],
-])("is refused: %#", async (options, detail) => {
+])("an invalid schema or option is rejected: %#", async (options, detail) => {
   await expect(reportOn("0801", "0802", options)).rejects.toMatchObject({ items: [{ detail }] });
 });
 
-test("every byte counts", { tags: "deep" }, () =>
+test("changing any byte gives a difference or a parse error", { tags: "deep" }, () =>
   expectEveryByteToCount(
     "0801 0802 1801 2205 0a0161 1000 2a020102 3001 2803 4202 1001 4200 4801 7b 0801 7c",
     ORDER,

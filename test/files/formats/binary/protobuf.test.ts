@@ -69,7 +69,7 @@ test.each([
   ["0a 02 6869", { 1: "hi" }],
   ["0a 0b 0a09 616263646566676869", { 1: record({ 1: "abcdefghi" }) }],
   ["", {}],
-])("%s", (digits, members) => {
+])("decodes %s without a schema", (digits, members) => {
   expect(readAs(PROTOBUF, digits)).toMatchObject({ parseError: null, values: [record(members)] });
 });
 
@@ -261,7 +261,7 @@ describe("recognition", () => {
   });
 });
 
-test("every byte counts", { tags: "deep" }, () =>
+test("changing any byte gives a difference or a parse error", { tags: "deep" }, () =>
   expectEveryByteToCount(
     "088100 1207 0a026869 880005 1801 250000c03f 1802 1a020304 2b 0801 2c 3200 38ffffffffffffffffff01",
     { as },

@@ -155,7 +155,7 @@ describe.each([
   ["value spelling", tar(A), tar(A, Buffer.alloc(8192))],
   ["global_comment", ...["1", "2"].map((id) => tar(pax([`comment=${id}`], { type: "g" }), A))],
 ])("%s", (name, fileA, fileB) => {
-  test("is one difference, and only its own name hides it", async () => {
+  test("is one difference, which only ignoring this name hides", async () => {
     expect(await differencesOf(fileA, fileB)).toHaveLength(1);
     expect(await verdictOn(fileA, fileB, { ignore: [name] })).toBe("match");
     const ignore = ["mode", "owner", "member order"].filter((option) => option !== name);
@@ -179,7 +179,7 @@ test("a hard link has the content of its target", async () => {
   expect(await verdictOn(linked("a", likeB), linked("b", likeB), { only })).toBe("match");
 });
 
-test("a global header holds for every entry", async () => {
+test("a global PAX header applies to every entry", async () => {
   const [headerA, headerB] = ["1", "2"].map((id) => pax([`comment=${id}`], { type: "g" }));
   expect(await verdictOn(tar(headerA, B), tar(headerA, A, B), { ignore: ["a"] })).toBe("match");
   expect(await verdictOn(tar(headerA, A, B), tar(headerB, A, B), { ignore: ["a"] })).toBe(
@@ -187,7 +187,7 @@ test("a global header holds for every entry", async () => {
   );
 });
 
-test("tar.gz", async () => {
+test("a tar.gz file is compared by its entries", async () => {
   const files = [A, entry({ mode: "0000600" }, "1\n")].map((first) => gzipSync(tar(first, B)));
   expect(await sentencesOn(...files)).toEqual([
     "the contents are the same; a has mode 0600, expected 0644",
@@ -220,7 +220,7 @@ test.each([
 test.each([
   ["PAX", [pax(["path=a", "mtime=1.0", "uid=0", "k=v"]), A]],
   ["GNU", [entry({ type: "K", magic: GNU }, "b\0"), entry({ type: "2", magic: GNU })]],
-])("every byte of %s counts", { tags: ["deep"] }, async (_, entries) => {
+])("changing any byte of a %s archive is reported", { tags: ["deep"] }, async (_, entries) => {
   const file = tar(...entries);
   const lost = [];
   for (let at = 0; at < file.length - 1000; at++) {

@@ -109,11 +109,11 @@ test.each([
   ["bytes around it", `2321 ${PLAIN} 00ff`],
   ["an unknown method", WIDE.replaceAll("2d00 0000 0000 00002150", "2d00 0000 0c00 00002150")],
   ["no entries", zip({})],
-])("every byte counts with %s", { tags: ["deep"] }, (_, file) =>
+])("changing any byte of an archive with %s is reported", { tags: ["deep"] }, (_, file) =>
   expectEveryByteToCount(file, { as: "zip" }),
 );
 
-test("another umask", async () => {
+test("a different umask is reported once for all entries", async () => {
   const files = [zip(), zip(FILES, { mode: 0o664 })];
   const report = await reportOn(...files);
   expect(report.files.finding).toBe(
@@ -134,7 +134,7 @@ describe.each([
   ["archive_comment", PLAIN, PLAIN.replace(/7a$/, "7b")],
   ["lib/a.json", zip(), zip({ ...FILES, "lib/a.json": "{}" })],
 ])("%s", (name, fileA, fileB) => {
-  test("is one difference, and only its own name hides it", async () => {
+  test("is one difference, which only ignoring this name hides", async () => {
     expect(await differencesOf(fileA, fileB)).toHaveLength(name.endsWith("json") ? 2 : 1);
     expect(await verdictOn(fileA, fileB, { ignore: [name] })).toBe("match");
     const others = ["mode", "time", "member order", "value spelling", "README"];
@@ -143,7 +143,7 @@ describe.each([
   });
 });
 
-test("metadata that one file lacks, and a different order", async () => {
+test("extra metadata and a different entry order are both reported", async () => {
   const other = zip({ b: "", a: "" }, { extra: { 51966: new Uint8Array(0) } });
   expect(await sentencesOn(zip({ a: "", b: "" }), other)).toEqual([
     "the contents are the same; a has extra field 0xcafe, expected none; extra differs in all 2 entries",
@@ -151,7 +151,7 @@ test("metadata that one file lacks, and a different order", async () => {
   ]);
 });
 
-test("contents come first, in their own format, and nothing claims that they are the same", async () => {
+test("differing contents are reported first, and never called the same, even if ignored", async () => {
   const other = zip({ ...FILES, "lib/a.json": '{"hp":1,"time":1}' }, { mode: 0o600 });
   expect((await differencesOf(zip(), other))[0]).toEqual([
     "changed",
@@ -201,7 +201,7 @@ test("an empty archive lacks all entries", async () => {
   );
 });
 
-test("a local header that contradicts the directory", async () => {
+test("a local header that contradicts the directory is reported", async () => {
   expect(await differencesOf(PLAIN, PLAIN.replace("1c00 61", "1c00 62"))).toEqual([
     ["added", '[name="a"].local_header', null, 'name "b"'],
   ]);
@@ -258,13 +258,13 @@ test("the end of a nested archive isn't mistaken for the end of the truncated ou
   expect(parseError.message).toBe("the central directory is missing, cut off or damaged");
 });
 
-test("a name that differs in a nested archive is not called absent", async () => {
+test("ignoring an entry of a nested archive gives no note that it doesn't exist", async () => {
   const nested = (README: string) => zip({ "i.jar": zip({ README }) });
   const { files } = await reportOn(nested("a"), nested("b"), { ignore: ["README"] });
   expect(files).toMatchObject({ ignored: [{ field: "README" }], notes: [] });
 });
 
-test("5,000 entries give one sentence", { tags: ["deep"] }, async () => {
+test("the same difference in 5,000 entries is reported once", { tags: ["deep"] }, async () => {
   const files = Object.fromEntries(
     Array.from({ length: 5000 }, (_, i) => [`f${i}`, `${i}`.repeat(20)]),
   );

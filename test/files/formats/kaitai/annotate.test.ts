@@ -165,7 +165,7 @@ test("a bit field in a switch's default case goes on in the same byte", () => {
   ]);
 });
 
-test("an encoding that isn't text is refused, with its place named once", () => {
+test("a non-string encoding is rejected, with its file and line given once", () => {
   const read = () =>
     written(annotateAsJson, "meta: {id: t, encoding: [a]}\nseq: [{id: a, type: strz}]", "00");
   expect(read).toThrow(/^[^:]+:1: [^:]*encoding/);

@@ -59,7 +59,7 @@ const COSTLY: readonly [string, string, RegExp | null][] = [
   ],
 ];
 
-test.each(COSTLY)("%s", (_, text, message) => {
+test.each(COSTLY)("parsing finishes or hits a limit with %s", (_, text, message) => {
   const layout = readLayout("t.ksy", META + text, () => null);
   const walk = new DumpWalk({ ...layout, max_steps: 100_000 }, DUMP);
   const read = () => {

@@ -58,7 +58,7 @@ test.each([
   "_io.pos == 19 and _io.size == 19 and _io.eof",
   "sizeof<part> == 1 and sizeof<u4> == 4 and bitsizeof<b3> == 3 and part._sizeof == 1",
   "big._sizeof == 8 and word._sizeof == 3 and part.kind._sizeof == 1 and _root.half._sizeof == 4",
-])("%s", (expression) => {
+])("%s is true", (expression) => {
   expect(holds(expression)).toBe(true);
   expect(holds(`not (${expression})`)).toBe(false);
 });
@@ -77,6 +77,6 @@ test.each([
   ["1 +", /t\.ksy:10: the expression "1 \+" can't be read: it ends too early/],
   ["1 $ 2", /unexpected "\$"/],
   [`${"(".repeat(200)}1${")".repeat(200)} == 1`, /more than 100 levels/],
-])("%s is refused", (expression, message) => {
+])("%s is rejected", (expression, message) => {
   expect(() => holds(expression)).toThrow(message);
 });

@@ -78,7 +78,7 @@ test.each([
   [["b7 a8 c9"], ["b7 a8 c5"], ["docks[0].ships[name=c].hp is 5, expected 9"]],
   // With duplicate keys, no differences are reported by key.
   [["a7 a8 c9"], ["b8 a7 c5"], []],
-])("%j and %j", async (expected, actual, words) => {
+])("elements of %j and %j are paired by key", async (expected, actual, words) => {
   expect(await describeKeyed(dumpOf(...expected), dumpOf(...actual))).toEqual(words);
 });
 

@@ -79,7 +79,7 @@ test.each(Object.entries(ELEMENTS))(
   },
 );
 
-test("rows keep large indexes, places and sizes", () => {
+test("a parsed dump stores large indexes, offsets and sizes exactly", () => {
   const text = "seq: [{id: a, size: 9000}, {id: l, type: u1, repeat: eos}]";
   const read = readKaitaiDump(
     readLayout("t.ksy", text, () => null),
