@@ -15,12 +15,15 @@ const OTHER_HASH = "1".repeat(64);
 function kvWith(id: string, change: object) {
   const changed = new Map(
     kv.suites.flatMap(({ scenarios }) =>
-      scenarios.map((one) => [one, one.id === id ? { ...one, ...change } : one]),
+      scenarios.map((scenario) => [
+        scenario,
+        scenario.id === id ? { ...scenario, ...change } : scenario,
+      ]),
     ),
   );
   const suites = kv.suites.map((suite) => ({
     ...suite,
-    scenarios: suite.scenarios.map((one) => changed.get(one)),
+    scenarios: suite.scenarios.map((scenario) => changed.get(scenario)),
   }));
   return { ...kv, suites };
 }
@@ -29,7 +32,9 @@ test.each([
   ["A", { sha256: OTHER_HASH }],
   ["B02", { digests_sha256: OTHER_HASH }],
 ])("only %s counts as changed if it has %j", async (id, change) => {
-  expect((await findChangedHashes(kvWith(id, change))).map((one) => one.id)).toEqual([id]);
+  expect((await findChangedHashes(kvWith(id, change))).map((scenario) => scenario.id)).toEqual([
+    id,
+  ]);
 });
 
 test("a lab's data is current until it has other known bugs", async () => {

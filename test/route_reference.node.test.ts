@@ -14,7 +14,8 @@ const codeIn = (text = "") => [...text.matchAll(/`([^`]+)`/g)].map(([, word]) =>
 const listed = (section: string, label: string) =>
   codeIn(section.split("\n").find((line) => line.startsWith(`- **${label}:**`)));
 const rowNames = (text: string) => [...text.matchAll(/^\| `([^`]+)` \|/gm)].map(([, name]) => name);
-const sectionOf = (title: string) => SECTIONS.find((one) => one.startsWith(`${title}\n`)) ?? "";
+const sectionOf = (title: string) =>
+  SECTIONS.find((section) => section.startsWith(`${title}\n`)) ?? "";
 
 test("expected and verify come first", () => {
   expect(SECTIONS.slice(0, 2).map((section) => codeIn(section)[0])).toEqual([

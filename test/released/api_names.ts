@@ -72,5 +72,5 @@ function addMembers(names: Names, path: string, schema: Schema): void {
     addMembers(names, `${path}.${name}`, member);
   }
   if (items !== undefined) addMembers(names, `${path}[]`, items);
-  for (const one of [...anyOf, ...oneOf]) addMembers(names, path, one);
+  for (const variant of [...anyOf, ...oneOf]) addMembers(names, path, variant);
 }

@@ -39,7 +39,9 @@ test("the action has its inputs and outputs, and no new input is required", () =
   expect(Object.keys(outputs)).toEqual(
     expect.arrayContaining(["outcome", "exit-code", "junit", "sarif", "json"]),
   );
-  const required = Object.entries<{ required?: boolean }>(inputs).filter(([, one]) => one.required);
+  const required = Object.entries<{ required?: boolean }>(inputs).filter(
+    ([, input]) => input.required,
+  );
   expect(["lab", "program"]).toEqual(expect.arrayContaining(required.map(([name]) => name)));
 });
 

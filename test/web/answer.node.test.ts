@@ -135,7 +135,7 @@ test("the web UI, its text and its report agree", {
   expect(await page.locator(".next-step").innerText()).toContain("./YOUR_PROGRAM");
   const shared = await sharedBy(page);
   for (const text of shared) {
-    expect(said.filter((one) => !text.includes(one.replace(/^Next: ?/, "")))).toEqual([]);
+    expect(said.filter((part) => !text.includes(part.replace(/^Next: ?/, "")))).toEqual([]);
     expect(text).toContain("diverges in tick 1275");
   }
   expect(shared[0]).not.toContain("changes");
@@ -179,7 +179,7 @@ test("a command in UTF-16 names the run; on a phone, the rule's link doesn't ove
     .first()
     .evaluate((finding) => {
       const parts = [...finding.querySelectorAll(":is(p, .read-rule):not(.read-rule *)")];
-      const [text, rule] = parts.slice(-2).map((one) => one.getBoundingClientRect());
+      const [text, rule] = parts.slice(-2).map((part) => part.getBoundingClientRect());
       return (rule?.top ?? 0) - (text?.bottom ?? 0);
     });
   expect(gap).toBeGreaterThanOrEqual(4);
@@ -280,9 +280,9 @@ test("an error keeps the fields of its row aligned", { tags: "deep" }, async () 
   const rows = await page
     .locator(".asked .subject > :is(label, .field)")
     .evaluateAll((all) =>
-      all.map((one) => one.getBoundingClientRect()).map(({ top, bottom }) => ({ top, bottom })),
+      all.map((field) => field.getBoundingClientRect()).map(({ top, bottom }) => ({ top, bottom })),
     );
-  const astray = rows.filter(({ top }) => rows.some((one) => one.top < top && top < one.bottom));
+  const astray = rows.filter(({ top }) => rows.some((row) => row.top < top && top < row.bottom));
   expect(rows.length).toBeGreaterThan(5);
   expect(astray).toEqual([]);
 });

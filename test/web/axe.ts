@@ -16,8 +16,8 @@ export async function violations(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     const { run } = (globalThis as unknown as { axe: typeof import("axe-core") }).axe;
     // Without this option, axe also describes every element that passes.
-    const found = await run({ resultTypes: ["violations"] });
-    return found.violations.flatMap(({ id, nodes }) =>
+    const results = await run({ resultTypes: ["violations"] });
+    return results.violations.flatMap(({ id, nodes }) =>
       nodes.map(({ target, failureSummary }) => `${id}: ${target.join(" ")}: ${failureSummary}`),
     );
   });

@@ -14,7 +14,7 @@ test.each([
   ["it was started", "it was not restarted", "it was [started]", "it was [not restarted]"],
   ["a red fox ran", "a big dog ran", "a [red fox] ran", "a [big dog] ran"],
 ])("whole numbers and words are marked: %s and %s", (a, b, ...marked) => {
-  const bracketed = (parts) => parts.map((one, i) => (i % 2 ? `[${one}]` : one)).join("");
+  const bracketed = (parts) => parts.map((part, i) => (i % 2 ? `[${part}]` : part)).join("");
   expect(changedWords(a, b).map(bracketed)).toEqual(marked);
 });
 
@@ -24,8 +24,8 @@ test("a text's parts join to the whole text, and unmarked parts are equal on bot
     fc.property(text, text, (a, b) => {
       const both = changedWords(a, b);
       expect(both.map((parts) => parts.join(""))).toEqual([a, b]);
-      const [oneWords, otherWords] = both.map((parts) => parts.filter((_, i) => i % 2 === 0));
-      expect(oneWords).toEqual(otherWords);
+      const [unmarkedA, unmarkedB] = both.map((parts) => parts.filter((_, i) => i % 2 === 0));
+      expect(unmarkedA).toEqual(unmarkedB);
     }),
   );
 });

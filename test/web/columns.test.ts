@@ -37,7 +37,7 @@ describe("columns", () => {
         const cells = sliceCells(columns, 0, columns.size);
         expect(cells).toHaveLength(columns.size);
         const sum = (of: (segment: Segment) => number) =>
-          given.reduce((all, one) => all + of(one), 0);
+          given.reduce((all, segment) => all + of(segment), 0);
         const counted = (size: number) => Array.from({ length: size }, (_, i) => i);
         const offsets = (side: "expected" | "actual") =>
           cells.flatMap(({ [side]: at }) => (at === null ? [] : [at]));

@@ -12,7 +12,9 @@ const textOf = (part: Locator): Promise<string> => part.innerText();
 const verdict = (page: Page) => page.locator(".verdict");
 const bytes = (content: string) => new TextEncoder().encode(content);
 const coloursOf = (page: Page, parts: string) =>
-  page.locator(parts).evaluateAll((all) => all.map((one) => getComputedStyle(one).backgroundColor));
+  page
+    .locator(parts)
+    .evaluateAll((all) => all.map((element) => getComputedStyle(element).backgroundColor));
 const said = (page: Page, sentence: string) =>
   expect.poll(() => textOf(verdict(page))).toBe(sentence);
 

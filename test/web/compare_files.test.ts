@@ -41,9 +41,9 @@ test("a comparison by a layout with bits can be sent to the web UI", async () =>
     { name: "a", bytes: Uint8Array.of(1, 2) },
     { name: "b", bytes: Uint8Array.of(65, 2) },
   ] as const;
-  const found = await compareDroppedFiles({ files, layouts: [{ name: "bits.ksy", text }] });
-  expect(structuredClone(found)).toEqual(found);
-  expect(found.report?.first_divergence?.field).toBe("two");
+  const compared = await compareDroppedFiles({ files, layouts: [{ name: "bits.ksy", text }] });
+  expect(structuredClone(compared)).toEqual(compared);
+  expect(compared.report?.first_divergence?.field).toBe("two");
 });
 
 test.each([
@@ -72,8 +72,10 @@ types:
   },
 );
 
-function comparedTexts(one: string, other: string, ignore: string[] = []) {
-  const [a, b] = [one, other].map((text) => Uint8Array.from(text, (one) => one.charCodeAt(0)));
+function comparedTexts(expected: string, actual: string, ignore: string[] = []) {
+  const [a, b] = [expected, actual].map((text) =>
+    Uint8Array.from(text, (character) => character.charCodeAt(0)),
+  );
   const file = (name: string, bytes = new Uint8Array()) => ({ name, bytes });
   return compareDroppedFiles({ files: [file("a", a), file("b", b)], layouts: [], ignore });
 }
@@ -81,11 +83,11 @@ function comparedTexts(one: string, other: string, ignore: string[] = []) {
 const tableOf = ({ values }: ComparedFiles) => values?.rows.map((row) => Object.values(row));
 
 test("JSON is shown as a table of its values, however the files are formatted", async () => {
-  const found = await comparedTexts(
+  const compared = await comparedTexts(
     '{"v":1,"u":[{"r":1.0,"t":1},{"r":1.0,"t":2}],"z":{\n  "k": 3\n}}',
     '{\n "u": [{"r": 1, "t": 5}, {"r": 1, "t": 6}],\n "v": 15,\n "n": ""\n}',
   );
-  expect(tableOf(found)).toEqual([
+  expect(tableOf(compared)).toEqual([
     ["v", "1", "15", ""],
     ["u[0].t", "1", "5", "differs in all 2 elements of u"],
     ["z", '{"k": 3}', null, ""],
@@ -93,7 +95,7 @@ test("JSON is shown as a table of its values, however the files are formatted", 
     ["u[0].r", "1.0", "1", "same value, different spelling, in all 2 elements of u"],
     ["the file", '"v" comes first', '"u" comes first', "fields in another order"],
   ]);
-  expect(found.ignorable).toEqual(["v", "u[].t", "z", "n", "value spelling", "member order"]);
+  expect(compared.ignorable).toEqual(["v", "u[].t", "z", "n", "value spelling", "member order"]);
 });
 
 test("the web UI lists more differences than a report, and counts the rest", {
@@ -112,13 +114,13 @@ test("text is shown as a table too, where only formatting can be ignored", async
     "9:00:01 a\n9:00:02 b\n9:00:03 hp=7\n",
     "10:00:01 a\r\n10:00:02 b\n10:00:03 hp=12\n",
   ] as const;
-  const found = await comparedTexts(...logs);
-  expect(tableOf(found)).toEqual([
+  const compared = await comparedTexts(...logs);
+  expect(tableOf(compared)).toEqual([
     ["line[3]", '"<time> hp=7"', '"<time> hp=12"', ""],
     ["line[1]", "9:00:01", "10:00:01", "timestamps, in 2 of 3 lines"],
     ["line[1]", "LF", "CR LF", "line ends"],
   ]);
-  expect(found.ignorable).toEqual([null, null, "line ends"]);
+  expect(compared.ignorable).toEqual([null, null, "line ends"]);
 });
 
 test("CSV is shown as a table, and its columns can be ignored", async () => {
@@ -210,7 +212,9 @@ async function shownOf(a: Uint8Array, b: Uint8Array | null) {
     a[expected ?? -1],
     (b ?? a)[actual ?? -1],
   ]);
-  const differing = pairs.filter(([one, other]) => one !== other).map((pair) => pair.join("|"));
+  const differing = pairs
+    .filter(([expected, actual]) => expected !== actual)
+    .map((pair) => pair.join("|"));
   return { sides, differing };
 }
 
@@ -263,7 +267,7 @@ test.each([300, 9000])(
   "a string of JSON is shown where it differs, after %d equal bytes",
   async (size) => {
     const [a = "", b = ""] = ["A", "B"].map(
-      (one) => `{"s":"${"x".repeat(size)}${one}${"y".repeat(size)}"}`,
+      (letter) => `{"s":"${"x".repeat(size)}${letter}${"y".repeat(size)}"}`,
     );
     const [row] = (await comparedTexts(a, b)).values?.rows ?? [];
     expect([row?.expected?.slice(0, 13), row?.actual?.slice(0, 13)]).toEqual([

@@ -66,9 +66,9 @@ describe("from the verdict to the run", () => {
     const values = page.locator(".logs .how span", { hasText: "val-" });
     await values.first().waitFor();
     const lines = await values.evaluateAll((all) =>
-      all.map((one) => {
+      all.map((span) => {
         const text = new Range();
-        text.selectNodeContents(one);
+        text.selectNodeContents(span);
         return text.getClientRects().length;
       }),
     );
@@ -106,7 +106,8 @@ describe("from the verdict to the run", () => {
     const colourOf = (run: Locator) =>
       run.locator(".halo").evaluate((halo) => getComputedStyle(halo).stroke);
     expect(await colourOf(right)).not.toBe(await colourOf(wrong));
-    const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth).length;
+    const cut = (all: Element[]) =>
+      all.filter((entry) => entry.scrollWidth > entry.clientWidth).length;
     expect(await page.locator(".logs .entry").evaluateAll(cut)).toBe(0);
     for (const part of [wrong, page.locator(".rule-line a"), page.locator(".harm li").first()]) {
       expect(await isInView(part)).toBe(true);
@@ -212,10 +213,10 @@ describe("from the verdict to the run", () => {
     const [right, wrong] = [side(page, "The correct run"), side(page, "With the bug")];
     await settled(page);
     // Each run has its own description of that tick.
-    const said = [right, wrong].map((one) => one.locator(".does p").textContent());
+    const said = [right, wrong].map((run) => run.locator(".does p").textContent());
     expect(new Set(await Promise.all(said)).size).toBe(2);
     expect(await tickIn(page)).toBe(String(tick));
-    for (const one of [right, wrong]) expect(await isInView(one.locator(".halo"))).toBe(true);
+    for (const run of [right, wrong]) expect(await isInView(run.locator(".halo"))).toBe(true);
     // Both runs show the same step, which is stored in the URL.
     await page.getByRole("textbox", { name: "Go to tick" }).fill("99");
     await page.keyboard.press("Enter");

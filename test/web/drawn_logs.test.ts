@@ -18,7 +18,9 @@ const QUERY = `seed=42&nodes=3&rounds=1000&proposals=5&outage=${OUTAGE}`;
 test("the logs show which entries an event appends, commits and drops", () => {
   const story = storyOf(findLab("raft").scenario(new Map(new URLSearchParams(QUERY))), 0);
   const wordsAt = (step: number, part: string) => {
-    const at = story.events.findIndex((one) => one.step === step && one.sentence.includes(part));
+    const at = story.events.findIndex(
+      (event) => event.step === step && event.sentence.includes(part),
+    );
     const logs = drawnLogs(story, step, at, true);
     const changed = logs.map((log) => [...log.entries, ...log.dropped]);
     return [
@@ -84,7 +86,7 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
     const scenario = lab.scenario(lab.random(draws));
     const story = storyOf(scenario, 0);
     const run = scenario.start();
-    const max = columnCountFor(story.logs.map((one) => one.log));
+    const max = columnCountFor(story.logs.map((change) => change.log));
     for (const [at, { step }] of story.events.entries()) {
       if (story.events[at + 1]?.step === step) continue;
       // Sample at most 60 events per run.
@@ -102,7 +104,9 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
         );
         for (const gone of log.dropped) {
           dropped++;
-          expect(own.some((one) => one.id === gone.id && one.command === gone.command)).toBe(false);
+          expect(own.some((entry) => entry.id === gone.id && entry.command === gone.command)).toBe(
+            false,
+          );
         }
       }
     }

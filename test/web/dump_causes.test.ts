@@ -92,7 +92,8 @@ testRows(1, [
   "the scenario that a report names leaves only the true cause: %s %s %s",
   async (lab, id, bug) => {
     const of = (scenario: string) => ({ ...subject, lab, scenario });
-    const dumpIn = (one: string) => dumpWith(scenarioById(findLab(lab), one), { bug, variant: 0 });
+    const dumpIn = (scenarioId: string) =>
+      dumpWith(scenarioById(findLab(lab), scenarioId), { bug, variant: 0 });
     const submission = { dump: dumpIn(id), sha256: null };
     const { diagnosis } = (await HANDLERS.explain({ subject: of(id), submission, origin: null }))
       .report;

@@ -101,9 +101,9 @@ describe("differences", () => {
       fc.property(places, (offsets) => {
         const actual = dump.slice();
         for (const offset of offsets) actual[offset] = (actual[offset] as number) ^ 0x55;
-        const found = listMarkedDifferences({ columns: byOffset, fields, expected: dump, actual });
-        expect(found.map(({ field }) => field)).toEqual(plainly(fields, dump, actual));
-        for (const { from, until, field } of found) {
+        const marked = listMarkedDifferences({ columns: byOffset, fields, expected: dump, actual });
+        expect(marked.map(({ field }) => field)).toEqual(plainly(fields, dump, actual));
+        for (const { from, until, field } of marked) {
           expect(from).toBe(startOf(fields, field as number));
           expect(until).toBe(fieldEnd(fields, field as number));
         }
@@ -150,15 +150,15 @@ describe("differences", () => {
         },
       ]);
       const actual = Uint8Array.from([...dump.subarray(0, at), 7, 7, ...dump.subarray(at)]);
-      const found = listMarkedDifferences({ columns, fields, expected: dump, actual });
-      expect(found).toHaveLength(1);
-      const root = groupsOf(fields, found);
+      const marked = listMarkedDifferences({ columns, fields, expected: dump, actual });
+      expect(marked).toHaveLength(1);
+      const root = groupsOf(fields, marked);
       const near = at === 0 ? -1 : (fieldAt(fields, at - 1) as number);
       const around = new Set(groupsAround(root, near));
       for (const { differences } of around) expect(differences).toBe(1);
-      const rows = listVisibleRows(root, around, () => true, false, found);
+      const rows = listVisibleRows(root, around, () => true, false, marked);
       const row = rows.findIndex(({ extra }) => extra !== null);
-      expect(rows[row]).toMatchObject({ extra: found[0], level: around.size + 1 });
+      expect(rows[row]).toMatchObject({ extra: marked[0], level: around.size + 1 });
       if (at > 0) expect(rows[row - 1]?.field).toBe(near);
       else expect(row).toBe(0);
     }

@@ -86,7 +86,7 @@ test("the bytes precede the runbook, the cause and the drawings, and don't wait 
   await page.locator(".replay .stage").first().waitFor();
   expect(await boxOf(".panes .actual .differs")).toEqual(before);
   const parts = [".verdict", ".panes", ".runbook", ".finding", ".replay"];
-  const tops = await Promise.all(parts.map(async (one) => (await boxOf(one))?.y ?? Number.NaN));
+  const tops = await Promise.all(parts.map(async (part) => (await boxOf(part))?.y ?? Number.NaN));
   expect(tops).toEqual(tops.toSorted((a, b) => a - b));
   expect(tops.at(-1)).toBeLessThan(LAPTOP.height);
 });

@@ -124,7 +124,7 @@ test("a cut of the scenario is shown at its node and in the command, and can be 
   const frames = () =>
     page
       .locator(".overview .planned title")
-      .evaluateAll((all) => all.map((one) => one.textContent));
+      .evaluateAll((all) => all.map((title) => title.textContent));
   await expect.poll(frames).toEqual(["node 4 is cut off from all others, 700 to 1499"]);
   await expect.poll(() => textOf(scenario.locator("code"))).toContain("--outage 700,1500,4,0");
   await scenario.getByRole("button", { name: "Change the flags" }).click();
@@ -190,7 +190,10 @@ describe("a run", () => {
     expect(await card.getAttribute("aria-current")).toBe("step");
     await node(page, 1).locator(".id").click({ force: true });
     await page.getByRole("button", { name: "Unplug it" }).click();
-    const outline = (one: Element) => [one.matches(":focus"), getComputedStyle(one).outlineStyle];
+    const outline = (element: Element) => [
+      element.matches(":focus"),
+      getComputedStyle(element).outlineStyle,
+    ];
     expect(await node(page, 1).evaluate(outline)).toEqual([true, "none"]);
   });
 
@@ -322,7 +325,7 @@ describe("a run", () => {
     await settled(page);
     const controls = page.locator(".explore :is(button, a, select, input, summary):visible");
     const isOnScreen = (all: Element[]) =>
-      all.filter((one) => one.getBoundingClientRect().bottom < innerHeight).length;
+      all.filter((element) => element.getBoundingClientRect().bottom < innerHeight).length;
     expect(await controls.evaluateAll(isOnScreen)).toBeLessThanOrEqual(12);
     expect(await violations(page)).toEqual([]);
   });
@@ -334,7 +337,8 @@ describe("a run", () => {
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 844 });
       await settled(page);
-      const cut = (all: Element[]) => all.filter((one) => one.scrollWidth > one.clientWidth);
+      const cut = (all: Element[]) =>
+        all.filter((element) => element.scrollWidth > element.clientWidth);
       expect(await cells.evaluateAll(cut)).toEqual([]);
     }
   });
@@ -371,7 +375,7 @@ describe("a run", () => {
     const value = page.locator(".message-line").getByText("val-0", { exact: true });
     await value.waitFor();
     await page.locator(".message-line").evaluate((line) => line.style.setProperty("width", "4ch"));
-    expect(await value.evaluate((one) => one.getClientRects().length)).toBe(1);
+    expect(await value.evaluate((element) => element.getClientRects().length)).toBe(1);
   });
 
   test("keeps the current episode in view", {
@@ -415,7 +419,9 @@ describe("a run", () => {
       await page.locator(".stage .votes").waitFor();
       const boxes = await page
         .locator(".stage .node text:not(.id)")
-        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON() as DOMRect));
+        .evaluateAll((all) =>
+          all.map((element) => element.getBoundingClientRect().toJSON() as DOMRect),
+        );
       const overlaps = (a: DOMRect, b: DOMRect) =>
         a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
       expect(boxes.filter((a) => a.height < 28 || boxes.some((b) => overlaps(a, b)))).toEqual([]);
@@ -520,7 +526,7 @@ test("the picture changes with its sentence, and an old leader is explained, all
   for (const part of [".logs", ".changed-fields"]) {
     const bottom = await page
       .locator(part)
-      .evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
+      .evaluate((element) => element.getBoundingClientRect().bottom + scrollY);
     expect(bottom).toBeLessThan(844);
   }
   await page.getByRole("textbox", { name: "Go to tick" }).fill("832");

@@ -111,7 +111,9 @@ describe("the first screen", () => {
     for (const { name, scenarios } of LABS) {
       await page.getByRole("button", { name, exact: true }).click();
       const hashes = page.getByRole("list", { name: `Scenarios of ${name}` }).locator("code");
-      await expect.poll(() => hashes.allInnerTexts()).toEqual(scenarios.map((one) => one.sha256));
+      await expect
+        .poll(() => hashes.allInnerTexts())
+        .toEqual(scenarios.map((scenario) => scenario.sha256));
     }
     await page.getByRole("button", { name: "Multi-Paxos" }).click();
     const copied = await copiedBy(page.getByRole("button", { name: "the hash of B" }));
@@ -165,7 +167,9 @@ describe("the first screen", () => {
       page.getByText("assay serve"),
       page.locator(".dropzone"),
     ]) {
-      const bottom = await part.evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
+      const bottom = await part.evaluate(
+        (element) => element.getBoundingClientRect().bottom + scrollY,
+      );
       expect(bottom).toBeLessThan(800);
     }
   });
@@ -185,7 +189,7 @@ describe("the first screen", () => {
       expect(await page.locator(".dropzone input:focus").count()).toBe(1);
       expect(await page.locator("main [tabindex]").count()).toBe(0);
       const [zone, next] = [page.locator(".dropzone"), page.locator(".labs")];
-      const bottom = await zone.evaluate((one) => one.getBoundingClientRect().bottom);
+      const bottom = await zone.evaluate((element) => element.getBoundingClientRect().bottom);
       expect(bottom).toBeLessThan((height * 2) / 3);
       expect((await next.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
     },
@@ -318,7 +322,7 @@ describe("a dropped file", () => {
     const own = { seed: "5", nodes: "3", rounds: "700", proposals: "4" };
     const page = await open();
     const field = (name: string) => page.getByRole("textbox", { name, exact: true });
-    const isFocused = (of: Locator) => of.evaluate((one) => one === document.activeElement);
+    const isFocused = (of: Locator) => of.evaluate((element) => element === document.activeElement);
     await dropFile(page, "own.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
     await page.getByRole("heading", { name: "Did you run scenario" }).waitFor();
     await page.waitForFunction(() => !location.hash.includes("scenario="));

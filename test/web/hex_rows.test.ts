@@ -52,9 +52,9 @@ describe("the rows of a hex pane", () => {
     await fc.assert(
       fc.property(cells, fc.nat(999), (froms, selected) => {
         const places = froms.sort((a, b) => a - b).map((from) => ({ from, until: from + 1 }));
-        const one = { from: selected, until: selected + 1 };
+        const selection = { from: selected, until: selected + 1 };
         const rows = rowsAround(
-          [...places, one].sort((a, b) => a.from - b.from),
+          [...places, selection].sort((a, b) => a.from - b.from),
           125,
           8,
         );
@@ -66,7 +66,7 @@ describe("the rows of a hex pane", () => {
           row += "row" in line ? 1 : line.hidden;
         }
         expect(row).toBe(125);
-        for (const { from } of [...places, one]) {
+        for (const { from } of [...places, selection]) {
           expect(hexLineAt(rows, lineOf(rows, Math.floor(from / 8)))).toEqual({
             row: Math.floor(from / 8),
           });

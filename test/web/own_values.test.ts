@@ -53,7 +53,7 @@ function sidesInLab({ field_map }: Lab, expected: Uint8Array, actual: Uint8Array
 }
 
 /** Changes one list or value, and keeps the dump well-formed. */
-function change(root: Part[], [what = 0, where = 0, one = 0, other = 0]: number[]): void {
+function change(root: Part[], [what = 0, where = 0, from = 0, to = 0]: number[]): void {
   const all = (parts: Part[]): Part[] =>
     parts.flatMap((part) => [part, ...(part.elements ?? []).flatMap(all)]);
   const isOfList = what % 6 < 4;
@@ -63,13 +63,13 @@ function change(root: Part[], [what = 0, where = 0, one = 0, other = 0]: number[
   const part = fitting[where % fitting.length];
   if (part === undefined) return;
   const list = part.elements ?? [];
-  const [i, j] = [one % list.length, other % list.length];
+  const [i, j] = [from % list.length, to % list.length];
   if (what % 6 === 0) list.splice(i, 1);
   else if (what % 6 === 1) list.splice(j, 0, structuredClone(list[i] ?? []));
   else if (what % 6 === 2) list.splice(j, 0, ...list.splice(i, 1));
   else if (what % 6 === 3) list.reverse();
-  else if (part.isText) part.bytes = [...part.bytes, 48, 49].slice(one % 2, other % 9);
-  else part.bytes[0] = one % 2;
+  else if (part.isText) part.bytes = [...part.bytes, 48, 49].slice(from % 2, to % 9);
+  else part.bytes[0] = from % 2;
 }
 
 const CHANGES = fc.array(fc.array(fc.noBias(fc.nat(9999)), { minLength: 4, maxLength: 4 }), {
@@ -84,7 +84,7 @@ testRows(1, LABS)("a well-formed dump of $id is shown with its own values", asyn
   await fc.assert(
     fc.property(CHANGES, (changes) => {
       const parts = partsOf(lab, right);
-      for (const one of changes) change(parts, one);
+      for (const draws of changes) change(parts, draws);
       const wrong = dumpOf(parts);
       expectOwnValues(sidesInLab(lab, right, wrong), sidesInLab(lab, wrong, null));
     }),
@@ -120,15 +120,18 @@ enums: { role: { 0: follower, 1: leader } }`;
 
 type Rec = readonly [term: number, cmd: string, role?: number];
 
-async function sidesOfLogs(one: Rec[], other: Rec[] | null, layout = WAL.replace("KEY", "")) {
+async function sidesOfLogs(expected: Rec[], actual: Rec[] | null, layout = WAL.replace("KEY", "")) {
   const file = (recs: Rec[]) => {
     const all = recs.flatMap(([term, cmd, role]) => [term, cmd.length, ...Buffer.from(cmd), role]);
     return { name: "wal", bytes: Uint8Array.from([recs.length, ...all, 9], (byte) => byte ?? 0) };
   };
   const layouts = [{ name: "wal.ksy", text: layout }];
-  const found = await compareDroppedFiles({ files: [file(one), other && file(other)], layouts });
-  expect(found.layout_error).toBeUndefined();
-  return structuredClone(found.sides) as Sides;
+  const compared = await compareDroppedFiles({
+    files: [file(expected), actual && file(actual)],
+    layouts,
+  });
+  expect(compared.layout_error).toBeUndefined();
+  return structuredClone(compared.sides) as Sides;
 }
 
 const [A, B, C]: [Rec, Rec, Rec] = [
@@ -190,8 +193,11 @@ test("a well-formed file of a user's layout is shown with its own values", {
       places,
       places,
       async (all, i, j) => {
-        const [one, other] = [i, j].map((some) => some.map((at) => all[at])) as [Rec[], Rec[]];
-        expectOwnValues(await sidesOfLogs(one, other), await sidesOfLogs(other, null));
+        const [expected, actual] = [i, j].map((some) => some.map((at) => all[at])) as [
+          Rec[],
+          Rec[],
+        ];
+        expectOwnValues(await sidesOfLogs(expected, actual), await sidesOfLogs(actual, null));
       },
     ),
     { seed: 1, numRuns: 60 },

@@ -44,7 +44,7 @@ export function holdTime(): void {
         super.postMessage(job);
       }
       override terminate() {
-        for (const one of own.pending) if (typeof one === "string") own.pending.delete(one);
+        for (const key of own.pending) if (typeof key === "string") own.pending.delete(key);
         super.terminate();
       }
     },

@@ -8,12 +8,12 @@ import { dumpWith } from "../support/bugs.ts";
 const wrongIn = (id: string) => dumpWith(scenarioById(raft, id)).with(16, 7).with(24, 9);
 
 test("a dump of an unknown run may be from any listed scenario with the same node count", async () => {
-  const found = await recogniseRun({
+  const recognised = await recogniseRun({
     dump: wrongIn("C"),
     sha256: null,
     runLog: null,
     likely: null,
   });
   const three = listedScenarios(raft).filter(({ parameters }) => parameters.nodes === "3");
-  expect(found).toMatchObject({ is_guess: true, possible: three.map(({ id }) => id) });
+  expect(recognised).toMatchObject({ is_guess: true, possible: three.map(({ id }) => id) });
 });

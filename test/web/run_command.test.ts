@@ -85,8 +85,8 @@ test.each([
   ["tool get --a 1", ["get --a 1"]],
   ["tool 7 8", ["7 8"]],
   ["tool 17 8", []],
-])("a recorded case is found by its flags: %s", (text, found) => {
+])("a recorded case is found by its flags: %s", (text, expected) => {
   const all = ["put --a 1 --b 2", "get --a 1 --b 2", "--a 1", "get --a 1", "7 8", ""];
-  const cases = all.map((one) => ({ flags: one }));
-  expect(casesOfCommand(text, cases).map((one) => one.flags)).toEqual(found);
+  const cases = all.map((flags) => ({ flags }));
+  expect(casesOfCommand(text, cases).map((testCase) => testCase.flags)).toEqual(expected);
 });

@@ -43,9 +43,9 @@ test("a served lab comes first, and the old specification's dumps fail", {
   await page.goto(`${oracle.url}/#verify?lab=zab`);
   await page.getByRole("link", { name: "myzab" }).click();
   await page.getByRole("heading", { name: "Check a dump of myzab" }).waitFor();
-  const folder = CHANGED_CASES.slice(0, 3).map((one, i) => [
-    `zab-${one.id}.bin`,
-    i ? one.after : one.before,
+  const folder = CHANGED_CASES.slice(0, 3).map((testCase, i) => [
+    `zab-${testCase.id}.bin`,
+    i ? testCase.after : testCase.before,
   ]);
   await dropFiles(page, Object.fromEntries(folder));
   await page.getByText("2 of 3 dumps are correct").waitFor();

@@ -59,7 +59,7 @@ test.each([390, 1280])(
     expect(await overflowsWindow(page)).toBe(false);
     const right = await page
       .locator(".suites a")
-      .evaluateAll((links) => Math.max(...links.map((one) => one.getBoundingClientRect().right)));
+      .evaluateAll((links) => Math.max(...links.map((link) => link.getBoundingClientRect().right)));
     expect(right).toBeLessThanOrEqual(width);
   },
 );

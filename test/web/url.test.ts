@@ -35,7 +35,7 @@ const OWN = [
 const HASH = "26ba25a087b4cfcd645902b35f4e5d985494efeef81690040acefc31837f0e98";
 
 const text = fc.string({ unit: "binary", minLength: 1, maxLength: 20 });
-const name = text.filter((one) => !OWN.includes(one) && one !== "__proto__");
+const name = text.filter((key) => !OWN.includes(key) && key !== "__proto__");
 const number = fc.option(fc.nat());
 const after = fc.option(fc.nat().map(String));
 const subject = fc.record({
@@ -79,7 +79,7 @@ const state: fc.Arbitrary<PageState> = fc
     parseErrors: fc.constant([]),
   })
   .map(({ moment, ...rest }) => ({ ...rest, ...moment }))
-  .chain((rest) => submission.map((one) => ({ ...rest, ...one })));
+  .chain((rest) => submission.map((submitted) => ({ ...rest, ...submitted })));
 
 describe("the URL", () => {
   test("holds the whole state", async () => {
@@ -141,7 +141,7 @@ describe("the URL", () => {
 
   test("uses no name that is also a parameter of a lab", () => {
     for (const { parameters } of LABS) {
-      expect(Object.keys(parameters).filter((one) => OWN.includes(one))).toEqual([]);
+      expect(Object.keys(parameters).filter((key) => OWN.includes(key))).toEqual([]);
     }
   });
 
@@ -162,14 +162,14 @@ describe("the URL", () => {
 
   test("of a report on a large dump holds the first difference", () => {
     const actual = `"${"x".repeat(100)}"`;
-    const found = { offset: 29, field: "nodes[0].counter", expected: '"a:b%"', actual };
-    const given = { sha256: HASH, finding: found, at: "29" };
+    const difference = { offset: 29, field: "nodes[0].counter", expected: '"a:b%"', actual };
+    const given = { sha256: HASH, finding: difference, at: "29" };
     const large = pageUrl("", published, { ...given, dump: new Uint8Array(5000) });
     expect(large).toBe(
       `/#verify?lab=zab&scenario=D&sha256=${HASH}&finding=29:nodes%5B0%5D.counter:%22a%253Ab%2525%22:%22${"x".repeat(79)}%E2%80%A6&at=29`,
     );
     expect(parseFragment(large.slice(1)).finding).toEqual({
-      ...found,
+      ...difference,
       actual: `${actual.slice(0, 80)}…`,
     });
     const small = pageUrl("", published, { ...given, dump: Uint8Array.of(1) });

@@ -68,9 +68,9 @@ describe("explain", () => {
     const kv = findLab("kv");
     const suite = kv.suites.at(-1);
     const bugs = [{ bug: "kind-two-deletes", variant: 0 }];
-    const saved = suite?.scenarios.slice(0, suite.earlier?.at(-1)?.size).map(async (one) => {
-      const run = instantiateScenario(kv, one).start({ bugs });
-      return { scenario: one.id, sha256: await finalHashOf(run) };
+    const saved = suite?.scenarios.slice(0, suite.earlier?.at(-1)?.size).map(async (listed) => {
+      const run = instantiateScenario(kv, listed).start({ bugs });
+      return { scenario: listed.id, sha256: await finalHashOf(run) };
     });
     const { explanations } = await explained("kv", await Promise.all(saved ?? []));
     expect(explanations[0]?.changes[0]?.bug).toBe("kind-two-deletes");
@@ -79,9 +79,9 @@ describe("explain", () => {
   test("tries the timer constants that an event log suggested", { tags: "deep" }, async () => {
     const raft = findLab("raft");
     const misreading = "timers-50-200-200";
-    const seen = listedScenarios(raft).map(async (one) => {
-      const run = instantiateScenario(raft, one).start({ misreading });
-      return { scenario: one.id, sha256: await finalHashOf(run) };
+    const seen = listedScenarios(raft).map(async (listed) => {
+      const run = instantiateScenario(raft, listed).start({ misreading });
+      return { scenario: listed.id, sha256: await finalHashOf(run) };
     });
     const timer_fits = ["timers-50-200-150", misreading];
     const body = JSON.stringify({ observations: await Promise.all(seen), timer_fits });

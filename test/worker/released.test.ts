@@ -177,11 +177,11 @@ function missingIn(value: unknown, wanted: unknown, path = ""): string[] {
   if (typeof wanted !== "object" || wanted === null) return value === wanted ? [] : [path];
   if (typeof value !== "object" || value === null) return [path];
   if (Array.isArray(wanted)) {
-    const isIn = (one: unknown) =>
-      Object.values(value).some((own) => missingIn(own, one).length === 0);
+    const isIn = (element: unknown) =>
+      Object.values(value).some((actual) => missingIn(actual, element).length === 0);
     return wanted.every(isIn) ? [] : [`${path}[]`];
   }
-  return Object.entries(wanted).flatMap(([name, one]) =>
-    missingIn((value as Record<string, unknown>)[name], one, `${path}.${name}`),
+  return Object.entries(wanted).flatMap(([name, field]) =>
+    missingIn((value as Record<string, unknown>)[name], field, `${path}.${name}`),
   );
 }

@@ -9,9 +9,9 @@ import { ring } from "../support/ring/index.ts";
 /** Tests every per-lab endpoint with a lab that isn't built in. */
 
 const app = createApp(registryOf([ring]));
-const [one] = ring.suites[0].scenarios;
-if (one === undefined) throw new Error("no scenario");
-const dump = simulate(instantiateScenario(ring, one));
+const [scenario] = ring.suites[0].scenarios;
+if (scenario === undefined) throw new Error("no scenario");
+const dump = simulate(instantiateScenario(ring, scenario));
 
 async function call(path: string, init: RequestInit = {}): Promise<string> {
   const response = await app.request(path, init, env, createExecutionContext());
@@ -25,7 +25,7 @@ test.each([
   ["/v1/labs/ring/scenarios", '"scenarios": []'],
   ["/v1/labs/ring/suites", '"examples"'],
   ["/v1/labs/ring/bugs", '"value-kept"'],
-  ["/v1/labs/ring/expected?scenario=R1&format=text", one.sha256],
+  ["/v1/labs/ring/expected?scenario=R1&format=text", scenario.sha256],
   ["/v1/labs/ring/expected?seed=1&stations=2&ticks=3", '"provenance": "computed"'],
   ["/v1/labs/ring/expected/annotated?scenario=R1", "stations[0].name = "],
   ["/v1/labs/ring/digests?scenario=R1&until=2", "1 "],
@@ -47,7 +47,7 @@ test.each([
   ["/v1/labs/ring/events/verify?scenario=R1&format=text", "", "TRUNCATED  ring scenario R1"],
   [
     "/v1/labs/ring/suites/examples/score?format=text",
-    `R1 ${one.sha256}\n`,
+    `R1 ${scenario.sha256}\n`,
     "FAILED  ring\nR1  passed\nR2  missing\n",
   ],
 ])("POST %s", async (path, body, shown) => {

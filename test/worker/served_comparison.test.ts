@@ -20,8 +20,8 @@ function serve(files: ReadonlyMap<string, string>): void {
   const read = assetsOf(files, `${++versions}`);
   const assets = {
     async fetch({ url }: Request) {
-      const found = await read(new URL(url).pathname);
-      return new Response(found, { status: found === null ? 404 : 200 });
+      const content = await read(new URL(url).pathname);
+      return new Response(content, { status: content === null ? 404 : 200 });
     },
   };
   vi.stubGlobal("fetch", (path: string, init?: RequestInit) =>

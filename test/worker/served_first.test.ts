@@ -12,8 +12,8 @@ import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.
 const app = createApp();
 const LABS = {
   async fetch({ url }: Request) {
-    const found = await readChangedZab(new URL(url).pathname);
-    return new Response(found, { status: found === null ? 404 : 200 });
+    const content = await readChangedZab(new URL(url).pathname);
+    return new Response(content, { status: content === null ? 404 : 200 });
   },
 };
 

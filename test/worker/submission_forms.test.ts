@@ -43,7 +43,7 @@ const ODD = {
   named: text(`hash=${"3".repeat(64)}`),
   field: text("dump=all%20of%20it"),
   checksum: text(`${"2".repeat(64)}\n`),
-  digits: Uint8Array.from(atob("0123456789abcdef"), (one) => one.charCodeAt(0)),
+  digits: Uint8Array.from(atob("0123456789abcdef"), (character) => character.charCodeAt(0)),
   record: text('{"id": "0123456789abcdef"}'),
   binary: Uint8Array.of(1, 0, 0, 13, 0, 0, 0, 200, 0, 10, 0),
 };
@@ -55,11 +55,13 @@ const LABS = {
   async fetch({ url }: Request): Promise<Response> {
     const path = decodeURIComponent(new URL(url).pathname);
     const file = fileOfAsset(path);
-    const found =
+    const content =
       path === LAB_INDEX
         ? indexText(Object.keys(files).map((id) => ({ id, version: "forms" })))
         : file && files[file.id]?.get(file.path);
-    return new Response(found as BodyInit | undefined, { status: found === undefined ? 404 : 200 });
+    return new Response(content as BodyInit | undefined, {
+      status: content === undefined ? 404 : 200,
+    });
   },
 };
 

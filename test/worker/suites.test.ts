@@ -49,20 +49,20 @@ describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id,
       const { suites } = await getJson<{ suites: { id: string; href: string; sha256: string }[] }>(
         `/v1/labs/${lab}/suites`,
       );
-      const found = suites.find(({ id }) => id === suite.id);
-      expect(found).toMatchObject({ href: path, version: suite.version });
-      expect(await getJson(path)).toMatchObject({ lab, id: suite.id, sha256: found?.sha256 });
+      const listed = suites.find(({ id }) => id === suite.id);
+      expect(listed).toMatchObject({ href: path, version: suite.version });
+      expect(await getJson(path)).toMatchObject({ lab, id: suite.id, sha256: listed?.sha256 });
     });
 
     test("has one line per scenario as text: flags, size, hash and id", async () => {
       const labOf = LABS.find(({ id }) => id === lab) as (typeof LABS)[number];
-      const found = (await lines(path)).map(([flags, size, sha256, id]) => ({
+      const rows = (await lines(path)).map(([flags, size, sha256, id]) => ({
         id,
         sha256,
         size_bytes: Number(size),
         listed: scenarioOfFlags(labOf, flags ?? "").listed?.id,
       }));
-      expect(found).toEqual(
+      expect(rows).toEqual(
         suite.scenarios.map(({ id, sha256, size_bytes }) => ({
           id,
           sha256,
@@ -84,8 +84,8 @@ describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id,
     test("has scenarios that can be used by their ids", async () => {
       for (const { id, sha256 } of suite.scenarios) {
         const answer = await getJson(`/v1/labs/${lab}/expected?scenario=${id}`);
-        const isPublished = LABS.find((one) => one.id === lab)?.scenarios.some(
-          (one) => one.id === id,
+        const isPublished = LABS.find((candidate) => candidate.id === lab)?.scenarios.some(
+          (scenario) => scenario.id === id,
         );
         const provenance = isPublished ? "published" : "computed";
         expect(answer).toMatchObject({ scenario: id, sha256, provenance });
@@ -224,15 +224,17 @@ describe("the score of a suite", () => {
     const [zab] = LABS;
     const bug = { bug: "propose-no-try-commit", variant: 0 };
     const given: string[] = [];
-    for (const one of zab.suites[0].scenarios) {
-      given.push(`${one.id} ${await sha256Hex(dumpWith(instantiateScenario(zab, one), bug))}\n`);
+    for (const scenario of zab.suites[0].scenarios) {
+      given.push(
+        `${scenario.id} ${await sha256Hex(dumpWith(instantiateScenario(zab, scenario), bug))}\n`,
+      );
     }
     const scored = await (await post(`${PUBLISHED}/score`, given.join(""), TEXT)).json<Scored>();
     const wrong = scored.scenarios.filter(({ verdict }) => verdict === "failed");
     expect(wrong.map(({ id }) => id)).toEqual(["D"]);
     expect(wrong[0]?.diagnosis?.findings.map((finding) => finding.bug)).toContain(bug.bug);
     expect(scored.scenarios[0]?.diagnosis).toBeNull();
-    expect(scored.conclusion?.diagnosis?.findings.map((found) => found.bug)).toContain(bug.bug);
+    expect(scored.conclusion?.diagnosis?.findings.map((finding) => finding.bug)).toContain(bug.bug);
     const text = await (await post(`${PUBLISHED}/score?format=text`, given.join(""))).text();
     expect(text).toMatch(/^D {2}failed; cause: likely propose-no-try-commit/m);
     expect(text).toMatch(/^cause {5}likely: .*\(propose-no-try-commit\)$/m);

@@ -35,7 +35,7 @@ test.each<[string, Record<string, string>, string]>([
 ])("the outcome of a case with %s", async (_, parts, outcome) => {
   const response = await postSuite([["A", A.sha256], ...Object.entries(parts)]);
   const { cases } = examSchema.parse(await response.json());
-  expect(cases.map((one) => one.outcome)).toEqual(["passed", outcome]);
+  expect(cases.map((testCase) => testCase.outcome)).toEqual(["passed", outcome]);
   expect(response.status).toBe(outcome === "passed" ? 200 : 422);
 });
 

@@ -7,7 +7,7 @@ test.each(["/assets/*", "/index.html", "/specification/*.html", "/docs/*.html"])
   (path) => {
     const [, ...lines] =
       HEADERS_FILE.split("\n\n")
-        .find((one) => one.startsWith(`${path}\n`))
+        .find((section) => section.startsWith(`${path}\n`))
         ?.trim()
         .split("\n") ?? [];
     const reported = lines.map((line) => line.trim());

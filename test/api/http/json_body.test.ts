@@ -37,8 +37,8 @@ test.each<[string, string, ProblemItem[]]>([
   ["called __proto__", '{"__proto__":1,"__proto__":2}', [twice("/__proto__", "__proto__")]],
 ])("rejects a duplicate member %s", (_, text, expected) => {
   const [first, ...more] = refusals(text);
-  const found = first?.detail.includes("unknown field") ? more : [first, ...more];
-  expect(found).toEqual(expected);
+  const duplicates = first?.detail.includes("unknown field") ? more : [first, ...more];
+  expect(duplicates).toEqual(expected);
 });
 
 test.each([

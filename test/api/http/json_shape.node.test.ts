@@ -124,13 +124,13 @@ const STRAY_VALUES = [
 /** Lists every copy of `value` that has one value replaced, one field removed, or one added. */
 function damaged(value: unknown): unknown[] {
   if (Array.isArray(value)) {
-    const inner = value.flatMap((entry, i) => damaged(entry).map((one) => value.with(i, one)));
+    const inner = value.flatMap((entry, i) => damaged(entry).map((copy) => value.with(i, copy)));
     return [...STRAY_VALUES, ...inner];
   }
   if (!isObject(value)) return STRAY_VALUES;
   const inner = Object.keys(value).flatMap((name) => {
     const { [name]: member, ...others } = value;
-    return [others, ...damaged(member).map((one) => ({ ...others, [name]: one }))];
+    return [others, ...damaged(member).map((copy) => ({ ...others, [name]: copy }))];
   });
   return [...STRAY_VALUES, { ...value, more: HASH }, ...inner];
 }

@@ -52,7 +52,7 @@ async function simulate(requests: readonly Request[]) {
       all.push(run(request));
     }
   };
-  const total = requests.reduce((sum, one) => sum + one.slices, 0);
+  const total = requests.reduce((sum, request) => sum + request.slices, 0);
   while (slices.length < total) {
     const done = slices.length;
     admit();

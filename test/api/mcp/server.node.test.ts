@@ -60,7 +60,7 @@ async function compare(given: object, more: HeaderList): Promise<void> {
     Accept: "application/json, text/event-stream",
   };
   const all = Object.entries({ ...usual, ...more });
-  const headers = all.filter((one): one is [string, string] => one[1] !== null);
+  const headers = all.filter((header): header is [string, string] => header[1] !== null);
   const request = () => new Request("http://oracle.test/mcp", { method: "POST", headers });
   const expected = await gistOf(await sdk.fetch(request(), { parsedBody: message }));
   expect(await gistOf(await byAssay(request(), message)), JSON.stringify([given, more])).toEqual(
@@ -76,9 +76,9 @@ const metaOf = (revision: unknown) => {
 };
 
 const MESSAGES: readonly { method: string; params?: Arguments; id?: unknown }[] = [
-  ...[...LEGACY_REVISIONS, "2020-01-01"].map((one) => ({
+  ...[...LEGACY_REVISIONS, "2020-01-01"].map((revision) => ({
     method: "initialize",
-    params: hello(one),
+    params: hello(revision),
   })),
   ...["ping", "server/discover", "tools/list", "resources/list", "toString"].map((method) => ({
     method,
@@ -206,10 +206,10 @@ testRows(1, TOOLS)(
     const fits = new Ajv({ strict: false }).compile(input);
     const hash = "ab".repeat(32);
     const values = [null, true, -1, 0, 1.5, "", "zab", "json", "0", "00", hash, [], ["a"], [1], {}];
-    const nested = values.flatMap((one) => [
-      { seed: one },
-      [{ sha256: one }],
-      [{ digests: [one] }],
+    const nested = values.flatMap((value) => [
+      { seed: value },
+      [{ sha256: value }],
+      [{ digests: [value] }],
     ]);
     const right = { lab: "zab", observations: [], expected_base64: "", actual_base64: "" };
     const minimal = Object.entries(right).filter(([name]) => input.required?.includes(name));
