@@ -34,7 +34,7 @@ test("finds the tests and files that ran in no stage", () => {
   expect(findUnrunTests(["a", "b"], [[quick, deep], [quick]])).toEqual(["b", "a > 1"]);
 });
 
-test("the plain run may leave out only the tests tagged deep", () => {
+test("CI without --all may skip only tests tagged deep", () => {
   const assertionResults = [["deep"], []].map((tags, fullName) => ({
     fullName,
     status: "skipped",

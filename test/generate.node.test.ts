@@ -31,18 +31,18 @@ function kvWith(id: string, change: object) {
 test.each([
   ["A", { sha256: OTHER_HASH }],
   ["B02", { digests_sha256: OTHER_HASH }],
-])("only %s counts as changed if it has %j", async (id, change) => {
+])("a changed hash is detected in %s and in no other scenario: %j", async (id, change) => {
   expect((await findChangedHashes(kvWith(id, change))).map((scenario) => scenario.id)).toEqual([
     id,
   ]);
 });
 
-test("a lab's data is current until it has other known bugs", async () => {
+test("a lab's data becomes stale when its known bugs change", async () => {
   expect(await describeStaleness(kv)).toBeNull();
   expect(await describeStaleness({ ...kv, bugs: kv.bugs.slice(1) })).not.toBeNull();
 });
 
-test("only new hashes draw `auto` again, and classify all mutations", () => {
+test("`auto` is regenerated and all mutations are reclassified only if a lab's hashes changed", () => {
   const steps = dataSteps([
     { id: "kv", hasNewHashes: true },
     { id: "zab", hasNewHashes: false },
@@ -71,7 +71,7 @@ describe("a published hash in a lab's source", () => {
     expect(withNewHash(sourceOf(before), before, now)).toBe(sourceOf(now));
   });
 
-  test("is an error in any other form", () => {
+  test("can't be replaced if it is written in an unknown form", () => {
     expect(() => withNewHash(`hash("${before.sha256}")`, before, now)).toThrow(now.sha256);
   });
 });
@@ -129,7 +129,7 @@ describe("in a copy of the checkout", { tags: "deep" }, () => {
     expect(actual.kills).toEqual(expected.kills);
   });
 
-  test("an interrupted search leaves the suites whole", async () => {
+  test("interrupting `suites keep` leaves suites.json intact", async () => {
     const { cwd, read, edit } = copyCheckout();
     // A wrong hash makes the script print a line before it computes the suites. Kill it then.
     edit("src/labs/kv/index.ts", PUBLISHED, OTHER_HASH);
@@ -142,7 +142,7 @@ describe("in a copy of the checkout", { tags: "deep" }, () => {
     expect(read(SUITES)).toBe(readFileSync(SUITES, "utf8"));
   });
 
-  test("golden refuses to flip a verdict", () => {
+  test("regenerating the golden files fails if a verdict would change", () => {
     const { read, edit, node } = copyCheckout();
     edit("fixtures/zab/match/dump.hex", /^44/, "45");
     const { status, stderr } = node("scripts/golden/main.ts");

@@ -8,7 +8,7 @@ import { published } from "./support/scenarios.ts";
 const D = { lab: "zab", scenario: "D" } as const;
 
 describe("expected", () => {
-  test("returns the hashes of the suites for every lab", async () => {
+  test("returns the stored hashes of each lab's first suite", async () => {
     for (const { id: lab, suites } of LABS) {
       const [{ is_published, scenarios }] = suites;
       for (const { id: scenario, sha256, size_bytes } of scenarios) {
@@ -95,7 +95,7 @@ test.each([
   ["a word", "not a hash", 'submission is "not a hash"; expected 64 hex digits'],
   ["an array", [1, 2], "submission is an object; expected a Uint8Array, or 64 hex digits"],
   ["nothing", undefined, "submission is undefined; expected a Uint8Array, or 64 hex digits"],
-])("a submission that is %s is refused", async (_, submission, words) => {
+])("a submission that is %s is rejected", async (_, submission, words) => {
   const refusal = await verify(D, submission as string).catch((error) => error);
   expect(refusal).toBeInstanceOf(Problem);
   expect(refusal.message).toContain(words);

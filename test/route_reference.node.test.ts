@@ -17,7 +17,7 @@ const rowNames = (text: string) => [...text.matchAll(/^\| `([^`]+)` \|/gm)].map(
 const sectionOf = (title: string) =>
   SECTIONS.find((section) => section.startsWith(`${title}\n`)) ?? "";
 
-test("expected and verify come first", () => {
+test("the route reference begins with expected and verify", () => {
   expect(SECTIONS.slice(0, 2).map((section) => codeIn(section)[0])).toEqual([
     "GET /v1/labs/{lab}/expected",
     "POST /v1/labs/{lab}/verify",

@@ -19,7 +19,7 @@ const API = textOf("test/released/api.tsv")
   .filter((line) => line !== "" && !line.startsWith("#"))
   .map((line) => line.split("\t") as [string, string]);
 
-test("the API has every operation, parameter, member and value", async () => {
+test("the API still has every released operation, parameter, field and value", async () => {
   const today = apiNames(JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string));
   const missing = API.flatMap(([key, words]) =>
     words.split(" ").flatMap((word) => (today.get(key)?.has(word) ? [] : [`${key}: ${word}`])),

@@ -13,7 +13,7 @@ const PARAMETERS = new URLSearchParams(scenario.query);
 const JSON_BODY = { "Content-Type": "application/json" };
 
 test.each(["expected", "digests", "events", "trace", "episodes"])(
-  "%s answers a name from a log as it answers the parameters",
+  "%s gives the same response for a case name as for its parameters",
   async (route) => {
     const answers = [];
     for (const query of [PARAMETERS, "scenario=R042", "scenario=raft/R042"]) {
@@ -24,7 +24,7 @@ test.each(["expected", "digests", "events", "trace", "episodes"])(
   },
 );
 
-test("verify passes the expected dump of a case of auto, and fails another", async () => {
+test("verify accepts a case name from the auto suite, and tells correct dumps from wrong ones", async () => {
   const dump = await dumpOf("raft", "scenario=R042");
   const verdictOn = async (body) =>
     (await (await post("/v1/labs/raft/verify?scenario=R042", body)).json()).verdict;
@@ -34,13 +34,13 @@ test("verify passes the expected dump of a case of auto, and fails another", asy
   ]);
 });
 
-test("explain takes the name in an observation", async () => {
+test("explain accepts a case name in an observation", async () => {
   const body = JSON.stringify({ observations: [{ scenario: "R042", sha256 }] });
   const response = await post("/v1/labs/raft/explain", body, JSON_BODY);
   expect(await response.json()).toMatchObject({ seen: { scenarios: 1, wrong_scenarios: 0 } });
 });
 
-test("a case of auto has a document, and an unknown name has none", async () => {
+test("/scenarios/ID describes a case in the auto suite, and is 404 for an unknown name", async () => {
   expect(scenarioSchema.parse(await getJson("/v1/labs/raft/scenarios/R042"))).toMatchObject({
     id: "R042",
     command: scenario.command,
@@ -51,7 +51,7 @@ test("a case of auto has a document, and an unknown name has none", async () => 
   expect(await getJson("/v1/labs/raft/scenarios/R061", 404)).toMatchObject({ code: "not-found" });
 });
 
-test("MCP takes the name", async () => {
+test("MCP's expected tool accepts a case name", async () => {
   const params = { name: "expected", arguments: { lab: "raft", scenario: "R042" } };
   const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method: "tools/call", params });
   const headers = { ...JSON_BODY, Accept: "application/json, text/event-stream" };

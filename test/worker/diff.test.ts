@@ -33,7 +33,7 @@ async function problemOf(response: Response): Promise<string> {
   return `${status} ${detail}`;
 }
 
-test("the files of a layout have one limit together", async () => {
+test("the layout size limit applies to the total of all its files", async () => {
   const long = `${LAYOUT}# ${"x".repeat(300_000)}`;
   expect(await problemOf(await send([...BOTH, layout(long, "a.ksy"), layout(long, "b.ksy")]))).toBe(
     `400 layout has ${2 * long.length} bytes in total; expected at most 524288 (layout_characters). Use assay diff for larger files`,
@@ -104,7 +104,7 @@ describe("two dumps", () => {
     }
   });
 
-  test("of a known lab have the names of its layout", async () => {
+  test("of a built-in lab are reported with that lab's field names", async () => {
     const right = await dumpOf("zab", "scenario=D");
     const wrong = right.slice();
     wrong[16] = 3;
@@ -197,7 +197,7 @@ test.each<[string, readonly Part[], string]>([
   expect(await problemOf(await send(parts))).toBe(expected);
 });
 
-test("members of JSON may differ, or are all that is compared", async () => {
+test("ignore and only select which JSON fields are compared", async () => {
   const files: readonly Part[] = [
     ["expected", '[{"id": 1, "hp": 5}]', "a.json"],
     ["actual", '[{"id": 2, "hp": 5}]', "b.json"],
@@ -216,7 +216,7 @@ test("members of JSON may differ, or are all that is compared", async () => {
   expect(reproduce.curl).toContain("--form-string 'only=[].id'");
 });
 
-test("a lab may be named", async () => {
+test("the lab part selects a built-in lab's layout, even for a corrupt dump", async () => {
   const dump = await dumpOf("zab", "scenario=D");
   const wrong = dump.slice();
   wrong[0] = 0;
@@ -269,7 +269,7 @@ test("a layout that never ends still gives a report, with a note", { tags: "deep
   expect(report.files?.notes[0]).toContain("rust.bin: can't be fully parsed");
 });
 
-test("the value of a word in a log may differ", async () => {
+test("a named value in a log, such as pid=, can be ignored", async () => {
   const { verdict, files } = await (
     await send([
       ["expected", "pid=1 up\n", "a.log"],
@@ -280,7 +280,7 @@ test("the value of a word in a log may differ", async () => {
   expect([verdict, files?.ignored[0]?.field]).toEqual(["match", "the value after pid="]);
 });
 
-describe("packed files", () => {
+describe("gzipped files", () => {
   const packed = async (content: string | Uint8Array<ArrayBuffer>) => {
     const stream = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
     return new Uint8Array(await new Response(stream).arrayBuffer());
@@ -293,7 +293,7 @@ describe("packed files", () => {
     return (await response.json<Report>()).files;
   };
 
-  test("are compared inside", async () => {
+  test("are compared by their contents", async () => {
     const files = await filesWith(await packed("[2]"));
     expect(files?.differences).toMatchObject([{ path: "[0]", expected: "1", actual: "2" }]);
   });

@@ -156,7 +156,7 @@ describe("the state after a step", () => {
     expect(problem.detail).toContain(words);
   });
 
-  test("is rejected with the lab's own word for a step", async () => {
+  test("is rejected with the lab's term for a step, such as operation", async () => {
     const path = "/v1/labs/kv/expected?scenario=A&after=999999999";
     const { detail } = await getJson<ProblemBody>(path, 400);
     expect(detail).toContain("expected an operation in 0 .. ");
@@ -170,7 +170,7 @@ describe("the state after a step", () => {
   });
 });
 
-test("empty digests are called empty", async () => {
+test("the report on empty digests says that they are empty", async () => {
   const response = await call("/v1/labs/zab/digests/verify?scenario=A&format=text", {
     method: "POST",
     body: "",

@@ -85,7 +85,7 @@ describe("a list of digests", () => {
     expect(await reportOn(OF_A, form)).toMatchObject({ verdict: "match" });
   });
 
-  test("may be a part, as the digests endpoint returns it", async () => {
+  test("may cover only a range, if the query specifies that range", async () => {
     const query = "scenario=A&from=10&until=500&stride=7";
     const part = await (await call(`/v1/labs/zab/digests?${query}`)).text();
     expect(await reportOn(part)).toMatchObject({
@@ -127,7 +127,7 @@ describe("a list of digests", () => {
     expect(first_divergence?.shift).toMatchObject({ steps: -1 });
   });
 
-  test("is answered as text, and with 422 on request", async () => {
+  test("gets a text report on request, and 422 for a mismatch with fail=1", async () => {
     const wrong = wrongAt(OF_A, 169);
     const headers = { "Content-Type": "text/plain", Accept: "text/plain" };
     const response = await post(path("zab", "scenario=A&fail=1"), wrong, headers);
@@ -235,7 +235,7 @@ describe("a bisection", () => {
     expect(answer.message).toContain("; tick 999 is correct again");
   });
 
-  test("is answered as text", async () => {
+  test("responds in text on request", async () => {
     const send = async (digests: unknown[]): Promise<string> =>
       (
         await post("/v1/labs/zab/bisect?scenario=A&format=text", JSON.stringify({ digests }))
@@ -370,7 +370,7 @@ test("the number of events listed for the first wrong tick is limited", {
 });
 
 test.each(LABS.flatMap((lab) => lab.scenarios.map(({ id }) => [lab.id, id] as const)))(
-  "%s %s has a diagram",
+  "trace.svg can draw %s %s",
   async (lab, id) => {
     expect((await call(`/v1/labs/${lab}/trace.svg?scenario=${id}`)).status).toBe(200);
   },

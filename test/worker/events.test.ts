@@ -65,7 +65,7 @@ describe("a submitted event log", () => {
   );
 
   test.each(LABS.map(({ id }) => [id]))(
-    "of %s without one line is answered with that line, as JSON and as text",
+    "of %s that lacks a line gets a report of that line, as JSON and as text",
     async (id) => {
       const lines = (await eventsOf(id, "scenario=B")).split("\n");
       const wrong = lines.toSpliced(50, 1).join("\n");

@@ -65,7 +65,7 @@ describe("the format", () => {
     expect(await response.text()).toBe(A);
   });
 
-  test("can't be chosen if Accept allows none: 406 with the possible types", async () => {
+  test("negotiation fails with 406 and the supported types if Accept matches none", async () => {
     const response = await call(path, { headers: { Accept: "image/png" } });
     expect(response.status).toBe(406);
     const problem = await response.json<ProblemBody>();
@@ -73,7 +73,7 @@ describe("the format", () => {
     expect(problem.detail).toContain("application/octet-stream");
   });
 
-  test("of bytes comes with a Repr-Digest (RFC 9530)", async () => {
+  test("for raw bytes has a Repr-Digest (RFC 9530) and a file name", async () => {
     const response = await call(`${path}&format=dump`);
     const base64 = btoa(
       String.fromCharCode(...(A.match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16))),

@@ -91,7 +91,7 @@ describe("explain", () => {
     });
   });
 
-  test("refuses impossible timer constants", async () => {
+  test("rejects impossible timer constants", async () => {
     const body = JSON.stringify({ observations: [], timer_fits: ["timers-50-150-0"] });
     const response = await post("/v1/labs/raft/explain", body, JSON_TYPE);
     expect(response.status).toBe(400);
@@ -145,7 +145,7 @@ describe("explain", () => {
     expect(errors[0]?.detail).toContain(why);
   });
 
-  test("does not simulate more than a request may", async () => {
+  test("rejects observations that exceed the simulation limit", async () => {
     const parameters = { seed: "1", nodes: "3", proposals: "1" };
     const observations = ["1999998", "1999999"].map((rounds) => ({
       parameters: { ...parameters, rounds },
@@ -159,7 +159,7 @@ describe("explain", () => {
     expect((await response.json<ProblemBody>()).code).toBe("work-limit-exceeded");
   });
 
-  test("does not hash more than a request may", { tags: "deep" }, async () => {
+  test("rejects observations that exceed the hashing limit", { tags: "deep" }, async () => {
     const parameters = { seed: "1", ops: "1000000", keys: "4294967295", workload: "default" };
     const body = JSON.stringify({
       observations: [{ parameters, sha256: null, digests_sha256: ZERO }],

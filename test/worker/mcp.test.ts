@@ -116,7 +116,7 @@ describe("an MCP client", () => {
     expect((await use("verify", { ...named, events })).text).toContain("line 1, tick 33");
   });
 
-  test("learns what to run next, and what explains a program", async () => {
+  test("can ask explain what to run next, and send it observations", async () => {
     const first = await use("explain", { lab: "kv", observations: [], format: "json" });
     expect(JSON.parse(first.text).next).not.toBeNull();
     const seen = { scenario: "A", sha256: "0".repeat(64) };
@@ -245,7 +245,7 @@ describe("an invalid MCP request", () => {
     ["http://[::1]:3000", true],
     ["http://localhost.evil.example", false],
     ["null", false],
-  ])("is possible from a page of %s: %s", async (origin, isAllowed) => {
+  ])("from origin %s passes the CORS check: %s", async (origin, isAllowed) => {
     const expected = isAllowed ? origin : null;
     const preflight = await call("/mcp", {
       method: "OPTIONS",
@@ -287,7 +287,7 @@ describe("an invalid MCP request", () => {
     expect(text).toMatch(/"error"|"isError":true/);
   });
 
-  test("with another method is answered with the allowed one", async () => {
+  test("with a method other than POST gets 405 and Allow: POST", async () => {
     for (const method of ["GET", "DELETE", "PUT"]) {
       const response = await call("/mcp", { method });
       expect(response.status).toBe(405);

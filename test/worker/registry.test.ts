@@ -17,7 +17,7 @@ async function text(path: string, status = 200): Promise<string> {
 }
 
 test.each(["/", "/v1/labs", "/healthz", `/v1/labs/${only.id}`])(
-  "%s only has the labs of its application",
+  "%s mentions only the labs in the app's registry",
   async (path) => {
     const answer = await text(path);
     expect(answer).toMatch(new RegExp(`\\b${only.id}\\b`));
@@ -25,14 +25,14 @@ test.each(["/", "/v1/labs", "/healthz", `/v1/labs/${only.id}`])(
   },
 );
 
-test("a lab of another application isn't found", async () => {
+test("a lab outside the app's registry is 404", async () => {
   for (const id of others) {
     const problem = JSON.parse(await text(`/v1/labs/${id}`, 404)) as ProblemBody;
     expect(problem.detail).toBe(`unknown lab "${id}"; expected one of ${only.id}`);
   }
 });
 
-test("the scenarios of its lab work", async () => {
+test("an app with one lab returns that lab's expected hashes", async () => {
   for (const { id, sha256 } of only.scenarios) {
     const path = `/v1/labs/${only.id}/expected?scenario=${id}&format=text`;
     expect(await text(path)).toBe(sha256);

@@ -150,7 +150,7 @@ test.each<[string, string, RegExp]>([
   expect((await call(`${ZAB}/${path}`)).headers.get(name)).toMatch(value);
 });
 
-test("a client's cached response isn't sent again, and the verdict is also in a header", async () => {
+test("If-None-Match gets 304, and a gzipped dump gets an Assay-Verdict header", async () => {
   const path = `${ZAB}/expected?scenario=A`;
   const tag = (await call(path)).headers.get("ETag") ?? "";
   expect((await call(path, { headers: { "If-None-Match": tag } })).status).toBe(304);
@@ -163,7 +163,7 @@ test("a client's cached response isn't sent again, and the verdict is also in a 
   expect(verified.headers.get("Assay-Verdict")).toBe("match");
 });
 
-test("coding agents still have the released tools", async () => {
+test("MCP still lists every released tool", async () => {
   const body = '{"jsonrpc": "2.0", "id": 1, "method": "tools/list"}';
   const text = await (await call("/mcp", { method: "POST", body, headers: MCP })).text();
   for (const name of ["list_labs", "expected", "verify", "explain", "trace"]) {

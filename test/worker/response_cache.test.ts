@@ -32,7 +32,7 @@ test("a cached response still depends on Accept, If-None-Match and the method", 
   }
 });
 
-test("correct and wrong dumps in turn always get the correct verdict", async () => {
+test("the cache never mixes up the verdicts of alternating correct and wrong dumps", async () => {
   const right = await dumpOf("zab", "scenario=C");
   const wrong = right.with(20, (right[20] as number) ^ 1);
   const longer = new Uint8Array([...right, 0]);

@@ -48,19 +48,22 @@ const A = dumpOfListed(zab, 0);
 /** The offset of `nodes[0].current_epoch`. */
 const EPOCH_AT = 17;
 
-test.for(LABS)("a copy of $id keeps its fields and rows, but not its hashes", async (lab) => {
-  serve(copyOf(lab));
-  for (const index of [0, 1]) {
-    const published = dumpOfListed(lab, index);
-    const wrong = withLastByteWrong(published);
-    const builtIn = await compareDroppedFiles({ layouts: [], files: named([published, wrong]) });
-    expect(builtIn.lab?.scenario).not.toBeNull();
-    const served = await compareOnBoth(published, wrong);
-    expect(served.report?.first_divergence).toEqual(builtIn.report?.first_divergence);
-    expect(served.lab).toEqual({ name: lab.name, scenario: null, replacement: "ours" });
-    expect((await compareOnBoth(wrong, published)).isSwapped).toBe(false);
-  }
-});
+test.for(LABS)(
+  "a custom copy of $id reports the same fields and runbook rows, but ignores the built-in hashes",
+  async (lab) => {
+    serve(copyOf(lab));
+    for (const index of [0, 1]) {
+      const published = dumpOfListed(lab, index);
+      const wrong = withLastByteWrong(published);
+      const builtIn = await compareDroppedFiles({ layouts: [], files: named([published, wrong]) });
+      expect(builtIn.lab?.scenario).not.toBeNull();
+      const served = await compareOnBoth(published, wrong);
+      expect(served.report?.first_divergence).toEqual(builtIn.report?.first_divergence);
+      expect(served.lab).toEqual({ name: lab.name, scenario: null, replacement: "ours" });
+      expect((await compareOnBoth(wrong, published)).isSwapped).toBe(false);
+    }
+  },
+);
 
 test.for([
   ["a renamed field", ["id: current_epoch", "id: era"], A, EPOCH_AT, "nodes[0].era"],
@@ -73,7 +76,7 @@ test.for([
   ],
   ["another magic", ["DSEZAB01", "DSEZAB02"], A.with(7, 0x32), EPOCH_AT, "nodes[0].current_epoch"],
 ] as const)(
-  "the served layout names the fields after %s",
+  "fields are named from the custom lab's layout if it has %s",
   async ([, [from, to], dump, at, field]) => {
     serve(copyOf(zab, (layout) => layout.replace(from, to)));
     const { read_as, report } = await compareOnBoth(dump, dump.with(at, 9));
@@ -100,7 +103,7 @@ test("other files, and dumps of other labs, are compared as without the served l
   }
 });
 
-test("the user's layout comes before the served one", async () => {
+test("a dropped layout takes precedence over the custom lab's", async () => {
   serve(copyOf(zab, (layout) => layout.replace("id: current_epoch", "id: era")));
   const layouts = [{ name: "all.ksy", text: "meta: {id: all}\nseq: [{id: rest, size-eos: true}]" }];
   const files = named([A, A.with(EPOCH_AT, 9)]);
@@ -113,7 +116,7 @@ test("a broken lab doesn't stop a comparison", async () => {
   expect((await compareOnBoth(A, A.with(EPOCH_AT, 9))).read_as).toBe("lab");
 });
 
-test("the built-in hashes don't say which of three dumps is correct", async () => {
+test("a replaced lab's built-in hashes aren't used to say which of three dumps is correct", async () => {
   serve(copyOf(zab));
   const files = named([A, A.with(EPOCH_AT, 9), A.with(EPOCH_AT, 9)]);
   const builtIn = await groupFiles({ layouts: [], files });

@@ -36,7 +36,7 @@ test.for([
   expect(await ask("verify?fail=1", body)).toMatchObject({ status, lab: "myzab", scenario: id });
 });
 
-test("a match says that its case was recognised", async () => {
+test("a match says that its case was inferred", async () => {
   expect(renderText(await ask("verify", after))).toContain(RECOGNISED_SCENARIO);
 });
 
@@ -47,7 +47,7 @@ test("an old scenario that the served lab lacks gets no verdict", async () => {
   });
 });
 
-test("other labs are still recognised, and the built-in one answers to its name", async () => {
+test("other labs are still recognised, and the built-in ZAB is still available by its id", async () => {
   expect(await ask("verify", kv.scenarios[0].sha256)).toMatchObject({
     lab: "kv",
     verdict: "match",
@@ -55,14 +55,14 @@ test("other labs are still recognised, and the built-in one answers to its name"
   expect(await ask(`labs/zab/verify?scenario=${id}`, before)).toMatchObject({ verdict: "match" });
 });
 
-test("the lab answers to the suite that it was exported from, and to no stronger one", async () => {
+test("the custom lab serves the suite that it was exported from, but no stronger one", async () => {
   expect(await ask("labs/myzab/suites/catalogue")).toMatchObject({
     scenarios: CHANGED_CASES.map(({ id }) => ({ id })),
   });
   expect(await ask("labs/myzab/suites/thorough")).toMatchObject({ status: 404 });
 });
 
-test("the lab answers to exactly the parameters of a case", async () => {
+test("the custom lab finds a case by its exact parameters, in any order", async () => {
   const expected = (more = {}) =>
     ask(
       `labs/myzab/expected?${new URLSearchParams({ ...Object.fromEntries(scenario.query.toReversed()), ...more })}`,

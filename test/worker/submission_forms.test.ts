@@ -184,7 +184,7 @@ describe.each([
     ["dump is not base64", () => json({ dump: "a-b_" })],
     ["sha256 is missing", () => json({ dump: null })],
     ["dump is [1]", () => json({ dump: [1] })],
-  ])("is refused: %s", async (words, send) => {
+  ])("is rejected in an invalid request: %s", async (words, send) => {
     const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
     expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
   });
@@ -193,11 +193,14 @@ describe.each([
     ["hash", `hash=${OTHER}`],
     ["sha-256", `sha-256=${OTHER}`],
     ["hash", `seed=1&hash=${OTHER}`],
-  ])("refuses a hash named %s with -d as with -F: %s", async (name, body) => {
-    const problemOf = async (sent: Sent) => (await post(path, sent)).json<ProblemBody>();
-    const { detail } = await problemOf(form([`name="${name}"`, OTHER]));
-    expect(await problemOf(urlEncoded(body))).toMatchObject({ code: "invalid-body", detail });
-  });
+  ])(
+    "gets the same error from curl -d and -F for a hash field misnamed %s: %s",
+    async (name, body) => {
+      const problemOf = async (sent: Sent) => (await post(path, sent)).json<ProblemBody>();
+      const { detail } = await problemOf(form([`name="${name}"`, OTHER]));
+      expect(await problemOf(urlEncoded(body))).toMatchObject({ code: "invalid-body", detail });
+    },
+  );
 });
 
 const oddCase = (name: string) => `/v1/labs/odd/verify?scenario=${name}`;
@@ -213,7 +216,7 @@ describe.each<[Bug, (dump: Bytes) => Sent]>([
       return { body };
     },
   ],
-])("wrapping %# is named, and is no match", (bug, send) => {
+])("wrong request encoding %# is a mismatch, and is reported as the cause", (bug, send) => {
   test.each(["/v1/labs/kv/verify?scenario=A", "/v1/verify"])("at %s", async (path) => {
     const { verdict, diagnosis } = await reportOf(path, send(await dumpOf("kv", "scenario=A")));
     const findings = [{ bug: bug.id }];
@@ -230,16 +233,19 @@ describe.each<[Bug, (dump: Bytes) => Sent]>([
   });
 });
 
-test.each(Object.entries(ODD))("the served dump %s stays a dump", async (name, dump) => {
-  const expected = { verdict: "match", actual: { size_bytes: dump.length } };
-  for (const sent of [urlEncoded(dump), form([HASH_FILE, dump]), json({ dump: base64(dump) })]) {
-    expect(await reportOf(oddCase(name), sent)).toMatchObject(expected);
-  }
-  const unnamed = name === "checksum" ? form([HASH_FILE, dump]) : urlEncoded(dump);
-  expect(await reportOf("/v1/verify", unnamed)).toMatchObject(expected);
-});
+test.each(Object.entries(ODD))(
+  "a custom lab's dump isn't mistaken for a form or a hash: %s",
+  async (name, dump) => {
+    const expected = { verdict: "match", actual: { size_bytes: dump.length } };
+    for (const sent of [urlEncoded(dump), form([HASH_FILE, dump]), json({ dump: base64(dump) })]) {
+      expect(await reportOf(oddCase(name), sent)).toMatchObject(expected);
+    }
+    const unnamed = name === "checksum" ? form([HASH_FILE, dump]) : urlEncoded(dump);
+    expect(await reportOf("/v1/verify", unnamed)).toMatchObject(expected);
+  },
+);
 
-test("a served lab takes the field sha256, unless its dump looks like that field", async () => {
+test("a custom lab reads sha256=HASH as a hash, unless its own dump has that form", async () => {
   const verdictOf = async (name: keyof typeof ODD) =>
     (await reportOf(oddCase(name), urlEncoded(`sha256=${await sha256Hex(ODD[name])}`))).verdict;
   expect([await verdictOf("record"), await verdictOf("signed")]).toEqual(["match", "mismatch"]);
@@ -260,7 +266,7 @@ test.each(["zab", "odd"])("%s asks for the scenario in the URL", async (lab) => 
   expect(await response.json()).toMatchObject({ status: 400, detail });
 });
 
-test("/v1/verify tells a large dump to name its lab", async () => {
+test("/v1/verify asks for the lab and scenario if a dump is too large", async () => {
   const body = new Uint8Array(LIMITS.kept_submission_bytes + 1);
   const detail = expect.stringContaining("specify the lab and scenario");
   expect(await (await post("/v1/verify", { body })).json()).toMatchObject({ status: 413, detail });
@@ -285,13 +291,13 @@ test.each([
   [ZAB, LIMITS.wrapped_dump_bytes],
   ["/v1/verify", LIMITS.kept_submission_bytes],
   ["/v1/labs/orchard/verify?scenario=spring", LIMITS.recorded_body_bytes],
-])("a form for %s is refused beyond %i bytes", async (path, max) => {
+])("a form for %s is rejected if its dump exceeds %i bytes", async (path, max) => {
   const response = await post(path, form([FILE, new Uint8Array(max + 1)]));
   const detail = expect.stringContaining(`more than ${max} bytes`);
   expect(await response.json()).toMatchObject({ status: 413, detail });
 });
 
-test("the report on a dump in JSON isn't cached for that dump as the body", async () => {
+test("a raw dump labelled as JSON is rejected, even after the same dump was accepted as base64", async () => {
   const dump = await zab();
   expect((await post(ZAB, json({ dump: base64(dump) }))).status).toBe(200);
   const headers = { "Content-Type": "application/json", "Content-Length": `${dump.length}` };

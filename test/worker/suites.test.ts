@@ -41,7 +41,7 @@ async function lines(path: string): Promise<string[][]> {
 }
 
 describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id, suite }))))(
-  "the suite $suite.id of $lab",
+  "the $suite.id suite of $lab",
   ({ lab, suite }) => {
     const path = `/v1/labs/${lab}/suites/${suite.id}`;
 

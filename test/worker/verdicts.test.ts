@@ -21,7 +21,7 @@ test.each([
   [{ scenario: "A", parameters: { seed: 1 } }, "/cases/0/scenario"],
   [{ parameters: { seed: 2 ** 53 } }, "/cases/0/parameters/seed"],
   [{}, "/cases/0/parameters"],
-])("the case %j is refused at %s", async (testCase, pointer) => {
+])("the case %j is rejected with the pointer %s", async (testCase, pointer) => {
   const problem = await (await ask(testCase)).json<ProblemBody>();
   expect(problem).toMatchObject({ code: "invalid-body", errors: [{ pointer }] });
 });

@@ -32,7 +32,7 @@ test.each<[string, Record<string, string>, string]>([
   ["the negative code of a signal", { "B:exit": "-11" }, "trouble"],
   ["an error exit", { B: B.sha256, "B:exit": "1" }, "trouble"],
   ["a sanitizer's report", { B: B.sha256, "B:stderr": "ERROR: AddressSanitizer" }, "trouble"],
-])("the outcome of a case with %s", async (_, parts, outcome) => {
+])("a case posted with %s gets the correct outcome and HTTP status", async (_, parts, outcome) => {
   const response = await postSuite([["A", A.sha256], ...Object.entries(parts)]);
   const { cases } = examSchema.parse(await response.json());
   expect(cases.map((testCase) => testCase.outcome)).toEqual(["passed", outcome]);
@@ -67,7 +67,7 @@ test.each<[Record<string, string>, string]>([
   [{ ":program": "p", ":starts": "0.hash\0" }, ":starts is truncated"],
   [{ ":program": "p", ":protocol": "99" }, "update the oracle"],
   [{ ":program": "p", ":notes": "suite older" }, "the suite changed"],
-])("%j is refused", async (parts, words) => {
+])("a suite with the parts %j is rejected", async (parts, words) => {
   const problem = await (await postSuite(Object.entries(parts))).json<ProblemBody>();
   expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
 });
@@ -85,7 +85,7 @@ test("a part's name may be percent-encoded", async () => {
   expect(response.headers.get("Assay-Verdict")).toBe("match");
 });
 
-test("a suite may be JSON", async () => {
+test("a suite's results may be posted as JSON", async () => {
   const dump = btoa(String.fromCharCode(...(await dumpOf("kv", "scenario=B"))));
   const verdictOf = async (members: object) => {
     const cases = [
@@ -115,7 +115,7 @@ test("a suite may be JSON", async () => {
   ]);
 });
 
-test("a job's post of a part never gets a verdict", async () => {
+test("a partial batch from the curl job is pending, even if all its hashes are correct", async () => {
   const parts = {
     ":program": "p",
     ":protocol": "2",

@@ -38,7 +38,7 @@ test.each<[string, () => BodyInit | Promise<BodyInit>, object]>([
     async () => (await wrongDigests()).slice(3, 5).join("\n"),
     olderBisection,
   ],
-])("POST /0.2/…/%s has the form of 0.2.0", async (path, body, older) => {
+])("POST /0.2/…/%s responds with the same fields as version 0.2.0", async (path, body, older) => {
   const response = await post(`/0.2/v1/labs/zab/${path}`, await body());
   expect(response.status).toBe(200);
   expect(shapeOf(await response.json())).toEqual(shapeOf(older));

@@ -19,7 +19,7 @@ test("any lab's trace lines and events are documented", async () => {
   expect(documents.get("/schemas/trace-ring.json")).toContain('"passed"');
 });
 
-test("schemas allow additional members in responses, but not in requests", async () => {
+test("schemas allow additional fields in responses, but not in requests", async () => {
   const { components } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   const { Report, Exam, BisectRequest } = components.schemas;
   expect(JSON.stringify([Report, Exam])).not.toContain('"additionalProperties":false');
@@ -50,7 +50,7 @@ test("no documented header is one that OpenAPI tools ignore", async () => {
   }
 });
 
-test("a generated client can post a dump to a user's own lab, and read the report", async () => {
+test("a generated client can post a dump to a custom lab, and read the report", async () => {
   const { paths, components } = JSON.parse(
     (await builtDocuments(LABS)).get("/openapi.json") as string,
   );

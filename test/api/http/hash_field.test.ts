@@ -3,7 +3,7 @@ import { URL_ENCODED_HASH } from "../../../src/api/http/hash_field.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
 
-test("if a lab records only a hash, hash=HASH is a dump unless it has the expected hash", async () => {
+test("if a lab records only a hash, the body hash=HASH counts as a dump unless HASH is the expected hash", async () => {
   const correct = `hash=${"1".repeat(64)}`;
   const sha256 = await sha256Hex(utf8Bytes(correct));
   const lab = { dump: utf8Bytes(sha256), sha256, provenance: "recorded", isHash: true } as const;

@@ -35,7 +35,7 @@ test.each<[string, string, ProblemItem[]]>([
   ["with an empty name", '{"":1,"":2}', [twice("/", '""')]],
   ["made of a quote and braces", String.raw`{"\"}{[,":1,"\"}{[,":2}`, [twice('/"}{[,', '"}{[,')]],
   ["called __proto__", '{"__proto__":1,"__proto__":2}', [twice("/__proto__", "__proto__")]],
-])("rejects a duplicate member %s", (_, text, expected) => {
+])("rejects a duplicate field %s", (_, text, expected) => {
   const [first, ...more] = refusals(text);
   const duplicates = first?.detail.includes("unknown field") ? more : [first, ...more];
   expect(duplicates).toEqual(expected);
@@ -52,7 +52,7 @@ test.each([
   '[[],[],""]',
   '"a"',
   "null",
-])("accepts unique members: %s", (text) => {
+])("accepts unique fields: %s", (text) => {
   expect(refusals(text)).toEqual([]);
 });
 
@@ -92,7 +92,7 @@ test("accepts long strings and names, and shortens them in errors", () => {
   }
 });
 
-test("reads any JSON like JSON.parse, and rejects it with a duplicate member", async () => {
+test("reads any JSON like JSON.parse, but rejects it once a field is duplicated", async () => {
   const name = fc.string({ unit: "grapheme" }).filter((text) => text !== "__proto__");
   const value = fc.dictionary(name, fc.jsonValue({ maxDepth: 5 }), {
     minKeys: 1,
@@ -114,7 +114,7 @@ test("reads any JSON like JSON.parse, and rejects it with a duplicate member", a
   );
 });
 
-test("doesn't repeat an integer that JSON.parse has rounded", () => {
+test("an error doesn't quote an integer that JSON.parse has rounded", () => {
   const shape = objectShape({ seed: integer() });
   expect(refusals('{"seed":9007199254740993}', shape)).toEqual([
     { pointer: "/seed", detail: "seed is an integer beyond 2^53 - 1; expected something else" },

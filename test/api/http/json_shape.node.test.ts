@@ -166,7 +166,7 @@ function isPublishedAsValid(schema: z.ZodType, body: unknown): boolean {
 const RUNS = 2_000;
 
 describe.each(BODIES)("%s", (_, shape, schema, valid) => {
-  test("the validator accepts a body exactly if the declared and the published schema do", async () => {
+  test("the validator, the zod schema and the OpenAPI schema accept the same bodies", async () => {
     const changed = valid.chain((body) => fc.constantFrom(...damaged(body)));
     const counts = { accepted: 0, refused: 0 };
     await fc.assert(
@@ -185,7 +185,7 @@ describe.each(BODIES)("%s", (_, shape, schema, valid) => {
     expect(counts.refused).toBeGreaterThan(RUNS / 4);
   });
 
-  test("the valid bodies are accepted, and have every member that is read", async () => {
+  test("the generated valid bodies are accepted, and cover every field", async () => {
     const bodies = await fc.sample(valid, 200);
     expect(bodies.filter((body) => !validate(shape, body).isAccepted)).toEqual([]);
     const read = bodies.flatMap((body) => [validate(shape, body).read, schema.parse(body)]);

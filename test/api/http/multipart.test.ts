@@ -12,7 +12,7 @@ const part = fc.record({
   bytes,
 });
 
-test("reads the forms that the platform writes", async () => {
+test("parses any form that FormData produces", async () => {
   await fc.assert(
     fc.property(fc.array(part, { maxLength: 5 }), async (parts) => {
       const form = new FormData();
@@ -36,7 +36,7 @@ test("drops a file's folders, and accepts names without quotes", () => {
   expect(read("Content-Disposition: form-data; name=a")?.filename).toBeNull();
 });
 
-test("rejects a part that is encoded as text", () => {
+test("rejects a base64-encoded part", () => {
   const head = "Content-Disposition: form-data; name=a\r\nContent-Transfer-Encoding: base64";
   expect(() => read(head)).toThrow("a is encoded as base64; expected raw bytes");
 });

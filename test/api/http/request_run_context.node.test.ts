@@ -157,7 +157,7 @@ describe("a large expected dump", () => {
     expect(large.map(({ state }) => state)).toEqual(["done", "waits"]);
   });
 
-  test("counts with its real size once that is known", async () => {
+  test("reserves only its actual size once that is known", async () => {
     await holdingDump(12 * MIB);
     const next = watched(light().reserve(20 * MIB));
     await pass(10);
@@ -184,44 +184,50 @@ describe("a large expected dump", () => {
     ["a stalled", 0, false],
   ] as const;
 
-  test.each(CLIENTS)("is kept for %s upload of %d B/s: %s", async (_, rate, isKept) => {
-    const runContext = await holdingDump(26 * MIB);
-    const sink = vi.fn(() => runContext.giveWay());
-    const feed = async (push) => {
-      for (let second = 0; second < 50; second++) {
-        await new Promise((resolve) => setTimeout(resolve, 1_000));
-        if (rate > 0) await push(new Uint8Array(rate));
-      }
-    };
-    const upload = watched(runContext.receive(feed, sink));
-    const next = watched(heavy().begin());
-    await pass(30_000);
-    const states = isKept ? ["waits", "waits"] : ["too-many-requests", "done"];
-    expect([upload.state, next.state]).toEqual(states);
-    sink.mockClear();
-    await pass(2_000);
-    expect(sink.mock.calls.length > 0).toBe(isKept);
-  });
+  test.each(CLIENTS)(
+    "keeps its memory during %s upload at %d B/s while others wait: %s",
+    async (_, rate, isKept) => {
+      const runContext = await holdingDump(26 * MIB);
+      const sink = vi.fn(() => runContext.giveWay());
+      const feed = async (push) => {
+        for (let second = 0; second < 50; second++) {
+          await new Promise((resolve) => setTimeout(resolve, 1_000));
+          if (rate > 0) await push(new Uint8Array(rate));
+        }
+      };
+      const upload = watched(runContext.receive(feed, sink));
+      const next = watched(heavy().begin());
+      await pass(30_000);
+      const states = isKept ? ["waits", "waits"] : ["too-many-requests", "done"];
+      expect([upload.state, next.state]).toEqual(states);
+      sink.mockClear();
+      await pass(2_000);
+      expect(sink.mock.calls.length > 0).toBe(isKept);
+    },
+  );
 
-  test.each(CLIENTS)("is kept for %s download of %d B/s: %s", async (_, rate, isKept) => {
-    const runContext = await holdingDump(26 * MIB);
-    const abort = vi.fn(() => runContext.end(true));
-    const countChunk = runContext.beginStreaming(26 * MIB, abort);
-    runContext.end();
-    const next = watched(heavy().begin());
-    const diagnosis = watched(
-      light()
-        .queue()
-        .then(() => runContexts.at(-1)?.end()),
-    );
-    await pass(10);
-    expect(diagnosis.state).toBe("done");
-    for (let second = 0; second < 30; second++) {
-      await pass(1_000);
-      if (rate > 0) countChunk(rate);
-    }
-    expect([abort.mock.calls.length, next.state]).toEqual(isKept ? [0, "waits"] : [1, "done"]);
-  });
+  test.each(CLIENTS)(
+    "keeps its memory during %s download at %d B/s while others wait: %s",
+    async (_, rate, isKept) => {
+      const runContext = await holdingDump(26 * MIB);
+      const abort = vi.fn(() => runContext.end(true));
+      const countChunk = runContext.beginStreaming(26 * MIB, abort);
+      runContext.end();
+      const next = watched(heavy().begin());
+      const diagnosis = watched(
+        light()
+          .queue()
+          .then(() => runContexts.at(-1)?.end()),
+      );
+      await pass(10);
+      expect(diagnosis.state).toBe("done");
+      for (let second = 0; second < 30; second++) {
+        await pass(1_000);
+        if (rate > 0) countChunk(rate);
+      }
+      expect([abort.mock.calls.length, next.state]).toEqual(isKept ? [0, "waits"] : [1, "done"]);
+    },
+  );
 });
 
 test("a large response that doesn't fit into its pool keeps the lock", async () => {

@@ -67,7 +67,7 @@ async function simulate(requests: readonly Request[]) {
   return { slices, max };
 }
 
-test("it is never idle while a request can run, and never gives out more memory than it has", async () => {
+test("the scheduler is never idle while a request can run, and never overcommits memory", async () => {
   const request = fc.record({
     at: fc.nat(60),
     slices: fc.integer({ min: 1, max: 12 }),
@@ -112,7 +112,7 @@ test("a flood of cheap requests doesn't starve a costly one", async () => {
   expect(slices.findLast(({ request }) => request === 0)?.time).toBeLessThan(200);
 });
 
-test("small claims don't pass a large one that waits for the same pool", async () => {
+test("small memory claims don't overtake a large one that waits for the same pool", async () => {
   const { slices } = await simulate([
     { at: 0, slices: 4, memory: 1 },
     { at: 1, slices: 1, memory: CAPACITY },

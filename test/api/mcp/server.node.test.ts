@@ -150,7 +150,7 @@ test.each<[object, HeaderList]>([
   [{ error: { code: 1, message: "no" } }, {}],
   [{ method: "ping" }, { Accept: "application/json" }],
   [{ method: "ping" }, { Accept: null }],
-])("the odd message %j with %j gets the SDK's response", compare);
+])("the unusual message %j with headers %j gets the SDK's response", compare);
 
 const PING = { jsonrpc: "2.0", id: 1, method: "ping" };
 const NOTIFICATION = { jsonrpc: "2.0", method: "notifications/initialized" };
