@@ -11,7 +11,7 @@ write(folder, "hello", "#!/bin/sh\nprintf hello\n");
 chmodSync(join(folder, "hello"), 0o755);
 
 test.each([
-  [MISSING_PATH, `there is no file ${MISSING_PATH}`],
+  [MISSING_PATH, `${MISSING_PATH} doesn't exist`],
   [join(folder, "plain"), `chmod +x ${join(folder, "plain")}`],
   [folder, `${folder} is a folder`],
 ])("the reason why %s can't start is printed only once", async (program, remedy) => {

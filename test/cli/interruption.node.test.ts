@@ -43,7 +43,7 @@ test.each([
     process.emit("SIGINT");
     const { stdout, ...rest } = await ended;
     expect([rest.code, stdout.split("\n").at(-2)]).toEqual([code, totals]);
-    expect(stdout).not.toContain("conclusion");
+    expect(stdout).not.toMatch(/^ *(cause|evidence|tried) /m);
     expect(await waitForPid(`${folder}/pid`), "nothing starts after Ctrl-C").toBe(pid);
     await expectEnded(pid);
   },
@@ -62,7 +62,7 @@ test("SIGTERM ends an exam's programs, and then the exam, after it has written i
   expect(await once(exam, "close")).toEqual([null, "SIGTERM"]);
   const [stdout, stderr] = await printed;
   expect(stderr).toMatch(/^# assay exam: first failure: zab\/A: .*hash/m);
-  expect(stderr).toContain("# assay: SIGTERM ends this run early\n");
+  expect(stderr).toContain("# assay: received SIGTERM; stopping\n");
   expect(stdout).toContain("0 passed, 1 failed, 0 in trouble, 5 not run");
   expect(readFileSync(`${folder}/report.xml`, "utf8")).toContain("<failure");
   await expectEnded(pid);

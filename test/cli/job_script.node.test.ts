@@ -70,7 +70,9 @@ test.each([
   for (const word of words) {
     expect(await follow(`${RUN}${form.replace("WORD", () => word)}\n`), word).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining("isn't allowed; check ORACLE, or copy the script again"),
+      stderr: expect.stringContaining(
+        "isn't allowed; check ORACLE, or download its /post_dumps.sh again",
+      ),
       wasStarted: false,
       requests: [{}],
     });
@@ -186,7 +188,7 @@ test("the job needs only the tools that it lists, and names a missing one first"
   const tools = [...listed.split(" "), "bash", "sha256sum", "touch"];
   expect(await follow(RUN, { PATH: await pathWith(tools) })).toMatchObject({
     code: 0,
-    stderr: "post_dumps.sh: runs the suite published of zab\n",
+    stderr: "post_dumps.sh: running the published suite for zab\n",
   });
   const PATH = await pathWith(tools.filter((tool) => tool !== "wc"));
   expect(await follow(RUN, { PATH })).toMatchObject({
@@ -281,12 +283,8 @@ test.each([
   [{ ASSAY_HEADERS: "A: b\nsesame" }, [], "ASSAY_HEADERS: line 2 is not a header"],
   [{ TIMEOUT: "1m" }, [], "TIMEOUT is 1m"],
   [{ LAB: "./zab" }, [], "LAB is ./zab"],
-  [
-    {},
-    ["juint=a.xml"],
-    `there is no format juint; expected one of ${REPORT_FORMAT_NAMES.join(" ")}`,
-  ],
-  [{}, ["junit=reports/a.xml"], "there is no folder reports"],
+  [{}, ["juint=a.xml"], `unknown format juint; expected one of ${REPORT_FORMAT_NAMES.join(" ")}`],
+  [{}, ["junit=reports/a.xml"], "folder reports doesn't exist"],
 ])("%j %j is refused in one line, before any request", async (env, reports, words) => {
   const { code, stderr, requests } = await follow(RUN, env, ...reports);
   expect([code, stderr.split("\n"), requests]).toEqual([
@@ -297,9 +295,9 @@ test.each([
 });
 
 test.each([
-  [302, { Location: "/login?token=1" }, "", "HTTP 302 leads to /login;"],
+  [302, { Location: "/login?token=1" }, "", "HTTP 302 redirect to /login;"],
   [200, { "Content-Type": "text/html" }, "<p>", "HTTP 200 with text/html"],
-  [200, { "Assay-Verdict": "matching" }, "", "no answer from the oracle"],
+  [200, { "Assay-Verdict": "matching" }, "", "no response from the oracle"],
   [400, { "Content-Type": "application/problem+json" }, 'no lab "zap"', 'says: no lab "zap"\n'],
   [
     404,
@@ -342,7 +340,7 @@ test.each(["TERM", "KILL"])(
     const isKnown = "until grep -q . $TMPDIR/*/running; do sleep 0.1; done";
     const PROGRAM = `echo $$ >pid; ${isKnown}; kill -${signal} $JOB_PID; sleep 600; true`;
     const { cwd, stderr } = await follow(RUN, { PROGRAM, TMPDIR });
-    expect(stderr).toContain(`the job was ended in run 1 of 1: ${PROGRAM} one`);
+    expect(stderr).toContain(`interrupted during run 1 of 1: ${PROGRAM} one`);
     await expectEnded(await waitForPid(join(cwd, "pid")));
     expect(readdirSync(TMPDIR)).toEqual([]);
   },

@@ -40,7 +40,9 @@ test("the first difference of two long traces is found, with the last step that 
   expect(lines[0]).toBe(
     `MISMATCH  ${join(folder, "b")}, byte ${offset}: line[50001].gas is 7, expected 150000`,
   );
-  expect(lines[1]).toBe('  note      both have line 50000: {"pc":49999,"gas":149997,"refund":0}');
+  expect(lines[1]).toBe(
+    '  note      line 50000 is identical: {"pc":49999,"gas":149997,"refund":0}',
+  );
   expect(report.expected.size_bytes).toBe(STEPS.join("").length);
 });
 

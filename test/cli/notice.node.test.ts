@@ -37,7 +37,7 @@ test("control characters are escaped in the names of compared dumps", async () =
   expect(await printed("diff", "--lab", "zab", right, wrong)).toContain(`0${SHOWN}`);
   const none = write(folder, `none${HOSTILE}`, "no dump");
   expect(await printed("diff", "--lab", "zab", none, right)).toContain(
-    `none${SHOWN} does not read as a dump of zab`,
+    `none${SHOWN} isn't a valid zab dump`,
   );
 });
 
@@ -50,13 +50,13 @@ test("control characters are escaped in an endpoint's response", async () => {
   const all = await printed(
     ...["verify", "--lab", "zab", "--scenario", "A", dump, "--endpoint", url],
   );
-  expect(all).toContain(`answered 403: ${SHOWN}`);
+  expect(all).toContain(`returned HTTP 403: ${SHOWN}`);
 });
 
 test("control characters are escaped in a program's standard error, except newlines and tabs", async () => {
   const failing = script(folder, "fails.sh", `printf 'one\\n\\ttwo\\033[31m\\n' >&2; exit 3`);
   const all = await printed(...["events", "--lab", "zab", "--scenario", "A", "--program", failing]);
-  expect(all).toMatch(/ended with exit code 3.*\none\n\ttwo\\x1b\[31m\n$/);
+  expect(all).toMatch(/exited with code 3.*\none\n\ttwo\\x1b\[31m\n$/);
 });
 
 test("control characters are escaped in the notes of a corrected known-failing list", async () => {

@@ -30,7 +30,7 @@ describe("a command line", () => {
     expect(line.positionals).toEqual(["a", "--jobs"]);
     expect(read("--lab=--x").text("lab")).toBe("--x");
     expect(read("--lab -x").text("lab")).toBe("-x");
-    expect(() => read("--lab zab -- -x")).toThrow('unexpected word "-x"');
+    expect(() => read("--lab zab -- -x")).toThrow('unexpected argument "-x"');
     expect(read("-", 1).positionals).toEqual(["-"]);
   });
 
@@ -40,13 +40,9 @@ describe("a command line", () => {
     ["a short option", "-l zab", "Unknown option '-l'; expected"],
     ["an option without a value", "--lab", "Option '--lab <value>' argument missing; expected"],
     ["an option as a value", "--lab --jobs 1", "Option '--lab' argument is ambiguous; expected"],
-    [
-      "an option that is given twice",
-      "--lab zab --lab zab",
-      "--lab is given twice; expected it once",
-    ],
+    ["an option that is given twice", "--lab zab --lab zab", "--lab can only be passed once"],
     ["a negated option", "--no-color", "Unknown option '--no-color'"],
-    ["a stray word", "--lab zab x", 'unexpected word "x"; expected only options'],
+    ["a stray word", "--lab zab x", 'unexpected argument "x"; expected only options'],
     ["a lab's parameter, if the command takes none", "--nodes 3", "Unknown option '--nodes'"],
   ])("is refused with %s", (_, words, message) => {
     expect(() => read(words)).toThrow(UsageError);
@@ -55,11 +51,11 @@ describe("a command line", () => {
   });
 
   test.each([
-    ["./raftctl", "put your program after --program"],
-    ["--program go run", "put a command of several words in quotes"],
+    ["./raftctl", "Pass your program with --program"],
+    ["--program go run", "Quote a command that contains spaces"],
   ])("with a misplaced program gets a hint: %s", (words, hint) => {
     expect(() => readCommandLine({ assay: "assay", args: words.split(" ") }, ["program"])).toThrow(
-      `options: ${hint}`,
+      `options. ${hint}`,
     );
   });
 
@@ -101,13 +97,13 @@ describe("a command line", () => {
     ["empty", "--lab="],
   ])("is refused if a required option is %s", (_, words) => {
     expect(() => requireText(read(words), "lab", "a or b")).toThrow(
-      "--lab is missing; expected a or b",
+      "missing --lab; expected a or b",
     );
   });
 
   test("is refused with an unknown lab", async () => {
     await expect(loadLabOption(read("--lab zap"))).rejects.toThrow(
-      'there is no lab "zap"; expected one of zab, kv, raft, paxos',
+      'unknown lab "zap"; expected one of zab, kv, raft, paxos',
     );
   });
 });
@@ -143,14 +139,14 @@ describe("--format and --output", () => {
 
   test("a file without a format of its own is refused", () => {
     expect(() => read("--format json --output a --output b")).toThrow(
-      "--output b has no format; expected --format F before it",
+      "--output b needs its own --format before it",
     );
-    expect(() => read("--output a --output b")).toThrow("--output b has no format");
+    expect(() => read("--output a --output b")).toThrow("--output b needs its own --format");
   });
 
   test("two formats for standard output are refused", async () => {
     await expect(checkFormats(read("--format json --format text"))).rejects.toThrow(
-      "two formats go to standard output; expected --output FILE after all but one",
+      "only one format can go to stdout; add --output FILE after the others",
     );
   });
 });
@@ -185,21 +181,21 @@ describe("the scenario of a command line", () => {
     ["--lab zab --scenario a", 'scenario is "a"'],
     [
       "--lab zab",
-      /^no scenario is given; begin with --scenario A, or give --seed --nodes --rounds --proposals, each with its value\. /,
+      /^missing scenario; pass --scenario ID \(see `assay labs`\), or --seed, --nodes, --rounds and --proposals$/,
     ],
     ["--lab zab --nodes 3", "seed is missing"],
-    [
-      "--lab zab --scenario A --seed 1",
-      "--seed can't be combined with --scenario; expected one or the other",
-    ],
+    ["--lab zab --scenario A --seed 1", /^--seed can't be combined with --scenario$/],
     ["--lab kv --scenario A --cut-from 1", "--cut-from can't be combined with --scenario"],
     [
       "--lab zab --seed 1 --nodes 3 --rounds 5 --proposals 0 --ops 3",
       '"ops" is not a parameter of this lab',
     ],
-    ["--lab zab --seed 1 --seed 1 --nodes 3", "--seed is given twice"],
+    ["--lab zab --seed 1 --seed 1 --nodes 3", "--seed can only be passed once"],
     ["--lab zab --seed -1", 'seed is "-1"; expected a decimal integer 0 ..'],
-    ["--lab zab --scenario x-95e03cb7", "no suite has this scenario, so give its parameters"],
+    [
+      "--lab zab --scenario x-95e03cb7",
+      "this scenario isn't in a built-in suite, so pass its parameters",
+    ],
   ])("is refused if given by %s", async (words, message) => {
     await expect(scenario(words)).rejects.toThrow(message);
   });

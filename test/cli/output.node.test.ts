@@ -54,7 +54,7 @@ describe("the file of --output", () => {
     const program = script(folder, "p.sh", `touch ${folder}/ran`);
     const ended = await runCli(["exam", "--lab", "zab", "--program", program, "--output", file]);
     expect(ended).toMatchObject({ code: 2, stdout: "" });
-    expect(ended.stderr).toMatch(new RegExp(`--output ${file} cannot be written: .*${why}`));
+    expect(ended.stderr).toMatch(new RegExp(`can't write --output ${file}: .*${why}`));
     expect(existsSync(`${folder}/ran`)).toBe(false);
   });
 

@@ -22,14 +22,14 @@ test.each([
 });
 
 test.each([
-  ["cafe", "cafe", "hex", "cafe: no such file; for bytes in hex, write 0xcafe"],
+  ["cafe", "cafe", "hex", "cafe: no such file; for hex bytes, write 0xcafe"],
   ["out1", "out2", "base64", "out1: no such file"],
-  ["outA", "outB", "protobuf", "outA: no such file; for bytes in base64, write base64:outA"],
+  ["outA", "outB", "protobuf", "outA: no such file; for base64 bytes, write base64:outA"],
   ["0a0408", "a.bin", undefined, "a.bin: no such file"],
   ["0a0408", "results/Run1/output2", "base64", "results/Run1/output2: no such file"],
   ["2026-01-30", "2026-01-31", undefined, "2026-01-30: no such file"],
-  ["0001", "0002", undefined, "0001: no such file; for bytes in hex, write 0x0001"],
-  [null, "a1", "cbor", "a1: no such file; for bytes in hex, write 0xa1"],
+  ["0001", "0002", undefined, "0001: no such file; for hex bytes, write 0x0001"],
+  [null, "a1", "cbor", "a1: no such file; for hex bytes, write 0xa1"],
   [null, "dump (1)", "hex", "dump (1): no such file"],
   [null, "", "numbers", ": no such file"],
 ])(

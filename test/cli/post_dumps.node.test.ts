@@ -323,7 +323,7 @@ test.each<[string, Fault, number]>([
   const unanswered = {
     code: 1,
     stdout: "",
-    stderr: expect.stringContaining("no answer from the oracle: HTTP"),
+    stderr: expect.stringContaining("no response from the oracle: HTTP"),
   };
   expect(await job({ ORACLE: await gateway(() => fault) })).toEqual(unanswered);
 
@@ -429,7 +429,7 @@ test("the job reports what changed in a served folder", async () => {
   write(changing, "ok/empty.in", "full");
   expect((await again()).stderr).toContain("ok/empty.in: the input changed");
   write(changing, "lab.yaml", "assay: 1\ninput: none/*");
-  expect((await again()).stderr).toContain("finds no file");
+  expect((await again()).stderr).toContain("matches no files");
 });
 
 test.each([

@@ -155,7 +155,7 @@ describe("values that aren't in the dump", () => {
   test("come with the steps that set them, if the rule reads them", () => {
     const rule = ruleWith(setting(REPLY, "commit_index"));
     const earlier =
-      "or        The mistake may lie earlier, in match_index, which no dump shows (set by become_leader and AppendReply)";
+      "or        The cause may be earlier: become_leader and AppendReply set match_index, which isn't in the dump";
     expect(renderBlocks(ruleBlocks(rule)).at(-1)).toBe(earlier);
     expect(renderBlocks(ruleBlocks(rule), { isDetailed: true }).slice(-4)).toEqual([
       earlier,

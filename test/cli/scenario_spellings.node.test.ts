@@ -211,7 +211,7 @@ describe("a correct follower's snapshot after heal()", () => {
   test("isn't recognised if a byte is wrong", async () => {
     const dump = (await expected(follower)).dump.with(-1, 1);
     const { stdout } = await verify(dump);
-    expect(stdout).toContain("Scenario B is a guess");
+    expect(stdout).toContain("Assuming scenario B");
     expect(stdout).not.toContain("--stop heal");
   });
 });

@@ -201,7 +201,7 @@ test("programs with the same corrupt dumps don't pass by agreeing", async () => 
 test("an ignored flag is reported, along with a suite that doesn't need it", async () => {
   const { stdout } = await runCommand("built-in", "exam", faultOf("ignores a flag"));
   expect(stdout).toContain(
-    "your program ignores --cut: its hashes are those of the scenarios without that flag.",
+    "Your program ignores --cut: its hashes match the same scenarios without that flag.",
   );
   expect(stdout).toContain("--suite basic");
 });

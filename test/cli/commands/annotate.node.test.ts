@@ -54,7 +54,7 @@ test("an unparsable dump has field names up to the parse error", async () => {
   const { code, stdout, stderr } = await annotate(DUMP.subarray(0, 8));
   expect(code).toBe(1);
   expect(stdout).toContain("units[0].kind = archer (1)\n0x06  ff ff                    @0x06\n");
-  expect(stderr).toContain("units[0].hp at byte 6 needs 8 bytes; 2 are left in the dump");
+  expect(stderr).toContain("units[0].hp at byte 6 needs 8 bytes, but 2 are left in the dump");
   expect(stderr).toContain(`${join(folder, "unit.ksy")}:3`);
 });
 
@@ -62,7 +62,7 @@ test("a wrong constant and unnamed bytes are reported", async () => {
   const { code, stderr } = await annotate(Buffer.from("47414d460000", "hex"));
   expect(code).toBe(1);
   expect(stderr).toBe(
-    "assay annotate: no name for 1 byte after the last field\n" +
+    "assay annotate: 1 unparsed byte after the last field\n" +
       `assay annotate: magic at byte 0 is "GAMF", expected "GAME" (${layout}:4)\n`,
   );
 });
@@ -72,11 +72,11 @@ test("an invalid layout is a usage error", async () => {
   const { code, stderr } = await runCli(["annotate", layout, "--layout", wrong]);
   expect(code).toBe(2);
   expect(stderr).toBe(
-    `assay annotate: ${wrong}:2: u2 has no byte order; expected u2le, or endian: le in meta\n`,
+    `assay annotate: ${wrong}:2: u2 has no byte order; write u2le, or add endian: le to meta\n`,
   );
   expect(await runCli(["annotate", layout])).toMatchObject({
     code: 2,
-    stderr: `assay annotate: --layout is missing; expected a file, such as layout.ksy, or a binary format for --as: none was recognised in ${layout}\n`,
+    stderr: `assay annotate: can't recognise a binary format in ${layout}; pass --layout FILE.ksy or --as FORMAT\n`,
   });
 });
 

@@ -51,13 +51,10 @@ describe("assay bugs", () => {
   });
 
   test.each([
-    [
-      "qourum-minus-one",
-      'there is no known bug "qourum-minus-one"; did you mean quorum-minus-one?',
-    ],
-    ["no-such-thing-at-all", "; assay bugs lists them all"],
-    ["", "; assay bugs lists them all"],
-    ["commit-late --lab zab", 'there is no known bug "commit-late" here; expected --lab kv'],
+    ["qourum-minus-one", 'unknown bug "qourum-minus-one"; did you mean quorum-minus-one?'],
+    ["no-such-thing-at-all", "; run assay bugs for a list"],
+    ["", "; run assay bugs for a list"],
+    ["commit-late --lab zab", 'unknown bug "commit-late" in this lab; try --lab kv'],
     ["--format xml", '--format is "xml"; expected one of text, json'],
   ])("refuses %j and says what to do", async (line, words) => {
     const { code, stdout, stderr } = await bugs(...line.split(" "));

@@ -72,14 +72,14 @@ describe("assay", () => {
 
   test.each([
     ["", /^assay [\d.]+, a conformance oracle/],
-    ["exams", /^assay: "exams" is not a command; did you mean exam\?\n$/],
-    ["constructor", /^assay: "constructor" is not a command/],
+    ["exams", /^assay: unknown command "exams"; did you mean exam\?\n$/],
+    ["constructor", /^assay: unknown command "constructor"/],
     [
       "score --lab ./orchard",
-      /^assay: "score" is not a command; assay exam runs your program on all/,
+      /^assay: unknown command "score"; use assay exam to run a lab's cases/,
     ],
     ["exam --lab . --program x -- -h 3", /^assay exam: flags after -- need --reference/],
-    ["labs zab", /^assay labs: unexpected word "zab"; expected only options\n$/],
+    ["labs zab", /^assay labs: unexpected argument "zab"; expected only options\n$/],
   ])("refuses %j", async (line, stderr) => {
     expect(await runCli(words(line))).toEqual({
       code: 2,
@@ -152,10 +152,10 @@ describe("assay expected", () => {
   });
 
   test.each([
-    ["--output - --format dump", "two formats go to standard output"],
-    ["--output - --output x", "--output x has no format"],
+    ["--output - --format dump", "only one format can go to stdout"],
+    ["--output - --output x", "--output x needs its own --format"],
     ["--format text", '--format is "text"; expected one of hash, dump, annotated'],
-    ["--format hash --format dump", "two formats go to standard output"],
+    ["--format hash --format dump", "only one format can go to stdout"],
   ])("refuses %s", async (line, message) => {
     const ended = await runCli(words(`expected --lab zab --scenario A ${line}`));
     expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
@@ -194,14 +194,14 @@ describe("assay verify", () => {
   });
 
   testRows(2, [
-    [`--sha256 ${HASH_OF_A}`, 0, "zab, scenario A (", "MATCH  zab scenario A: "],
-    [WRONG_DUMP, 1, "zab, probably scenario A (", "MISMATCH  zab scenario A: "],
-    [`${WRONG_DUMP} --lab zab`, 1, "zab, probably scenario A (", "MISMATCH  zab scenario A: "],
+    [`--sha256 ${HASH_OF_A}`, 0, "zab scenario A (", "MATCH  zab scenario A: "],
+    [WRONG_DUMP, 1, "zab scenario A (", "MISMATCH  zab scenario A: "],
+    [`${WRONG_DUMP} --lab zab`, 1, "zab scenario A (", "MISMATCH  zab scenario A: "],
     [`${WRONG_DUMP} --scenario B`, 1, "zab\n", "MISMATCH  zab scenario B: "],
   ])("recognises the lab or scenario that isn't given: %s", async (line, code, taken, stdout) => {
     const ended = await runCli(words(`verify ${line}`));
     expect(ended).toMatchObject({ code, stdout: expect.stringContaining(stdout) });
-    expect(ended.stderr).toContain(` looks like ${taken}`);
+    expect(ended.stderr).toContain(` against ${taken}`);
     expect(ended.stdout.split("\n")[0].endsWith(RECOGNISED_SCENARIO)).toBe(code === 0);
   });
 
@@ -217,20 +217,26 @@ describe("assay verify", () => {
     const run = scenarioOfFlags(findLab("raft"), "--seed 5 --nodes 5 --rounds 1200 --proposals 8");
     const ended = await runCli(["verify", write(folder, "guess.bin", simulate(run))]);
     expect(ended).toMatchObject({ code: 1, stdout: expect.stringMatching(/^MISMATCH {2}raft /) });
-    expect(ended.stderr).toContain("so it may be the expected dump of other parameters");
+    expect(ended.stderr).toContain("so it may be correct for other parameters");
     expect((await runCli(["verify", WRONG_DUMP, "--scenario", "A"])).stderr).not.toContain(
       "may be",
     );
   });
 
   test.each([
-    [NO_DUMP, "the file doesn't begin like a dump of any lab, so name its scenario"],
-    [`--sha256 ${"0".repeat(64)}`, "no listed scenario has this hash, so name its scenario"],
-    [`--lab raft ${DUMP}`, `${DUMP} belongs to lab zab, not raft; leave out --lab`],
-    [write(folder, "initial.bin", published("A", "kv").start().dump()), "identifies no scenario"],
-    [NO_DUMP, ", or the folder of your own lab"],
-    [`--lab zab ${NO_DUMP}`, "no scenario is given"],
-    [OWN_DUMP, "it shows 8 nodes and at least 9 proposals. Which parameters did you run?"],
+    [
+      NO_DUMP,
+      "the file doesn't look like a dump from a built-in lab; pass --lab LAB --scenario ID",
+    ],
+    [
+      `--sha256 ${"0".repeat(64)}`,
+      "no listed scenario has this hash; pass --lab LAB --scenario ID",
+    ],
+    [`--lab raft ${DUMP}`, `${DUMP} belongs to lab zab, not raft; omit --lab`],
+    [write(folder, "initial.bin", published("A", "kv").start().dump()), "is ambiguous: "],
+    [NO_DUMP, ", or a custom lab's folder"],
+    [`--lab zab ${NO_DUMP}`, "missing scenario"],
+    [OWN_DUMP, "with 8 nodes and at least 9 proposals. Pass the parameters you ran"],
     [OWN_DUMP, "--lab raft --seed SEED --nodes 8 --rounds ROUNDS --proposals PROPOSALS"],
   ])("asks for a scenario that it can't recognise: %s", async (line, message) => {
     const ended = await runCli(words(`verify ${line}`));
@@ -258,17 +264,17 @@ describe("assay verify", () => {
   });
 
   test.each([
-    ["", "no dump is given; expected FILE, - or --sha256 HEX"],
+    ["", "missing dump; pass FILE, - or --sha256 HEX"],
     [MISSING_PATH, `${MISSING_PATH}: no such file`],
     ["/", "/ is a folder; expected a dump file"],
-    ["a.bin b.bin", 'unexpected word "b.bin"'],
-    ["/dev/zero", "/dev/zero has more than 67108864 bytes; expected at most that"],
-    [`a.bin --sha256 ${HASH_OF_A}`, "--sha256 can't be combined with a file"],
+    ["a.bin b.bin", 'unexpected argument "b.bin"'],
+    ["/dev/zero", "/dev/zero exceeds the limit of 67108864 bytes"],
+    [`a.bin --sha256 ${HASH_OF_A}`, "pass either a file or --sha256, not both"],
     [
       "--sha256 16af",
       '--sha256 is "16af"; expected 64 hex digits, or what sha256sum, Get-FileHash',
     ],
-    [`${DUMP} --scenario G`, "--scenario is given twice"],
+    [`${DUMP} --scenario G`, "--scenario can only be passed once"],
     [`${DUMP} --endpoint example.org`, '--endpoint is "example.org"; expected an http(s) URL'],
   ])("refuses %j", async (line, message) => {
     const ended = await runCli(words(`verify --lab zab --scenario A ${line}`));
@@ -345,7 +351,7 @@ describe("assay diff", () => {
     );
     expect((await runCli(words(`diff ${x} ${y}`))).stdout).toContain("raft (two given dumps)");
     const apart = await runCli(words(`diff ${x} ${DUMP}`));
-    expect(apart.stdout).toMatch(/these are from two labs: .* from raft, .* from zab\n/);
+    expect(apart.stdout).toMatch(/the files are from different labs: .* from raft, .* from zab\n/);
     const none = await runCli(words(`diff ${rubbish} ${rubbish}`));
     expect(none).toMatchObject({ code: 0, stdout: expect.stringContaining("all 7 bytes agree") });
   });
@@ -370,7 +376,7 @@ describe("assay diff", () => {
       "another file and a dump",
       `${rubbish} ${DUMP}`,
       1,
-      /^MISMATCH .* at 0x00.*rubbish does not read as a dump of zab .*a\.bin is the expected side\n/s,
+      /^MISMATCH .* at 0x00.*rubbish isn't a valid zab dump .*a\.bin is the expected side\n/s,
       "",
     ],
   ])("compares %s", async (_, line, code, stdout, stderr) => {
@@ -389,9 +395,9 @@ describe("assay diff", () => {
   });
 
   test.each([
-    ["one dump", DUMP, "two dumps are expected: A B"],
-    ["standard input twice", "- -", "both dumps are -; expected at most one"],
-    ["two files that aren't dumps", `${rubbish} ${rubbish}`, "neither file reads as a dump of zab"],
+    ["one dump", DUMP, "expected two dumps: assay diff A B"],
+    ["standard input twice", "- -", "only one dump can come from stdin (-)"],
+    ["two files that aren't dumps", `${rubbish} ${rubbish}`, "neither file is a valid zab dump"],
   ])("refuses %s", async (_, line, message) => {
     const ended = await runCli(words(`diff --lab zab ${line}`));
     expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
@@ -422,17 +428,9 @@ describe("assay exam", () => {
   });
 
   test.each([
-    [
-      "crashes",
-      "kill -SEGV $$",
-      "crashed: the program was killed by SIGSEGV; expected exit code 0",
-    ],
-    [
-      "fails",
-      "echo panic >&2; exit 101",
-      "crashed: the program ended with exit code 101; expected exit code 0\n  | panic\n",
-    ],
-    ["refuses a flag", "exit 2", "refused: the program refused its flags (exit code 2)"],
+    ["crashes", "kill -SEGV $$", "crashed: the program was killed by SIGSEGV\n"],
+    ["fails", "echo panic >&2; exit 101", "crashed: the program exited with code 101\n  | panic\n"],
+    ["refuses a flag", "exit 2", "refused: the program rejected its flags (exit code 2)"],
     [
       "prints no hash",
       "echo hello",
@@ -441,17 +439,17 @@ describe("assay exam", () => {
     [
       "prints a newline after the hash",
       `echo ${HASH_OF_A}`,
-      "bad-output: the program printed a newline after the hash",
+      "bad-output: the hash is correct, but it must be printed without a trailing newline",
     ],
     [
       "prints its hash in upper case",
       `printf ${HASH_OF_A.toUpperCase()}`,
-      "bad-output: the program printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is correct",
+      "bad-output: the hash is correct, but it must be printed in lower case",
     ],
     [
       "never ends",
       "sleep 60",
-      "timed-out: the program ran for more than 1 s; expected it to end (--timeout SECONDS sets the time)",
+      "timed-out: the program didn't finish within 1 s; use --timeout to raise the limit",
     ],
   ])(
     "exits with 2 for a program that %s, which neither passes nor fails",
@@ -492,7 +490,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(right, "--suite catalogue");
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs.*\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite auto\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
+      /\n\nPassing the catalogue suite rules out (\d+) of the \1 known bugs.*\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite auto\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
     );
     const single = await exam(right, "--scenario K01 --format json");
     const { suite, score, cases } = examSchema.parse(JSON.parse(single.stdout));
@@ -526,7 +524,7 @@ describe("assay exam", () => {
     ]);
     expect(await exam("x", "--list --format json")).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining("--list prints text"),
+      stderr: expect.stringContaining("--list supports only --format text"),
     });
   });
 
@@ -534,7 +532,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(HALF_WRONG, "--fail-fast --jobs 1 --details");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^zab\/A +passed\nzab\/B +failed .*\n\n/m);
-    expect(stdout).toContain("Passing 1 of 6 scenarios of the suite published rules out ");
+    expect(stdout).toContain("Passing 1 of 6 scenarios in the published suite rules out ");
     expect(stdout).toMatch(/\n1 passed, 1 failed, 0 in trouble, 4 not run\n$/);
     const json = await exam(HALF_WRONG, "--fail-fast --jobs 1 --format json");
     expect(examSchema.parse(JSON.parse(json.stdout))).toMatchObject({ not_run: 4 });
@@ -559,15 +557,15 @@ describe("assay exam", () => {
     [
       "a missing --program",
       "--lab zab",
-      "--program is missing; expected the command that runs the program under exam",
+      "missing --program; expected the command that runs your program",
     ],
-    ["a missing --lab", "--program x", "--lab is missing; expected zab, kv, raft or paxos"],
+    ["a missing --lab", "--program x", "missing --lab; expected zab, kv, raft or paxos"],
     [
       "an unknown lab",
       "--program x --lab zap",
-      'there is no lab "zap"; expected one of zab, kv, raft, paxos',
+      'unknown lab "zap"; expected one of zab, kv, raft, paxos',
     ],
-    ["an unknown scenario", "--program x --lab zab --scenario Z", "--scenario Z selects nothing"],
+    ["an unknown scenario", "--program x --lab zab --scenario Z", "--scenario Z matches no case"],
     [
       "a missing suite file",
       `--program x --lab zab --suite ${MISSING_PATH}`,
@@ -576,12 +574,12 @@ describe("assay exam", () => {
     [
       "an endless list",
       "--program x --lab zab --known-failing /dev/zero",
-      "--known-failing /dev/zero has more than 16777216 bytes; expected at most that",
+      "--known-failing /dev/zero exceeds the limit of 16777216 bytes",
     ],
     [
       "an endless suite",
       "--program x --lab zab --suite /dev/zero",
-      "--suite /dev/zero has more than 16777216 bytes; expected at most that",
+      "--suite /dev/zero exceeds the limit of 16777216 bytes",
     ],
     [
       "a missing list",
@@ -637,7 +635,7 @@ describe("known failures", () => {
     expect(code).toBe(1);
     expect(stdout.trimEnd().split("\n").at(-1)).toContain(total);
     expect(withoutProgress(stderr)).toBe(
-      `\n# The known-failing list corrected by this run\n${corrected}`,
+      `\n# The known-failing list, updated by this run\n${corrected}`,
     );
   });
 
@@ -831,7 +829,7 @@ describe("assay random", () => {
     expect(await random(command, "--count 4 --seed 5")).toEqual({
       code: 0,
       stdout: expect.stringMatching(
-        /^optional .*no --digests.*\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
+        /^optional .*doesn't support --digests.*\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
       ),
       stderr: "",
     });
@@ -878,7 +876,7 @@ describe.concurrent("output that can't be written", () => {
   test.each(full)("gives exit code 2 for a full disk (%s)", { tags: "deep" }, async (disk) => {
     expect(await bash(`${BIN_COMMAND} labs > ${disk}`)).toMatchObject({
       code: 2,
-      stderr: expect.stringMatching(/^assay: the output cannot be written: ENOSPC/),
+      stderr: expect.stringMatching(/^assay: can't write the output: ENOSPC/),
     });
   });
 });

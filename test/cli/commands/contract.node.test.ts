@@ -35,7 +35,7 @@ testRows(
   const program = mutantProgram(`${lab} none`);
   const { code, stdout } = await runCli(["contract", "--lab", lab, "--program", program]);
   const lines = stdout.trimEnd().split("\n");
-  expect(stdout).toMatch(/\n\ncontract of \w+: 17 kept, 0 broken\n$/);
+  expect(stdout).toMatch(/\n\n\w+ contract: 17 kept, 0 broken\n$/);
   expect(lines.filter((line) => line.startsWith("kept     "))).toHaveLength(17);
   expect(code).toBe(0);
 });
@@ -49,7 +49,7 @@ testRows<[string, string, number, unknown[]]>(4, [
       `\n${RIGHT} || exit; echo; exit`,
     ),
     1,
-    [["broken", "hash", expect.stringContaining("printed a newline after the hash")]],
+    [["broken", "hash", expect.stringContaining("must be printed without a trailing newline")]],
   ],
   [
     "writes a log to standard output",
@@ -57,7 +57,7 @@ testRows<[string, string, number, unknown[]]>(4, [
     1,
     expect.arrayContaining([
       ["broken", "hash", expect.stringContaining('"starting"')],
-      ["broken", "dump", expect.stringContaining("the SHA-256 of its 71 bytes")],
+      ["broken", "dump", expect.stringContaining("the 71 bytes hash to")],
       ["broken", "digests", expect.stringContaining('line 1 is "starting"')],
       ["broken", "events", 'line 1 is "starting"; expected an event as one JSON object'],
     ]),
@@ -67,27 +67,27 @@ testRows<[string, string, number, unknown[]]>(4, [
     on("*--dump-after*|*--digests*", "exit 2"),
     0,
     [
-      ["absent", "dump-after", "the program doesn't have --dump-after, which is optional"],
-      ["absent", "digests", "the program doesn't have --digests, which is optional"],
+      ["absent", "dump-after", "--dump-after is unsupported, but optional"],
+      ["absent", "digests", "--digests is unsupported, but optional"],
     ],
   ],
   [
     "has no --events",
     on("*--events*", "exit 2"),
     0,
-    [["absent", "events", "the program doesn't have --events, which is optional"]],
+    [["absent", "events", "--events is unsupported, but optional"]],
   ],
   [
     "has events without a type",
     on("*--events*", `${RIGHT} | sed 's/"type":"[A-Za-z]*",//'; echo '{"kind":"sent"}'`),
     1,
-    [["broken", "events", expect.stringContaining("has the type (none); expected one of Look")]],
+    [["broken", "events", expect.stringContaining("has type (none); expected one of Look")]],
   ],
   [
     "counts the ticks of its events from 1",
     on("*--events*", `echo '{"kind":"timer","tick":4,"node":0,"timer":"election"}'`),
     1,
-    [["broken", "events", "line 1 is of tick 4; expected one below 4"]],
+    [["broken", "events", "line 1 has tick 4; expected less than 4"]],
   ],
   [
     "has events in a wrong order",
@@ -96,7 +96,7 @@ testRows<[string, string, number, unknown[]]>(4, [
       `${RIGHT}; ${RIGHT} | head -n 1; printf '%s\\n' '{"kind":"timer","tick":3,"node":0,"timer":"election"}' '{"kind":"timer","tick":2,"node":0,"timer":"election"}'`,
     ),
     1,
-    [["broken", "events", expect.stringMatching(/is of tick 2; expected 3, as the line before/)]],
+    [["broken", "events", expect.stringMatching(/has tick 2, but the previous line has tick 3/)]],
   ],
   [
     "prints other events for --events-from",
@@ -108,25 +108,25 @@ testRows<[string, string, number, unknown[]]>(4, [
     "dumps another state than it hashes",
     on("*--dump", "printf x"),
     1,
-    [["broken", "dump", expect.stringMatching(/^the SHA-256 of its 1 bytes is 2d711642/)]],
+    [["broken", "dump", expect.stringMatching(/^the 1 bytes hash to 2d711642/)]],
   ],
   [
     "ignores an unknown flag",
     on("*such*", "printf x"),
     1,
-    [["broken", "unknown-flag", "the program ended with exit code 0; expected 2"]],
+    [["broken", "unknown-flag", "exit code is 0, expected 2"]],
   ],
   [
     "refuses a word without a message",
     on("*stray*", "exit 2"),
     1,
-    [["broken", "stray-word", "exit code 2, and no message on standard error"]],
+    [["broken", "stray-word", "exited with code 2, but stderr is empty"]],
   ],
   [
     "crashes on a stray word",
     on("*stray*", "exit 101"),
     1,
-    [["broken", "stray-word", "the program ended with exit code 101; expected exit code 2"]],
+    [["broken", "stray-word", "the program exited with code 101; expected exit code 2"]],
   ],
   [
     "numbers its lines from 1",
@@ -142,7 +142,7 @@ testRows<[string, string, number, unknown[]]>(4, [
       [
         "broken",
         "digest-of-middle",
-        expect.stringMatching(/^the digest is .*beef, the SHA-256 of/),
+        expect.stringMatching(/^the digest is .*beef, but the SHA-256 of/),
       ],
       ["broken", "digest-of-last", expect.stringMatching(/beef/)],
     ],
@@ -178,7 +178,7 @@ test("random states fail the first check even if the final state is always the s
   const { code, stdout } = await contract(program);
   expect(code).toBe(1);
   expect(stdout).toMatch(
-    /^broken {3}deterministic .*: the program is nondeterministic: runs of the same command differ first in tick 2\n {2}command .* --digests\nkept {5}hash /,
+    /^broken {3}deterministic .*: the program is nondeterministic: runs of the same command first differ in tick 2\n {2}command .* --digests\nkept {5}hash /,
   );
 });
 
@@ -186,14 +186,14 @@ test("a program that can't start is an error, and only the first check runs", as
   const { code, stdout } = await contract(`${MISSING_PATH}/zabctl`);
   expect(code).toBe(2);
   expect(stdout).toMatch(
-    /^trouble {2}hash .*could not run the program \(exit code 127\); there is no file .*zabctl; it said: .*not found\n/,
+    /^trouble {2}hash .*could not run the program \(exit code 127\); .*zabctl doesn't exist; stderr: .*not found\n/,
   );
-  expect(stdout).toMatch(/\n\ncontract of zab: 0 kept, 0 broken, 1 error\n$/);
+  expect(stdout).toMatch(/\n\nzab contract: 0 kept, 0 broken, 1 error\n$/);
 });
 
 test.each([
   ["--format tap", '--format is "tap"; expected one of text, json'],
-  ["--rounds 0", "--rounds is given twice"],
+  ["--rounds 0", "--rounds can only be passed once"],
 ])("assay contract refuses %s", async (more, message) => {
   const ended = await contract("true", ...more.split(" "));
   expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
@@ -203,7 +203,7 @@ test("an exam says that a program doesn't have --digests", async () => {
   const line = ["exam", "--lab", "zab", "--scenario", "D", "--program"];
   const without = await runCli([...line, programOf("no-digests", on("*--digests", "exit 2"))]);
   expect(without.code).toBe(0);
-  expect(without.stdout).toMatch(/^optional {2}Your program has no --digests; /m);
+  expect(without.stdout).toMatch(/^optional {2}Your program doesn't support --digests, /m);
   const whole = await runCli([...line, programOf("whole", "")]);
-  expect(whole.stdout).not.toContain("optional:");
+  expect(whole.stdout).not.toMatch(/^optional /m);
 });

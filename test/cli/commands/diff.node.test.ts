@@ -124,7 +124,9 @@ describe("assay diff with a layout", () => {
       layout,
     );
     expect(first).toBe("MISMATCH  b.bin, byte 11: units[0].hp is 39, expected 40");
-    expect(all).toContain("a.bin: can't be read to its end: units[1].name at byte 20 has no end");
+    expect(all).toContain(
+      "a.bin: can't be fully parsed: units[1].name at byte 20 is missing its terminator",
+    );
   });
 
   test.each([
@@ -143,7 +145,7 @@ describe("assay diff with a layout", () => {
     ["units[].ph", "did you mean units[].hp or "],
     ["units.hp", "did you mean units[].hp?"],
     ["flags[0].level", "did you mean flags.level?"],
-    ["nothing_like_it", "expected a name that the report shows"],
+    ["nothing_like_it", "use a name from the report"],
   ])("refuses --ignore %s", async (name, remedy) => {
     const { code, stderr } = await diff(GAME, GAME, "--layout", layout, "--ignore", name);
     expect(code).toBe(2);
@@ -181,16 +183,16 @@ test.each([
   [
     GAME,
     ["--ignore", "2.."],
-    "has no last byte; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file",
+    "has no last byte; expected FROM..TO, such as 16..23. TO may be past the end of the file",
   ],
   ["[1]", ["--ignore", "0x2.."], "has no last byte; expected FROM..TO"],
   [GAME, ["--ignore", "..2", "--layout", layout], "has no first byte; expected FROM..TO"],
-  [GAME, ["--ignore", "2-5"], "is not a range of bytes; expected FROM..TO"],
-  [GAME, ["--only", "2..5"], "is a byte range, which only works with ignore; expected a name"],
+  [GAME, ["--ignore", "2-5"], "is not a byte range; expected FROM..TO"],
+  [GAME, ["--only", "2..5"], "is a byte range; ranges work only with ignore"],
   [
     GAME,
     ["--only", "x"],
-    "needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as\n",
+    "needs field names, but a file has an unknown binary format; pass a layout or --as FORMAT\n",
   ],
   [
     GAME,
@@ -198,7 +200,7 @@ test.each([
     "has a key that is not a field of the layout; did you mean units[].hp",
   ],
   ["[1]", ["--tolerance", "1e-9"], "is not a tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
-  [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
+  [GAME, ["--tolerance", "ulp=1"], "needs a layout that says which bytes are floats"],
 ])("the error for a refused name gives the reason and a fix: %#", async (file, options, issue) => {
   const { code, stderr } = await diff(file, file.slice(0, -1), ...options);
   expect(code).toBe(2);
@@ -251,7 +253,7 @@ describe("trailing data is named, without lab-specific advice", () => {
   ])("expected %j, actual %j", async (expected, actual, options, line) => {
     const { first, all } = await diff(expected, actual, ...options);
     expect(first?.replace(/^\S+ +b\.bin, /, "")).toBe(line);
-    expect(all).not.toContain("standard error");
+    expect(all).not.toContain("stderr");
   });
 });
 
@@ -344,7 +346,7 @@ test("a mistyped --only among valid ones doesn't give a match", async () => {
   expect(await diff(step(1, 7), step(1, 8), ...only)).toMatchObject({
     code: 2,
     all: "",
-    stderr: "assay diff: --only gsa compares nothing: no file has it\n",
+    stderr: "assay diff: --only gsa isn't in any of the files\n",
   });
   const nested = ["a", "a.b", "a.b.c"].flatMap((name) => ["--only", name]);
   const deep = (gas: number) => `{"a":{"b":{"c":1}},"gas":${gas}}`;
@@ -366,7 +368,7 @@ test("assay diff compares only the chosen fields of a layout", async () => {
 });
 
 test.each([
-  [["--ignore", "x"], "--ignore x needs a layout"],
+  [["--ignore", "x"], "--ignore x needs field names"],
   [["--ignore", "9..3"], "--ignore 9..3 ends before it begins"],
   [["--layout", layout, "--lab", "kv"], "--lab can't be combined with a layout"],
   [["--layout", layout, "--only", "x"], "--only x is not a field of the layout"],
@@ -374,7 +376,7 @@ test.each([
     ["--layout", layout, "--only", "units[].hp", "--ignore", "units"],
     "--only units[].hp is also ignored, so nothing would be compared",
   ],
-  [["--only", "a..b"], "a..b is not a member name"],
+  [["--only", "a..b"], "a..b is not a field path"],
 ])("assay diff refuses %j", async (options, message) => {
   const { code, stderr } = await diff(GAME, GAME.subarray(1), ...options);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
@@ -395,7 +397,7 @@ describe("assay diff of two folders", () => {
     ["--only out", 0, "1 file agrees"],
     ["--ignore run.log", 1, "new is only in"],
     ["--only new", 1, "new is only in"],
-    ["--ignore run.log,new,out", 2, "leaves no file, so nothing would be compared"],
+    ["--ignore run.log,new,out", 2, "excludes every file, so nothing would be compared"],
     ["--ignore new,0..9999", 0, "2 files agree, but in run.log nothing was compared"],
   ])("selects files by name: %s", async (options, exitCode, text) => {
     const files = folders(
@@ -431,13 +433,13 @@ describe("assay diff of two folders", () => {
       "the name of a project",
       { "state_n1_java.bin": GAME, "state_n2_java.bin": GAME },
       { "state_n1_cpp.bin": GAME, "state_n2_cpp.bin": GAME },
-      "paired by the rest of their names: cpp stands for java",
+      "paired by similar names: cpp replaces java",
     ],
     [
       "a word that only one side has",
       { "1.bin": GAME, "2.bin": GAME },
       { "1-rust.bin": GAME, "2-rust.bin": GAME },
-      "paired by the rest of their names: without rust",
+      "paired by similar names: ignoring rust",
     ],
     [
       "their case",
@@ -478,7 +480,7 @@ describe("assay diff of two folders", () => {
       const steps = (word) => ({ [`n1_${word}`]: GAME, [`n2_${word}`]: GAME });
       const files = folders(steps("java"), steps("cpp"), `paired-${format}`);
       const { stdout } = await runCli(["diff", ...files, "--format", format]);
-      expect(stdout).toContain("cpp stands for java");
+      expect(stdout).toContain("cpp replaces java");
     },
   );
 
@@ -522,7 +524,10 @@ describe("assay diff of two folders", () => {
     expect(stdout).toContain("  2 files differ only in ignored parts\n");
     expect(stdout).toContain("  1 and 1 more: neither file has B\n");
     const mistyped = await runCli(["diff", ...files, "--only", "a", "--only", "c"]);
-    expect(mistyped).toMatchObject({ code: 2, stderr: expect.stringContaining("--only c comp") });
+    expect(mistyped).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("--only c isn't in any"),
+    });
   });
 
   test("doesn't overlook a dangling symlink", async () => {
@@ -539,7 +544,7 @@ describe("assay diff of two folders", () => {
     ]);
     expect({ code, stderr }).toEqual({
       code: 2,
-      stderr: expect.stringContaining("no file of the same name"),
+      stderr: expect.stringContaining("no file names in common"),
     });
   });
 });
@@ -547,7 +552,7 @@ describe("assay diff of two folders", () => {
 test("numbers in the other byte order are a cause only if they explain every byte", async () => {
   const other = Buffer.from(GAME);
   for (const at of [11, 18]) other.subarray(at, at + 2).reverse();
-  const cause = "found: the other byte order of units[].hp reproduces these bytes exactly";
+  const cause = "found: swapping the byte order of units[].hp reproduces these bytes exactly";
   expect((await diff(GAME, other, "--layout", layout)).all).toContain(cause);
   other[10] = 2;
   expect((await diff(GAME, other, "--layout", layout)).all).not.toContain("byte order");
@@ -577,11 +582,14 @@ describe("assay diff names transport corruption", () => {
   test.each([
     ["Newlines were translated", Buffer.from("\x01\r\n\x00\x07")],
     ["The dump as hex text", Buffer.from("010a0007\n")],
-    ["The dump was written by PowerShell", Buffer.from("\ufeff\x01\r\n\x00\x07\r\n", "utf16le")],
+    [
+      "PowerShell's > converted the dump to text",
+      Buffer.from("\ufeff\x01\r\n\x00\x07\r\n", "utf16le"),
+    ],
   ])("%s", async (title, damaged) => {
-    expect((await diff(dump, damaged)).all).toContain(`after this damage: ${title}`);
+    expect((await diff(dump, damaged)).all).toContain(`with this corruption: ${title}`);
     const other = Buffer.from("\x01\x0a\x00\x08");
-    expect((await diff(other, damaged)).all).not.toContain("damage");
+    expect((await diff(other, damaged)).all).not.toMatch(/corruption|damage/);
   });
 });
 

@@ -45,9 +45,9 @@ describe("assay events", () => {
   });
 
   test.each([
-    ["refuses --events", "exit 2", "the program refused its flags (exit code 2)"],
+    ["refuses --events", "exit 2", "the program rejected its flags (exit code 2)"],
     ["prints no events", "echo hello", 'line 1 is "hello"'],
-    ["crashes", "exit 3", "ended with exit code 3"],
+    ["crashes", "exit 3", "exited with code 3"],
   ])("exits with 2 for a program that %s", async (_, body, words) => {
     const program = script(temporaryFolder(), "zabctl", body);
     const { code, stdout, stderr } = await events("--program", program);
@@ -65,7 +65,7 @@ describe("assay events", () => {
   test.each([
     [["--from", "2", "--until", "1"], "--from is 2; expected at most --until, which is 1"],
     [["--until", "1001"], '--until is "1001"'],
-    [["--program", ""], "--program is missing"],
+    [["--program", ""], "missing --program"],
     [["--format", "sarif"], "expected one of text, json"],
   ])("refuses %j", async (words, why) => {
     const { code, stderr } = await events(...words);

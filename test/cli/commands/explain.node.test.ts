@@ -43,9 +43,9 @@ describe("assay explain", () => {
       env: COMPILE_CACHE_ENV,
     });
     expect(code).toBe(1);
-    expect(stdout).toMatch(/^EXPLAINED {2}2 causes together explain everything seen in /);
+    expect(stdout).toMatch(/^EXPLAINED {2}2 causes together explain all output in /);
     expect(stdout).toMatch(/\ncause +(proven|found): .*\(commit-late with kind-two-deletes\)\n/);
-    expect(stdout).toContain("\nfound     In operation 0 ");
+    expect(stdout).toContain("\nfound     In operation 0, ");
     expect(stdout).toContain("\nsmallest  ");
     const report = explainReportSchema.parse(JSON.parse(readFileSync(json, "utf8")));
     const named = report.answer?.explanations.map(({ changes }) =>
@@ -58,7 +58,7 @@ describe("assay explain", () => {
     expect(events).toContainEqual(
       expect.objectContaining({
         section: 'kv.md, "Workload"',
-        sentence: expect.stringMatching(/ this happens: Del .+; expected: Put /),
+        sentence: expect.stringMatching(/, Del .+; expected: Put /),
       }),
     );
     expect(report.first_event).toMatchObject({ sentence: events[0]?.sentence });
@@ -81,11 +81,11 @@ describe("assay explain", () => {
     );
     const { code, stdout } = await explaining(command, "--details");
     expect(code).toBe(1);
-    expect(stdout).toMatch(/^EXPLAINED {2}one cause explains everything /);
+    expect(stdout).toMatch(/^EXPLAINED {2}one cause explains all output /);
     expect(stdout).toContain("(kind-two-deletes)\n");
     expect(stdout).toMatch(/\noptional .*--dump .*--dump-after .*--digests .*--events/);
     expect(stdout).not.toContain("\nprinted ");
-    expect(stdout).toContain("\nfound     After operation 0 ");
+    expect(stdout).toContain("\nfound     After operation 0, ");
   });
 
   test("exits with 0 for a correct program, which it also runs in the given scenario", {
@@ -94,8 +94,8 @@ describe("assay explain", () => {
     const { code, stdout, stderr } = await explaining(mutant("none"), ...OWN.split(" "));
     expect(code).toBe(0);
     expect(stderr).toContain("the program passes your scenario\n");
-    expect(stdout).toMatch(/^MATCH {2}nothing is wrong in \d+ scenarios of kv/);
-    expect(stdout).not.toContain("wrong state");
+    expect(stdout).toMatch(/^MATCH {2}nothing is wrong in \d+ kv scenarios/);
+    expect(stdout).not.toMatch(/^wrong /m);
     // The suggested command must be safe to paste, whatever the program's arguments are.
     expect(stdout).toMatch(/\n {10}assay random --lab kv --program '.+' --count 1000\n$/);
   });
@@ -107,7 +107,7 @@ describe("assay explain", () => {
     const { code, stdout } = await explaining(command, ...OWN.split(" "));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /\nwrong +After operation \d+ \(in a correct run: Put .+\) commit_index of replica 0 is /,
+      /\nwrong +After operation \d+, replica 0's commit_index is .+ In a correct run: Put /,
     );
     expect(stdout).toContain(`\nshown by  ${command} --seed 77 `);
   });
@@ -133,7 +133,7 @@ describe("assay explain", () => {
     const { code, stdout } = await explaining(script(temporaryFolder(), "events.sh", body));
     expect(code).toBe(1);
     expect(stdout).toMatch(/^UNEXPLAINED {2}every state is correct in .*, but not every event\n/);
-    expect(stdout).toMatch(/^wrong +In operation \d+ .*\nshown by .* --events$/m);
+    expect(stdout).toMatch(/^wrong +In operation \d+, .*\nshown by .* --events$/m);
   });
 
   test("fails a program that prints a wrong hash of some correct dumps", {
@@ -165,7 +165,7 @@ describe("assay explain", () => {
   });
 
   test.each([
-    ["crashes", "exit 7", "ended with exit code 7"],
+    ["crashes", "exit 7", "exited with code 7"],
     ["is not there", "exit 127", "could not run the program"],
   ])("exits with 2 for a program that %s", async (_, body, why) => {
     const { code, stdout } = await explaining(script(temporaryFolder(), "bad.sh", body));
@@ -187,13 +187,13 @@ describe("assay explain", () => {
     expect(stdout).toMatch(
       /^TROUBLE {2}the program crashes in \d+ of \d+ scenarios: assertion failed: a gap\n/,
     );
-    expect(stdout).not.toMatch(/nothing is wrong|all suites pass/);
+    expect(stdout).not.toMatch(/nothing is wrong|^MATCH /m);
     const { crash: crashReport, trouble } = explainReportSchema.parse(
       JSON.parse(readFileSync(file, "utf8")),
     );
     expect(trouble).toHaveLength(crashReport.scenarios);
     expect(crashReport).toMatchObject({
-      message: "the program was killed by SIGABRT; expected exit code 0",
+      message: "the program was killed by SIGABRT",
       stderr: "starting\nassertion failed: a gap\n",
       command: `${command} --seed 0 --ops 0 --keys 1 --scenario partition --cut 0`,
     });
@@ -212,7 +212,7 @@ describe("assay explain", () => {
     const { code, stdout, stderr } = await explaining(script(folder, "random.sh", body));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^BROKEN {2}the program is nondeterministic: runs of the same command differ first in operation 1\n(.*\n)*run twice .* --digests\n/,
+      /^BROKEN {2}the program is nondeterministic: runs of the same command first differ in operation 1\n(.*\n)*run twice .* --digests\n/,
     );
     expect(stderr).not.toContain("longer search");
   });
@@ -240,7 +240,7 @@ describe("assay explain", () => {
     [["--budget", "0"], '--budget is "0"; expected a decimal integer 1 .. 86400'],
     [["--format", "svg"], '--format is "svg"; expected one of text, json, markdown'],
     [["--endpoint", "oracle"], '--endpoint is "oracle"; expected an http(s) URL'],
-    [["--lab", "nosuch"], 'there is no lab "nosuch"'],
+    [["--lab", "nosuch"], 'unknown lab "nosuch"'],
   ])("refuses %j", async (words, why) => {
     const line = words[0] === "--lab" ? words : ["--lab", "kv", ...words];
     const { code, stderr } = await runCli(["explain", "--program", "true", ...line]);
@@ -275,7 +275,7 @@ describe("assay explain", () => {
       const { code, stdout } = await ask("none");
       expect(code).toBe(2);
       expect(stdout).toMatch(/^TROUBLE /);
-      expect(stdout).toContain("gave an answer that this version can't read");
+      expect(stdout).toContain("sent a response that this version can't parse");
     });
   });
 
@@ -298,6 +298,6 @@ test.each([["events", "--scenario", "A"], ["exam", "--scenario", "A"], ["explain
     });
     expect(code).toBe(1);
     expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
-    expect(stdout).not.toContain("reset it");
+    expect(stdout).not.toMatch(/(missing|extra) reset/);
   },
 );

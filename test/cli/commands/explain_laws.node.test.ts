@@ -55,7 +55,9 @@ const COURSE_WITH_BUG = "delay-by-tick+links-not-fifo+counter-from-zero";
 
 test("unpublished runs don't refute the cause of the published hashes", async () => {
   const { stdout, status, explanations } = await explainWithJson(COURSE_WITH_BUG, "dump");
-  expect(stdout).toMatch(/^EXPLAINED {2}one cause explains the hashes of the published scenarios/);
+  expect(stdout).toMatch(
+    /^EXPLAINED {2}one cause explains the hashes of zab's published scenarios/,
+  );
   expect(stdout).toMatch(/^cause .*\(counter-from-zero\)$/m);
   expect([status, explanations[0].changes[0].bug]).toEqual(["explained", "counter-from-zero"]);
 });

@@ -36,10 +36,10 @@ describe("assay mutant", () => {
   );
 
   test.each([
-    ["zab none --lab zab", "the lab is given twice"],
-    ["--lab zab none --lab kv", "the lab is given twice"],
-    ["none --lab", "--lab has no value"],
-    ["--lab zap none", 'there is no lab "zap"'],
+    ["zab none --lab zab", "the lab can only be specified once"],
+    ["--lab zab none --lab kv", "the lab can only be specified once"],
+    ["none --lab", "missing value for --lab"],
+    ["--lab zap none", 'unknown lab "zap"'],
   ])("refuses %s", async (line, message) => {
     const result = await runCli(["mutant", ...line.split(" ")]);
     expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
@@ -77,14 +77,14 @@ describe("assay mutant", () => {
   });
 
   test.each([
-    [["zab"], "a lab and a bug are expected"],
-    [["nosuch", "none"], 'there is no lab "nosuch"'],
-    [["zab", "no-such-bug"], "expected none or one of vigna-constant, "],
-    [["zab", "role-u32+role-padded", ...flags], "has more than one bug of encoding"],
+    [["zab"], "expected a lab and a bug"],
+    [["nosuch", "none"], 'unknown lab "nosuch"'],
+    [["zab", "no-such-bug"], 'expected "none" or one of vigna-constant, '],
+    [["zab", "role-u32+role-padded", ...flags], "has several encoding bugs"],
     [["zab", "current-on-newepoch:4", ...flags], 'the variant is "4"; expected'],
     [["zab", "none", "--seed"], "--seed has no value"],
     [["zab", "none", "--scenario", "A", "--rounds", "9"], "--rounds can't be combined"],
-    [["zab", "none", "--scenario", "A", "--format", "dump"], "--format is unknown; use --dump"],
+    [["zab", "none", "--scenario", "A", "--format", "dump"], "unknown flag --format; use --dump"],
     [["zab", "none", "--scenario", "A", "--x", "1"], "--x is not a flag of zabctl"],
     [["zab", "none", ...flags, "--dump-after", "1000"], "after"],
   ])("refuses %j", async (words, why) => {
@@ -122,7 +122,7 @@ describe("an exam names as the cause", () => {
 
   test("the only known bug that explains all failures and passes", { tags: "deep" }, async () => {
     const stdout = await concluding("zab", "commit-quorum-excludes-self", "catalogue");
-    expect(stdout).toContain("\nevidence  This reproduces your states in ");
+    expect(stdout).toContain("\nevidence  This reproduces your program's states in ");
     expect(stdout).toMatch(/^cause +found: .*\(commit-quorum-excludes-self\)$/m);
   });
 
@@ -163,7 +163,7 @@ describe("assay mutant --events", () => {
   });
 
   test.each([
-    [["--events-from", "3"], "expected --events with it"],
+    [["--events-from", "3"], "--events-from and --events-until require --events"],
     [["--events", "--events-from", "1001"], "--events-from is"],
     [["--events", "--events-until", "x"], '--events-until is "x"'],
     [["--events", "--events-from", "3", "--events-until", "2"], "expected at most --events-until"],

@@ -132,7 +132,7 @@ test("digests that can't be read are named, and never ignored", async () => {
   const headed = `case $* in *--digests) echo step,hash ;; esac; ${reference} "$@"`;
   const { code, stdout } = await record(lab, script(folder, "headed.sh", headed));
   expect(code).toBe(2);
-  expect(stdout).toContain('--digests can\'t be read: line 1 is "step,hash"; expected a number');
+  expect(stdout).toContain('invalid --digests output: line 1 is "step,hash"; expected a number');
   expect(readdirSync(lab).sort()).toEqual(["cases.tsv", "layout.ksy"]);
 
   await record(lab, reference);
@@ -172,7 +172,7 @@ test("two recordings of one folder wait for each other, and keep all cases", {
   );
   expect(both.map(({ code }) => code)).toEqual([0, 0]);
   expect(readFileSync(log, "utf8")).toMatch(
-    /^assay record: waits for process \d+, which records in .*\/both\n$/,
+    /^assay record: waiting for process \d+ to finish recording .*\/both\n$/,
   );
   const { cases } = JSON.parse(contents(lab)["manifest.json"] ?? "");
   expect(Object.keys(cases)).toEqual(["spring", "summer"]);
@@ -197,7 +197,9 @@ test("a damaged dump is restored", async () => {
   write(join(lab, "golden"), "spring.bin", "ORC1");
   const { code, stdout } = await record(lab, reference);
   expect(code).toBe(2);
-  expect(stdout).toContain("golden/spring.bin isn't what was recorded; restore it, or run ");
+  expect(stdout).toContain(
+    "golden/spring.bin has changed since it was recorded; restore it, or run ",
+  );
   const updated = await record(lab, reference, "--update", "s*");
   expect(updated.code).toBe(0);
   expect(contents(lab)["spring.bin"]).toHaveLength(11);
@@ -236,14 +238,14 @@ test.each([
 test("--update must name a case", async () => {
   const lab = orchardFolder(folder, "named");
   const { stderr } = await record(lab, reference, "--update", "sprng");
-  expect(stderr).toContain("--update sprng selects nothing; did you mean spring?");
+  expect(stderr).toContain("--update sprng matches no case; did you mean spring?");
 });
 
 test("a layout that ends before the dump does is named", async () => {
   const lab = temporaryFolder();
   write(lab, "cases.tsv", "\tone\n");
   write(lab, "layout.ksy", "meta: {id: t}\nseq: [{id: hp, type: u1}]\n");
-  const short = "layout.ksy names only 1 of 3 bytes; check it with assay annotate\n";
+  const short = "layout.ksy covers only 1 of 3 bytes; check it with assay annotate\n";
   const recorded = await runCli(["record", "--lab", lab, "--program", "printf abc;:"]);
   expect(recorded).toMatchObject({ code: 0, stdout: expect.stringContaining(`3 bytes, ${short}`) });
   const exam = await runCli(["exam", "--lab", lab, "--program", "printf bbc;:"]);
