@@ -103,7 +103,7 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
 let oracle: Promise<MiniflareOracle> | undefined;
 afterAll(async () => (await oracle)?.stop());
 
-/** An oracle that has each kind of folder under the kind's name. */
+/** Starts an oracle that serves each kind of custom lab under the kind's name. */
 async function serveLabs(): Promise<MiniflareOracle> {
   const { startOracle } = await import("../../src/cli/oracles/local_oracle.ts");
   const folders = [];
@@ -114,7 +114,7 @@ async function serveLabs(): Promise<MiniflareOracle> {
   return startOracle({ labs: await serveLabFolders(folders) });
 }
 
-/** The column of the curl job. It ends with 1 for errors too, so its report has the outcome. */
+/** Runs the curl job. It also exits with 1 for errors, so read the outcome from its report. */
 async function runJob(kind: LabKind, fault: string) {
   oracle ??= serveLabs();
   const env = {
