@@ -142,20 +142,18 @@ describe("a step with too many events throws an error early", () => {
   test("in a trace", () => {
     const events = { changes: false, events: true };
     const part = { from: 508, until: 530, stride: 1 };
-    expect(() => finished(traceLines(burst, part, events))).toThrow("more than 50000 events");
+    expect(() => finished(traceLines(burst, part, events))).toThrow("the limit of 50000 events");
   });
 
   test("too many rows throw an error before anything runs", () => {
     const all = { changes: false, events: false };
     const work = traceLines(long, { from: 300_000, until: 400_000, stride: 1 }, all);
     // The first slice must throw. If the run had started, it would pause instead.
-    expect(() => work.next()).toThrow(
-      "more than 100000 rows (the limit was reached at step 320000)",
-    );
+    expect(() => work.next()).toThrow("the limit of 100000 rows at step 320000");
   });
 
   test("in a diagram", () => {
-    expect(() => finished(traceWindow(burst, 500, 530))).toThrow("more than");
+    expect(() => finished(traceWindow(burst, 500, 530))).toThrow("the limit of");
   });
 
   test("events of steps that the trace skips don't count", () => {

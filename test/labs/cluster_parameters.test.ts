@@ -50,7 +50,7 @@ describe("the parameters of a cluster", () => {
   test.each([
     [{ partition: "0,1,1,0" }, []],
     [{ outage: "5,5,0,1" }, []],
-    [{ partition: "0,3" }, ["partition[0] names node 3; expected an id 0 .. 2 (nodes is 3)"]],
+    [{ partition: "0,3" }, ["partition[0] has node 3; expected an id 0 .. 2 (nodes is 3)"]],
     [
       { partition: "0,1,2,2" },
       ["partition[1] goes from node 2 to itself; expected two different nodes"],
@@ -58,8 +58,8 @@ describe("the parameters of a cluster", () => {
     [
       { outage: "6,5,4,4" },
       [
-        "outage[0] names node 4; expected an id 0 .. 2 (nodes is 3)",
-        "outage[0] names node 4; expected an id 0 .. 2 (nodes is 3)",
+        "outage[0] has node 4; expected an id 0 .. 2 (nodes is 3)",
+        "outage[0] has node 4; expected an id 0 .. 2 (nodes is 3)",
         "outage[0] goes from node 4 to itself; expected two different nodes",
         "outage[0] has from 6 after until 5; expected from <= until",
       ],

@@ -175,7 +175,7 @@ describe("the cut switch", () => {
     expect(reported(both)).toEqual(["10 to 40: replicas 0 and 3 are cut off"]);
     // kv allows only one cut per run, so a second one is rejected.
     expect(() => switched(back, { node: 2, other: null, at: 30, isCut: true })).toThrow(
-      "Replica 0 is cut off in operations 10 to 19, and a run can have only one cut; undo that one first",
+      "Replica 0 is cut off in operations 10 to 19. A run can have only one cut, so remove that one first",
     );
   });
 });
@@ -186,8 +186,8 @@ describe("an added cut", () => {
 
   test.each([
     [cut, "node 2 is cut off from all others", [2]],
-    [{ ...cut, way: "from" }, "nothing that node 2 sends arrives", [2]],
-    [{ ...cut, way: "to" }, "nothing that is sent to node 2 arrives", [2]],
+    [{ ...cut, way: "from" }, "all messages from node 2 are lost", [2]],
+    [{ ...cut, way: "to" }, "all messages to node 2 are lost", [2]],
     [{ ...cut, other: 0, way: "to" }, "the link 0 -> 2 is cut", [0, 2]],
   ] as const)("is described and shown at its nodes: %j", (added, words, nodes) => {
     const scenario = changed(scenarioOf("zab", RUN), [], added);

@@ -25,7 +25,7 @@ const parameter = {
   default: "1",
   extension: true,
 };
-const ofDump = { id: "at-all", statement: "Something.", breaches: () => [] };
+const ofDump = { id: "at-all", statement: "Something.", violations: () => [] };
 if (row === undefined || bug === undefined || event === undefined) throw new Error("no lab");
 
 test.each(LABS)("the definition of $id has no issues", (builtIn) => {
@@ -51,7 +51,7 @@ describe("a lab is rejected", () => {
     [
       "with the name of an endpoint's parameter",
       { parameters: { ...lab.parameters, stride: parameter } },
-      "parameter stride has a name that endpoints, the web UI or the command line use",
+      "parameter stride has a name reserved for the API, the web UI or the command line",
     ],
     [
       "with an invalid example for a parameter",
@@ -83,7 +83,7 @@ describe("a lab is rejected", () => {
     [
       "with a suite's row that is too short",
       { suites: [{ ...suite, kills: { [bug.id]: Array(bug.variants).fill("a") } }] },
-      `suite ${suite.id} has a row for ${bug.id} that is not ${suite.scenarios.length} long`,
+      `the rows for ${bug.id} in suite ${suite.id} must have length ${suite.scenarios.length},`,
     ],
     ["with a duplicate bug", { bugs: [bug, bug] }, `bug ${bug.id} is declared twice`],
     [
@@ -95,7 +95,7 @@ describe("a lab is rejected", () => {
     [
       "with a duplicate invariant of dumps",
       { dump_invariants: [ofDump, ofDump] },
-      "invariant of a dump, at-all is declared twice",
+      "dump invariant at-all is declared twice",
     ],
     [
       "with two statements of the same invariant",
@@ -108,28 +108,28 @@ describe("a lab is rejected", () => {
     [
       "with an unknown column as its state",
       { scope: { ...lab.scope, state: "mood" } },
-      "the state of its scope is mood, which is not a column",
+      "its scope's state column mood doesn't exist",
     ],
     [
       "with a state column that doesn't list its values",
       {
         scope: { ...lab.scope, state: lab.scope.columns.find(({ values }) => !values)?.name ?? "" },
       },
-      "has no values; expected all of them",
+      "must list its values",
     ],
     [
       "with an event of a kind that all labs have",
       { events: [{ ...event, kind: "timer" }] },
-      "kind of event timer is declared twice",
+      "event kind timer is declared twice",
     ],
     [
-      "with an event member that all events have",
+      "with an event field that all events have",
       {
         events: [
           { ...event, members: [{ name: "tick", type: "integer" as const, description: "" }] },
         ],
       },
-      `member of the event ${event.kind}, tick is declared twice`,
+      `the ${event.kind} event's field tick is declared twice`,
     ],
   ])("%s", (_, change, words) => {
     const issues = findLabIssues({ ...lab, ...change });

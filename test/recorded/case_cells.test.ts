@@ -30,7 +30,7 @@ test.each(TABLES)("the hash in %j is read, and a case can be appended", (text) =
 });
 
 test.each([
-  ["args\tlabel\tnotes\n1\ta\tslow\n2\tb\tfast", 'c:2: the column "notes"'],
+  ["args\tlabel\tnotes\n1\ta\tslow\n2\tb\tfast", 'c:2: column "notes"'],
   ["1\ta\n2\tb\tslow", "c:2: column 3"],
 ])("an unused column in %j gets one warning", (text, expected) => {
   const warnings: string[] = [];
@@ -39,20 +39,20 @@ test.each([
 });
 
 test.each([
-  [`1\ta\t${HASH.slice(1)}`, "is no SHA-256"],
-  ["args\tsha256\n1\tabab…", "is no SHA-256"],
-  [`1\ta\t${HASH}\n1\ta\t${"0".repeat(64)}`, "has the name a too"],
-  ["label\targs\texpected\nA\t-n 1\tabababab…", "is no SHA-256"],
-  [`label\targs\trust\tgo\nA\t-n 1\t${HASH}\t${HASH}`, '"rust" and "go" have hashes'],
+  [`1\ta\t${HASH.slice(1)}`, "is not a SHA-256"],
+  ["args\tsha256\n1\tabab…", "is not a SHA-256"],
+  [`1\ta\t${HASH}\n1\ta\t${"0".repeat(64)}`, "the name a is already used on line 1"],
+  ["label\targs\texpected\nA\t-n 1\tabababab…", "is not a SHA-256"],
+  [`label\targs\trust\tgo\nA\t-n 1\t${HASH}\t${HASH}`, '"rust" and "go" contain hashes'],
   [`Scenario\tseed\tsha256\nA\t42\t${HASH}`, "which column has the program's flags"],
   [`A\tsmall\t-n 1\t${HASH}`, "add a heading"],
   [`Hashes\nA\t-n 1\t${HASH}`, "add a heading"],
-  [`labelargssha256\nA--n 1${HASH}`, "c:2: no tab comes before this hash"],
-  [`normal: ${HASH}`, "no tab comes before this hash"],
-  [`--n 1 ${HASH}`, "no tab comes before this hash"],
-  [`--n=1 ${HASH}`, "no tab comes before this hash"],
-  [`-v -n 1 ${HASH}`, "no tab comes before this hash"],
-  [`--seed 42 --nodes 3 --fast ${HASH}`, "no tab comes before this hash"],
+  [`labelargssha256\nA--n 1${HASH}`, "c:2: missing tab before the hash"],
+  [`normal: ${HASH}`, "missing tab before the hash"],
+  [`--n 1 ${HASH}`, "missing tab before the hash"],
+  [`--n=1 ${HASH}`, "missing tab before the hash"],
+  [`-v -n 1 ${HASH}`, "missing tab before the hash"],
+  [`--seed 42 --nodes 3 --fast ${HASH}`, "missing tab before the hash"],
   [`| A | small | -n 1 | ${HASH} |\n|-|-|-|-|\n| B | big | -n 2 | ${HASH} |`, "add a heading"],
   [`-n 1\tA\tsha256:${HASH}`, "column 3 has a hash that wouldn't be checked"],
   ["| name | flags |\n|-|-|\n| A | -n 1|2 |", "c:3: more cells"],

@@ -45,7 +45,7 @@ test("a wrong hash gives no verdict if the layout ignores a field", async () => 
     expect(checkRecordedHash(lab, testCase, right, right.sha256, REPRODUCE).verdict).toBe("match");
     return checkRecordedHash(lab, testCase, right, "0".repeat(64), REPRODUCE);
   };
-  await expect(hashOf()).rejects.toThrow("saved_at may differ; send the dump itself");
+  await expect(hashOf()).rejects.toThrow("saved_at may differ; send the dump instead");
   files.delete("layout.ksy");
   expect(renderText(await hashOf())).toMatch(/^MISMATCH {2}orchard spring: the hash is wrong\n/);
 });
@@ -64,27 +64,35 @@ test("imports of a layout are relative to the importing file", async () => {
   const files = orchardFiles();
   files.set("layout.ksy", "meta: {id: a, imports: [parts/tree]}\nseq: [{id: x, type: tree}]");
   files.set("parts/tree.ksy", "meta: {id: tree, imports: [../leaf]}\nseq: [{id: y, type: leaf}]");
-  await expect(open(files)).rejects.toThrow(/^parts\/tree\.ksy:1: the import .*leaf/);
+  await expect(open(files)).rejects.toThrow(/^parts\/tree\.ksy:1: import \.\.\/leaf not found/);
   files.set("leaf.ksy", "meta: {id: leaf}\nseq: [{id: z, type: u1, -assay-ignore: noise}]");
   expect((await open(files)).layout?.files.has("leaf")).toBe(true);
 });
 
 test.each([
-  ["cases.tsv", null, "cases.tsv: no such file; expected the lab's cases, FLAGS<TAB>NAME"],
+  ["cases.tsv", null, "cases.tsv: no such file; list the cases in it as FLAGS<TAB>NAME"],
   ["cases.tsv", "# none\n", "cases.tsv: no cases"],
   ["layout.ksy", "seq:\n  - {id: x, type: u9}", "layout.ksy:2: "],
   ["golden/manifest.json", '{"assay": 3}', 'golden/manifest.json: "assay" is 3; expected 1'],
-  ["golden/manifest.json", "<<<<<<< HEAD\n{", "golden/manifest.json: git left a merge conflict"],
+  [
+    "golden/manifest.json",
+    "<<<<<<< HEAD\n{",
+    "golden/manifest.json: unresolved git merge conflict",
+  ],
   [
     "golden/manifest.json",
     '{"assay": 1, "cases": {"a": 1}}',
-    "golden/manifest.json: the case a is",
+    "golden/manifest.json: case a is malformed",
   ],
   ["golden/manifest.json", null, "golden/spring.bin: not recorded yet; run assay record"],
-  ["cases.tsv", "--days 91\tspring", 'golden/spring.bin: recorded with other flags, "--days 90"'],
+  [
+    "cases.tsv",
+    "--days 91\tspring",
+    'golden/spring.bin: recorded with different flags ("--days 90")',
+  ],
   ["golden/spring.bin", null, "golden/spring.bin: no such file"],
   ["golden/spring.bin", "ORC1", "golden/spring.bin: 4 bytes, but 11 were recorded"],
-  ["golden/spring.bin", "ORC1 broken", "golden/spring.bin: other bytes than were recorded"],
+  ["golden/spring.bin", "ORC1 broken", "golden/spring.bin: changed since it was recorded"],
   [
     "golden/spring.bin",
     "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 11\n",
@@ -154,23 +162,20 @@ test("an already recorded case is accepted even if its line is ambiguous", async
 });
 
 test.each([
-  ["-a\tone\n-b\tOne", "c:2: line 1 has the name one too; expected another one"],
-  ["-a\tbig map", 'c:1: "big map" can\'t be the name of a file'],
-  ["-a\t../x", 'c:1: "../x" can\'t be the name of a file'],
+  ["-a\tone\n-b\tOne", "c:2: the name one is already used on line 1; choose another"],
+  ["-a\tbig map", 'c:1: "big map" isn\'t a valid file name'],
+  ["-a\t../x", 'c:1: "../x" isn\'t a valid file name'],
   ["-a 1    one", "c:1: found spaces before one; expected a tab"],
-  ["-a 1,one", "c:1: found a comma before one; expected a tab. If one belongs to the flags"],
+  ["-a 1,one", "c:1: found a comma before one; expected a tab. If one is part of the flags"],
   ["-a 1\tone\n-a 2, two", "c:2: found a comma before two; expected a tab"],
-  ["Arguments\tFall\n-a 1\tone", 'c:1: "Arguments" may be a heading, because all other lines'],
+  ["Arguments\tFall\n-a 1\tone", 'c:1: "Arguments" may be a heading, because every other line'],
   ["My orchard\n-a 1\tone", 'c:1: "My orchard" may be a heading'],
   ["#NAME?\tone\n-a 1\ttwo", "c:1: a spreadsheet has replaced the flags of one with #NAME?"],
-  [
-    "flags,name\n-a 1,2,one",
-    "c:2: more cells than expected; put quotes around a cell that has a c",
-  ],
-  ["\u2013days 1\tone", "c:1: the flags have a long dash, \u2013; type -- instead"],
-  ["-a\u00a01\tone", "c:1: a no-break space is in the flags"],
-  ["-a 1\n-a=1", "c:2: line 1 has the name a-1 too"],
-  ["-a 1\tone\n-a \0\ttwo", "c:2: the flags have a NUL"],
+  ["flags,name\n-a 1,2,one", "c:2: more cells than expected; quote any cell that contains a c"],
+  ["\u2013days 1\tone", "c:1: the flags contain a long dash (\u2013); use -- instead"],
+  ["-a\u00a01\tone", "c:1: the flags contain a no-break space"],
+  ["-a 1\n-a=1", "c:2: the name a-1 is already used on line 1"],
+  ["-a 1\tone\n-a \0\ttwo", "c:2: the flags contain a NUL"],
   ["é", "c:1: this case needs a name; expected FLAGS<TAB>NAME"],
 ])("the cases %j are rejected", (text, message) => {
   expect(() => readCases("c", text)).toThrow(message);

@@ -61,7 +61,7 @@ describe("a selection", () => {
     expect(await verdictOn(...files, { only: ["content.hp"] })).toBe("match");
     expect(await verdictOn(...files, { only: ["content.mp"] })).toBe("mismatch");
     for (const only of [['[name="a.json"].content.mp'], ["content.hp", "content.hpp"]]) {
-      await expect(reportOn(...files, { only })).rejects.toThrow("compares nothing");
+      await expect(reportOn(...files, { only })).rejects.toThrow("selects nothing");
     }
   });
 

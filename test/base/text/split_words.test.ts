@@ -24,5 +24,5 @@ test("a comment begins only at the start of a word", () => {
 });
 
 test.each(["it's", '"a\\"'])("the unclosed quote in %s is rejected", (line) => {
-  expect(() => splitWords(line)).toThrow("a quote has no end; expected another");
+  expect(() => splitWords(line)).toThrow("missing closing quote");
 });

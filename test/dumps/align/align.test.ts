@@ -176,7 +176,7 @@ describe("an alignment describes in terms of fields:", () => {
           ? [...bytes, ...all.slice(i - 3, i + 1).flatMap((field) => [...field.bytes])]
           : bytes,
       [
-        `17 bytes (01 00 00 00 03 00 00 00 …) were inserted before nodes[1].history[2]: nodes[1].history[2] once more`,
+        `17 bytes (01 00 00 00 03 00 00 00 …) were inserted before nodes[1].history[2]: a copy of nodes[1].history[2]`,
       ],
     ],
     [
@@ -337,7 +337,7 @@ describe("recognises a different order:", () => {
       "the 5 elements of nodes[0].history are all there, in the reverse order: " +
         "expected zxid.counter 1, zxid.counter 2, zxid.counter 3, zxid.counter 4 …, " +
         "found zxid.counter 5, zxid.counter 4, zxid.counter 3, zxid.counter 2 …" +
-        " (and so in 2 more nodes[].history)",
+        " (also in 2 more nodes[].history)",
     ]);
   });
 
@@ -350,7 +350,7 @@ describe("recognises a different order:", () => {
           : bytes;
     expect(lines(alignRewritten(zab, "A", swapped))).toEqual([
       "epoch and counter are swapped in each of the 15 nodes[].history[].zxid" +
-        " (it shows in 12: in the others the two are equal): nodes[0].history[1].zxid has 2, 1 instead of 1, 2",
+        " (visible in 12; the two are equal in the rest): nodes[0].history[1].zxid has 2, 1 instead of 1, 2",
     ]);
   });
 

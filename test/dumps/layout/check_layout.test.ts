@@ -123,17 +123,13 @@ describe("accepts a layout with", () => {
 describe("rejects a layout, with the path of the wrong field, for", () => {
   const item = u8("a", zero);
   test.each<[string, readonly AnyField[], string]>([
-    ["no fields", [], "the layout: it has no fields; expected at least one"],
-    ["an empty group", [group("a", group("b"))], "a.b: it has no fields; expected at least one"],
-    [
-      "elements without fields",
-      [repeat("a", 2, empty)],
-      "a[]: it has no fields; expected at least one",
-    ],
+    ["no fields", [], "the layout: it needs at least one field"],
+    ["an empty group", [group("a", group("b"))], "a.b: it needs at least one field"],
+    ["elements without fields", [repeat("a", 2, empty)], "a[]: it needs at least one field"],
     [
       "an empty part",
       [flag("has", () => true), optional("a", "has", zero)],
-      "a: it has no fields; expected at least one",
+      "a: it needs at least one field",
     ],
     ["an empty name", [u8("", zero)], "the layout: field 0, counted from 0, has an empty name"],
     [
@@ -144,68 +140,68 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
     [
       "a dot",
       [u8("a.b", zero)],
-      'a.b: its name is "a.b"; expected one without dots, brackets and spaces',
+      'a.b: its name is "a.b"; names can\'t contain dots, brackets or spaces',
     ],
     [
       "a bracket",
       [group("g", u8("a[", zero))],
-      'g.a[: its name is "a["; expected one without dots, brackets and spaces',
+      'g.a[: its name is "a["; names can\'t contain dots, brackets or spaces',
     ],
     [
       "a bracket that closes",
       [u8("]", zero)],
-      ']: its name is "]"; expected one without dots, brackets and spaces',
+      ']: its name is "]"; names can\'t contain dots, brackets or spaces',
     ],
     [
       "a space",
       [u8("a b", zero)],
-      'a b: its name is "a b"; expected one without dots, brackets and spaces',
+      'a b: its name is "a b"; names can\'t contain dots, brackets or spaces',
     ],
-    ["the same name twice", [item, text("a", 1, word)], "a: a field before it has the same name"],
+    ["the same name twice", [item, text("a", 1, word)], "a: an earlier field has the same name"],
     [
       "the same name twice in an element",
       [count, repeat("r", "count", empty, group("a", item), item)],
-      "r[].a: a field before it has the same name",
+      "r[].a: an earlier field has the same name",
     ],
     [
       "a count that names no field",
       [repeat("r", "count", empty, item)],
-      'r: its count is "count"; expected the name of an integer before it',
+      'r: its count is "count"; expected the name of an earlier integer',
     ],
     [
       "a count that comes later",
       [repeat("r", "count", empty, item), count],
-      'r: its count is "count"; expected the name of an integer before it',
+      'r: its count is "count"; expected the name of an earlier integer',
     ],
     [
       "a repeat that counts itself",
       [repeat("count", "count", empty, item)],
-      'count: its count is "count"; expected the name of an integer before it',
+      'count: its count is "count"; expected the name of an earlier integer',
     ],
     [
       "a count held by a text",
       [text("count", 1, word), repeat("r", "count", empty, item)],
-      'r: its count is "count"; expected the name of an integer before it',
+      'r: its count is "count"; expected the name of an earlier integer',
     ],
     [
       "a count held by a binary64",
       [f64le("count", zero), repeat("r", "count", empty, item)],
-      'r: its count is "count"; expected the name of an integer before it',
+      'r: its count is "count"; expected the name of an earlier integer',
     ],
     [
       "a count held by a group",
       [group("g", count), repeat("r", "g", empty, item)],
-      'r: its count is "g"; expected the name of an integer before it',
+      'r: its count is "g"; expected the name of an earlier integer',
     ],
     [
       "a count in another group",
       [group("g", count), repeat("r", "count", empty, item)],
-      'r: its count is "count"; expected the name of an integer before it',
+      'r: its count is "count"; expected the name of an earlier integer',
     ],
     [
       "a count inside elements of another repeat",
       [repeat("o", 1, empty, count), repeat("r", "o.count", empty, item)],
-      'r: its count is "o.count"; expected the name of an integer before it',
+      'r: its count is "o.count"; expected the name of an earlier integer',
     ],
     [
       "a count in an optional part",
@@ -214,7 +210,7 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
         optional("o", "has", zero, count),
         repeat("r", "o.count", empty, item),
       ],
-      'r: its count is "o.count"; expected the name of an integer before it',
+      'r: its count is "o.count"; expected the name of an earlier integer',
     ],
     [
       "a count that may be missing",
@@ -224,32 +220,32 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
     [
       "a fixed count of 0",
       [repeat("r", 0, empty, item)],
-      "r: its count is 0; expected a whole number from 1, or the name of a field",
+      "r: its count is 0; expected a positive integer or a field name",
     ],
     [
       "a count that is a fraction",
       [repeat("r", 1.5, empty, item)],
-      "r: its count is 1.5; expected a whole number from 1, or the name of a field",
+      "r: its count is 1.5; expected a positive integer or a field name",
     ],
     [
       "a negative length",
       [text("t", -1, word)],
-      "t: its length is -1; expected a whole number from 1, or the name of a field",
+      "t: its length is -1; expected a positive integer or a field name",
     ],
     [
       "a length that names no field",
       [count, repeat("r", "count", empty, item, utf8("t", "len", word))],
-      'r[].t: its length is "len"; expected the name of an integer before it',
+      'r[].t: its length is "len"; expected the name of an earlier integer',
     ],
     [
       "a length held by a bytes field",
       [bytes("len", 1, () => new Uint8Array(1)), bytes("b", "len", () => new Uint8Array())],
-      'b: its length is "len"; expected the name of an integer before it',
+      'b: its length is "len"; expected the name of an earlier integer',
     ],
     [
       "a flag that names no field",
       [optional("o", "has", zero, item)],
-      'o: its flag is "has"; expected the name of an integer before it',
+      'o: its flag is "has"; expected the name of an earlier integer',
     ],
     [
       "a flag inside its own part",
@@ -261,7 +257,7 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
           flag("has", () => true),
         ),
       ],
-      'o: its flag is "has"; expected the name of an integer before it',
+      'o: its flag is "has"; expected the name of an earlier integer',
     ],
     [
       "elements without bytes",
@@ -282,16 +278,16 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
       [count, repeat("r", "count", empty, repeat("s", "count", empty, item))],
       "r: its elements may be empty, so the size of a dump doesn't bound their count",
     ],
-    ["no names", [enum8("e", [], zero)], "e: it has 0 names; expected 1 .. 256, as u8 has values"],
+    ["no names", [enum8("e", [], zero)], "e: it has 0 names; u8 allows 1 to 256"],
     [
       "257 names of a u8",
       [enum8("e", names(257), zero)],
-      "e: it has 257 names; expected 1 .. 256, as u8 has values",
+      "e: it has 257 names; u8 allows 1 to 256",
     ],
     [
       "129 names of an i8",
       [{ ...i8("e", zero), names: names(129) }],
-      "e: it has 129 names; expected 1 .. 128, as i8 has values",
+      "e: it has 129 names; i8 allows 1 to 128",
     ],
     [
       "a sentinel too large",
@@ -356,7 +352,7 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
           group("g", repeat("r", 2, empty, u16le("b", zero))),
         ),
       ],
-      "m[].g.r: it is inside m, whose elements have a key; expected no repeat there",
+      "m[].g.r: a repeat can't be inside m, whose elements have a key",
     ],
     [
       "nodes inside a repeat",
@@ -364,12 +360,12 @@ describe("rejects a layout, with the path of the wrong field, for", () => {
         count,
         repeat("r", "count", empty, u32le("n", zero), repeatNodes("nodes", "n", empty, item)),
       ],
-      "r[].nodes: it holds the cluster's nodes but is inside another repeat; expected it outside",
+      "r[].nodes: the cluster's nodes can't be inside another repeat",
     ],
     [
       "nodes inside nodes",
       [count, repeatNodes("nodes", "count", empty, repeatNodes("nodes", "count", empty, item))],
-      "nodes[].nodes: it holds the cluster's nodes but is inside another repeat; expected it outside",
+      "nodes[].nodes: the cluster's nodes can't be inside another repeat",
     ],
   ])("%s", (_, layout, message) => {
     expect(() => checkLayout(layout)).toThrow(new Error(message));

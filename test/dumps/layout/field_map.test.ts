@@ -135,8 +135,8 @@ describe("a cursor throws an error", () => {
   const dump = encode(layout, { big: 1, cells: [{ id: 1, words: ["ab"] }] });
 
   test.each([
-    ["too short", dump.subarray(0, dump.length - 1), /reaches beyond the dump/],
-    ["too long", Uint8Array.from([...dump, 0]), /the layout ends at/],
+    ["too short", dump.subarray(0, dump.length - 1), /overruns the dump/],
+    ["too long", Uint8Array.from([...dump, 0]), /but its fields end at/],
   ])("for a dump that is %s", (_, damaged, message) => {
     expect(() => fieldsOf(map, damaged)).toThrow(message);
   });

@@ -313,21 +313,21 @@ describe("says why a dump can't be read:", () => {
       "a flag of 2",
       layout,
       "01 0000000000000000 02",
-      "the flag of nodes[].snapshot at 10 is 2, not 0 or 1",
+      "the flag for nodes[].snapshot at byte 10 is 2, not 0 or 1",
     ],
     [
       "a part that is cut off",
       layout,
       "01 0000000000000000 01 0700",
-      "nodes[].snapshot.term at 12 reaches beyond the dump",
+      "nodes[].snapshot.term at byte 12 overruns the dump",
     ],
     [
       "a part whose flag is 0",
       layout,
       "01 0000000000000000 00 070001",
-      "the layout ends at 10, the dump at 13",
+      "the dump has 13 bytes, but its fields end at 10",
     ],
-    ["a negative length", grid, "00 00 ffff", "name at 4 has -1 bytes"],
+    ["a negative length", grid, "00 00 ffff", "name at byte 4 has -1 bytes"],
   ])("%s", (_, of, digits, message) => {
     const bytes = digits.replaceAll(" ", "").match(/../g) ?? [];
     const dump = Uint8Array.from(bytes, (byte) => Number.parseInt(byte, 16));
@@ -345,7 +345,7 @@ describe("says why a dump can't be read:", () => {
       ),
     ];
     const parseError = dumpParseError(new FieldMap(counted), encode(counted, -(2 ** 40)));
-    expect(parseError).toBe("items at 8 has -1099511627776 elements");
+    expect(parseError).toBe("items at byte 8 has -1099511627776 elements");
   });
 
   test("a count beyond 2^53", () => {
@@ -359,7 +359,7 @@ describe("says why a dump can't be read:", () => {
       ),
     ];
     const parseError = dumpParseError(new FieldMap(counted), encode(counted, 0));
-    expect(parseError).toBe("items[].a at 11 reaches beyond the dump");
+    expect(parseError).toBe("items[].a at byte 11 overruns the dump");
   });
 });
 

@@ -147,7 +147,7 @@ describe("ignored bytes don't make JSON look invalid", () => {
     expect(await reported('{"t":"1234","x":1}')).toMatchObject({
       finding: 't is "1234", expected "12"',
       ignored: [],
-      notes: [expect.stringContaining("the ranges of bytes were not ignored")],
+      notes: [expect.stringContaining("the byte ranges were not ignored")],
     });
   });
 

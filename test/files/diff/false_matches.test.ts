@@ -92,7 +92,7 @@ describe("a tolerance", () => {
 
   test("doesn't cover a change in column width, and a note says so", async () => {
     expect((await reportOn("x 1.0\n", "x   1.0000001\n", options)).files?.notes).toContain(
-      "the spaces beside a number differ; a tolerance allows that only if the column keeps its width",
+      "the spacing around a number differs, which a tolerance allows only at the same column width",
     );
   });
 
@@ -127,7 +127,7 @@ describe("the first line of a match", () => {
     ["field 1 is a message", "0a0408011002", "0a0410020801", { ignore: ["member order"] }],
     ["field 1 is a float", "0d0000803f", "0d0100803f", { tolerance: ["ulp=1"] }],
     [
-      "field 2 means the same when absent as when zero or empty",
+      "field 2 defaults to zero or empty when absent",
       "0801",
       "08011000",
       { ignore: ["value spelling"] },
@@ -137,7 +137,7 @@ describe("the first line of a match", () => {
       (await binaryReportOn(expected, actual, { ...options, ending: ".pb" })).files,
     ).toMatchObject({
       caveat: "guess",
-      finding: `the match holds only if ${guess}; --proto would tell`,
+      finding: `the match holds only if ${guess}; check with --proto`,
     });
   });
 

@@ -7,7 +7,7 @@ import { reportLines } from "../../support/reported.ts";
 
 const MAP = "; if they come from a hash map, sort them in both programs";
 const ORDER_NOTE =
-  "note      sort the members the same way in both programs, or ignore their order: --ignore 'member order'";
+  "note      sort the fields the same way in both programs, or pass --ignore 'member order'";
 const SAME = "everything that is compared agrees";
 const STATE = {
   tick: 9,
@@ -34,18 +34,18 @@ test.each([
     text.replace("9", "10").replace("1.5", "null"),
     ["tick is 10, expected 9", "besides   units[0].hp is null, expected 1.5"],
   ],
-  ["a missing member", text.replace('"tick":9,', ""), ["tick is missing"]],
+  ["a missing field", text.replace('"tick":9,', ""), ["tick is missing"]],
   [
-    "an additional member",
+    "an additional field",
     text.replace("9,", '9,"the wind":[1],'),
     ['["the wind"] is there, but not expected'],
   ],
   ["a missing element", text.replace('{"id":7,"hp":1.5},', ""), ["units[id=7] is missing"]],
   [
-    "members in another order",
+    "fields in another order",
     text.replace('"id":3,"hp":2', '"hp":2,"id":3'),
     [
-      'the values are the same, but the members of units[1] are in another order: "id" should come before "hp"',
+      'the values are the same, but the fields of units[1] are in another order: "id" should come before "hp"',
       ORDER_NOTE,
     ],
   ],
@@ -70,7 +70,7 @@ test.each([
   [
     "white space",
     JSON.stringify(STATE, null, 2),
-    ["only white space between the values of the JSON differs"],
+    ["only the whitespace between JSON values differs"],
   ],
 ])("JSON is compared by its values: %s", async (_, actual, lines) => {
   expect(await reportLines(text, actual)).toEqual(lines);
@@ -90,8 +90,8 @@ test("lists of any length are compared by their values", { tags: "deep" }, async
 const STEPS = [1, 2, 3].map((pc) => `{"pc":${pc},"gas":"0x${pc}","refund":0}\n`).join("");
 
 test.each([
-  ["a missing member", /,"refund":0/g, "", "refund is missing in all 3 lines"],
-  ["an added member", /"gas"/g, '"op":1,"gas"', "op is there, but not expected, in all 3 lines"],
+  ["a missing field", /,"refund":0/g, "", "refund is missing in all 3 lines"],
+  ["an added field", /"gas"/g, '"op":1,"gas"', "op is there, but not expected, in all 3 lines"],
   ["the same value", /"refund":0/g, '"refund":1', "refund is 1, expected 0, in all 3 lines"],
   [
     "numbers as text",
@@ -106,14 +106,14 @@ test.each([
 test("a wrong value is reported before field order, and the advice is given once", async () => {
   expect(await reportLines('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
     "v is 2, expected 1",
-    `besides   the members of the file are in another order: "v" should come before "a"${MAP}`,
-    'a has the same 2 members in another order: "y" should come before "x"',
+    `besides   the fields of the file are in another order: "v" should come before "a"${MAP}`,
+    'a has the same 2 fields in another order: "y" should come before "x"',
   ]);
 });
 
 test("if only the field order differs, the verdict says that the values are the same", async () => {
   expect(await reportLines(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
-    'the values are the same, but members are in another order in all 3 lines: in line[1], "pc" should come before "gas"',
+    'the values are the same, but fields are in another order in all 3 lines: in line[1], "pc" should come before "gas"',
     ORDER_NOTE,
   ]);
 });
@@ -140,7 +140,7 @@ test.each([
     ignoredPaths: ["member order"],
   });
   expect(lines[0]).toBe(first);
-  expect(lines.join()).not.toMatch(/members|neither/);
+  expect(lines.join()).not.toMatch(/fields|neither/);
 });
 
 test("a missing line is found even if all other lines lack a field", async () => {
@@ -245,7 +245,7 @@ describe("another spelling of the same value", () => {
   test("is reported with advice", async () => {
     expect(await reportLines('{"v":1}', '{"v":1.0}')).toEqual([
       "the values are the same, but the spelling of v is 1.0, expected 1",
-      "note      write values the same way in both programs, or ignore their spelling: --ignore 'value spelling'",
+      "note      write values the same way in both programs, or pass --ignore 'value spelling'",
     ]);
   });
 
@@ -307,7 +307,7 @@ describe("another spelling of the same value", () => {
 
   test("is ignored in field names too, independently of field order", async () => {
     expect(await reportLines('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
-      'the values are the same, but the members of the file are in another order: "<" should come before "b"',
+      'the values are the same, but the fields of the file are in another order: "<" should come before "b"',
       "ignored   value spelling differs (--ignore)",
       ORDER_NOTE,
     ]);
@@ -326,7 +326,7 @@ test("a name that no file has gets a suggestion", async () => {
 
 test("float differences are summarised as bounds that work as a tolerance", async () => {
   const texts = ["[0.3,1,9.5]", "[0.30000000000000004,1.0000001,9.5]"] as const;
-  const bounds = "by at most abs=1.1e-7, rel=1e-7; furthest at [1]";
+  const bounds = "by at most abs=1.1e-7, rel=1e-7; largest at [1]";
   expect(await reportLines(...texts)).toContain(`note      2 floats differ, ${bounds}`);
   expect(await reportLines(...texts, { tolerance: { absolute: 1.1e-7 } })).toEqual([
     SAME,
@@ -353,7 +353,7 @@ test("two JSON documents differ if and only if their values or field order diffe
 });
 
 const MARK =
-  "the text begins with a byte order mark (BOM), but the expected one doesn't; to ignore that: --ignore 'text encoding'";
+  "the text starts with an unexpected byte order mark (BOM); to ignore this, pass --ignore 'text encoding'";
 
 test.each([
   ['\ufeff{"a":1,"b":3}', [], ["b is 3, expected 2", `besides   ${MARK}`]],
@@ -366,13 +366,13 @@ test.each([
 const INVALID = "the file is not valid JSON:";
 
 test.each([
-  ['{"a": [1, 2]}', '{"a":[1,2,]}', `unexpected "]" after "," in line 1, column 11`],
-  ['{"a":1,"b":2}', '{"a":1 "b":2}', `unexpected '"b"' after "1" in line 1, column 8`],
-  ['{"é":true}', '{"é":True}', `unexpected "True" after ":" in line 1, column 6`],
-  ['{"a":1}', '{\n "a": 1,\n}\n', 'unexpected "}" after "," in line 3, column 1'],
+  ['{"a": [1, 2]}', '{"a":[1,2,]}', `unexpected "]" after "," at line 1, column 11`],
+  ['{"a":1,"b":2}', '{"a":1 "b":2}', `unexpected '"b"' after "1" at line 1, column 8`],
+  ['{"é":true}', '{"é":True}', `unexpected "True" after ":" at line 1, column 6`],
+  ['{"a":1}', '{\n "a": 1,\n}\n', 'unexpected "}" after "," at line 3, column 1'],
   ['{"a":1}', '{"a":2', "it ends too early"],
   ['{"a":"x"}', '{"a":"y', "it ends too early"],
-  ["[1]\n[2]\n", "[1]\n[2;]\n", 'unexpected "2;" after "[" in line 2, column 2'],
+  ["[1]\n[2]\n", "[1]\n[2;]\n", 'unexpected "2;" after "[" at line 2, column 2'],
 ])(
   "invalid JSON is the finding, with its position: %j and %j",
   async (right, wrong, parseError) => {

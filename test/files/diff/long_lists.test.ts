@@ -22,9 +22,7 @@ test.each([
   const findings = await compareFiles([expected, actual], served, { ignoredPaths: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: null };
   const said = reportOfFiles(findings, names, "").files?.notes ?? [];
-  expect(said.filter((note) => note.startsWith("units is compared by index only"))).toHaveLength(
-    notes,
-  );
+  expect(said.filter((note) => note.startsWith("units was compared by index"))).toHaveLength(notes);
 });
 
 /** More elements than can be spread into a function call. */
@@ -43,7 +41,7 @@ test("a very long list may be in a different order", { tags: "deep" }, async () 
     new Uint8Array(numbers.buffer),
     new Uint8Array(numbers.toReversed().buffer),
   );
-  expect(files?.cause?.description).toBe("the reverse order of ids reproduces these bytes exactly");
+  expect(files?.cause?.description).toBe("reversing ids reproduces these bytes exactly");
 });
 
 test("a block may differ in very many places", async () => {

@@ -52,7 +52,7 @@ test("lines with other timestamps are reported once, and hide no other differenc
   expect(await differences(a, b, { ignore: IGNORED.ignoredPaths })).toEqual(others);
   const report = await diff(a, b);
   expect(report.files?.varying).toEqual({ names: ["timestamps"], lines: 39, first_other_line: 31 });
-  expect(renderText(report)).toContain("is in line 31. To ignore them: --ignore timestamps");
+  expect(renderText(report)).toContain("is on line 31. To ignore them: --ignore timestamps");
   const rest = await diff(a, b, { ignore: IGNORED.ignoredPaths });
   expect(rest.first_divergence?.offset).toBe(b.indexOf("\n11:00:41"));
 });
@@ -89,7 +89,7 @@ test("in JSON, --ignore timestamps refers to a field of that name", async () => 
     "ignored   timestamps differs (--ignore)",
   ]);
   const [, note] = await reportLines('{"at":"10:00:00"}', '{"at":"11:00:00"}', IGNORED);
-  expect(note).toContain("in JSON, name the member with the time");
+  expect(note).toContain("for JSON, specify the time field");
 });
 
 test("with ignored timestamps, logs match if and only if all else is the same", async () => {

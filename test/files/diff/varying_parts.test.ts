@@ -32,7 +32,7 @@ test("a word that differs in every line is reported once, and hides no other dif
     "the pid= value in line[1] is 33, expected 7; it differs in 39 of 40 lines",
   ]);
   expect(renderText(await reportOf(a, b)).replace(/\s+/g, " ")).toContain(
-    "is in line 31. To ignore them: --ignore timestamps --ignore pid=",
+    "is on line 31. To ignore them: --ignore timestamps --ignore pid=",
   );
   const rest = await reportOf(a, b, ["timestamps"]);
   expect(rest.files?.varying).toEqual({ names: ["pid="], lines: 39, first_other_line: 31 });

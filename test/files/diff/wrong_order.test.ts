@@ -53,8 +53,8 @@ describe("a wrong order is recognised with a layout", () => {
       HASHED,
       [1, 2, 3],
       [
-        "byte 2: ships has the same 7 elements in another order; sort them by id before you write them",
-        "cause     found: another order of ships reproduces these bytes exactly",
+        "byte 2: ships has the same 7 elements in another order; sort them by id before writing them",
+        "cause     found: reordering ships reproduces these bytes exactly",
       ],
     ],
     [
@@ -62,7 +62,7 @@ describe("a wrong order is recognised with a layout", () => {
       HASHED.map(([id, rank, hp]) => [id, rank, id === 81 ? 5 : hp]),
       [1, 2, 3],
       [
-        "byte 2: the elements of ships are in another order; sort them by id before you write them",
+        "byte 2: the elements of ships are in another order; sort them by id before writing them",
         "elements  ships[id=81].hp is 5, expected 1081",
       ],
     ],
@@ -78,7 +78,7 @@ describe("a wrong order is recognised with a layout", () => {
       [2, 1, 3],
       [
         "byte 57: wind has the same 3 elements in another order",
-        "cause     found: another order of wind reproduces these bytes exactly",
+        "cause     found: reordering wind reproduces these bytes exactly",
       ],
     ],
   ])("%s", async (_, ships, wind, lines) => {

@@ -56,14 +56,12 @@ test("an ignored header may have other names", async () => {
   expect(await differences(TABLE, renamed, { ignore: ["line[1]"] })).toEqual([]);
 });
 
-test.each([[["prise"]], [["name", "prise"]]])(
-  "--only %j is rejected, because a column doesn't exist",
-  async (only) => {
-    await expect(reportOn(TABLE, TABLE.replace("3.50", "3.60"), { only })).rejects.toThrow(
-      /nothing/,
-    );
-  },
-);
+test.each([
+  [["prise"], "selects nothing"],
+  [["name", "prise"], '"prise", which isn\'t in any of the files'],
+])("--only %j is rejected, because a column doesn't exist", async (only, message) => {
+  await expect(reportOn(TABLE, TABLE.replace("3.50", "3.60"), { only })).rejects.toThrow(message);
+});
 
 test("an ignored timestamp doesn't extend into the next cell", async () => {
   const [a, b] = ["00,200", "05,500"].map((end) => `time,status\n2026-01-31T10:00:${end} OK\n`);
@@ -136,8 +134,6 @@ test("an ambiguous table is compared by lines, and says why", async () => {
   const { files } = await reportOn("a,b;c\nd,e;f\n", "a,b;c\nd,e;g\n", {}, ".csv");
   expect(files).toMatchObject({
     format: "text",
-    notes: [
-      `compared by lines: the table's separator may be "," or ";"; a header of plain names would tell`,
-    ],
+    notes: [`compared as text: the separator may be "," or ";"; add a header row of plain names`],
   });
 });

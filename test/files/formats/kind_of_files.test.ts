@@ -74,13 +74,15 @@ test("a different encoding is shown with the original bytes, and reported after 
     { path: "line[2]", expected_offset: 3, actual_offset: 6 },
   ]);
   expect(files?.besides).toEqual([
-    "the text is UTF-16LE, expected UTF-8; PowerShell's > may cause this; to ignore that: --ignore 'text encoding'",
+    "the text is UTF-16LE, expected UTF-8 (PowerShell's > may cause this); to ignore this, pass --ignore 'text encoding'",
   ]);
 });
 
 test("an unexpected or missing byte order mark is reported", async () => {
   expect((await reportLines("a\n", "\ufeffa\n"))[0]).toMatch(
-    /^the text begins with a byte order mark/,
+    /^the text starts with an unexpected byte order mark/,
   );
-  expect((await reportLines("\ufeffa\n", "a\n"))[0]).toMatch(/^the text lacks the byte order mark/);
+  expect((await reportLines("\ufeffa\n", "a\n"))[0]).toMatch(
+    /^the text is missing the expected byte order mark/,
+  );
 });

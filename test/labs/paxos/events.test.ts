@@ -30,7 +30,7 @@ test("scenario A has the events described in its documentation", () => {
   expect(words.slice(0, 6)).toEqual([
     "235: node 1 becomes a candidate with ballot 1.1",
     "240: node 1 has 2 promises, the last by node 0",
-    "240: node 1 leads under ballot 1.1, new values from slot 0 on",
+    "240: node 1 leads under ballot 1.1; new values start at slot 0",
     "241: node 1 proposes val-0 for slot 0",
     "243: node 1 decides slot 0: val-0",
     "333: node 1 proposes val-1 for slot 1",

@@ -80,7 +80,7 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
   }
   for (const sentence of sentences) {
     const [, node, tick] =
-      /^Node (\d+)'s election timer runs out in tick (\d+)/.exec(sentence) ?? [];
+      /^Node (\d+)'s election timer expires in tick (\d+)/.exec(sentence) ?? [];
     if (node) expect(seen.hasElectionTimer(Number(node), Number(tick)), sentence).toBe(true);
     const [, has, all] = /has (\d+) of (\d+) /.exec(sentence) ?? [];
     const { length } = seen.nodes;
@@ -108,7 +108,7 @@ function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness
   expect(reported.sort(compareDottedNumbers)).toEqual(numbers);
   const { leading, number } = CLUSTERS[lab];
   for (const { title } of elections) {
-    const nobody = title.match(/^\w+ ([\d.]+): nobody wins, /);
+    const nobody = title.match(/^\w+ ([\d.]+): no winner, because /);
     const has = seen.lines.some(({ rows }) =>
       rows.some((row) => row[0] === leading && String(row[number]) === nobody?.[1]),
     );
@@ -220,7 +220,7 @@ sampled(
             expect(Number(lines[until]?.rows[0]?.[2])).toBeGreaterThanOrEqual(until);
           }
           expect(sentences.at(-1)).toContain(
-            `has ${leader?.[1]} entries in its log, ${leader?.[2]} of them committed.`,
+            `log has length ${leader?.[1]}, with ${leader?.[2]} committed.`,
           );
         }
         expect(next).toBe(scenario.steps);
@@ -237,7 +237,7 @@ test("a run without an election says so", () => {
   const raft = findLab("raft");
   const { listed } = episodesOf(scenarioById(raft, "D"));
   expect(listed.map(({ title, sentences }) => [title, ...sentences])).toEqual([
-    ["Nobody stands for election", "The run ends in tick 199, before an election timer runs out."],
+    ["No election starts", "The run ends in tick 199, before any election timer expires."],
   ]);
 });
 
@@ -246,12 +246,12 @@ test("each term has its own election, and the reason if it fails", () => {
   const episodes = episodesOf(scenarioById(raft, "T16"));
   expect(reported(episodes).filter((line) => line.includes(" Term "))).toEqual([
     "234-237 Term 1: node 1 is elected",
-    "443-594 Term 2: nobody wins, votes for node 2 are lost",
-    "594-884 Term 3: nobody wins, votes for node 2 are lost",
+    "443-594 Term 2: no winner, because votes for node 2 are lost",
+    "594-884 Term 3: no winner, because votes for node 2 are lost",
     "827-830 Term 4: node 0 is elected",
-    "1079-1282 Term 5: nobody wins, votes for node 2 are lost",
+    "1079-1282 Term 5: no winner, because votes for node 2 are lost",
     "1248-1252 Term 6: node 1 is elected",
-    "1446-1512 Term 7: nobody wins, votes for node 2 are lost",
+    "1446-1512 Term 7: no winner, because votes for node 2 are lost",
   ]);
   const links = [0, 1, 3].flatMap((id) => [`0,5000,2,${id}`, `0,5000,${id},2`]);
   const flags = `--seed 1 --nodes 4 --rounds 5000 --proposals 0 --outage ${links.join()}`;
@@ -273,7 +273,7 @@ test("a leader that is cut off is replaced, and looks for a leader", () => {
     "1181-1534 Node 4 looks for a leader",
   ]);
   expect(episodes.listed[3]?.sentences).toEqual([
-    "Node 2 looks for a leader from tick 859 on.",
+    "Node 2 looks for a leader, starting in tick 859.",
     "Node 3 has a majority of the votes in tick 931.",
   ]);
 });

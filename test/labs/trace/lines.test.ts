@@ -87,7 +87,7 @@ describe("a trace", () => {
     const given = { seed: "1", proposals: "0", partition: "0,1", ...more };
     const scenario = zab.scenario(new Map(Object.entries(given)));
     const range = { from: 0, until: scenario.steps, stride: 1 };
-    expect(() => traceOf(scenario, range, selection)).toThrow(`more than ${limit} ${what}`);
+    expect(() => traceOf(scenario, range, selection)).toThrow(`the limit of ${limit} ${what}`);
   });
 
   test("with a stride has the same lines for its steps, and a limit that only counts those", () => {
@@ -217,6 +217,6 @@ describe("a trace of all fields", () => {
     const wide = zab.scenario(new Map(Object.entries(given)));
     expect(() =>
       traceOf(wide, { from: 0, until: 400, stride: 1 }, { ...NEITHER, fields: "all" }),
-    ).toThrow("more than 10000 rows");
+    ).toThrow("the limit of 10000 rows");
   });
 });

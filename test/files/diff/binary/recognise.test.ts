@@ -35,7 +35,7 @@ test("a format that may match by chance is only suggested, and gives no field na
   const report = await reportOn(...files);
   expect(report.files.format).toBeUndefined();
   expect(report.files.notes).toEqual([
-    "both files also parse as cbor, which may be chance; to compare their values: --as cbor",
+    "both files also parse as cbor, possibly by chance; to compare values, pass --as cbor",
   ]);
   await expect(reportOn(...files, { ignore: ["name"] })).rejects.toThrow("its format is unknown");
 });
@@ -49,7 +49,7 @@ test("an ignored range refers to byte offsets in the file", async () => {
 
 test("a mistyped name in --only is rejected, even next to a valid one", async () => {
   const only = ["name", "ph"];
-  await expect(reportOn(...unitsBy(cbor), { only })).rejects.toThrow("no file has it");
+  await expect(reportOn(...unitsBy(cbor), { only })).rejects.toThrow("isn't in any of the files");
 });
 
 test("further differences are reported with their offsets", async () => {

@@ -113,24 +113,27 @@ const MISTAKES: readonly [string, Partial<Writer>][] = [
     "writing ships[].speed as f8le instead of f4le",
     { speed: (value) => number("Float", 8, value) },
   ],
-  ["a NUL after ships[].name", { name: (value) => [text(value).length, ...text(value), 0] }],
+  ["adding a NUL after ships[].name", { name: (value) => [text(value).length, ...text(value), 0] }],
   [
-    "a NUL after ships[].name, counted in the length,",
+    "adding a NUL after ships[].name, counted in the length,",
     { name: (value) => [text(value).length + 1, ...text(value), 0] },
   ],
   [
     "counting ships[].len_name in characters instead of bytes",
     { name: (value) => [[...value].length, ...text(value)] },
   ],
-  ["leaving out the NUL after ships[].port", { port: text }],
-  ["the padding of the C structs cargo, place", { pad: (count) => new Array(count).fill(0xcc) }],
+  ["omitting the NUL after ships[].port", { port: text }],
+  ["adding C struct padding to cargo, place", { pad: (count) => new Array(count).fill(0xcc) }],
   [
     "sorting ships by id as text instead of as numbers",
     { order: (a, b) => (String(a.id) < String(b.id) ? -1 : 1) },
   ],
-  ["the reverse order of ships", { order: (a, b) => b.id - a.id }],
-  ["another order of ships", { order: (a, b) => hashOf(a.id) - hashOf(b.id) }],
-  ["the other byte order of ships[].fuel", { fuel: (value) => number("Int", 2, value).reverse() }],
+  ["reversing ships", { order: (a, b) => b.id - a.id }],
+  ["reordering ships", { order: (a, b) => hashOf(a.id) - hashOf(b.id) }],
+  [
+    "swapping the byte order of ships[].fuel",
+    { fuel: (value) => number("Int", 2, value).reverse() },
+  ],
 ];
 
 describe("a cause is reported only if it explains all bytes", () => {

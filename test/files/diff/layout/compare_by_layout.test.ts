@@ -378,13 +378,13 @@ test("a cause says that it doesn't cover ignored bytes", async () => {
   const fields = "seq: [{id: at, type: u1}, {id: hp, type: u2}]";
   const findings = await checked(fields, "010700", "090007", ["at"]);
   expect(reportOfFiles(findings, NAMES, "").files?.cause?.description).toBe(
-    "the other byte order of hp reproduces these bytes exactly, apart from ignored ones",
+    "swapping the byte order of hp reproduces these bytes exactly, apart from ignored ones",
   );
 });
 
 test("a report says how to allow other bytes after a terminator, and then lists them", async () => {
   expect((await checked(FIXED, "616e000007", "616e00cc07")).layout?.wrong?.culprit).toBe(
-    'name is "an" in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add -assay-ignore-after-terminator: REASON to name in the layout.',
+    'name is "an" in both files, but the bytes after its terminator differ. They may be uninitialised. To ignore them, add -assay-ignore-after-terminator: REASON to name in the layout.',
   );
   expect((await checked(FIXED, "616e000007", "616f00cc07")).layout?.wrong?.culprit).toBeNull();
   expect((await checked(MARKED, "616e000007", "616e00cc07")).ignored).toEqual([
@@ -395,14 +395,17 @@ test("a report says how to allow other bytes after a terminator, and then lists 
 test.each([
   [
     "seq: [{id: n, type: u1}]\nauthor: Kim",
-    "t.ksy:3: the layout has the unknown key author, which has no effect; write -author to keep it as a remark",
+    "t.ksy:3: the layout has unknown key author, which has no effect; rename it -author to keep it as a note",
   ],
-  ["seq: [{id: n, type: u1, min: 3}]", "t.ksy:2: n has the unknown key min"],
-  ["seq: [{id: n, type: u1, size: 1}]", "t.ksy:2: n has size, but its type is u1"],
-  ["seq: [{id: n, size: 1, encoding: ASCII}]", "t.ksy:2: n has encoding, but its type is bytes"],
+  ["seq: [{id: n, type: u1, min: 3}]", "t.ksy:2: n has unknown key min"],
+  ["seq: [{id: n, type: u1, size: 1}]", "t.ksy:2: n has type u1, but size only applies to"],
+  [
+    "seq: [{id: n, size: 1, encoding: ASCII}]",
+    "t.ksy:2: n has type bytes, but encoding only applies to",
+  ],
   [
     "seq: [{id: n, type: u1}]\nenums: {e: {1: {id: a, size: big}}}",
-    "t.ksy:3: 1 has the unknown key size",
+    "t.ksy:3: 1 has unknown key size",
   ],
 ])("a key without effect only gets a warning: %j", async (fields, warning) => {
   const report = reportOfFiles(await checked(fields, "02", "03"), NAMES, "");

@@ -37,5 +37,5 @@ test.each([
 test("an invalid -assay-tolerance is rejected", () => {
   expect(() => layoutWith(", -assay-tolerance: 0.1")).toThrow("is 0.1; expected rel=1e-9");
   const text = "seq: [{id: n, type: u1, -assay-tolerance: ulp=1}]";
-  expect(() => readLayout("t.ksy", text, () => null)).toThrow("only on f4 or f8");
+  expect(() => readLayout("t.ksy", text, () => null)).toThrow("only applies to f4 and f8");
 });

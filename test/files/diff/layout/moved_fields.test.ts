@@ -165,7 +165,7 @@ types:
   test("elements after an unexplained wrong length aren't reported", async () => {
     const actual = birds([1, 9, 5, "Zoë "], [2, 7, 4, "Pip"], [3, 9, 3, "Coo"], [4, 6, 4, "Noë"]);
     expect(await notesOf(actual)).toEqual([
-      expect.stringMatching(/^ {2}note {6}b\.bin: can't be read to its end: birds\[/),
+      expect.stringMatching(/^ {2}note {6}b\.bin: can't be fully parsed: birds\[/),
     ]);
   });
 });
@@ -180,5 +180,5 @@ test("edits beyond the limit of a report are counted", async () => {
   const text = renderText(
     reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, ""),
   );
-  expect(text).toContain("81 places differ in all");
+  expect(text).toContain("81 places differ in total");
 });

@@ -90,7 +90,7 @@ describe("an observation about raw bytes", () => {
     [
       "67120000",
       "00001267",
-      "all differing bytes are reversed in groups of 4 bytes: likely the same numbers in the other byte order",
+      "all differing bytes are reversed in groups of 4 bytes: likely the same numbers in the opposite byte order",
     ],
     [
       "01 0300 f1f2f3",
@@ -100,7 +100,7 @@ describe("an observation about raw bytes", () => {
     [
       "01 f1f2",
       "01 000000 f1f2",
-      "only zero bytes were added (3 in all): likely numbers of another width, or other padding",
+      "only zero bytes were added (3 in total): likely a different number width or padding",
     ],
   ])("is the hint for %s and %s", async (expected, actual, hint) => {
     expect((await compareHex(expected, actual)).files?.hint).toBe(hint);
@@ -110,7 +110,7 @@ describe("an observation about raw bytes", () => {
 test("two hashes are recognised as hashes, unless they have much in common", async () => {
   const [hashA, hashB] = [await textSha256("a"), await textSha256("b")];
   expect((await compareHex(hashA, hashB)).files?.hint).toBe(
-    "both look like digests of 256 bits, which don't show where their inputs differ; compare the bytes that were hashed",
+    "both look like 256-bit hashes, which don't show where their inputs differ; compare the inputs instead",
   );
   for (const line of ["#", "#  out.bin\n", "SHA2-256(out.bin)= #\n", "sha256:#\r\n"]) {
     const files = await filesOf(line.replace("#", hashA), line.replace("#", hashB));
@@ -136,7 +136,7 @@ test.each([
   ["cost", "c\u043est", '["c‹U+043E›st"], expected cost'],
 ])("names that print like %s show their code points", async (expected, actual, shown) => {
   const files = await filesOf(`{"${expected}":1}`, `{"${actual}":1}`);
-  expect(files?.finding?.split("; ")[1]).toBe(`two names only look alike: ${shown}`);
+  expect(files?.finding?.split("; ")[1]).toBe(`look-alike names differ: found ${shown}`);
 });
 
 test("a protobuf field without a name is called a field, but its path stays the number", async () => {

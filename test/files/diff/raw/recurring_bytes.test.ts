@@ -10,7 +10,7 @@ const differingAt = (offsets: readonly number[]) =>
     Uint8Array.from({ length: 200 }, (_, at) => (offsets.includes(at) ? 1 : 0)),
   ] as const;
 
-const PROBABLY = ": probably one field in records of 14 bytes, or of a size that divides 14";
+const PROBABLY = ": probably one field in records of 14 bytes (or a divisor of 14)";
 
 test.each([
   [[20, 34, 48, 62], [`all 4 differences are exactly 14 bytes apart${PROBABLY}`]],

@@ -51,16 +51,16 @@ test.each([
 });
 
 test.each([
-  ["82 01", 2, "another byte is needed, but the file has 0 bytes left"],
+  ["82 01", 2, "expected another byte, but the file has 0 bytes left"],
   [
     "81 5b ffffffffffffffff",
     10,
-    "18446744073709551615 bytes are needed, but the file has 0 bytes left",
+    "expected 18446744073709551615 bytes, but the file has 0 bytes left",
   ],
-  ["82 01 ff", 2, "no value begins with 0xff"],
-  ["1c", 0, "no value begins with 0x1c"],
+  ["82 01 ff", 2, "invalid initial byte 0xff"],
+  ["1c", 0, "invalid initial byte 0x1c"],
   ["5f 61 61 ff", 1, "a string chunk has the wrong type"],
-  ["f8 14", 0, "a simple value below 32 has two bytes"],
+  ["f8 14", 0, "a simple value below 32 must be one byte"],
   ["81".repeat(1000), LIMITS.nested_values, "values are nested more than 200 deep"],
 ])("the parse error for %.20s", (digits, offset, message) => {
   expect(readAs(CBOR, digits).parseError).toMatchObject({ offset, message });
@@ -119,7 +119,7 @@ test("differences are described in sentences", async () => {
     "the values are the same, but t[1] is written as float64, expected uint32",
   );
   expect(await reported("82 01 02", "82 01 1c")).toBe(
-    "the file can't be read as cbor from byte 2 on: no value begins with 0x1c",
+    "the file can't be read as cbor from byte 2 on: invalid initial byte 0x1c",
   );
 });
 

@@ -205,11 +205,11 @@ test("a truncated file is read up to its end", async () => {
 });
 
 test.each([
-  ["3005 3004 020101 00", 4, "4 bytes are needed, but the enclosing value has 3 bytes left"],
+  ["3005 3004 020101 00", 4, "expected 4 bytes, but the enclosing value has 3 bytes left"],
   ["0480 0000", 0, "a primitive value has an indefinite length"],
-  ["0500 00", 2, "no value begins with 0x00"],
-  ["2403 020101", 2, "expected a chunk of the string"],
-  ["2d2d2d2d2d", 0, "it begins like PEM"],
+  ["0500 00", 2, "invalid tag 0x00"],
+  ["2403 020101", 2, "expected a string chunk"],
+  ["2d2d2d2d2d", 0, "it looks like PEM"],
 ])("%s is a parse error", (file, offset, message) => {
   expect(readAs(DER, file).parseError).toMatchObject({ offset, message });
 });

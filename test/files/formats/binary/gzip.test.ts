@@ -63,7 +63,7 @@ describe.each(["gzip", "deflate"])("inside %s", (method) => {
 
   test("content of unknown format is reported from its first differing byte", async () => {
     const { files } = await reportOn(...(await both(fromHex("000102"), fromHex("00ff"))));
-    expect(files.finding).toBe("from its byte 1 on, the content has 0xff, expected 0x0102");
+    expect(files.finding).toBe("at byte 1 of the content, found 0xff, expected 0x0102");
   });
 
   test("JSON whitespace is a difference by default", async () => {

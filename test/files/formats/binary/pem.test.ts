@@ -78,8 +78,8 @@ test("changing any byte gives a difference or a parse error", async () => {
 });
 
 test.each([
-  [key("01").slice(0, 60), 26, "the block has no line -----END PUBLIC KEY-----"],
-  [key("01").replace("/", "_"), 33, "this character is not base64"],
+  [key("01").slice(0, 60), 26, "missing -----END PUBLIC KEY-----"],
+  [key("01").replace("/", "_"), 33, "invalid base64 character"],
 ])("a malformed block is reported with its offset: %#", async (other, offset, message) => {
   const { faults } = (await reportOn(...files(key("01"), other))).files;
   expect(faults).toMatchObject([{ file: "actual", offset, message }]);

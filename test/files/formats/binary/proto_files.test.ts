@@ -250,17 +250,14 @@ test.each([
   [{ proto: TWO }, "message is missing; expected one of p.A, p.B"],
   [
     { proto: TWO, message: "C" },
-    'message is "C", which is not a message of a.proto; expected one of p.A, p.A.X, p.B, p.B.X',
+    'message is "C", which is not a message in a.proto; expected one of p.A, p.A.X, p.B, p.B.X',
   ],
   [
     { proto: TWO, message: "X" },
-    'message is "X", which fits several messages; expected one of p.A.X, p.B.X',
+    'message is "X", which matches several messages; expected one of p.A.X, p.B.X',
   ],
   [{ message: "A" }, 'message is "A", which needs a .proto file that declares it'],
-  [
-    { proto: TWO, as: "cbor" },
-    "proto can't be combined with another format; expected one or the other",
-  ],
+  [{ proto: TWO, as: "cbor" }, "proto can't be combined with another format"],
   [{ proto: proto3("") }, "a.proto declares no message"],
   [{ proto: proto3("message M {\n int32 a 1; }") }, "a.proto:3: illegal token '1', '=' expected"],
   [{ proto: proto3("message M {") }, "a.proto:2: the file ends too early"],
@@ -270,15 +267,15 @@ test.each([
   ],
   [
     { proto: proto3(`message M { ${MANY.join("")} }`) },
-    "a.proto:2: its messages are too long; expected at most 10000 fields in one, and fewer in several",
+    "a.proto:2: too many fields; the limit is 10000 in one message, or fewer each in several",
   ],
   [
     { proto: proto3('import "b.proto"; message M { B b = 1; }') },
-    "a.proto: M.b has the type B, which no file declares; no file was found for the import of b.proto",
+    "a.proto: M.b has unknown type B; missing imports: b.proto",
   ],
   [
     { proto: [...TWO, schema("", "b.proto")] },
-    "neither a.proto nor b.proto is imported; expected one file and those that it imports",
+    "neither a.proto nor b.proto is imported; pass one main file and its imports",
   ],
 ])("an invalid schema or option is rejected: %#", async (options, detail) => {
   await expect(reportOn("0801", "0802", options)).rejects.toMatchObject({ items: [{ detail }] });

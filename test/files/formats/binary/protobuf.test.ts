@@ -74,12 +74,12 @@ test.each([
 });
 
 test.each([
-  ["0801 0001", 2, "no valid tag begins there"],
-  ["0801 0f", 2, "no valid tag begins there"],
+  ["0801 0001", 2, "invalid tag"],
+  ["0801 0f", 2, "invalid tag"],
   ["0801 1080", 2, "field 2 has a truncated or overlong number"],
   ["08 ffffffffffffffffffff01", 0, "field 1 has a truncated or overlong number"],
   ["0801 120501", 2, "field 2 has a length of 5, but the file has 1 byte left"],
-  ["0801 13 0801", 2, "group 2 has no end"],
+  ["0801 13 0801", 2, "group 2 has no end tag"],
   ["13 1c", 0, "an end-group tag has no matching start"],
   ["0b".repeat(1000), 0, "values are nested more than 200 deep"],
 ])("the parse error for %.24s", (digits, offset, message) => {
@@ -103,7 +103,7 @@ test("explicit defaults are reported, but the lengths they change aren't", async
   const full = { ...lean, 2: { 1: "north", 2: "" }, 3: [lean[3][0], { 1: "nail", 2: 0 }] };
   const { files } = await reportOn(encode(lean), encode(full));
   expect(files).toMatchObject({ format: "protobuf", recognised_by: "parsing" });
-  expect(files.finding).toContain('2.2 = "" is written, but not expected: a default value');
+  expect(files.finding).toContain('2.2 = "" (a default value) is written, but not expected');
   expect(files.differences).toMatchObject([
     { path: "2.2", actual_offset: 16, form: "value spelling" },
     { path: "3[1].2", actual_offset: 37, form: "value spelling" },
@@ -205,7 +205,7 @@ test.each([
 ])("only a schema tells whether %s and %s are the same", async (fileA, fileB, expected, actual) => {
   const { files } = await reportOn(fileA, fileB, { as, ignore: FORMS });
   expect(files.differences).toMatchObject([{ what: "changed", expected, actual }]);
-  expect(files.finding).toContain("(may be the same value; --proto would tell)");
+  expect(files.finding).toContain("(may be the same value; check with --proto)");
 });
 
 test.each([

@@ -200,8 +200,8 @@ test("an empty archive is recognised by its file name", async () => {
 });
 
 test.each([
-  [1100, 1024, "512 bytes are needed"],
-  [1537, 1536, "2 bytes are needed"],
+  [1100, 1024, "expected 512 bytes"],
+  [1537, 1536, "expected 2 bytes"],
 ])("an archive that is cut at byte %i is read up to there", async (size, offset, message) => {
   const { files } = await reportOn(tar(A, B), tar(entry({}, "3\n"), B).subarray(0, size));
   expect(files.faults).toMatchObject([{ offset, message: expect.stringContaining(message) }]);

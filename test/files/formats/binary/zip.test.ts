@@ -255,7 +255,7 @@ test("the end of a nested archive isn't mistaken for the end of the truncated ou
   const file = Buffer.from(zip({ "a.jar": zip() }, { level: 0 }));
   const { values, parseError } = readAs(ZIP, file.subarray(0, file.lastIndexOf("PK\x01\x02")));
   expect(values[0].get("content").map((entry) => entry.get("name"))).toEqual(["a.jar"]);
-  expect(parseError.message).toBe("the central directory is missing, cut off or damaged");
+  expect(parseError.message).toBe("the central directory is missing, truncated or corrupt");
 });
 
 test("ignoring an entry of a nested archive gives no note that it doesn't exist", async () => {

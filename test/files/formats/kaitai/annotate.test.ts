@@ -81,7 +81,7 @@ test("instances that have a position are listed once, after the other fields", (
   );
   expect(parseResult).toMatchObject({ parseError: null, violations: [] });
   expect(parseResult.unreadable).toEqual([
-    "far at byte 100 needs 1 byte; 0 are left in the dump (t.ksy:7)",
+    "far at byte 100 needs 1 byte, but 0 are left in the dump (t.ksy:7)",
   ]);
 });
 

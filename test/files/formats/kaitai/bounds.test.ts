@@ -32,7 +32,7 @@ const COSTLY: readonly [string, string, RegExp | null][] = [
   [
     "a text that each element decodes",
     each("all.length > 0", "all: {pos: 0, type: str, size-eos: true}"),
-    /more than 100000 steps to read.*served_layout_steps/,
+    /limit of 100000 steps.*served_layout_steps/,
   ],
   [
     "an end that each element seeks",

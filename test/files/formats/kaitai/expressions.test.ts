@@ -64,19 +64,19 @@ test.each([
 });
 
 test.each([
-  ["low", /true or false is needed here, not the number -3: write … != 0/],
-  ["nothing == 1", /t\.ksy:10: nothing is unknown in t; expected a field/],
-  ["_root.nothing == 1", /nothing is unknown in t/],
-  ["animal::cow == beast", /animal::cow is unknown; expected a member of an enum/],
-  ["pair._sizeof == 2", /pair may be longer or shorter/],
+  ["low", /expected true or false, not the number -3; write … != 0/],
+  ["nothing == 1", /t\.ksy:10: unknown name nothing in t; expected a field/],
+  ["_root.nothing == 1", /unknown name nothing in t/],
+  ["animal::cow == beast", /unknown enum value animal::cow/],
+  ["pair._sizeof == 2", /the size of pair can vary/],
   ["there == 1", /there is used before it is read/],
-  ["low / 0 == 1", /a division by 0/],
-  ["pair[2] == 1", /there is no element 2 in a list of 2/],
-  ["word + 1 == 1", /\+ needs two numbers, not a text and the number 1/],
-  ["1 << 100000 == 0", /a shift by 100000 bits/],
-  ["1 +", /t\.ksy:10: the expression "1 \+" can't be read: it ends too early/],
+  ["low / 0 == 1", /division by zero/],
+  ["pair[2] == 1", /no element 2 in a list of 2/],
+  ["word + 1 == 1", /\+ needs two numbers, not a string and the number 1/],
+  ["1 << 100000 == 0", /can't shift by 100000 bits/],
+  ["1 +", /t\.ksy:10: invalid expression "1 \+": it ends too early/],
   ["1 $ 2", /unexpected "\$"/],
-  [`${"(".repeat(200)}1${")".repeat(200)} == 1`, /more than 100 levels/],
+  [`${"(".repeat(200)}1${")".repeat(200)} == 1`, /nested more than 100 deep/],
 ])("%s is rejected", (expression, message) => {
   expect(() => holds(expression)).toThrow(message);
 });

@@ -128,8 +128,8 @@ enums: {e: {1: one}}`,
     "414202 05 02 05",
     ['0..3 _unnamed0 "414202"', "3..4 a 5", "4..5 b 2", "5..6 c 5"].concat([
       "_unnamed0 is 414202, expected 414201 (t.ksy:3)",
-      "a breaks its rule (valid)",
-      "b breaks its rule (valid)",
+      "a fails its valid check",
+      "b fails its valid check",
     ]),
   ],
 ];
@@ -149,7 +149,7 @@ test("a layout can import other files", () => {
     "meta: {id: t, imports: [lib/unit]}\nseq: [{id: u, type: unit}, {id: w, type: u1, enum: kind::e}]";
   expect(describeFields(layout, "0102", read)).toEqual(["0..1 u.k.v 1", "1..2 w 2"]);
   expect(() => describeFields(layout, "01")).toThrow(
-    "t.ksy:1: the import lib/unit isn't there; expected the file lib/unit.ksy",
+    "t.ksy:1: import lib/unit not found; looked for lib/unit.ksy",
   );
 });
 
@@ -157,91 +157,91 @@ describe("the error for an invalid layout has the line and a remedy", () => {
   test.each([
     [
       "seq:\n  - {id: a, type: u2}",
-      "t.ksy:2: u2 has no byte order; expected u2le, or endian: le in meta",
+      "t.ksy:2: u2 has no byte order; write u2le, or add endian: le to meta",
     ],
-    ["seq:\n  - {id: a, type: nope}", "t.ksy:2: the type nope is unknown"],
-    ["seq:\n  - {id: a, type: u1, enum: nope}", "t.ksy:2: the enum nope is unknown"],
-    ["seq:\n  - {id: a, type: uint16}", "t.ksy:2: the type uint16 is unknown; did you mean u2?"],
-    ["seq:\n  - {id: a, type: i32be}", "t.ksy:2: the type i32be is unknown; did you mean s4be?"],
+    ["seq:\n  - {id: a, type: nope}", "t.ksy:2: unknown type nope"],
+    ["seq:\n  - {id: a, type: u1, enum: nope}", "t.ksy:2: unknown enum nope"],
+    ["seq:\n  - {id: a, type: uint16}", "t.ksy:2: unknown type uint16; did you mean u2?"],
+    ["seq:\n  - {id: a, type: i32be}", "t.ksy:2: unknown type i32be; did you mean s4be?"],
     [
       "seq:\n  - {id: a, type: brid}\ntypes: {bird: {seq: []}}",
-      "t.ksy:2: the type brid is unknown; did you mean bird?",
+      "t.ksy:2: unknown type brid; did you mean bird?",
     ],
-    ["seq:\n  - {id: a, tpye: u1}", "t.ksy:2: a has the unknown key tpye; did you mean type?"],
+    ["seq:\n  - {id: a, tpye: u1}", "t.ksy:2: a has unknown key tpye; did you mean type?"],
     [
       "seq:\n  - {id: a, type: u1, -assay-culprits: b}",
-      "t.ksy:2: a has the unknown key -assay-culprits; did you mean -assay-culprit?",
+      "t.ksy:2: a has unknown key -assay-culprits; did you mean -assay-culprit?",
     ],
     [
       "seq: []\ntypes:\n  a: {seq: [], -assay-ignored: b}",
-      "t.ksy:3: a has the unknown key -assay-ignored; did you mean -assay-ignore or -assay-signed?",
+      "t.ksy:3: a has unknown key -assay-ignored; did you mean -assay-ignore or -assay-signed?",
     ],
     [
       "seq:\n  - {id: a type: u1}",
-      "t.ksy:2: this is not YAML: add the missing comma, or quote the text that has a colon",
+      "t.ksy:2: invalid YAML: add the missing comma, or quote the text that has a colon",
     ],
     [
       "seq:\n  - id: a\n    type:\u00a0u1",
-      "t.ksy:3: this is not YAML: this line has a no-break space; use a plain space",
+      "t.ksy:3: invalid YAML: this line has a no-break space; use a plain space",
     ],
     [
       "seq:\n  - {id: a, type: u1, doc: Old, or new.}",
-      't.ksy:2: "or new." has no value; put quotes around a text with a comma',
+      't.ksy:2: "or new." has no value; quote text that contains a comma',
     ],
-    ["seq:\n  - {id: a, type: u1\n  - {id: b}", "t.ksy:2: this is not YAML: this { has no }"],
-    ["seq:\n  - {id: a, doc: 'b}\n  - {id: b}", "t.ksy:2: this is not YAML: this ' has no '"],
+    ["seq:\n  - {id: a, type: u1\n  - {id: b}", "t.ksy:2: invalid YAML: this { has no closing }"],
+    ["seq:\n  - {id: a, doc: 'b}\n  - {id: b}", "t.ksy:2: invalid YAML: this ' has no closing '"],
     [
       "seq:\n  - {id: a, size: 1, process: zlib}",
-      "t.ksy:2: a has process, which isn't supported; leave the key out",
+      "t.ksy:2: a has process, which isn't supported; remove it",
     ],
-    ["seq:\n  - {id: a}", "t.ksy:2: a has no end; expected type, size, size-eos or terminator"],
+    ["seq:\n  - {id: a}", "t.ksy:2: a needs a type, size, size-eos or terminator"],
     ["seq:\n  - {id: a, type: str, size: 1}", "t.ksy:2: a has no encoding"],
-    ["seq:\n  - {id: a, type: str, size: 1, encoding: X}", "t.ksy:2: the encoding X is unknown"],
-    ["seq:\n  - {id: 'a\u001b[0m', type: u1}", 't.ksy:2: "a\\u001b[0m" isn\'t a name'],
+    ["seq:\n  - {id: a, type: str, size: 1, encoding: X}", "t.ksy:2: unknown encoding X"],
+    ["seq:\n  - {id: 'a\u001b[0m', type: u1}", 't.ksy:2: "a\\u001b[0m" isn\'t a valid name'],
     [
       "seq:\n  - {id: a, size: 1, enum: e}",
-      "t.ksy:2: a has enum, but its type is bytes; expected that only on whole numbers",
+      "t.ksy:2: a has type bytes, but enum only applies to integers",
     ],
     [
       "seq:\n  - {id: a, type: u1, size: 2}",
-      "t.ksy:2: a has size, but its type is u1; expected that only on texts, bytes, constants",
+      "t.ksy:2: a has type u1, but size only applies to strings, bytes, constants",
     ],
     [
       "seq:\n  - {id: a, type: u1, pos: 1}",
-      "t.ksy:2: a has pos; expected that only under instances",
+      "t.ksy:2: a has pos, which is only allowed under instances",
     ],
     [
       "meta:\n  bit_endian: le\nseq: []",
-      "t.ksy:2: meta has the unknown key bit_endian; did you mean bit-endian?",
+      "t.ksy:2: meta has unknown key bit_endian; did you mean bit-endian?",
     ],
     [
       "seq: []\ninstances:\n  a: {vlaue: 1}",
-      "t.ksy:3: a has the unknown key vlaue; did you mean value?",
+      "t.ksy:3: a has unknown key vlaue; did you mean value?",
     ],
     [
       "seq:\n  - {id: a, type: {switch_on: 1, cases: {1: u1}}}",
-      "t.ksy:2: the type has the unknown key switch_on; did you mean switch-on?",
+      "t.ksy:2: the type has unknown key switch_on; did you mean switch-on?",
     ],
-    ["endian: le\nseq: []", "t.ksy:1: the layout has the unknown key endian"],
-    ["seq:\n  - {id: a, type: u1, until: _ == 0}", "t.ksy:2: a has the unknown key until"],
-    ["seq:\n  - {id: a, type: u1, assay-ignore: b}", "t.ksy:2: a has the unknown key assay-ignore"],
+    ["endian: le\nseq: []", "t.ksy:1: the layout has unknown key endian"],
+    ["seq:\n  - {id: a, type: u1, until: _ == 0}", "t.ksy:2: a has unknown key until"],
+    ["seq:\n  - {id: a, type: u1, assay-ignore: b}", "t.ksy:2: a has unknown key assay-ignore"],
     [
       "seq:\n  - {id: a, size: 2, -assay-ignore-after-terminator: b}",
-      "t.ksy:2: a has -assay-ignore-after-terminator; expected that only on a text or bytes with a size and a terminator",
+      "t.ksy:2: a has -assay-ignore-after-terminator, which only applies to strings or bytes with a size and a terminator",
     ],
-    ["a: *b\nseq: []", "t.ksy:1: *b names no anchor; expected &b before it"],
+    ["a: *b\nseq: []", "t.ksy:1: unknown anchor *b; define &b first"],
     ["seq:\n  - {id: a, type: u1, valid: {in-enum: true}}", "t.ksy:2: a has in-enum, but no enum"],
     [
       "seq:\n  - {id: a, type: pair, repeat: eos, -assay-key: b}\ntypes: {pair: {seq: []}}",
-      "t.ksy:2: -assay-key is b; expected a field of pair that is a number, a text or a structure",
+      "t.ksy:2: -assay-key is b; expected a field of pair that is a number, string or structure",
     ],
     [
       "seq:\n  - {id: a, type: u1, repeat: eos, -assay-key: a}",
-      "t.ksy:2: a has -assay-key; expected that only on a list of structures",
+      "t.ksy:2: a has -assay-key, which only applies to a list of structures",
     ],
     [
       "seq:\n  - {id: a, type: u1}\n  - {id: a, type: u1}",
-      "t.ksy:3: the name a is taken in this type",
+      "t.ksy:3: duplicate name a in this type",
     ],
     [
       "seq:\n  - {id: a, type: u1}\n  - {id: b, type: u1, repeat-expr: a}",
@@ -249,23 +249,23 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ],
     [
       "seq:\n  - {id: a, type: pair(1)}\ntypes: {pair: {seq: []}}",
-      "t.ksy:2: a gives 1 params; expected 0 for pair",
+      "t.ksy:2: a passes 1 argument, but pair takes 0",
     ],
-    ["seq:\n  - {id: a", "t.ksy:2: this is not YAML"],
-    ["seq:\n  - id: a\n    type u1\n    doc: b", "t.ksy:3: this is not YAML: expected a colon"],
-    ["seq:\n  - id:a\n    type: u1", "t.ksy:2: this is not YAML: expected a colon and a space"],
-    ["seq:\n  - id: a\n   type: u1", "t.ksy:3: this is not YAML: this line doesn't fit below"],
-    ["seq:\n  - id: a\n     type: u1", "t.ksy:3: this is not YAML: this line doesn't fit below"],
-    ["seq:\n  - id: a\n    if: b ? 1 : 2", "t.ksy:3: this is not YAML: there is a second colon"],
-    ["seq:\n  - id: a\n    if: 'b' == c", 't.ksy:3: this is not YAML: "=" isn\'t allowed here'],
-    ["seq: [\n{id: a, type: u1}]", "t.ksy:2: this is not YAML: this line is inside [ ]"],
+    ["seq:\n  - {id: a", "t.ksy:2: invalid YAML"],
+    ["seq:\n  - id: a\n    type u1\n    doc: b", "t.ksy:3: invalid YAML: expected a colon"],
+    ["seq:\n  - id:a\n    type: u1", "t.ksy:2: invalid YAML: expected a colon and a space"],
+    ["seq:\n  - id: a\n   type: u1", "t.ksy:3: invalid YAML: this line doesn't line up"],
+    ["seq:\n  - id: a\n     type: u1", "t.ksy:3: invalid YAML: this line doesn't line up"],
+    ["seq:\n  - id: a\n    if: b ? 1 : 2", "t.ksy:3: invalid YAML: unexpected second colon"],
+    ["seq:\n  - id: a\n    if: 'b' == c", 't.ksy:3: invalid YAML: "=" isn\'t allowed here'],
+    ["seq: [\n{id: a, type: u1}]", "t.ksy:2: invalid YAML: this line is inside [ ]"],
     ["seq: []\n---\nseq: []", "t.ksy:2: a second document begins here"],
-    [`seq: ${"[".repeat(100_000)}`, "t.ksy:1: this is not YAML: more than 64 levels"],
-    ["seq: []\nseq: []", "t.ksy:2: seq is given twice; expected it once"],
-    ["a: &b [*b]\nseq: []", "t.ksy:1: more than 64 levels"],
+    [`seq: ${"[".repeat(100_000)}`, "t.ksy:1: invalid YAML: nested more than 64 deep"],
+    ["seq: []\nseq: []", "t.ksy:2: duplicate key seq"],
+    ["a: &b [*b]\nseq: []", "t.ksy:1: recursive alias: *b is inside &b"],
     [
       `seq: [{id: a, size: '1${"+1".repeat(3000)}'}]`,
-      "t.ksy:1: an expression has more than 4096 characters",
+      "t.ksy:1: an expression is longer than 4096 characters",
     ],
     ["", "t.ksy:1: this isn't a layout"],
   ])("%s", (layout, message) => {
@@ -278,14 +278,14 @@ describe("if a dump can't be read, the error names the field", () => {
     [
       "seq: [{id: a, type: u4le}]",
       "0102",
-      "a at byte 0 needs 4 bytes; 2 are left in the dump (t.ksy:1)",
+      "a at byte 0 needs 4 bytes, but 2 are left in the dump (t.ksy:1)",
     ],
-    ["seq: [{id: a, type: u1}, {id: b, size: a - 9}]", "01", "b at byte 1 would have -8 bytes"],
-    ["seq: [{id: a, terminator: 0}]", "0102", "a at byte 0 has no end: its terminator isn't there"],
+    ["seq: [{id: a, type: u1}, {id: b, size: a - 9}]", "01", "b at byte 1 has negative size -8"],
+    ["seq: [{id: a, terminator: 0}]", "0102", "a at byte 0 is missing its terminator"],
     [
       "seq: [{id: n, type: u4le}, {id: a, size: 0, repeat: expr, repeat-expr: n}]",
       "ffffffff",
-      "the layout needs too many steps for a dump of this size; it stopped at a[",
+      "the layout needs too many steps for a dump of this size (layout_steps); stopped at a[",
     ],
     ["seq: [{id: a, size: 0, repeat: eos}]", "00", "too many steps for a dump of this size"],
     ["meta: {id: t}\nseq: [{id: a, type: t}]", "00", "is nested in more than 250 structures"],
@@ -294,7 +294,11 @@ describe("if a dump can't be read, the error names the field", () => {
       "00",
       "a at byte 0 can't be read: t.ksy:2: b has process",
     ],
-    ["seq: [{id: a, size: b}]\ninstances: {b: {value: c}, c: {value: b}}", "00", "needs itself"],
+    [
+      "seq: [{id: a, size: b}]\ninstances: {b: {value: c}, c: {value: b}}",
+      "00",
+      "depends on itself",
+    ],
   ])("%s", (layout, dump, message) => {
     expect(() => describeFields(layout, dump)).toThrow(message);
   });

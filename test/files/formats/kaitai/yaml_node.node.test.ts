@@ -33,7 +33,7 @@ test("aliases of aliases count as copies", () => {
     Array.from({ length: count }, (_, i) => `a${i + 1}: &a${i + 1} [${of(`*a${i}`)}]\n`).join("");
   const read = (text: string) => () => readYaml("t.ksy", `a0: &a0 1\n${text}`);
   expect(read(lines(30, (alias) => `${alias}, ${alias}`))).toThrow("more than 200000 values");
-  expect(read(lines(70, (alias) => alias))).toThrow("more than 64 levels");
+  expect(read(lines(70, (alias) => alias))).toThrow("nested more than 64 deep");
 });
 
 // Users' layouts were written for the slower, more lenient `yaml` package, so Assay's parser must
