@@ -153,7 +153,7 @@ describe("a step with too many events throws an error early", () => {
   });
 
   test("in a diagram", () => {
-    expect(() => finished(traceWindow(burst, 500, 530))).toThrow("the limit of");
+    expect(() => finished(traceWindow(burst, 500, 530))).toThrow("more than");
   });
 
   test("events of steps that the trace skips don't count", () => {

@@ -60,8 +60,11 @@ describe("a selection", () => {
     const files = [1, 2].map((n) => zip({ "a.json": '{"hp":1}', "b.json": `{"mp":${n}}` }));
     expect(await verdictOn(...files, { only: ["content.hp"] })).toBe("match");
     expect(await verdictOn(...files, { only: ["content.mp"] })).toBe("mismatch");
-    for (const only of [['[name="a.json"].content.mp'], ["content.hp", "content.hpp"]]) {
-      await expect(reportOn(...files, { only })).rejects.toThrow("selects nothing");
+    for (const [only, message] of [
+      [['[name="a.json"].content.mp'], "selects nothing"],
+      [["content.hp", "content.hpp"], "isn't in any of the files"],
+    ]) {
+      await expect(reportOn(...files, { only })).rejects.toThrow(message);
     }
   });
 

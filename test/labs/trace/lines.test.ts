@@ -77,12 +77,7 @@ describe("a trace", () => {
   test.each([
     ["rows", NEITHER, { nodes: "64", rounds: "2000" }, 100_000],
     // To find the changes, the trace must examine every state, so a separate limit applies.
-    [
-      "states to look at",
-      { ...NEITHER, changes: true },
-      { nodes: "9", rounds: "2000000" },
-      4_000_000,
-    ],
+    ["node states", { ...NEITHER, changes: true }, { nodes: "9", rounds: "2000000" }, 4_000_000],
   ])("with too many %s is rejected", (what, selection, more, limit) => {
     const given = { seed: "1", proposals: "0", partition: "0,1", ...more };
     const scenario = zab.scenario(new Map(Object.entries(given)));

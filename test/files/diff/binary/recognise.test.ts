@@ -37,7 +37,9 @@ test("a format that may match by chance is only suggested, and gives no field na
   expect(report.files.notes).toEqual([
     "both files also parse as cbor, possibly by chance; to compare values, pass --as cbor",
   ]);
-  await expect(reportOn(...files, { ignore: ["name"] })).rejects.toThrow("its format is unknown");
+  await expect(reportOn(...files, { ignore: ["name"] })).rejects.toThrow(
+    "has an unknown binary format",
+  );
 });
 
 test("an ignored range refers to byte offsets in the file", async () => {
