@@ -1,6 +1,6 @@
 /**
- * `node scripts/ci/bindings.ts` writes src/api/http/worker_env.d.ts, the types of the bindings in wrangler.toml. With --check it only
- * fails if the file is out of date.
+ * `node scripts/ci/bindings.ts` writes src/api/http/worker_env.d.ts, the types of the bindings in
+ * wrangler.toml. With --check it only fails if the file is out of date.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -14,7 +14,8 @@ execFileSync("wrangler", ["types", RAW, "--include-runtime=false", "--strict-var
 });
 const [env] = /^interface __BaseEnv_Env \{[^}]*\}\n/m.exec(readFileSync(RAW, "utf8")) ?? [];
 if (env === undefined) throw new Error("wrangler types wrote no Env");
-// The object's class would be imported from the built Worker, which has no types.
+// Remove the Durable Object's class from the type: it would be imported from the built Worker,
+// which has no types.
 const members = env.replace(/<import\(.*>/, "");
 const text = `// Written by \`node scripts/ci/bindings.ts\` from wrangler.toml.
 ${members.replace("__BaseEnv_Env", "Env").replaceAll("\t", "  ")}`;

@@ -1,6 +1,7 @@
 /**
- * Shows what would be deployed, without an account or a network: runs `wrangler deploy --dry-run` for both environments, and
- * prints the size of the Worker's parts. Fails if any of them is above its limit, or if wrangler warns.
+ * Shows what would be deployed, without an account or a network: runs `wrangler deploy --dry-run`
+ * for both environments, and prints the size of the Worker's parts. Fails if any of them is above
+ * its limit, or if wrangler warns.
  */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -32,14 +33,14 @@ function wrangler(...args: string[]): string {
   if (error !== undefined) throw error;
   process.stderr.write(stderr);
   if (status !== 0) throw new Error(`wrangler ended with ${status}`);
-  // A proxy in the environment says nothing about the configuration.
+  // Fail on any warning except the one about a proxy, which comes from the environment.
   if (/\[WARNING\] (?!Proxy)/.test(stripVTControlCharacters(stdout + stderr))) hasFailed = true;
   return stdout;
 }
 
 for (const [name, environment] of ENVIRONMENTS) {
   const folder = join("build/dry_run", environment === "" ? "free" : environment);
-  // Files from an earlier run must not count.
+  // Delete the output of earlier runs, which would add to the sizes.
   rmSync(folder, { recursive: true, force: true });
   const output = wrangler("deploy", "--dry-run", "--env", environment, "--outdir", folder);
   const [upload] = /Total Upload: .*/.exec(output) ?? ["no upload"];

@@ -2,7 +2,10 @@ import { MinimalReporter, type TestModule, type TestSpecification } from "vitest
 
 const FILES_PER_LINE = 25;
 
-/** Prints failures in full, and otherwise only a line now and then, so that a long run doesn't look stuck. */
+/**
+ * Prints failures in full, and otherwise only a line now and then, so that a long run doesn't look
+ * stuck.
+ */
 export default class ProgressReporter extends MinimalReporter {
   private projects = "";
   private total = 0;
@@ -15,13 +18,13 @@ export default class ProgressReporter extends MinimalReporter {
   }
 
   override reportTestSummary(): void {
-    // steps.sh prints the totals of all groups.
+    // Print no summary, because steps.sh prints the totals of all groups.
   }
 
   override onTestModuleEnd(testModule: TestModule): void {
     super.onTestModuleEnd(testModule);
     this.finished++;
-    // The slowest files run first, so report the first one too.
+    // Report after the first file too, because the slowest files run first.
     if (this.finished % FILES_PER_LINE !== 1) return;
     console.log(`    ${this.projects}: ${this.finished} of ${this.total} files`);
   }

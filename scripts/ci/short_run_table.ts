@@ -1,8 +1,10 @@
-/** A script of CONTRIBUTING.md with so little work that it ends within seconds. */
+/** A script from CONTRIBUTING.md, with arguments that make it finish quickly. */
 export interface ShortRun {
-  /** A shell command line. It begins with the command as CONTRIBUTING.md names it. */
+  /** A shell command line, starting with the command as CONTRIBUTING.md spells it. */
   readonly command: string;
-  /** Output that proves the script did some work, so that a filter that matches nothing can't pass. */
+  /**
+   * Output that proves the script did some work, so that a filter that matches nothing can't pass.
+   */
   readonly prints?: RegExp;
   /** The script may change tracked files, so it runs in a copy of the checkout. */
   readonly isWriting?: true;
@@ -34,7 +36,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/support/build_commands.js", isWriting: true },
   { command: "npm run format -- --linter-enabled=false", prints: /Checked [1-9]/, isWriting: true },
   { command: "node scripts/causes/main.ts kv --check", prints: /^kv: 0 of/m },
-  // These change data/, which would make later commands rebuild everything.
+  // Keep these near the end: they change data/, which would make later commands rebuild everything.
   {
     command: "npm run generate -- --accept-new-hashes --force kv",
     prints: /changes are new.*kv: 0 of \d+ files changed.*: mismatch.*done/s,
@@ -42,6 +44,6 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   },
   { command: "npm run suites -- auto src/labs/kv", isWriting: true },
   { command: "node scripts/mutants/main.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },
-  // Last: after a change of the lock file, other scripts would install the packages again.
+  // Keep this last, because a changed lock file would make later scripts reinstall the packages.
   { command: "npm run lock", isWriting: true },
 ];

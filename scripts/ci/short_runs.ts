@@ -1,6 +1,7 @@
 /**
- * `node scripts/ci/short_runs.ts [TEXT…]` runs each script of CONTRIBUTING.md briefly, so that none breaks unnoticed. It changes no
- * tracked file. With texts, it only runs commands that contain one of them.
+ * `node scripts/ci/short_runs.ts [TEXT…]` briefly runs each script in CONTRIBUTING.md, so that none
+ * breaks unnoticed. It changes no tracked file. Arguments select the commands that contain any of
+ * them.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

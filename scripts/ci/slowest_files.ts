@@ -1,4 +1,4 @@
-/** Prints the test files that took longest, from the reports that steps.sh has left. */
+/** Prints the slowest test files, based on the vitest reports that steps.sh saved. */
 import { relative } from "node:path";
 import { readReport, reportFiles } from "./test_reports.ts";
 

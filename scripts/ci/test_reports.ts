@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 
-/** What vitest's JSON reporter writes. It lists the tests that a filter left out too. */
+/** The output of vitest's JSON reporter. It also lists tests that were filtered out. */
 export interface VitestReport {
   readonly success: boolean;
   readonly testResults: readonly {
@@ -17,7 +17,7 @@ export interface VitestReport {
   }[];
 }
 
-/** The reports that steps.sh has left. */
+/** The paths of the vitest reports that steps.sh saved. */
 export function reportFiles(): string[] {
   return globSync("build/tests/*/*.json");
 }
@@ -26,7 +26,10 @@ export function readReport(file: string): VitestReport {
   return JSON.parse(readFileSync(file, "utf8")) as VitestReport;
 }
 
-/** The test files that are in no report, and the tests that ran in none. Reports of the same projects form a group. */
+/**
+ * Lists test files that appear in no report, and tests that never ran unless they have
+ * `excusedTag`. Each group holds the reports for the same projects.
+ */
 export function findUnrunTests(
   files: readonly string[],
   groups: readonly (readonly VitestReport[])[],
@@ -36,7 +39,7 @@ export function findUnrunTests(
   const unrun = groups.flatMap((reports) => {
     const results = reports.flatMap(({ testResults }) => testResults);
     for (const { name } of results) unseen.delete(name);
-    // Titles may repeat, or hold a temporary path, so a test is known by its position.
+    // Identify tests by position, because titles may repeat or contain a temporary path.
     const tests = results.flatMap(({ name, assertionResults }) =>
       assertionResults.map(({ fullName, status, tags }, i) => ({
         key: `${name} ${i}`,

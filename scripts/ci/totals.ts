@@ -1,7 +1,7 @@
 /**
- * `totals.ts quick|TAG REPORT...` prints `<passed> <failed>` for JSON reports of vitest, then a line for each failure. Quick tests
- * are those without the tag `deep`. A skipped test of the kind, a file that couldn't run and a missing report count as failures,
- * so that nothing looks green that didn't run.
+ * `totals.ts quick|TAG REPORT...` prints `<passed> <failed>` for the selected tests in vitest's
+ * JSON reports, then one line per failure. `quick` selects tests without the `deep` tag. Skipped
+ * tests, files that couldn't run and missing reports count as failures.
  */
 import { existsSync } from "node:fs";
 import { relative } from "node:path";

@@ -1,4 +1,4 @@
-/** The last check of .ci/run: fails if a test ran in no stage. Without --all, tests with the tag `deep` needn't run. */
+/** The last check in .ci/run: fails if any test never ran. `deep` tests count only with --all. */
 import { globSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { findUnrunTests, readReport, reportFiles } from "./test_reports.ts";

@@ -2,10 +2,14 @@ import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
-/** The maximum compressed size of the code loaded at startup, and of each lazy module. Loading code costs CPU time, which is limited. */
+/**
+ * The maximum compressed size of the code loaded at startup, and of each lazy module. Loading code
+ * costs CPU time, which is limited.
+ */
 export const MAX_KIB = 128;
 /**
- * The maximum compressed size of all modules together. It leaves a margin, because Cloudflare allows at least 3 MB on every plan
+ * The maximum compressed size of all modules together. It leaves a margin, because Cloudflare
+ * allows at least 3 MB on every plan
  * (https://developers.cloudflare.com/workers/platform/limits/#worker-size).
  */
 export const MAX_TOTAL_KIB = 2048;
@@ -33,7 +37,6 @@ function startupModules(folder: string): string[] {
   return found;
 }
 
-/** The size of the built Worker in this folder. */
 export function workerSize(folder: string): WorkerSize {
   const kib = (...files: string[]) =>
     gzipSync(Buffer.concat(files.map((file) => readFileSync(join(folder, file))))).length / 1024;

@@ -7,14 +7,13 @@ import { describeStance } from "../../src/report/course/course_messages.ts";
 import { code, table } from "./reference.ts";
 
 /**
- * The text of the link from a rule of the specification to the known bug that breaks it: the first suite that every program with
- * that bug fails. The link leads to the table at the end of the lab's page.
+ * The text of a link from a specification rule to the known bug that breaks it: the name of the
+ * first suite that always catches the bug.
  */
 export function bugLinkText({ suites }: Pick<Lab, "suites">, bug: Bug): string {
   return nameOfSuiteDetecting(suites, bug) ?? "no suite";
 }
 
-/** The anchor of a bug on its lab's page. */
 export function anchorOf(lab: Lab, bug: Bug): string {
   return `${lab.id}-${bug.id}`;
 }
@@ -28,12 +27,12 @@ const LINK_TEXTS = new Map(
   ),
 );
 
-/** The anchors of the bugs that a page of the specification links to. */
+/** The anchors of the known bugs that a specification page links to. */
 export function linkedBugs(page: string): string[] {
   return [...page.matchAll(BUG_LINK)].map(([, , , anchor]) => anchor as string);
 }
 
-/** Updates the text of these links. Throws if a link leads to an unknown bug. */
+/** Updates the text of a page's links to known bugs. Throws if a bug doesn't exist. */
 export function updateBugLinks(page: string): string {
   return page.replace(BUG_LINK, (_, prefix = "", file = "", anchor: string) => {
     const pin = LINK_TEXTS.get(anchor);
@@ -42,7 +41,10 @@ export function updateBugLinks(page: string): string {
   });
 }
 
-/** Lists a lab's known bugs, with anchors for the links, and what else the published hashes don't test. */
+/**
+ * Lists a lab's known bugs, with anchors for the links, and what else the published hashes don't
+ * test.
+ */
 export function knownBugsSection(lab: Lab): string {
   const rowOf = (bug: Bug) => [
     `<a id="${anchorOf(lab, bug)}"></a>${code(bug.id)}`,
@@ -75,7 +77,6 @@ export function knownBugsSection(lab: Lab): string {
   ].join("\n\n");
 }
 
-/** Escapes a sentence for Markdown. */
 function escapeMarkdown(text: string): string {
   return text.replace(/[\\`*_<>{}[\]]/g, (mark) => `\\${mark}`);
 }

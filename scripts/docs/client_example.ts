@@ -6,12 +6,13 @@ import { withAnswer } from "../../src/report/with_answer.ts";
 const textOf = (path: string): string =>
   readFileSync(join(import.meta.dirname, "../..", path), "utf8");
 
-/** The example test in Go, as a block of Markdown. */
 export function goTest(): string {
   return `\`\`\`go\n${textOf("conformance/examples/clients/go/oracle_test.go")}\`\`\``;
 }
 
-/** The members of a golden report that most clients read, with the first line of its answer. */
+/**
+ * A golden report, cut down to the fields that most clients read and the first line of `answer`.
+ */
 export function shortReply(): string {
   const saved = reportSchema.parse(JSON.parse(textOf("fixtures/zab/no-commit/report.json")));
   const report = withAnswer(saved);

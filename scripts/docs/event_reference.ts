@@ -2,7 +2,10 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { EventMember, TimerForm } from "../../src/labs/parts/events.ts";
 import type { ValueForm } from "../../src/labs/parts/message_shapes.ts";
 
-/** Documents a lab's event log: the contents of its messages, if it has any, and a table of its other events. */
+/**
+ * Documents a lab's event log: the contents of its messages, if it has any, and a table of its
+ * other events.
+ */
 export function eventTables({ id, messages = [], timers = [], events }: Lab): string {
   const types = messages.map(({ name, contents }) => `- \`${name}\`: \`${formText(contents)}\``);
   const rows = [
@@ -25,7 +28,7 @@ function kindRow(
   return `| \`${kind}\` | \`${members}\` | ${when} | ${section} |`;
 }
 
-/** Shows the form of a value as JSON, with type names instead of values. */
+/** Formats a value's shape as JSON, with type names instead of values. */
 function formText(form: ValueForm): string {
   if (form === "integer") return "integer";
   if (form === "flag") return "boolean";

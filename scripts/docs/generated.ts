@@ -29,7 +29,7 @@ function generatedParts(): ReadonlyMap<string, string> {
 
 const PART = /<!-- generated: ([\w -]+?) -->\n[\s\S]*?<!-- end -->/g;
 
-/** Updates a document's generated parts, and its links to bugs that break a rule. */
+/** Updates a document's generated parts and its links to known bugs. */
 export function withGenerated(document: string): string {
   const parts = generatedParts();
   const whole = document.replace(PART, (_, name: string) => {

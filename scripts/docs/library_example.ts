@@ -19,7 +19,7 @@ export function exampleOf(page: string): { readonly code: string; readonly print
   return { code, printed };
 }
 
-/** Updates the output, running the example with the library's source instead of the package. */
+/** Reruns the page's example against the library's source, and updates the output on the page. */
 export function updateExampleOutput(page: string): string {
   const { code } = exampleOf(page);
   const library = pathToFileURL(join(PROJECT_ROOT, "src/library.ts")).href;

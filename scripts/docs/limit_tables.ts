@@ -3,7 +3,10 @@ import { code, table } from "./reference.ts";
 
 type LimitDescriptions = Partial<Record<keyof typeof LIMITS, string>>;
 
-/** Describes the limits that users are likely to run into, grouped by section of docs/reference/limits.md. */
+/**
+ * Describes the limits that users are likely to run into, grouped by section of
+ * docs/reference/limits.md.
+ */
 const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   Scenarios: {
     nodes: "Nodes in a cluster",

@@ -1,6 +1,6 @@
 /**
- * `npm run docs` writes the generated documents and parts of documents again. It starts an oracle and runs all examples in the
- * documents to get their output. `npm run docs -- docs/api.md` runs only the examples of the named pages.
+ * `npm run docs` regenerates the generated parts of the manual, and runs all examples against an
+ * oracle to update their output. `npm run docs -- docs/api.md` runs only that page's examples.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -18,9 +18,10 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 
-// Some examples start `assay` hundreds of times, and the bundle starts much faster than the sources.
+// Bundle `assay` first: some examples start it hundreds of times, and the bundle starts much faster
+// than the sources.
 execFileSync(process.execPath, [join(PROJECT_ROOT, "scripts/support/build_commands.js")]);
-// On its first run, bin/assay prints what it installs. That must not appear in an example.
+// Run bin/assay once, so that its first-run installation messages don't appear in an example.
 execFileSync(join(PROJECT_ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 
 const whole = generatedDocuments();

@@ -3,7 +3,7 @@ import { PROBLEMS } from "../../src/base/errors.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
-/** Generates parts of the documents from the program's own data, for `npm run docs`. */
+/** Generates parts of the manual from Assay's own data, for `npm run docs`. */
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string =>
@@ -36,7 +36,7 @@ function runbookTable(runbook: Lab["runbook"]): string {
   return table(["first difference", "likely cause"], rows);
 }
 
-/** The rows that the runbooks of all labs have. */
+/** The rows that appear in every runbook. */
 function sharedRows([first, ...others]: readonly Runbook[]): Runbook {
   const isIn = (runbook: Runbook, { where, culprit }: Runbook[number]) =>
     runbook.some((row) => row.where === where && row.culprit === culprit);

@@ -1,4 +1,7 @@
-/** Route sections used to be titled with a summary. These anchors, by operation id, keep links to those titles working. */
+/**
+ * Route sections used to be titled with a summary. These anchors, by operation id, keep links to
+ * those titles working.
+ */
 export const LEGACY_ANCHORS: Readonly<Record<string, string>> = {
   getExpected: "the-expected-hash-or-dump-of-a-scenario",
   verify: "check-a-dump-or-a-hash",

@@ -12,7 +12,10 @@ export interface Field {
   readonly description: string;
 }
 
-/** A field that appears in several schemas is listed once, with all its types and its first description. */
+/**
+ * A field that appears in several schemas is listed once, with all its types and its first
+ * description.
+ */
 export function listFields(schemas: readonly z.ZodType[]): Field[] {
   const fields = schemas.flatMap((schema) => collectFields(schema, ""));
   return [...Map.groupBy(fields, ({ name }) => name)].map(([name, variants]) => ({

@@ -24,7 +24,9 @@ import {
 const SHARED = "Shared parameters and headers";
 const SCENARIOS = "Scenarios";
 
-/** These need no line of their own: `If-None-Match` explains 304, and `fail` explains 422. */
+/**
+ * Statuses that routes don't list, because `If-None-Match` explains 304 and `fail` explains 422.
+ */
 const USUAL_STATUSES = ["200", "304", "422"];
 
 /** The headings of the examples outside the generated part of the page, by operation id. */
@@ -109,7 +111,7 @@ function bodyOf({ requestBody }: Endpoint): string {
   );
 }
 
-/** `endpoint` is any that has a POST variant; all of them take the same body. */
+/** `endpoint` can be any endpoint with a POST variant, since they all take the same body. */
 function scenarioSection(endpoint: Endpoint): string {
   const post = postVariantOf(endpoint);
   return paragraphs(
@@ -178,7 +180,7 @@ function rowTables({ query, request, response }: RouteRows): string[] {
   ];
 }
 
-/** Two columns fit a phone's screen. */
+/** Uses only two columns, so that the table fits on a phone. */
 function rowTable(head: string, rows: readonly Row[]): string {
   const cells = rows.map(({ name, meaning }) => [code(name), meaning]);
   return rows.length === 0 ? "" : table([head, "meaning"], cells);

@@ -22,7 +22,10 @@ export interface Row {
 
 export const sentence = (text: string): string => (text.endsWith(".") ? text : `${text}.`);
 
-/** A route's query parameters apart from `format`, its request headers, and the headers of its successful response. */
+/**
+ * A route's query parameters apart from `format`, its request headers, and the headers of its
+ * successful response.
+ */
 export type RouteRows = Readonly<Record<"query" | "request" | "response", readonly Row[]>>;
 
 export function routeRows({ query, headers = {}, responses }: Endpoint): RouteRows {
@@ -87,7 +90,7 @@ export function buildFieldCells(contents: readonly MediaContent[]): string[][] {
   ]);
 }
 
-/** Schema descriptions don't always put flags in backticks. */
+/** Puts flags in backticks, which some schema descriptions omit. */
 function withFlagsAsCode(text: string): string {
   return text.replace(/`[^`]*`|--[a-z][a-z-]*/g, (found) =>
     found[0] === "`" ? found : code(found),

@@ -5,7 +5,7 @@ import type { Suite } from "../../src/labs/parts/suite.ts";
 import { countKnownBugs, scoreDocument } from "../../src/report/exam/score.ts";
 import { code, table } from "./reference.ts";
 
-/** The known bugs that a pass of the whole suite rules out, counted as in an exam's log. */
+/** Counts the known bugs that passing the whole suite rules out, as an exam's log does. */
 export function knownBugsRuledOut(lab: Lab, suite: Suite): { ruledOut: number; all: number } {
   const verdicts = new Map(suite.scenarios.map(({ id }) => [id, "passed"] as const));
   return countKnownBugs(scoreDocument(scoreVerdicts(suite, lab.bugs, verdicts), ""));
@@ -16,14 +16,14 @@ function formatBugScore(lab: Lab, suite: Suite): string {
   return `${ruledOut}/${all}`;
 }
 
-/** The mutation scores of a suite, with the total. */
+/** Mutations caught without and with `--digests`, each as `caught/total`. */
 function formatMutationScores({ mutation }: Suite): [string, string] {
   if (mutation === null) return ["not tried", "not tried"];
   const { by_dump, by_listing, seen } = mutation;
   return [`${by_dump}/${seen}`, `${by_listing}/${seen}`];
 }
 
-/** A table for docs/reference/suites.md: what each suite reveals, by lab. */
+/** The table in docs/reference/suites.md that shows what each suite catches. */
 export function suiteTable(): string {
   return table(
     [

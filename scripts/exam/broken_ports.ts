@@ -16,14 +16,13 @@ import { printRow } from "./table.ts";
 
 const JOBS = 2;
 
-/** A text replacement in a port's source. */
 export interface Edit {
   readonly file: string;
   readonly from: string;
   readonly to: string;
 }
 
-/** An edit that gives a known bug, and a scenario that shows it. */
+/** An edit that introduces a known bug, and the flags of a scenario that reveals it. */
 interface Mutation extends Edit {
   readonly lab: string;
   readonly bug: string;
@@ -92,7 +91,7 @@ interface ProcessResult {
   readonly stderr: string;
 }
 
-/** Runs a program to its end. Any exit code is accepted. */
+/** Runs a program to completion. A non-zero exit code isn't an error. */
 export function run(file: string, words: readonly string[], cwd: string): Promise<ProcessResult> {
   const options = { cwd, env: BUILD_ENVIRONMENT, maxBuffer: 64 * 1024 * 1024 };
   return new Promise((resolve) => {
@@ -102,7 +101,9 @@ export function run(file: string, words: readonly string[], cwd: string): Promis
   });
 }
 
-/** Builds a lab's program with one broken rule, in a copy of the port. Returns the program's path. */
+/**
+ * Copies the Go port to `folder`, applies `edit` and builds the lab's program. Returns its path.
+ */
 export async function buildBroken(
   port: Port,
   lab: Lab,
@@ -121,7 +122,9 @@ export async function buildBroken(
   return join(folder, "build", lab.program);
 }
 
-/** The result of `assay bisect` for a program: the first wrong step, and the bugs that explain it. */
+/**
+ * The result of `assay bisect` for a program: the first wrong step, and the bugs that explain it.
+ */
 async function bisect(
   lab: Lab,
   program: string,
@@ -147,7 +150,7 @@ async function bisect(
   };
 }
 
-/** Breaks a rule of the Go port in each lab, and checks that a bisection finds the right step and bug. */
+/** Breaks the Go port in each lab, and checks that `assay bisect` finds the right step and bug. */
 export async function examineBrokenPorts({ tally, ports }: DeepRun): Promise<void> {
   const go = (await ports()).find(({ name }) => name === "go");
   if (go === undefined) return;

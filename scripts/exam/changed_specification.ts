@@ -1,4 +1,7 @@
-/** Runs the commands of docs/own_labs.md with the real ports: two are changed, and the C++ port is forgotten. */
+/**
+ * Follows docs/own_labs.md with the real ports. A specification change is applied to the Rust and
+ * Go ports, but "forgotten" in the C++ port, which every check must then catch.
+ */
 import {
   appendFileSync,
   copyFileSync,
@@ -34,7 +37,7 @@ function inManual(pattern: string): string[] {
   return found.slice(1);
 }
 
-/** The manual's line that begins with these words. */
+/** The first line in the manual that matches `start` at its beginning. */
 const printed = (start: string): string => inManual(`^(${start}.*)`).join("");
 
 interface Change {
@@ -42,7 +45,10 @@ interface Change {
   /** The source edits, keyed by port name. */
   readonly edits: Readonly<Record<string, Edit>>;
   readonly layout?: Edit;
-  /** The expected output for the forgotten port, from `--cross`, the custom lab's reports and its exported tests. */
+  /**
+   * The expected output for the forgotten port, from `--cross`, the custom lab's reports and its
+   * exported tests.
+   */
   readonly crossOutput: RegExp;
   readonly labOutput: RegExp;
   readonly testOutput: RegExp;
@@ -91,14 +97,16 @@ const CHANGES: readonly Change[] = [
   },
 ];
 
-/** A file's text before and after an edit. */
 function beforeAndAfter(folder: string, { file, from, to }: Edit): [string, string] {
   const text = readFileSync(join(folder, file), "utf8");
   if (text.split(from).length !== 2) throw new Error(`${file} must have ${from} exactly once`);
   return [text, text.replace(from, to)];
 }
 
-/** Builds like a planted bug, because those builds are quick and cached. The patch replaces the whole file. */
+/**
+ * Builds an edited port with `buildPlanted`, which is quick and cached, by turning the edit into a
+ * patch that replaces the whole file.
+ */
 async function buildChanged(port: Port, edit: Edit): Promise<string> {
   const [before = [], after = []] = beforeAndAfter(folderOf(port), edit).map((text) =>
     text.trimEnd().split("\n"),
@@ -111,14 +119,14 @@ async function buildChanged(port: Port, edit: Edit): Promise<string> {
   return (await buildPlanted({ port: port.name, diff }, ZAB)).program;
 }
 
-/** Runs a command in the team's folder, checks its exit code and output, and returns its standard output. */
+/** Runs a command in the temporary project, checks its exit code and output, and returns stdout. */
 type Shell = (command: string, code?: number, output?: RegExp) => Promise<string>;
 
-/** The exit codes of a failed test. */
+/** The exit code of each language's test runner when a test fails. */
 const TEST_FAILURES: Readonly<Record<string, number>> = { go: 1, rust: 101, cpp: 8 };
 const CURL_FAILURE = 22;
 
-/** A way to check bin/cpp, and its exit code for a mismatch. */
+/** A command that checks bin/cpp, and its exit code on a mismatch. */
 type Route = readonly [command: string, failure: number];
 
 async function exportTests(shell: Shell, folder: string): Promise<Route[]> {
@@ -157,7 +165,7 @@ function oracleRoutes(origin: string, folder: string): Route[] {
   return routes.map(([command, code]) => [`export ORACLE=${origin}; ${command}`, code]);
 }
 
-/** Serves the lab while `work` runs. The default port may be taken. */
+/** Serves the lab while `work` runs, on a free port because the default one may be taken. */
 function withOracle(cwd: string, work: (origin: string) => Promise<void>): Promise<void> {
   return withServer(`${ENVIRONMENT}; exec ${printed("assay serve")} --port 0`, cwd, work);
 }
@@ -191,7 +199,7 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
   // Without --update, this fails unless the exported dumps and digests are the unchanged port's.
   await shell("assay record --lab myzab --program bin/cpp");
   const tests = await exportTests(shell, folder);
-  // Go caches this pass.
+  // Pass each test once, to check later that Go's test cache doesn't hide the failure.
   for (const [command] of tests) await shell(command);
   if (change.layout)
     writeFileSync(join(folder, change.layout.file), beforeAndAfter(folder, change.layout)[1]);
@@ -208,7 +216,7 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
 }
 
 export async function examineChanges({ tally, ports }: DeepRun): Promise<void> {
-  // A port that can't be built has been counted as a failure.
+  // A port that can't be built has already been counted as a failure.
   if ((await ports()).length < PORTS.length) return;
   for (const change of CHANGES) {
     const folder = mkdtempSync(join(tmpdir(), "assay-changed-"));

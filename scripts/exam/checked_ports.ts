@@ -10,10 +10,10 @@ import { runBatch } from "./run_batch.ts";
 import { programMismatches, reportOn } from "./run_checks.ts";
 import { formatScore, printRow } from "./table.ts";
 
-/** How many recorded runs of each lab a checked build repeats. */
+/** How many recorded runs per lab are repeated with each debug or sanitizer build. */
 const SAMPLE_SIZE = 20;
 
-/** Builds and runs the tests that each port has in its own language. */
+/** Builds and runs each port's own test suite. */
 export async function examineUnitTests({ tally, ports }: DeepRun): Promise<void> {
   const examine = async (port: Port): Promise<void> => {
     const failure = await runOwnTests(port);

@@ -8,9 +8,9 @@ import type { DeepRun } from "./deep_part.ts";
 import { missingTool, PORTS, type Tool } from "./ports.ts";
 import { formatScore, printRow } from "./table.ts";
 
-/** An example in conformance/examples/clients: a test that posts dump.bin. It needs the tools of its language's port. */
+/** An example test in conformance/examples/clients that posts dump.bin. */
 interface Client {
-  /** The client needs these in addition to its port's tools. */
+  /** Tools needed in addition to those of the port in the same language. */
   readonly tools?: readonly Tool[];
   /** Commands to run before the test, each with what its failure means. */
   readonly steps: readonly (readonly [command: string, failure: string])[];
@@ -19,7 +19,7 @@ interface Client {
   readonly passed: RegExp;
 }
 
-/** A C++ library, whose version its header has in macros. */
+/** Describes a C++ library as a tool, whose version is read from macros in its header. */
 function library(header: string, macro: string, min: Tool["min"], packages: string): Tool {
   const source = `#include <${header}>\\n${macro}_MAJOR ${macro}_MINOR\\n`;
   const version = `text=$(printf '${source}' | g++ -E -P -x c++ -) && echo "$text" | tail -n 1 | tr ' ' .`;
@@ -33,7 +33,7 @@ const CLIENTS = {
     passed: /^--- PASS: TestScenarioA /m,
   },
   rust: {
-    // Its crates need a newer Rust than the port does.
+    // The client's crates need a newer Rust than the port does.
     tools: [
       { command: "cargo", version: "cargo --version", min: [1, 85], from: "https://rustup.rs" },
     ],
@@ -62,7 +62,7 @@ const CLIENTS = {
 
 type Language = keyof typeof CLIENTS;
 
-/** Runs the example tests on a correct and a wrong dump. One that can't be built counts as a failure. */
+/** Runs the example tests on a correct and a wrong dump. A build error counts as a failure. */
 export async function examineClients(
   run: DeepRun,
   languages = Object.keys(CLIENTS) as Language[],
@@ -107,7 +107,7 @@ async function examineClient({ tally, origin }: DeepRun, language: Language, fol
     return shell(client.test);
   };
   const [passing, failing] = [await testOn(correct), await testOn(wrong)];
-  // Go indents the message.
+  // Compare line by line, because Go indents the message.
   const hasAnswer = answer.split("\n").every((line) => failing.printed.includes(line));
   const results = [
     tally.check(

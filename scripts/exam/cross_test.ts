@@ -1,7 +1,8 @@
 /**
- * The main CI job. It starts the oracle under Miniflare as `npm run deploy` configures it, builds the ports, and checks both on all
- * published scenarios and the `basic` suite. Each port must also pass the manual's curl job, and the oracle must find a damaged byte
- * in one of its dumps. This is a new user's first run, so slower checks belong in deep_exam.ts.
+ * The main CI job. It starts the oracle under Miniflare as `npm run deploy` configures it, builds
+ * the ports, and checks both on all published scenarios and the `basic` suite. Each port must also
+ * pass the manual's curl job, and the oracle must find a damaged byte in one of its dumps. This is
+ * a new user's first run, so slower checks belong in deep_exam.ts.
  */
 
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
@@ -17,14 +18,13 @@ import { formatScore, printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
 
 const SEED = { hi: 0, lo: 20 };
-/** integration.sh checks the same hashes with the optimised builds. */
+/** The ports with their quick builds. integration.sh checks the optimised builds. */
 const QUICK_PORTS = PORTS.map((port) => ({ ...port, release: port.quick ?? port.release }));
 
 const tally = new Tally();
 /** Ports that can't be built here, with the reasons. */
 const skipped: string[] = [];
 
-/** Awaits `work`, then prints how long it took. */
 async function timed<T>(name: string, work: Promise<T>): Promise<T> {
   const start = performance.now();
   const result = await work;

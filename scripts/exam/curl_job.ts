@@ -16,7 +16,10 @@ const JOB = join(PROJECT_ROOT, "conformance/examples/post_dumps.sh");
 const SUITE = "thorough";
 const TIMEOUT_MILLISECONDS = 180_000;
 
-/** The leader's Commit carries the previous zxid. No known bug does that, so the log must name the field and the rule. */
+/**
+ * The leader's Commit carries the previous zxid. This isn't a known bug, so the log must report the
+ * field and the rule instead.
+ */
 const STALE_COMMIT: Edit = {
   file: "internal/zab/node.go",
   from: "\t\tn.lastCommitted = z\n\t\tn.broadcast(Commit{l.newEpoch, z})\n",
@@ -25,7 +28,10 @@ const STALE_COMMIT: Edit = {
 const FIRST_DIVERGENCE = "nodes[0].last_committed.counter is 13, expected 14";
 const RULE = '"Ack{z}": try_commit';
 
-/** heal() replays only the first follower that was cut off. The next proposal repairs the other, so only --stop heal shows it. */
+/**
+ * heal() replays the log only to the first partitioned follower. The next proposal repairs the
+ * other one, so only --stop heal reveals the bug.
+ */
 const FIRST_FOLLOWER_ONLY: Edit = {
   file: "internal/kv/cluster.go",
   from: "id != leaderID {\n\t\t\tr.truncateAndReplay(leader.log, leader.commitIndex)\n",
@@ -90,7 +96,7 @@ async function examineWrongPort(tally: Tally, origin: string, go: Port): Promise
   }
 }
 
-/** The same port with only its hash and the published flags must get its wrong tick. */
+/** Checks that the job finds the wrong tick from hashes and the published flags alone. */
 async function examineHashOnly(
   tally: Tally,
   origin: string,
@@ -107,7 +113,10 @@ async function examineHashOnly(
   printPlanted("go zabctl with only its hash", isFound ? `after ${tick}` : null);
 }
 
-/** A port with only its hash, --replica and --stop must get the follower that heal() has missed. */
+/**
+ * Checks that the job finds the follower that heal() missed, using only hashes, --replica and
+ * --stop.
+ */
 async function examineWrongHeal(tally: Tally, origin: string, go: Port): Promise<void> {
   const lab = findLab("kv");
   const folder = mkdtempSync(join(tmpdir(), "assay-broken-"));

@@ -7,7 +7,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { type Port, programOf } from "./ports.ts";
 import type { Tally } from "./tally.ts";
 
-/** The scenario of the README's examples. */
+/** The scenario used in the README's examples. */
 const SCENARIO = "A";
 const RUN_SETTINGS = { timeoutMilliseconds: 60_000, required: [], without: [] };
 
@@ -18,8 +18,9 @@ export interface DamagedDump {
 }
 
 /**
- * Sends a port's dump to the oracle, then again with one bit flipped. The oracle must accept the first and find the wrong byte in
- * the second. Returns the second, or null if the first was already wrong.
+ * Sends a port's dump to the oracle, then again with one bit flipped. The oracle must accept the
+ * first and find the wrong byte in the second. Returns the second, or null if the first was already
+ * wrong.
  */
 export async function examineDamage(
   tally: Tally,
@@ -47,7 +48,9 @@ export async function examineDamage(
   return { lab, bytes };
 }
 
-/** Prints the text report that curl would get. It must mark the wrong byte, and quote the runbook. */
+/**
+ * Prints the text report that curl would get. It must mark the wrong byte, and quote the runbook.
+ */
 export async function showReport(tally: Tally, origin: string, dump: DamagedDump): Promise<void> {
   const path = `/v1/labs/${dump.lab.id}/verify?scenario=${SCENARIO}&format=text`;
   const response = await fetch(origin + path, { method: "POST", body: dump.bytes });

@@ -1,6 +1,7 @@
 /**
- * `node scripts/exam/deep_exam.ts [PART...]` runs the checks that are too slow for cross_test.ts, by default all of them, and prints
- * how long each took. `.ci/run --all` runs all parts but `mistakes`. `npm run nightly` runs that, and `sanitizers` on all recorded runs.
+ * `node scripts/exam/deep_exam.ts [PART...]` runs and times the checks that are too slow for
+ * cross_test.ts, by default all of them. `.ci/run --all` runs every part except `mistakes`.
+ * `npm run nightly` runs `mistakes`, and `sanitizers` on all recorded runs.
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
@@ -64,7 +65,9 @@ const PARTS: Readonly<Record<string, Part>> = {
   change: { title: "a changed specification, and a forgotten port", examine: examineChanges },
 };
 
-/** Gives a part an oracle with the Durable Object and the limits that `npm run deploy` configures. */
+/**
+ * Gives a part an oracle with the Durable Object and the limits that `npm run deploy` configures.
+ */
 function onDeployedOracle(
   examine: (tally: Tally, origin: string, ports: readonly Port[]) => Promise<void>,
 ): Part["examine"] {
@@ -80,7 +83,7 @@ function onDeployedOracle(
 
 async function examineManual(run: DeepRun): Promise<void> {
   await examineExamples(run);
-  // docs/api.md prints this one.
+  // docs/api.md includes the Go client, so test that too.
   await examineClients(run, ["go"]);
 }
 

@@ -1,7 +1,6 @@
 import type { Port } from "./ports.ts";
 import type { Tally } from "./tally.ts";
 
-/** The context passed to each part of the deep exam. */
 export interface DeepRun {
   readonly tally: Tally;
   /** The oracle's URL. */

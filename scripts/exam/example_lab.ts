@@ -9,13 +9,15 @@ import { formatScore, printPlanted, printRow } from "./table.ts";
 
 const LAB = "conformance/examples/life";
 const BUILD = join(PROJECT_ROOT, "build/life");
-/** Without this copy of the board, the port would count neighbours that have already changed. */
+/**
+ * Copies the board. Without the copy, the port would count neighbours that have already changed.
+ */
 const CORRECT_LINE = "const Board before = board;";
 const BUGGY_LINE = "const Board& before = board;";
 
 /**
- * Examines the example lab: the reference program and the C++ port must give the recorded dumps. With a bug planted in the port, the
- * report must name the wrong row and the layout's hint.
+ * Examines the example lab: the reference program and the C++ port must give the recorded dumps.
+ * With a bug planted in the port, the report must name the wrong row and the layout's hint.
  */
 export function examineExampleLab({ tally }: DeepRun): void {
   try {
@@ -45,7 +47,6 @@ export function examineExampleLab({ tally }: DeepRun): void {
   }
 }
 
-/** Compiles a port, with warnings as errors. */
 function compile(name: string, source: string): string {
   mkdirSync(BUILD, { recursive: true });
   const program = join(BUILD, name);

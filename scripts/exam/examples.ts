@@ -23,9 +23,15 @@ interface Shell {
   readonly searchPath: string;
 }
 
-/** Files that the examples need. The first line is a comment with the file's name. */
+/**
+ * Matches code blocks that define files for the examples. The first line is a comment with the file
+ * name.
+ */
 const FILES = /^```(?:yaml|bash)\n(# ([\w.]+)\n.*?)^```$/gms;
-/** A document with this block is followed inside a clone, without installing, and gets its oracle from that command. */
+/**
+ * If a document has this block, its examples run as in a clone where Assay isn't on the PATH,
+ * against the oracle that this command starts.
+ */
 const OWN_ORACLE = /^```sh\n(npm start)\n```$/m;
 const BLOCKS = /^```console\n(.*?)^```$/gms;
 
@@ -35,7 +41,7 @@ export function documentPaths(): string[] {
   return ["README.md", "CONTRIBUTING.md", "conformance/README.md", ...docs.toSorted()];
 }
 
-/** The files that a document prints, by name. */
+/** The contents of the files that a document defines, by name. */
 function filesOf(document: string): Map<string, string> {
   return new Map([...document.matchAll(FILES)].map(([, text = "", name = ""]) => [name, text]));
 }
@@ -68,7 +74,10 @@ function runExample(command: string, origin: string, shell: Shell): Promise<stri
   });
 }
 
-/** Replaces the platform in the output, and drops the progress and curl's status line, whose places depend on the machine. */
+/**
+ * Makes output the same on every machine: replaces the platform, and drops progress lines and
+ * curl's error line, which depend on timing.
+ */
 function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
@@ -78,8 +87,8 @@ function sameOnEveryMachine(printed: string): string {
 }
 
 /**
- * A document's examples share a folder that contains only the files it prints. An example that relies on the clone's files therefore
- * fails here, as it would for a reader who installed the package.
+ * Runs `work` in a folder that contains only the files that the document defines. An example that
+ * relies on the clone's files then fails, as it would for a reader who installed the package.
  */
 async function inTemporaryFolder<T>(
   document: string,
@@ -125,7 +134,10 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
   tally.check(all > 5, `only ${all} examples were found in the documents`);
 }
 
-/** The document with the current output of every example. `installedPath` is the PATH after the installation step. */
+/**
+ * The document with the current output of every example. `installedPath` is the PATH after the
+ * installation step.
+ */
 export function withExamples(
   document: string,
   origin: string,

@@ -8,23 +8,23 @@ import { binaryFiles } from "../fuzz/binary_files.ts";
 import { randomFiles } from "../worst/random_files.ts";
 import { formOf } from "../worst/two_files.ts";
 
-/** One hostile request. */
 interface FuzzRequest {
   readonly path: string;
   readonly body: Uint8Array<ArrayBuffer>;
   readonly headers: Readonly<Record<string, string>>;
-  /** Describes what is wrong with the report, or returns null. Absent if the oracle may reject the body. */
+  /**
+   * Describes what is wrong with the report, or returns null. Absent if the oracle may reject the
+   * body.
+   */
   readonly checkReport?: (report: Report) => string | null;
 }
 
-/** An expected dump to damage. */
 interface PublishedDump {
   readonly lab: string;
   readonly scenario: string;
   readonly dump: Uint8Array;
 }
 
-/** The dumps of the published scenarios. */
 function publishedDumps(): PublishedDump[] {
   return LABS.flatMap((lab) =>
     lab.scenarios.map((published) => ({
@@ -95,7 +95,10 @@ function checkVerdict(dump: Uint8Array, body: Uint8Array, report: Report): strin
   return `${report.verdict} at ${found}, not ${verdict} at ${offset}`;
 }
 
-/** Mostly turns the diagnosis off: it takes a hundred times as long as a comparison, and mutations ten times more. */
+/**
+ * Picks the `diagnosis` parameter. It is usually off, because a diagnosis takes 100 times as long
+ * as a comparison, and trying mutations another 10 times as long.
+ */
 function nextDiagnosis(draws: Draws): string {
   if (draws.below(40) > 0) return "0";
   return draws.below(10) > 0 ? "bugs" : "1";
@@ -114,11 +117,14 @@ async function nextDiff(draws: Draws): Promise<FuzzRequest> {
     (verdict === "match") === isEqual
       ? null
       : `${verdict}, but the files are ${isEqual ? "equal" : "different"}`;
-  // A random layout may be refused.
+  // Don't check the report if there is a layout, because a random one may be rejected.
   return { ...attempt, body: form, ...(files.layout === undefined ? { checkReport } : {}) };
 }
 
-/** Two files of a binary format. Most are damaged, and half name their format. Parsing must not change the bytewise verdict. */
+/**
+ * Two binary files for POST /v1/diff. Most are damaged, and half of the requests specify the
+ * format. Parsing must not change the bytewise verdict.
+ */
 async function nextBinaryDiff(draws: Draws): Promise<FuzzRequest> {
   const { format, ...valid } = await binaryFiles(draws);
   const corrupt = (bytes: Uint8Array<ArrayBuffer>) => {
@@ -148,7 +154,10 @@ async function nextBinaryDiff(draws: Draws): Promise<FuzzRequest> {
   };
 }
 
-/** The next dump to verify: mostly a plain damaged one, but one in four has unusual headers and a body like JSON. */
+/**
+ * A request to verify a damaged dump. One in four has unusual headers, and may have a JSON-like
+ * body instead.
+ */
 function nextVerify(draws: Draws, publishedDumps: readonly PublishedDump[]): FuzzRequest {
   const { lab, scenario, dump } = draws.pick(publishedDumps);
   const path = `/v1/labs/${lab}/verify?scenario=${scenario}&diagnosis=${nextDiagnosis(draws)}`;
@@ -183,7 +192,10 @@ function nextVerdicts(draws: Draws): FuzzRequest {
   };
 }
 
-/** Sends `count` fuzz requests, `parallel` at a time. Returns a message for every 5xx response and wrong result. */
+/**
+ * Sends `count` fuzz requests, `parallel` at a time. Returns a message for every 5xx response and
+ * wrong result.
+ */
 export async function sendFuzzRequests(
   url: string,
   draws: Draws,

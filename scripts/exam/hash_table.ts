@@ -8,7 +8,10 @@ import type { Tally } from "./tally.ts";
 
 const ORACLE = "the oracle";
 
-/** Checks the oracle and the ports against recorded hashes, and prints a row per group. Reports each program's first wrong run. */
+/**
+ * Checks the oracle and the ports against recorded hashes, and prints a row per group. Reports each
+ * program's first wrong run.
+ */
 export async function examineHashes(
   tally: Tally,
   origin: string,

@@ -1,4 +1,7 @@
-/** Reads the installation step from the guide, so that its examples are tested with the commands that a reader types. */
+/**
+ * Reads the installation step from the guide, so that its examples are tested with the commands
+ * that a reader types.
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
@@ -9,7 +12,10 @@ const PAGE = "docs/start.md";
 /** The PATH before the installation step. */
 export const PATH_WITH_NODE = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
 
-/** Returns a shell script that installs Assay as the guide says, and prints only the resulting PATH to stdout. */
+/**
+ * Returns a shell script that installs Assay as the guide says, and prints only the resulting PATH
+ * to stdout.
+ */
 export function readInstallScript(source: "a clone" | "the package"): string {
   const [, instructions = ""] = readFileSync(join(PROJECT_ROOT, PAGE), "utf8").split(
     `**From ${source}.**`,

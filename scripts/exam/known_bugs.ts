@@ -13,7 +13,6 @@ import { formatScore, printRow } from "./table.ts";
 
 const JOBS = 3;
 
-/** The dump of a program with a known bug. */
 function dumpWith(scenario: Scenario, variant: BugVariant): Uint8Array {
   const { kind } = scenario.lab.bugs.find(({ id }) => id === variant.bug) ?? {};
   return kind === "protocol"
@@ -29,8 +28,8 @@ function reproducingBugs({ diagnosis }: Report): string[] {
 }
 
 /**
- * Sends the wrong dump of every variant of every known bug, for the first scenario that reveals it, and then only the dump's hash. The
- * diagnosis must name the bug both times.
+ * Checks that the diagnosis reports every variant of every known bug, both from the wrong dump and
+ * from its hash alone.
  */
 export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void> {
   const checker = new RemoteChecker(origin);
@@ -59,7 +58,7 @@ interface BugCase {
   readonly dump: Uint8Array;
 }
 
-/** Every variant of every bug that can be seen in the suites, with the first scenario that reveals it. */
+/** Pairs each bug variant with the first listed scenario that reveals it, if any does. */
 function bugCases(lab: Lab): BugCase[] {
   const scenarios = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
   const expectedDumps = scenarios.map(simulate);

@@ -4,11 +4,14 @@ import { shellWord } from "../../src/base/text/shell_word.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
-/** What users' programs have: only the hash and the published flags; --dump and the suites' flags too; or everything, like our ports. */
+/**
+ * What a user's program supports: `hash` is only the published flags, `dump` adds --dump and the
+ * suites' flags, and `everything` is what our ports support.
+ */
 export const PROGRAM_KINDS = ["hash", "dump", "everything"] as const;
 export type ProgramKind = (typeof PROGRAM_KINDS)[number];
 
-/** The command for a program of that kind: it refuses the other flags of `command`, except for `more`. */
+/** Wraps `command` so that it rejects all flags except those of `kind` and those in `more`. */
 export function asKind(
   { id, parameters }: Lab,
   command: string,
@@ -26,7 +29,7 @@ export function asKind(
   const file = join(folder, `${id}_${kind}${more.join("")}.sh`);
   const check = `case $word in ${flags.join("|")}) ;; --*) echo "unknown flag $word" >&2; exit 2 ;; esac`;
   mkdirSync(folder, { recursive: true });
-  // Another job may be running it.
+  // Replace the script atomically, because another job may be running it.
   writeFileSync(`${file}.${process.pid}`, `for word; do ${check}; done\nexec "$@"\n`);
   renameSync(`${file}.${process.pid}`, file);
   return `sh ${shellWord(file)} ${command}`;

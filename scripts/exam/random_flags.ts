@@ -9,14 +9,14 @@ import { formatScore, printPlanted, printRow } from "./table.ts";
 
 const LAB = "conformance/examples/depot";
 const BUILD = join(PROJECT_ROOT, "build/depot");
-/** The fields in which the mistakes of depot.cpp show. */
+/** The fields that the bugs in depot.cpp affect. */
 const WRONG_FIELDS = ["len_label", "balance", "average", "owners", "lightest_first"];
-/** The flags of random.txt that aren't optional. Only the mistake in len_label needs --label too. */
+/** The required flags in random.txt. Only the len_label bug also needs --label. */
 const REQUIRED_FLAGS = "--crates --owners --seed --price";
 
 /**
- * Checks that random flags find what recorded cases miss: depot.cpp passes all cases of its lab, and has five mistakes. Each must be
- * found, and shrunk to the flags that it needs.
+ * Checks that random flags find what recorded cases miss. depot.cpp passes all of its lab's cases,
+ * but has five bugs. Each must be found, and its flags shrunk to those it needs.
  */
 export function findByRandomFlags({ tally }: DeepRun): void {
   try {

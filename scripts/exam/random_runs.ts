@@ -15,10 +15,12 @@ import { formatScore, printRow } from "./table.ts";
 const SEED = { hi: 0, lo: 20 };
 /** How many runs each port gets in each lab. Every port gets different ones. */
 const RANDOM_RUNS = 100;
-/** How many of the random runs also compare the digests of all ticks and the events of the middle third. */
+/**
+ * How many of the random runs also compare the digests of all ticks and the events of the middle
+ * third.
+ */
 const LOGGED_RUNS = 10;
 
-/** A command line and the hash of its expected output. */
 interface ExpectedOutput {
   readonly flags: string;
   readonly sha256: string;
@@ -28,7 +30,10 @@ async function hashOf(scenario: Scenario): Promise<ExpectedOutput> {
   return { flags: scenario.flags, sha256: await sha256Hex(simulate(scenario)) };
 }
 
-/** Calculated without the oracle's limits, because random runs may have more bytes to hash. */
+/**
+ * Computes the digests directly, because a random run may exceed the oracle's limit on hashed
+ * bytes.
+ */
 async function digestsOf(scenario: Scenario): Promise<ExpectedOutput> {
   const run = scenario.start();
   let text = "";
@@ -49,7 +54,7 @@ async function eventsOf(scenario: Scenario): Promise<ExpectedOutput> {
   };
 }
 
-/** The digests of all scenarios in the suites, whose hashes are recorded. */
+/** The recorded hash of the --digests output for each scenario in the suites. */
 function recordedDigests(lab: Lab): ExpectedOutput[] {
   return offeredScenarios(lab).map((one) => ({
     flags: `${instantiateScenario(lab, one).flags} --digests`,

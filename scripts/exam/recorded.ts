@@ -5,19 +5,18 @@ import { instantiateScenario, scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type SuiteScenario, suiteById } from "../../src/labs/parts/suite.ts";
 
-/** A scenario and its recorded hash. */
 export interface RecordedRun {
   readonly scenario: Scenario;
   readonly sha256: string;
 }
 
-/** Scenarios that share a row of the table. */
+/** Runs that share a row in the printed table. */
 export interface RunGroup {
   readonly name: string;
   readonly runs: readonly RecordedRun[];
 }
 
-/** cross_test.sh runs each published scenario and the `basic` suite. */
+/** The groups that cross_test.sh runs: each published scenario, and the `basic` suite. */
 export function mainGroups(lab: Lab): RunGroup[] {
   const published = suiteById(lab.suites, "published")?.scenarios ?? [];
   return [
@@ -26,7 +25,9 @@ export function mainGroups(lab: Lab): RunGroup[] {
   ];
 }
 
-/** integration.sh runs the main groups, the `catalogue` suite, and the vectors in fixtures/. */
+/**
+ * The groups that integration.sh runs: the main groups, `catalogue`, and the vectors in fixtures/.
+ */
 export function recordedGroups(lab: Lab): RunGroup[] {
   const fixtures = "request" in lab.parameters ? ["vectors", "requests"] : ["vectors"];
   return [
@@ -51,7 +52,7 @@ function buildGroup(lab: Lab, name: string, scenarios: readonly SuiteScenario[])
   return { name: `${lab.id} ${name}`, runs };
 }
 
-/** The lines of a fixture: flags, and what independent programs print for them. */
+/** Reads a fixture whose lines hold flags and the hash that independent programs print for them. */
 function readVectors(lab: Lab, file: string): RecordedRun[] {
   const text = readFileSync(file, "utf8");
   const lines = text.trimEnd().split("\n");

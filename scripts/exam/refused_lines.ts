@@ -1,4 +1,4 @@
-/** Describes command lines that a lab's program must reject: a valid one with a wrong value or an addition. */
+/** Command lines that a program must reject, described as changes to the valid line `good`. */
 interface InvalidLines {
   readonly good: string;
   /** Invalid values for the flags of the valid line. */
@@ -6,12 +6,11 @@ interface InvalidLines {
   readonly more: readonly string[];
 }
 
-/** Texts that aren't valid numbers. */
 const INVALID_NUMBERS = ["''", "+5", "-1", "' 5'", "'5 '", "5x", "0x5", "1e3", "1.0", "1_000", "٣"];
 const ABOVE_U32 = "4294967296";
 const ABOVE_U64 = "18446744073709551616";
 
-/** Invalid additions at the end of a line. The runs have 10 steps. */
+/** Invalid arguments to append to a valid command line, whose run has 10 steps. */
 const INVALID_SUFFIXES = [
   "stray",
   "''",
@@ -97,7 +96,7 @@ const KV: InvalidLines = {
     "--stop heal --dump-after 8",
     "--stop heal --events --events-until 9",
     "--stop heal --events --events-from 9",
-    // This one never heals.
+    // This run never heals, so it has all 10 steps.
     "--stop heal --cut-until 10 --dump-after 10",
   ],
 };

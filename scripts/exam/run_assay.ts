@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
-/** Runs a command of Assay without showing its output. Returns its JSON report, and the log to show if a check of that fails. */
+/** Runs an `assay` command silently. Returns its JSON report, and its log to show on failure. */
 export function runAssay(...args: readonly string[]): { json: unknown; log: string } {
   const folder = mkdtempSync(join(tmpdir(), "assay-report-"));
   const file = join(folder, "report.json");

@@ -10,14 +10,14 @@ export interface CommandResult {
 }
 
 /**
- * Runs a program with each command line. All runs share one shell, because there are thousands, and a shell starts a process in a
- * third of the time that Node takes.
+ * Runs a program with each command line. All runs share one shell, because there are thousands, and
+ * a shell starts a process in a third of the time that Node takes.
  */
 export async function runBatch(
   program: string,
   lines: readonly string[],
 ): Promise<CommandResult[]> {
-  // The output may contain newlines, and may lack one at the end.
+  // Delimit with NUL, because the output may contain newlines and may not end with one.
   const commands = lines.map((line) => `${shellWord(program)} ${line}; printf '\\0%s\\0' $?\n`);
   const printed = await shell(`ulimit -t ${CPU_SECONDS}\n${commands.join("")}`);
   const parts = printed.split("\0");

@@ -38,7 +38,7 @@ export async function programMismatches(
   });
 }
 
-/** The report of `assay exam` on a program's mistake in a scenario. */
+/** The text report that `assay exam` gives for a program that fails the scenario. */
 export async function reportOn(program: string, scenario: Scenario): Promise<string> {
   const exam = {
     program: shellWord(program),

@@ -8,7 +8,10 @@ import { runAssay } from "./run_assay.ts";
 import { formatScore, printPlanted, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
-/** Ports that follow another rule than Assay's, as those written from the course do: a heartbeat every 40 ticks. */
+/**
+ * Tests --cross on ports that, like those based on the course, share a rule that differs from
+ * Assay's: a heartbeat every 40 ticks.
+ */
 
 const LAB = findLab("zab");
 const HEARTBEATS = [
@@ -17,7 +20,10 @@ const HEARTBEATS = [
   ["cpp", "src/zab/node.cpp", "heartbeat_interval = "],
 ] as const;
 
-/** They must agree by their hashes alone. If the one in Go waits 45 ticks, the exam must name that port, a tick and a line of its log. */
+/**
+ * The three ports must agree on hashes alone. If the Go port waits 45 ticks instead, the exam must
+ * report that port, a tick and a line of its event log.
+ */
 export async function examineSharedRule(tally: Tally): Promise<void> {
   try {
     const changed = await Promise.all(HEARTBEATS.map((one) => buildWithHeartbeat(one, 40)));

@@ -1,4 +1,3 @@
-/** Prints a row: a name, and a text for each column. */
 export function printRow(name: string, columns: readonly string[]): void {
   console.log((name.padEnd(18) + columns.map((text) => text.padEnd(10)).join("")).trimEnd());
 }

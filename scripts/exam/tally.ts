@@ -1,4 +1,3 @@
-/** Counts checks, and collects what went wrong. */
 export class Tally {
   passed = 0;
   failed = 0;
@@ -11,7 +10,7 @@ export class Tally {
     return hasPassed;
   }
 
-  /** Counts checks whose failures are described together. */
+  /** Counts a batch of checks. The caller adds any descriptions to `failures`. */
   count(passed: number, total: number): void {
     this.passed += passed;
     this.failed += total - passed;

@@ -4,7 +4,7 @@ export interface TestProject {
   readonly language: string;
   readonly buildFile: readonly [name: string, text: string];
   readonly test: string;
-  /** Makes the test's function run a program, given by its absolute path. */
+  /** Fills in the test's stub so that it runs `program`, an absolute path. */
   readonly fillIn: (source: string, program: string) => string;
   /** The command that must run before the test, if any. */
   readonly build?: string;

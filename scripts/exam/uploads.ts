@@ -3,7 +3,9 @@ import { LABS } from "../../src/labs/index.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { printRow } from "./table.ts";
 
-/** Sends a request as raw bytes, then closes the sending side. Returns the response's status line. */
+/**
+ * Sends a request as raw bytes, then closes the sending side. Returns the response's status line.
+ */
 function rawRequest(origin: string, request: string): Promise<string> {
   const { hostname, port } = new URL(origin);
   return new Promise((resolve, reject) => {

@@ -2,7 +2,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 
-/** Runs a shell command that serves an oracle, and gives `work` the URL that it prints. The command must `exec` the server, so that it can be ended. */
+/**
+ * Runs a shell command that starts an oracle, and passes the URL it prints to `work`. The command
+ * must `exec` the server, so that the server can be killed afterwards.
+ */
 export async function withServer<T>(
   command: string,
   cwd: string,

@@ -1,4 +1,4 @@
-/** The messages of `npm run generate` about changed hashes. */
+/** The messages that `npm run generate` prints when hashes change. */
 
 import { globSync } from "node:fs";
 import { joinList } from "../../src/base/text/lists.ts";
@@ -8,7 +8,7 @@ import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 export const ACCEPT = "accept-new-hashes";
 const NAMED_SCENARIOS = 5;
 
-/** `changed` has the ids of the scenarios with other hashes, by lab. */
+/** `changed` maps each lab to the ids of the scenarios whose hashes would change. */
 export function describeRefusal(changed: ReadonlyMap<string, readonly string[]>): string {
   const lines = [...changed].map(([lab, ids]) => {
     const others = ids.length - NAMED_SCENARIOS;
@@ -22,7 +22,7 @@ A fork accepts the new hashes with: npm run generate -- ${[...changed.keys()].jo
 
 /** Lists the files that a maintainer must supply for a lab with new hashes. */
 export function describeRemainingWork(lab: string): string {
-  // The scenarios of rare.tsv and fixed.tsv have no hashes.
+  // Omit rare.tsv and fixed.tsv, which contain no hashes.
   const tables = globSync(`fixtures/${lab}/*.tsv`, { cwd: PROJECT_ROOT }).filter(
     (file) => !/\/(rare|fixed)\.tsv$/.test(file),
   );

@@ -1,4 +1,4 @@
-/** Finds out, without writing anything, whether a lab's files in data/ fit its sources. */
+/** Checks, without writing anything, whether a lab's files in data/ match its sources. */
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +23,7 @@ import { extraRareScenarios } from "../suites/fixture_scenarios.ts";
 import { withCurrentHash } from "../suites/published_hashes.ts";
 import { killsOfScenarios, serializeKills } from "../suites/suite_files.ts";
 
-/** The scenarios whose stored hash, of the dump or of the digests, the simulation no longer gives. */
+/** The scenarios whose stored dump hash or digests hash no longer matches the simulation. */
 export async function findChangedHashes(lab: Lab): Promise<SuiteScenario[]> {
   const changed: SuiteScenario[] = [];
   for (const listed of [...offeredScenarios(lab), ...(await autoScenarios(lab))]) {
@@ -38,7 +38,7 @@ async function autoScenarios({ id }: Lab): Promise<SuiteScenario[]> {
 
 async function hasSameHashes(lab: Lab, listed: SuiteScenario): Promise<boolean> {
   if (withCurrentHash(lab, listed).sha256 !== listed.sha256) return false;
-  // `auto` and a new lab have no hashes of digests.
+  // The `auto` suite and new labs have no stored hash for the digests.
   if (listed.digests_sha256 === "") return true;
   return (await digestsSha256(instantiateScenario(lab, listed))) === listed.digests_sha256;
 }
@@ -51,7 +51,7 @@ export async function describeStaleness(lab: Lab): Promise<string | null> {
   const auto = (await AUTO_SUITES[lab.id]?.())?.auto;
   if (auto && withFixedCases(lab, auto) !== auto) return "fixed.tsv has a new scenario";
   if (!(await hasCurrentIndex(lab))) return "its mutations, known bugs or scenarios have changed";
-  // The index's fingerprint has the ids of the known bugs, but not their code.
+  // Rerun the known bugs, because the index's fingerprint covers their ids but not their code.
   const hasSameKills =
     hasStoredKills(lab, "suites.json", listed) &&
     hasStoredKills(lab, "basic.json", basicScenarios(lab));

@@ -1,8 +1,10 @@
 /**
- * `npm run generate -- [LAB]` brings the generated files up to date: the data of all labs or of one, the golden reports and the
- * manual. It skips what is current, and writes nothing if a released hash would change.
- *   --accept-new-hashes: writes the new hashes of a changed specification.
- *   --force: skips nothing. The fingerprints may miss an edit of a misreading or of a known bug's code.
+ * `npm run generate -- [LAB]` updates the generated files: the data of one lab or all labs, the
+ * golden reports and the manual. It skips what is current, and writes nothing if a released hash
+ * would change.
+ *   --accept-new-hashes: writes the new hashes after a change to the specification.
+ *   --force: skips nothing. Use it after editing the code of a known bug or a misreading, which
+ *     the fingerprints may miss.
  */
 
 import "../suites/without_kills.ts";
@@ -44,7 +46,10 @@ function progress(text: string): void {
   console.log(`[${(performance.now() / 1000).toFixed(0).padStart(4)} s] ${text}`);
 }
 
-/** The ids of the scenarios with other hashes, by lab. It checks every lab, because the golden reports and the manual use them all. */
+/**
+ * Maps each lab to the scenarios whose hashes changed. Checks every lab, because the golden reports
+ * and the manual use them all.
+ */
 async function findChangedLabs(): Promise<Map<string, string[]>> {
   const changed = new Map<string, string[]>();
   for (const { id, load } of REGISTRY) {
@@ -54,7 +59,7 @@ async function findChangedLabs(): Promise<Map<string, string[]>> {
   return changed;
 }
 
-/** Null if the lab's data is current. */
+/** Returns the lab if its data must be regenerated, otherwise null. */
 async function examine({ id, load }: LabEntry, hasNewHashes: boolean): Promise<StaleLab | null> {
   if (hasNewHashes) return { id, hasNewHashes };
   const unfinished = readUnfinished(id);
@@ -67,7 +72,9 @@ async function examine({ id, load }: LabEntry, hasNewHashes: boolean): Promise<S
   return reason === null ? null : { id, hasNewHashes };
 }
 
-/** Runs a generator in a new process, which loads the files that the last one wrote. Exits if it fails. */
+/**
+ * Runs a generator in a new process, so that it loads the previous one's output. Exits if it fails.
+ */
 async function run({ title, command }: Step): Promise<void> {
   progress(`${title} ...`);
   const child = spawn(process.execPath, command, { cwd: PROJECT_ROOT, stdio: "inherit" });
@@ -80,7 +87,10 @@ async function run({ title, command }: Step): Promise<void> {
   process.exit(1);
 }
 
-/** Runs a step, unless it has run on these sources before. `product` is one of its files. */
+/**
+ * Runs a step unless its sources are unchanged since its last run. `product` is a file that the
+ * step's stamp is tied to.
+ */
 async function runIfStale(step: Step, product: string, sources: readonly string[]): Promise<void> {
   const stamp = new BuildStamp(join(PROJECT_ROOT, product), [...SOURCES, ...sources]);
   if (stamp.isCurrent && !isForced) return progress(`${step.title}: current`);
@@ -107,7 +117,7 @@ for (const lab of stale) markUnfinished(lab);
 for (const step of dataSteps(stale)) await run(step);
 
 const forked = stale.filter(({ hasNewHashes }) => hasNewHashes).map(({ id }) => id);
-// The dumps of a fork's golden reports still follow the old rules.
+// Keep the golden reports of labs with new hashes, because their dumps still follow the old rules.
 if (forked.length > 0) await run(goldenStep(forked));
 else await runIfStale(goldenStep([]), "fixtures/README.md", ["fixtures", "docs/specification"]);
 await runIfStale(DOCS_STEP, "docs/README.md", [

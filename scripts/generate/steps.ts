@@ -1,11 +1,10 @@
-/** The generators, in the order in which each needs the files of those before it. */
+/** The generators in dependency order: each needs the output of those before it. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readMutationTable } from "../../src/build/build_mutants.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
-/** A lab whose data must be generated again. */
 export interface StaleLab {
   readonly id: string;
   readonly hasNewHashes: boolean;
@@ -17,20 +16,26 @@ export interface Step {
   readonly command: readonly string[];
 }
 
-/** A classification tries this many random scenarios. The default of 5000 is slower, but may show mutations that these miss. */
+/**
+ * How many random scenarios to classify mutations with. The default of 5000 is slower, but may
+ * reveal more mutations.
+ */
 const RANDOM_SCENARIOS = "200";
 
 const DATA_STEPS: readonly ((lab: StaleLab) => Step | null)[] = [
-  // First, because a lab may not load until the results of its known bugs are current.
+  // This must run first, because a lab may fail to load until its known bugs' results are current.
   ({ id }) => suitesStep(id, "keep", "hashes, and the results of known bugs"),
   mutationsStep,
   ({ id }) => suitesStep(id, "keep", "the suites' scores"),
-  // Users rely on the scenarios of `auto`, and a new draw may choose others.
+  // Redraw `auto` only if hashes changed: users rely on its scenarios, and a new draw may differ.
   ({ id, hasNewHashes }) => (hasNewHashes ? suitesStep(id, "auto", "the suite auto") : null),
   ({ id }) => ({ title: `${id}: the cause index`, command: ["scripts/causes/main.ts", id] }),
 ];
 
-/** Each step is done for all labs before the next one begins, because most generators load every lab. */
+/**
+ * Each step is done for all labs before the next one begins, because most generators load every
+ * lab.
+ */
 export function dataSteps(labs: readonly StaleLab[]): Step[] {
   return DATA_STEPS.flatMap((stepOf) => labs.flatMap((lab) => stepOf(lab) ?? []));
 }
@@ -42,7 +47,7 @@ function suitesStep(id: string, task: string, what: string): Step {
 function mutationsStep({ id, hasNewHashes }: StaleLab): Step | null {
   if (!existsSync(join(PROJECT_ROOT, "src/labs", id, "simulation.ts"))) return null;
   const script = "scripts/mutants/main.ts";
-  // Under other rules, the old mutations have other outcomes too.
+  // New hashes mean new rules, which change the outcomes of existing mutations too.
   return hasNewHashes || readMutationTable(id) === null
     ? { title: `${id}: all mutations`, command: [script, "classify", id, RANDOM_SCENARIOS] }
     : { title: `${id}: new mutations`, command: [script, "update", id] };

@@ -1,6 +1,6 @@
 /**
- * Remembers that a lab's data is being generated. After an interruption, the suites may already be current while the other files
- * are stale, and the next run must not skip that lab.
+ * Remembers that a lab's data is being generated. After an interruption, the suites may already be
+ * current while the other files are stale, and the next run must not skip that lab.
  */
 
 import { hash } from "node:crypto";
@@ -17,7 +17,10 @@ interface UnfinishedWork {
   readonly before: string;
 }
 
-/** Null if there is no such work, or if its suites are as before: then it has written nothing, or was undone. */
+/**
+ * Returns the lab if an earlier run was interrupted. Returns null if suites.json is unchanged,
+ * because that run then wrote nothing or was undone.
+ */
 export function readUnfinished(id: string): StaleLab | null {
   if (!existsSync(fileOf(id))) return null;
   const { lab, before }: UnfinishedWork = JSON.parse(readFileSync(fileOf(id), "utf8"));

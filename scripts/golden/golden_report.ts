@@ -9,7 +9,10 @@ import { computeVersions } from "../../src/labs/version.ts";
 import { buildReport } from "../../src/report/build.ts";
 import type { Report } from "../../src/report/schema.ts";
 
-/** The report for a folder of fixtures: `dump` is the text of its `dump.hex`, and `scenario` that of its `scenario.txt`, a query. */
+/**
+ * Builds the report for a fixture. `scenario` is the query string in its `scenario.txt`, and `dump`
+ * is the text of its `dump.hex`.
+ */
 export async function goldenReport(lab: Lab, scenario: string, dump: string): Promise<Report> {
   const { after, ...parameters } = Object.fromEntries(new URLSearchParams(scenario.trim()));
   const whole = lab.scenario(new Map(Object.entries(parameters)));
@@ -17,7 +20,7 @@ export async function goldenReport(lab: Lab, scenario: string, dump: string): Pr
   const submission = await buildDumpSubmission(expected, bytesOfHex(dump.replaceAll(/\s/g, "")));
   const findings = await checkSubmission(expected, submission, "diagnosis", REGISTRY);
   const report = buildReport(findings, await computeVersions(lab), "http://127.0.0.1:8787");
-  // Any edit of a simulation moves its lines.
+  // Strip line numbers, which change with any edit to a simulation.
   return JSON.parse(JSON.stringify(report), (key, value) =>
     key === "source" && typeof value === "string" ? value.replace(/\.ts:\d+$/, ".ts") : value,
   );

@@ -1,8 +1,8 @@
 /**
- * `npm run golden` writes the expected reports in fixtures/<lab>/<case>/ again: the text of each, and the JSON of some. If a
- * report changes, the API answers differently, which needs a new version in package.json.
- * It also exports the ports' tests and their data again. If a verdict would change, it writes nothing.
- *   -- --keep LAB: leaves the reports of this lab as they are.
+ * `npm run golden` regenerates the expected reports in fixtures/<lab>/<case>/ (all as text, some
+ * also as JSON), and re-exports the ports' tests and their data. If a verdict would change, it
+ * writes nothing. A changed report means a changed API response, which needs a new version in
+ * package.json. `-- --keep LAB` leaves that lab's reports alone.
  */
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

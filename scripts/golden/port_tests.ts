@@ -10,14 +10,17 @@ import { LABS } from "../../src/labs/index.ts";
 
 const PORTS = join(import.meta.dirname, "../../conformance/ports");
 
-/** The files that `assay export` writes for the ports' own tests. The user-written part of each test is preserved. */
+/**
+ * The files that `assay export` writes for the ports' own tests. The user-written part of each test
+ * is preserved.
+ */
 export async function portTestFiles(): Promise<NewFiles> {
   const all: NewFiles = new Map();
   for (const lab of LABS) {
     const { files, recorded } = await exportLab(lab, casesOf(lab, lab.suites[0]), lab.id);
     files.set(OFFSET_TABLE, await offsetTable(recorded));
     for (const [path, content] of files) {
-      // These are large, and no test reads them.
+      // Omit .digests and .txt files, which are large and which no test reads.
       if (!/\.(digests|txt)$/.test(path)) all.set(join(PORTS, "testdata", lab.id, path), content);
     }
   }

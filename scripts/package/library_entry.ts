@@ -1,6 +1,7 @@
 /**
- * The package's entry point for the library. Node links all static imports before it runs any code, so an old Node only gets this
- * message as long as they use no Node API (see scripts/support/command_chunks.js).
+ * The library's entry point in the package. It throws a helpful error on an old Node. That works
+ * only while the static imports use no Node API, because Node links them before it runs any code
+ * (see scripts/support/command_chunks.js).
  */
 import { NODE_PROBLEM } from "../../src/cli/old_node.js";
 

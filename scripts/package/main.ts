@@ -1,9 +1,11 @@
 /**
- * `npm run package` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line, the
- * library and `assay/miniflare` as plain JavaScript that imports only Miniflare, the web UI, the Worker, and the type declarations.
+ * `npm run package` builds dist/, the contents of the package; `npm pack` calls it. The folder has
+ * the command line, the library and `assay/miniflare` as plain JavaScript that imports only
+ * Miniflare, the web UI, the Worker, and the type declarations.
  *
- * When npm installs Assay from git, it runs this through the script `postprepare` in package.json, because only npm's preparation
- * from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would make npm warn everybody who installs the package.
+ * When npm installs Assay from git, it runs this through the script `postprepare` in package.json,
+ * because only npm's preparation from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would
+ * make npm warn everybody who installs the package.
  */
 import { execFileSync } from "node:child_process";
 import {
@@ -30,12 +32,11 @@ import { declarationsOf } from "./schema_types.ts";
 const DIST = join(PROJECT_ROOT, "dist");
 const SRC = join(PROJECT_ROOT, "src");
 
-/** Modules that the package replaces by others, by path in src/. */
+/** Maps modules to their replacements in the package. Paths are relative to src/. */
 const REPLACED_MODULES: Readonly<Record<string, string>> = {
   "cli/oracles/local_oracle.ts": "cli/packaged/local_oracle.ts",
 };
 
-/** Redirects imports of the replaced modules. */
 const replaceModules: Plugin = {
   name: "stand-ins",
   enforce: "pre",
@@ -91,8 +92,8 @@ async function buildCommands(): Promise<void> {
 }
 
 /**
- * Miniflare tolerates the absence of these files only if the ENOENT is an `instanceof Error`. In
- * Jest's sandbox it isn't, so the package has empty ones.
+ * Adds two empty asset files. Miniflare tolerates their absence only if the ENOENT is an
+ * `instanceof Error`, and in Jest's sandbox it isn't.
  */
 function addOptionalAssetFiles(): void {
   for (const name of [".assetsignore", "_redirects"]) writeFileSync(join(DIST, PAGE, name), "");
@@ -111,14 +112,18 @@ async function buildWorker(): Promise<void> {
   writeFileSync(join(DIST, SETTINGS), `${JSON.stringify(compatibility())}\n`);
 }
 
-/** Makes the command line use the Worker's tables of mutations, which are large and identical. */
+/**
+ * Saves space by making command-line chunks re-export identical Worker modules, which are the large
+ * mutation tables.
+ */
 function shareTables(): void {
   const modules = globSync(join(dirname(WORKER), "modules/*.js"), { cwd: DIST });
   const texts = new Map(modules.map((path) => [readFileSync(join(DIST, path), "utf8"), path]));
   for (const chunk of globSync("chunks/*.js", { cwd: DIST })) {
     const code = readFileSync(join(DIST, chunk), "utf8");
     const same = texts.get(code);
-    // A module with relative imports would break in the other folder.
+    // Don't share a module with relative imports, which would resolve differently in the other
+    // folder.
     if (same === undefined || /["'`]\.\.?\/[\w/-]+\.js["'`]/.test(code)) continue;
     const names = /\bas default\b/.test(code) ? ["*", "{ default }"] : ["*"];
     const lines = names.map((name) => `export ${name} from "../${same}";\n`);
@@ -126,7 +131,10 @@ function shareTables(): void {
   }
 }
 
-/** Writes the library's declarations: the compiler's own, and those of the report from its schema. */
+/**
+ * Writes the library's declarations. tsc emits them, except for the report's, which come from its
+ * schema.
+ */
 function writeDeclarations(): void {
   const emitted = join(PROJECT_ROOT, "build/types");
   tsc("-b");
@@ -145,7 +153,10 @@ function writeDeclarations(): void {
   writeFileSync(join(DIST, "report.d.ts"), declarationsOf("Report", toJSONSchema(reportSchema)));
 }
 
-/** The compiler emits no declarations for src/cli. Those of this file import nothing, so it can be read alone. */
+/**
+ * Emits the declarations for src/cli/miniflare.ts, since `tsc -b` emits none for src/cli. They
+ * import nothing, so the file can be compiled alone.
+ */
 function writeMiniflareDeclarations(): void {
   const alone = ["--ignoreConfig", "--noCheck", "--noResolve", "--isolatedDeclarations"];
   tsc(...alone, "--declaration", "--emitDeclarationOnly", "--outDir", DIST, "src/cli/miniflare.ts");

@@ -1,8 +1,9 @@
 /**
- * `node scripts/package/pack_try.ts` tests the package from installation to the first verdict. It packs Assay, installs the tarball in an
- * empty folder without a network, and examines a program, with this Node and with Node 22. Node 22 comes from the npm package
- * `node`, which needs a network; if it can't be installed, that counts as a failure. The program is a port if one is built,
- * otherwise the package's own.
+ * `node scripts/package/pack_try.ts` tests the package from installation to the first verdict. It
+ * packs Assay, installs the tarball in an empty folder without a network, and examines a program,
+ * with this Node and with Node 22. Node 22 comes from the npm package `node`, which needs a
+ * network; if it can't be installed, that counts as a failure. The program is a port if one is
+ * built, otherwise the package's own.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
@@ -27,7 +28,6 @@ try {
 }
 process.exitCode = failures > 0 ? 1 : 0;
 
-/** Returns the result of `work` and how long it took. */
 function timed<T>(work: () => T): [T, string] {
   const start = performance.now();
   const result = work();
@@ -58,7 +58,7 @@ function tryWith(node: string, tarball: string): void {
   }
 }
 
-/** A program for the lab: a port if one is built, otherwise the package's own without a bug. */
+/** Picks a built port if there is one, otherwise the package's own bug-free program. */
 function programUnderExam(lab: Lab): string {
   const built = PORTS.map((port) => programOf(port, lab.program));
   return built.find((path) => existsSync(path)) ?? `assay mutant ${lab.id} none`;

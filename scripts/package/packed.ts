@@ -26,7 +26,10 @@ export function checkoutFiles(): string[] {
   return paths.filter((path) => path !== "" && existsSync(join(PROJECT_ROOT, path)));
 }
 
-/** Packs the package for publishing, unless no file has changed since the last time. Returns the tarball's path. */
+/**
+ * Packs the package for publishing, unless no file has changed since the last time. Returns the
+ * tarball's path.
+ */
 export function pack(): string {
   const folder = join(PROJECT_ROOT, "build/tarball");
   const tarball = join(folder, "assay.tgz");
@@ -58,10 +61,13 @@ export function install(tarball: string, base: string, node = process.execPath):
   return folder;
 }
 
-/** Installs another version of Node from the registry, in a new folder in `base`. Returns its path. */
+/**
+ * Installs another version of Node from the registry, in a new folder in `base`. Returns its path.
+ */
 export function installNode(version: number | string, base: string, env = process.env): string {
   const folder = mkdtempSync(join(base, "node-"));
-  // The package downloads Node in a script. Since version 12, npm only runs scripts that are allowed.
+  // The package downloads Node in a script. Since version 12, npm only runs scripts that are
+  // allowed.
   const allowed = JSON.stringify({ allowScripts: { node: true } });
   writeFileSync(join(folder, "package.json"), allowed);
   execFileSync("npm", ["install", ...QUIET, "--prefix", folder, `node@${version}`], {

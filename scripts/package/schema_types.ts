@@ -1,4 +1,7 @@
-/** Converts JSON schemas to TypeScript declarations, so that users of the package can read reports without zod. */
+/**
+ * Converts JSON schemas to TypeScript declarations, so that users of the package can read reports
+ * without zod.
+ */
 
 interface JsonSchema {
   readonly $ref?: string;
@@ -23,10 +26,13 @@ const PLAIN: Readonly<Record<string, string>> = {
   null: "null",
 };
 
-/** The declarations of a schema and all schemas that it uses, as a module. Throws an Error if a schema has no matching type. */
+/**
+ * The declarations of a schema and all schemas that it uses, as a module. Throws an Error if a
+ * schema has no matching type.
+ */
 export function declarationsOf(name: string, schema: object): string {
   const root = schema as JsonSchema;
-  // A named schema is already among the definitions.
+  // A root with a $ref is already in $defs, so don't declare it twice.
   const all = root.$ref === undefined ? { ...root.$defs, [name]: root } : (root.$defs ?? {});
   const declarations = Object.entries(all).map(
     ([one, its]) => `${comment(its, "")}export type ${one} = ${typeOf(its, "")};\n`,

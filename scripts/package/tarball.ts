@@ -1,4 +1,7 @@
-/** `npm run tarball` writes the package as assay.tgz. The name that `npm pack` gives it changes with every version. */
+/**
+ * `npm run tarball` writes the package as assay.tgz, a name that, unlike `npm pack`'s, doesn't
+ * change with the version.
+ */
 import { copyFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { pack } from "./packed.ts";

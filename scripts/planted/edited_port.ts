@@ -4,7 +4,10 @@ import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { buildPlanted } from "./planted_builds.ts";
 
-/** Builds a port's program with texts replaced in one file, and returns its path. C++ is compiled with -DNDEBUG. */
+/**
+ * Builds a port's program with strings replaced in one file, and returns its path. C++ is compiled
+ * with -DNDEBUG.
+ */
 export async function buildEdited(
   lab: Lab,
   port: string,

@@ -1,17 +1,19 @@
 /**
- * `npm run planted` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
- * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
- * a bug can't be built. Results are cached in build/planted, and the job's logs saved below its folder logs.
+ * `npm run planted` builds each bug in conformance/planted into its port, runs it on the suites and
+ * on random scenarios, and compares the diagnosis with the real bug. It fails if a wrong
+ * explanation was called proven, or if a bug can't be built. Results are cached in build/planted,
+ * and the curl job's logs are saved in build/planted/logs.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
- *   -- jobs: only runs the curl job, for each of the three kinds of program.
- *   -- jobs pairs: the same, for programs with two of the bugs.
+ *   -- jobs: runs only the curl job, for each of the three kinds of program.
+ *   -- jobs pairs: the same, for programs with two bugs.
  *   -- jobs published: the same, with the default suite instead of `auto`.
- *   -- course: runs the job with the default suite on a ZAB that has other rules than Assay, with only its hash and with --dump. It
- *      fails if a log has a command in which that ZAB gives the same hash without its bug.
- *   -- dumps: posts up to three wrong dumps of each bug from the published suite, and three from
- *      the basic suite, one at a time. Counts how often the first cause is right, for each label.
- *   -- every N: only each Nth bug.
- *   -- seek N: for each undetected bug, looks for the first of N random scenarios whose digests reveal it.
+ *   -- course: runs the job with the default suite on a ZAB port whose rules differ from Assay's,
+ *      with and without --dump. Fails if a log suggests a command that doesn't reveal the bug.
+ *   -- dumps: posts up to three wrong dumps per bug from each of the published and basic suites,
+ *      one at a time. Counts how often the first cause is right, for each label.
+ *   -- every N: only every Nth bug.
+ *   -- seek N: for each undetected bug, finds the first of N random scenarios whose digests
+ *      reveal it.
  */
 
 import { availableParallelism } from "node:os";
@@ -38,7 +40,9 @@ const RANDOM_SCENARIOS = 100;
 const SEED = 1;
 
 const words = process.argv.slice(2);
-/** Removes an option and its number from the words; 0 if it isn't there. */
+/**
+ * Removes an option and its number from `words`. Returns the number, or 0 if the option is absent.
+ */
 function takeNumber(option: string): number {
   const at = words.indexOf(option);
   return at < 0 ? 0 : Number(words.splice(at, 2)[1]);
@@ -50,7 +54,7 @@ const patterns = words.filter((word) => !MODES.includes(word));
 const isDumps = words.includes("dumps");
 const isCourse = words.includes("course");
 const suite = isCourse || words.includes("published") ? "published" : "auto";
-// A program whose digests or events are compared is held to Assay's rules.
+// `course` omits the `everything` kind, whose digests and events must follow Assay's rules.
 const kinds = PROGRAM_KINDS.filter((kind) => !isCourse || kind !== "everything");
 
 const plants = isCourse ? withOtherRules(readPlantedBugs()) : readPlantedBugs();
@@ -63,7 +67,10 @@ const wanted = (words.includes("pairs") ? pairsOf(selected) : selected).filter(
 await buildMutants();
 const expectedHashes = new ExpectedHashes();
 const engine = new CachedEngine();
-/** A sort key that puts bugs in the same file next to each other, so that only this file is recompiled. */
+/**
+ * A sort key that puts bugs in the same file next to each other, so that only this file is
+ * recompiled.
+ */
 const sortKey = (plant: PlantedBug): string => [plant.port, ...filesOf(plant)].join(" ");
 const buildOrder = wanted.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en"));
 const builds = buildSequentially(buildOrder, ({ lab }) => findLab(lab));
@@ -83,10 +90,10 @@ const trials = new Map(
 );
 const examined = new Map<PlantedBug, PlantedResult>();
 const programs = new Map<PlantedBug, string>();
-// The engine explains one program while another one runs.
+// Work in parallel, so that one program runs while the engine explains another.
 await inParallel(buildOrder, availableParallelism(), async (plant) => {
   const trial = trials.get(plant.lab) as ScenarioPlan;
-  // One patch that doesn't compile any more shouldn't cost the whole run.
+  // Carry on if a patch no longer compiles. It is reported at the end.
   const built = await programOf(plant).catch((error: Error) => {
     console.error(`\n${plant.id} can't be built: ${error.message}`);
     return null;
@@ -126,7 +133,7 @@ for (const { id } of wanted.filter((plant) => !programs.has(plant))) {
 async function scoreDumps(): Promise<void> {
   const built = new Map<PlantedBug, BuiltProgram>();
   for (const plant of wanted) if (programs.has(plant)) built.set(plant, await programOf(plant));
-  // The deployed rate limit would reject this many requests from one client.
+  // Disable the rate limit, which would reject this many requests from one client.
   const { bindings, platform } = deployedSettings();
   const oracle = await startOracle({ bindings, platform: { ...platform, ratelimits: {} } });
   const outcomes = await postPlantedDumps(oracle.url, built, expectedHashes).finally(() =>
@@ -136,7 +143,10 @@ async function scoreDumps(): Promise<void> {
   console.log(plantedDumpsText(outcomes));
 }
 
-/** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */
+/**
+ * Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because
+ * most bugs show early.
+ */
 async function seek(count: number): Promise<void> {
   for (const lab of LABS) {
     const hidden = all.filter(({ plant, isDetected }) => plant.lab === lab.id && !isDetected);

@@ -24,7 +24,7 @@ export const CACHE_FOLDER = join(PROJECT_ROOT, "build/planted");
 interface BuildRecipe {
   readonly command: (program: string, sources: ReadonlyMap<string, string>) => string;
   readonly programs: string;
-  /** The files of the port that are needed. */
+  /** Matches the port's files that the build needs. */
   readonly sources: RegExp;
 }
 
@@ -50,8 +50,9 @@ const BUILDS: Readonly<Record<string, BuildRecipe>> = {
 const COMPILE = "c++ -std=c++20 -O1 -DNDEBUG -Isrc";
 
 /**
- * Compiles only the files of one lab, and caches each object by a hash of its sources. CMake would compile all labs after a change
- * of a shared header, and again when the change is reverted. The standard headers are precompiled.
+ * Compiles only the files of one lab, and caches each object by a hash of its sources. CMake would
+ * compile all labs after a change of a shared header, and again when the change is reverted. The
+ * standard headers are precompiled.
  */
 function cppCommand(program: string, sources: ReadonlyMap<string, string>): string {
   const own = new RegExp(
@@ -91,16 +92,18 @@ function textsOf(file: string, sources: ReadonlyMap<string, string>): string[] {
 
 export const PORT_NAMES: readonly string[] = Object.keys(BUILDS);
 
-/** A program with a planted bug. */
 export interface BuiltProgram {
   readonly program: string;
-  /** Identifies the sources that it was built from. */
+  /** A hash of the sources that the program was built from. */
   readonly key: string;
 }
 
 const run = promisify(execFile);
 
-/** Builds programs one after the other, while the caller does other work. Returns a promise for each planted bug. */
+/**
+ * Builds programs one after the other, while the caller does other work. Returns a promise for each
+ * planted bug.
+ */
 export function buildSequentially(
   plants: readonly PlantedBug[],
   labOf: (plant: PlantedBug) => Lab,
@@ -139,7 +142,7 @@ export async function buildPlanted(
     maxBuffer: 1 << 26,
   });
   mkdirSync(dirname(program), { recursive: true });
-  // Rename it only when it is complete, because the script may be stopped at any time.
+  // Copy and then rename, so that stopping the script never leaves a partial program in the cache.
   copyFileSync(join(work, build.programs, lab.program), `${program}.part`);
   renameSync(`${program}.part`, program);
   return { program, key };
@@ -152,7 +155,9 @@ function sourcesIn(folder: string, wanted: RegExp): Map<string, string> {
   return new Map(found.map((file) => [file, readFileSync(join(folder, file), "utf8")]));
 }
 
-/** Only writes files that differ, so that unchanged ones aren't compiled again. */
+/**
+ * Resets `work` to `sources`. Writes only files that differ, so that the rest aren't recompiled.
+ */
 function restore(work: string, sources: ReadonlyMap<string, string>): void {
   const existing = existsSync(work) ? sourcesIn(work, /^(src|cmd|internal)\//) : new Map();
   for (const file of existing.keys()) if (!sources.has(file)) rmSync(join(work, file));
@@ -164,7 +169,6 @@ function restore(work: string, sources: ReadonlyMap<string, string>): void {
   }
 }
 
-/** A short hash of the parts, for use as a cache key. */
 export function cacheKey(parts: readonly string[]): string {
   const hash = createHash("sha256");
   for (const part of parts) hash.update(`${part.length}:${part}`);

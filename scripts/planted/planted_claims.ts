@@ -16,20 +16,21 @@ import { FileCache, type OutputHashes, outputHashes, RUN_FAILED, sha256 } from "
 /** An explanation by the engine, reduced to what can be compared with the planted bug. */
 export interface Claim {
   readonly certainty: string;
-  /** The ids of the known bugs that it names. There are several only if they act together. */
+  /** The ids of the known bugs in the explanation. There are several only if they act together. */
   readonly bugs: readonly string[];
   /** The functions, fields and sections that its mutations affect. */
   readonly places: readonly string[];
 }
 
-/** A program's wrong output for a scenario. A member is null if that output is correct or missing. */
+/**
+ * A program's wrong output for a scenario. A field is null if that output is correct or missing.
+ */
 export interface WrongOutput {
   readonly scenario: Scenario;
   readonly dump: Uint8Array | null;
   readonly digests: Uint8Array | null;
 }
 
-/** A scenario, a program's output for it, and the expected output. */
 export interface CaseOutput {
   readonly scenario: Scenario;
   readonly printed: OutputHashes;
@@ -52,7 +53,9 @@ export class CachedEngine {
     );
   }
 
-  /** The explanations for a program, by its output for the lab's suites and then for new scenarios. */
+  /**
+   * The explanations for a program, based on its output for the suites and for new scenarios.
+   */
   explainProgram(
     lab: Lab,
     built: BuiltProgram,
@@ -67,7 +70,10 @@ export class CachedEngine {
   }
 }
 
-/** Expected dumps by command. The effects of mutations are cached with them, and are the same for every planted bug. */
+/**
+ * Expected dumps by command. The effects of mutations are cached with them, and are the same for
+ * every planted bug.
+ */
 const expectedDumps = new Map<string, Promise<Expected>>();
 
 function expectedOf(scenario: Scenario): Promise<Expected> {
@@ -77,7 +83,10 @@ function expectedOf(scenario: Scenario): Promise<Expected> {
   return expected;
 }
 
-/** Explains the digests first, which are most informative, and then the dump, which most people send. */
+/**
+ * Explains the digests first, which are most informative, and then the dump, which most people
+ * send.
+ */
 async function claimsOfOutput({ scenario, dump, digests }: WrongOutput): Promise<readonly Claim[]> {
   const claims: Claim[] = [];
   if (digests !== null) {
@@ -101,12 +110,13 @@ async function claimsOfOutput({ scenario, dump, digests }: WrongOutput): Promise
 }
 
 /**
- * The maximum number of rounds of extra scenarios for a program; an exam has a time limit instead. Without a limit, a bug that
- * rarely shows would get a few new scenarios out of each thousand simulated, until none are left.
+ * Limits the rounds of extra scenarios per program, in place of an exam's time limit. Otherwise a
+ * rarely visible bug would keep getting a few more scenarios per thousand simulated, until none
+ * were left.
  */
 const MAX_ROUNDS = 8;
 
-/** Explains everything that a program printed for the suites. An explanation must also be right in new scenarios. */
+/** Explains a program's output for the suites, and confirms the explanations on new scenarios. */
 async function claimsOfProgram(
   lab: Lab,
   built: BuiltProgram,
@@ -174,7 +184,10 @@ export function sectionOf(section: string | null): string[] {
   return name === undefined ? [] : [name];
 }
 
-/** Whether an explanation names the planted bug: either the same known bug, or a mutation of the same rule. */
+/**
+ * Whether an explanation names the planted bug: either the same known bug, or a mutation of the
+ * same rule.
+ */
 export function namesPlantedBug(plant: PlantedBug, { bugs, places }: Claim): boolean {
   if (bugs.length > 0) return bugs.length === 1 && plant.is.includes(bugs[0] as string);
   // The specification's `NewEpoch` is the function `onNewEpoch` in our sources.

@@ -7,22 +7,28 @@ import { buildPlanted } from "./planted_builds.ts";
 import type { JobOutcome } from "./planted_jobs.ts";
 import { PLANTED, type PlantedBug } from "./planted_patches.ts";
 
-/** Stands in for a port from the course: it has the published hashes, but not all of Assay's rules. */
+/**
+ * Simulates a port based on the course: it matches the published hashes, but doesn't follow all of
+ * Assay's rules.
+ */
 
 const [LAB, PORT] = ["zab", "go"];
 const OTHER_RULES = readFileSync(join(PLANTED, "other_rules.diff"), "utf8");
 
-/** On a slow machine, the job names the command that it is running. */
+/** Matches the job's progress lines, which on a slow machine include the running command. */
 const PROGRESS = /^post_dumps\.sh: .*/gm;
 
-/** The bugs that can be built into that port, each with the port's rules. */
+/** Selects the bugs for the Go ZAB port, and adds other_rules.diff to each patch. */
 export function withOtherRules(plants: readonly PlantedBug[]): PlantedBug[] {
   return plants
     .filter(({ lab, port }) => lab === LAB && port === PORT)
     .map((plant) => ({ ...plant, diff: OTHER_RULES + plant.diff }));
 }
 
-/** A line for each command of a log in which the port gives the same hash without its bug. Such a command sends the reader astray. */
+/**
+ * Finds commands in the logs that don't reveal the bug, because the port prints the same hash
+ * without it. Returns a message for each.
+ */
 export async function findMisleadingCommands(
   outcomes: readonly JobOutcome[],
   programs: ReadonlyMap<PlantedBug, string>,

@@ -24,27 +24,30 @@ export interface ScenarioPlan {
 }
 
 export const RANDOM_GROUP = "random";
-/** The scenario that the planted bug's own header names. */
+/** The group for the scenario in a patch's `Shown by` header. */
 const OWN_GROUP = "own";
 
-/** How many random scenarios run before checking whether one fails. Starting a program takes longer than its run. */
+/**
+ * How many random scenarios to run before checking for a failure. They are batched because starting
+ * a program takes longer than its run.
+ */
 const BATCH_SIZE = 100;
 
 /** How a planted bug is detected: by the final hash, only by the digests, or not at all. */
 export type Detection = "dump" | "digests" | "nothing";
 
-/** The results for a planted bug. */
 export interface PlantedResult {
   readonly plant: PlantedBug;
   /** How each group of scenarios detects the bug, keyed by group name. */
   readonly detections: ReadonlyMap<string, Detection>;
-  /** Whether any scenario detected the bug. */
   readonly isDetected: boolean;
   /** The engine's first explanation for the first wrong scenario, if there is one. */
   readonly first: Claim | null;
   /** The engine's first explanation for all output in the suites. */
   readonly concluded: Claim | null;
-  /** Wrong explanations that were called proven, and what they were based on. */
+  /**
+   * Wrong explanations that were called proven. `of` is the scenario's command, or "the suites".
+   */
   readonly wronglyProven: readonly { readonly claim: Claim; readonly of: string }[];
 }
 
@@ -76,11 +79,12 @@ export async function examine(
     if (isSuite) suites.push(...cases);
     wrong ??= cases.find((one) => detectionOf(one) !== "nothing") ?? null;
   }
-  // Only explain the first failing scenario: explaining all would take longer than the runs, and a single scenario proves nothing.
+  // Only explain the first failing scenario: explaining all would take longer than the runs, and a
+  // single scenario proves nothing.
   const firstClaims =
     wrong === null ? [] : await engine.explainOutput(await wrongOutputOf(built, wrong));
   const isDetected = [...detections.values()].some((sight) => sight !== "nothing");
-  // There is no second diagnosis from final hashes alone, because they can't prove a cause.
+  // Don't also diagnose from final hashes alone, since they can't prove a cause.
   const concluded = isDetected ? await engine.explainProgram(lab, built, suites) : [];
   return {
     plant,
@@ -119,7 +123,10 @@ async function casesOfSuite(
   return cases;
 }
 
-/** The first failing scenario. Digests are slow, so they are only compared if all final hashes match. */
+/**
+ * The first failing scenario. Digests are slow, so they are only compared if all final hashes
+ * match.
+ */
 async function firstWrong(
   built: BuiltProgram,
   scenarios: readonly Scenario[],
@@ -152,7 +159,7 @@ function strongest(detections: readonly Detection[]): Detection {
   return order.find((one) => detections.includes(one)) ?? "nothing";
 }
 
-/** The complete wrong output in a scenario. */
+/** Reruns a scenario to capture the dump and the digests, where their hashes were wrong. */
 async function wrongOutputOf(
   built: BuiltProgram,
   { scenario, printed, expected }: CaseOutput,

@@ -5,7 +5,9 @@ import type { ExplainedChange, ExplainReport } from "../../src/report/explain/ex
 import { namesPlantedBug, sectionOf } from "./planted_claims.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
-/** The report of `assay explain` on a program. If there is none, throws an Error with the output. */
+/**
+ * Runs `assay explain` on a program and returns its report. Throws with stderr if there is none.
+ */
 export function runExplain(lab: string, program: string, seconds: number): ExplainReport {
   const words = ["explain", "--lab", lab, "--program", program, "--budget", String(seconds)];
   const ended = spawnSync(

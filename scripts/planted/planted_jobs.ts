@@ -9,7 +9,10 @@ import { runJob } from "../exam/curl_job.ts";
 import { asKind, type ProgramKind } from "../exam/program_kinds.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
-/** Runs the curl job on planted bugs in each kind of program, and sorts the logs by whether they name what was changed. */
+/**
+ * Runs the curl job on each planted bug with each kind of program, and classifies the logs by
+ * whether they point to the changed code.
+ */
 
 const RESULTS = [
   "named",
@@ -20,7 +23,7 @@ const RESULTS = [
   "passes",
 ] as const;
 
-/** Some bugs make a single start take seconds. */
+/** The timeout for one job. It is long because some bugs make every run take seconds. */
 const TIMEOUT_MILLISECONDS = 900_000;
 
 export interface PlantedLog {
@@ -62,8 +65,9 @@ export function runPlantedJobs(
 }
 
 /**
- * A log names a bug if a cause, a quoted rule or what to check has one of the names in its header. Other words count as another bug.
- * Without these, the name may be where the state shows the mistake, or among the other suspects and the step's events.
+ * Classifies a log by where it mentions a name from the patch's `Rule` or `Is` header. If the log
+ * has a `cause`, `rule` or `check` line, it either names this bug or blames another. Otherwise the
+ * name may be under `shows in`, or among the other suspects and events.
  */
 export function classifyLog(
   { rules, is }: Pick<PlantedBug, "rules" | "is">,
@@ -80,7 +84,10 @@ export function classifyLog(
   return isNamedIn("or|suspect|wrong|events") ? "among leads" : "no lead";
 }
 
-/** Saves each log with its result in the first line, so that two versions can be compared bug by bug. */
+/**
+ * Saves each log with its result in the first line, so that two versions can be compared bug by
+ * bug.
+ */
 export function savePlantedLogs(outcomes: readonly PlantedLog[], name: string): void {
   const folder = join(PROJECT_ROOT, "build/planted/logs", name);
   mkdirSync(folder, { recursive: true });

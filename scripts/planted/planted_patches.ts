@@ -7,24 +7,25 @@ import type { Lab } from "../../src/labs/lab.ts";
 export const PLANTED = join(PROJECT_ROOT, "conformance/planted");
 
 /**
- * A model-written patch of a port that imitates a programmer's mistake, to measure how well Assay explains it. The headers `Title`,
- * `Rule`, `Is` and `Shown by` stand before the diff, and become the members below.
+ * A model-written patch that imitates a programmer's mistake in a port, to measure how well Assay
+ * explains it. The headers `Title`, `Rule`, `Is` and `Shown by` precede the diff, and become the
+ * fields below.
  */
 export interface PlantedBug {
-  /** The file's path without its ending: `zab/go/timer-modulo-151`. */
+  /** The patch's path without its extension: `zab/go/timer-modulo-151`. */
   readonly id: string;
   readonly lab: string;
   readonly port: string;
   /** One sentence that says what the changed program does. */
   readonly title: string;
   /**
-   * Names of what it gets wrong: a procedure, message or section of the specification, a field of the dump, a parameter, or the function
-   * or constant of our simulation where a mutation has the same effect.
+   * What the patch gets wrong: a procedure, message or section in the specification, a dump field,
+   * a parameter, or a function or constant in our simulation where a mutation has the same effect.
    */
   readonly rules: readonly string[];
-  /** The ids of known bugs with the same meaning; mostly none. */
+  /** The ids of equivalent known bugs. Usually empty. */
   readonly is: readonly string[];
-  /** The flags of a scenario that reveals it, if random ones hardly ever do. */
+  /** The flags of a scenario that reveals the bug, if random scenarios rarely do. */
   readonly shown_by: string | null;
   /** The unified diff, with paths relative to the port's folder. */
   readonly diff: string;
@@ -33,7 +34,7 @@ export interface PlantedBug {
 const HEADERS = ["Title", "Rule", "Is", "Shown by"] as const;
 type Header = (typeof HEADERS)[number];
 
-/** All planted bugs by id. Throws an Error that names an invalid file and its mistake. */
+/** Reads all planted bugs, sorted by path. Throws if a patch file is invalid. */
 export function readPlantedBugs(folder: string = PLANTED): PlantedBug[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   return files
@@ -92,12 +93,11 @@ export function filesOf({ diff }: PlantedBug): string[] {
   return [...diff.matchAll(/^\+\+\+ b\/(.+)$/gm)].map(([, file]) => file as string);
 }
 
-/** The planted bugs of a lab. */
 export function plantsIn({ id }: Lab, plants: readonly PlantedBug[]): readonly PlantedBug[] {
   return plants.filter(({ lab }) => lab === id);
 }
 
-/** One program with all these bugs, which must be of the same lab and port. */
+/** Combines bugs into one. They must belong to the same lab and port. */
 function combined(bugs: readonly PlantedBug[]): PlantedBug {
   const [first] = bugs as [PlantedBug];
   return {
@@ -109,7 +109,9 @@ function combined(bugs: readonly PlantedBug[]): PlantedBug {
   };
 }
 
-/** Pairs the bugs of each lab and port in order, each with the next that changes other lines. */
+/**
+ * Pairs each bug with the next one for the same lab and port whose patch doesn't overlap with it.
+ */
 export function pairsOf(bugs: readonly PlantedBug[]): PlantedBug[] {
   const linesOf = ({ diff }: PlantedBug): string[] => diff.match(/^[ -]\s*\w.{11,}$/gm) ?? [];
   const areApart = (a: PlantedBug, b: PlantedBug): boolean =>
@@ -126,5 +128,8 @@ export function pairsOf(bugs: readonly PlantedBug[]): PlantedBug[] {
   return pairs;
 }
 
-/** The bug with the costliest curl job that we know: only a mutation explains it, and its event logs have 6 MB. */
+/**
+ * The bug with the most expensive known curl job: only a mutation explains it, and its event logs
+ * are 6 MB.
+ */
 export const COSTLIEST_BUG = "zab/go/highest-id-wins";

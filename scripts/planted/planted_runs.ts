@@ -10,13 +10,16 @@ import { type BuiltProgram, CACHE_FOLDER, keyOfFolders } from "./planted_builds.
 
 /** The hashes of a program's output for a scenario, or RUN_FAILED. */
 export interface OutputHashes {
-  /** The hash that it prints without other flags. */
+  /** The hash that the program prints by default. */
   readonly hash: string;
   /** The hash of the output of --digests; null if that wasn't needed. */
   readonly digests: string | null;
 }
 
-/** The flag for each kind of output. Without a flag, a program prints its own hash; digests and event logs are hashed here. */
+/**
+ * The flag for each kind of output. Without a flag, a program prints its own hash; digests and
+ * event logs are hashed here.
+ */
 const MODES = { hash: null, digests: "--digests", events: "--events" } as const;
 
 /** Replaces the hash if the program crashes, hangs, or prints more events than an exam reads. */
@@ -78,8 +81,9 @@ export async function outputHashes(
 }
 
 /**
- * Runs the program on each line, with its output in a numbered file, and prints its exit code. Limits on CPU time and file size end a
- * program that doesn't stop. Unlike a timeout they need no further process, and don't depend on the load.
+ * A bash script that runs the program once per input line, writes its output to a numbered file,
+ * and prints its exit code. CPU and file size limits stop a runaway program. Unlike a timeout, they
+ * need no extra process and don't depend on the machine's load.
  */
 const RUN_ALL = `
 ulimit -c 0 -t ${TIMEOUT_MILLISECONDS / 1000} -f ${MAX_BYTES / 1024}
@@ -90,7 +94,10 @@ while read -r flags; do
   i=$((i + 1))
 done 2>/dev/null`;
 
-/** One shell starts all runs, because spawning each from this large process would take most of the time. */
+/**
+ * Returns the output's hash for each set of flags. One shell starts all runs, because spawning each
+ * from this large process would take most of the time.
+ */
 async function hashesOf(
   program: string,
   all: readonly string[],
@@ -124,7 +131,7 @@ function countLines(text: Buffer): number {
   return lines;
 }
 
-/** A program's standard output; null if it crashes or doesn't end. */
+/** Returns a program's stdout, or null if it crashes or hangs. */
 export function captureOutput(
   program: string,
   flags: string,

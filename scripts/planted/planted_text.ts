@@ -3,7 +3,10 @@ import { type Claim, namesPlantedBug } from "./planted_claims.ts";
 import { type Detection, type PlantedResult, RANDOM_GROUP } from "./planted_exam.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
-/** A line for each planted bug, with the scenarios that reveal it and the explanation. Then totals by lab, and false proofs. */
+/**
+ * Formats one line per planted bug, with the suites that reveal it and its explanations, followed
+ * by totals per lab and any false proofs.
+ */
 export function plantedText(labs: readonly Lab[], all: readonly PlantedResult[]): string {
   const lines = all.map((one) => [one.plant.id, ...cells(groupsOf([one]), one)]);
   const widths = (lines[0] ?? []).map((_, column) =>
@@ -43,7 +46,7 @@ function resultsOfLab({ id }: Lab, all: readonly PlantedResult[]): readonly Plan
   return all.filter(({ plant }) => plant.lab === id);
 }
 
-/** The groups of scenarios that every planted bug of a lab ran in. */
+/** The scenario groups common to all of a lab's bugs: the suites and the random group. */
 function groupsOf([first]: readonly PlantedResult[]): string[] {
   const names = [...(first?.detections.keys() ?? [])];
   return names.slice(0, names.indexOf(RANDOM_GROUP) + 1);

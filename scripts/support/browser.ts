@@ -18,12 +18,15 @@ const FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
-  // Starting a process for each page, and optimizing code that runs for a second, take more time than they save.
+  // Use one renderer and no optimizing compiler. For pages that run for a second, both save time.
   "--renderer-process-limit=1",
   "--js-flags=--no-opt",
 ];
 
-/** Finds Chromium on this machine. Throws if there is none, because a skipped test must not count as passed. */
+/**
+ * Finds Chromium on this machine. Throws if there is none, because a skipped test must not count as
+ * passed.
+ */
 function executable(): string {
   const folders = ["/usr/bin", ...(process.env["PATH"] ?? "").split(delimiter)];
   for (const name of NAMES) {
@@ -37,7 +40,6 @@ function executable(): string {
   );
 }
 
-/** A window on a desktop computer. */
 export const VIEWPORT = { width: 1280, height: 900 };
 
 export const launchOptions = () => ({ executablePath: executable(), headless: true, args: FLAGS });
@@ -54,7 +56,10 @@ export async function startBrowser(): Promise<Browser> {
   return { context, close: () => browser.close() };
 }
 
-/** A page with its errors and warnings, and its requests to other servers. Both lists must stay empty. */
+/**
+ * A page with its errors and warnings, and its requests to other servers. Both lists must stay
+ * empty.
+ */
 export interface WatchedPage {
   readonly page: Page;
   readonly complaints: string[];
@@ -97,7 +102,7 @@ export async function dropFiles(
       for (const [name, content] of given) {
         const bytes = Uint8Array.from(atob(content), (one) => one.charCodeAt(0));
         const file = new File([bytes], name.replace(/^\w+\//, ""));
-        // As for files that are chosen with their folder.
+        // Set the relative path, as the browser does when the user selects a folder.
         if (/^\w+\//.test(name)) Object.defineProperty(file, "webkitRelativePath", { value: name });
         data.items.add(file);
       }

@@ -1,6 +1,7 @@
 /**
- * Builds the command line into build/commands: generates the simulations with mutations, then bundles. If the full set of packages
- * isn't installed, it first installs the few that it needs. Plain JavaScript, because it must run on an older Node.
+ * Builds the command line into build/commands: generates the simulations with mutations, then
+ * bundles. If the full set of packages isn't installed, it first installs the few that it needs.
+ * Plain JavaScript, because it must run on an older Node.
  */
 import { existsSync, mkdirSync, rmSync, symlinkSync, utimesSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -52,11 +53,12 @@ try {
 
 const fresh = `${COMMANDS}.${process.pid}`;
 await bundle("src/cli/start.js", fresh, ORACLE_PACKAGES, { codeSplitting: COMMAND_CHUNKS });
-// bin/assay treats the bundle as stale if a source is newer. Backdate it, so that edits during this build count too.
+// bin/assay treats the bundle as stale if a source is newer. Backdate it, so that edits during this
+// build count too.
 utimesSync(join(fresh, "start.js"), startTime, startTime);
 publishBundle(fresh, COMMANDS, "start.js");
 
-// Users' scripts call Node at this path. A full installation replaces the link with the pinned Node.
+// Link Node where users' scripts expect it. A full installation puts the pinned Node there.
 if (!existsSync(join(ROOT, "node_modules/node/bin/node"))) {
   const node = join(ROOT, "node_modules/.bin/node");
   rmSync(node, { force: true });
@@ -71,7 +73,7 @@ async function bundle(input, dir, external, output = {}) {
     external,
     resolve: { modules: [modules] },
     plugins: [dynamicImportVarsPlugin(), importGlobPlugin()],
-    // All files are in one folder, two below the root, so that paths from import.meta.dirname are right.
+    // Keep all files two levels below the root, so that import.meta.dirname paths still work.
     output: { dir, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js", ...output },
   });
 }

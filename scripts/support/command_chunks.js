@@ -1,7 +1,8 @@
 /**
- * Chunks for the bundles of the command line. Node takes as long to load a file as to compare two small files, and by default the
- * bundler splits the code of `assay diff` into about 80 files. A group includes everything that its modules import. The first group
- * uses no Node API, and must have every module that the library shares with the second.
+ * Merges the command line's bundle into fewer chunks. By default `assay diff` would load about 80
+ * files, and each takes as long as comparing two small files. A group includes everything that its
+ * modules import. The first group uses no Node API, and must contain every module that the library
+ * shares with the second.
  */
 /** @type {import("rolldown").CodeSplittingOptions} */
 export const COMMAND_CHUNKS = {

@@ -4,7 +4,7 @@ import { unstable_getMiniflareWorkerOptions } from "wrangler";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { OracleSettings } from "../../src/cli/oracles/miniflare_oracle.ts";
 
-/** The settings of `npm run deploy` as wrangler reads them, without the log. */
+/** The settings that `npm run deploy` uses, with request logging turned off. */
 export function deployedSettings(): OracleSettings {
   const { workerOptions } = unstable_getMiniflareWorkerOptions(
     join(PROJECT_ROOT, "wrangler.toml"),

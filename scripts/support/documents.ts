@@ -1,6 +1,7 @@
 /**
- * `node scripts/support/documents.ts FOLDER` writes the static files served with the web UI: the documents generated from schemas, the
- * manual, the CI job, and the headers that the platform sets. `node scripts/build.ts` calls it.
+ * `node scripts/support/documents.ts FOLDER` writes the static files served with the web UI: the
+ * documents generated from schemas, the manual, the curl job, and the `_headers` file. `buildPage`
+ * calls it.
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";

@@ -7,7 +7,6 @@ import { stateSha256 } from "../../src/labs/digests/state_hashes.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
 
-/** The hashes of a program's run. */
 export interface RunHashes {
   readonly dump_sha256: string;
   /** The digests of all steps. */
@@ -35,7 +34,7 @@ export function finalHashOf(run: Run): Promise<string> {
   return stateSha256(run.dump());
 }
 
-/** Finds a hypothesis by its id, or by a part of a mutation's description. */
+/** Finds a hypothesis by its id, or by a substring of its description. */
 export async function findHypothesis(lab: Lab, words: string): Promise<Hypothesis> {
   const { bugs, changes } = await hypothesesOf(lab);
   for (const one of [...bugs, ...changes]) {

@@ -1,10 +1,16 @@
 // @ts-check
-/** Checks and installs the packages that package-lock.json pins. Plain JavaScript, because it must run on Node 18. */
+/**
+ * Checks and installs the packages that package-lock.json pins. Plain JavaScript, because it must
+ * run on Node 18.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** @typedef {{ integrity?: string, optional?: boolean, os?: string[], cpu?: string[], libc?: string[], bin?: Record<string, string> }} LockedPackage */
+/**
+ * @typedef {{ integrity?: string, optional?: boolean, os?: string[], cpu?: string[],
+ *   libc?: string[], bin?: Record<string, string> }} LockedPackage
+ */
 
 /** @param {string} file */
 const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
@@ -51,8 +57,8 @@ function listNeededPackages(folder) {
 }
 
 /**
- * Native code comes in one optional package per platform, and the one for this machine is required. npm silently skips it if the
- * download fails, or if the Node that runs npm is too old for it.
+ * Native code comes in one optional package per platform, and the one for this machine is required.
+ * npm silently skips it if the download fails, or if the Node that runs npm is too old for it.
  * @param {LockedPackage} lockedPackage
  * @param {string} hostLibc
  */
@@ -68,9 +74,10 @@ function detectLibc() {
 }
 
 /**
- * Installs some of the repository's packages and their dependencies in a folder of their own, unless they are already there. Exits
- * with 2 if npm fails.
- * @param {{ root: string, folder: string, names: string[], title: string, runsScripts?: boolean }} subset
+ * Installs some of the repository's packages and their dependencies in a folder of their own,
+ * unless they are already there. Exits with 2 if npm fails.
+ * @param {{ root: string, folder: string, names: string[], title: string,
+ *   runsScripts?: boolean }} subset
  */
 export function installSubset({ root, folder, names, title, runsScripts = false }) {
   const lock = readJson(join(root, "package-lock.json"));

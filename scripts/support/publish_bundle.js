@@ -1,5 +1,7 @@
 // @ts-check
-/** Replaces a bundle that may be running. Plain JavaScript, because it must run on an older Node. */
+/**
+ * Replaces a bundle that may be running. Plain JavaScript, because it must run on an older Node.
+ */
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { publishFolder } from "../../src/build/publish_folder.js";
