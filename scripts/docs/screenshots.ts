@@ -145,7 +145,7 @@ const STATES: Readonly<Record<string, State>> = {
       await page.getByRole("button", { name: "Unplug it" }).click();
       await waitFor(".stage .off")(page);
       await page.getByRole("button", { name: /Term 2:/ }).click();
-      await page.locator(".caption", { hasText: "election timer runs out" }).waitFor();
+      await page.locator(".caption", { hasText: "election timer expires" }).waitFor();
     },
   },
   "compare-empty": { address: "#compare", reach: waitFor(".slot") },

@@ -82,7 +82,7 @@ function sameOnEveryMachine(printed: string): string {
   return printed
     .replace(/^(machine +).*$/m, "$1linux x64")
     .replace(/^curl: \(22\) .*\n?/m, "")
-    .replace(/^\S+: (for \d+ s in )?run \d+ of .*\n/gm, "")
+    .replace(/^\S+: (\d+ s into )?run \d+ of .*\n/gm, "")
     .replace(/^# assay \w+: (first failure: .*|.* after \d+ s)\n/gm, "");
 }
 
