@@ -31,7 +31,7 @@ if (wanted.length === 0) {
 
 function copyCheckout(folder: string): void {
   const sources = readdirSync(ROOT).filter((name) => !NOT_COPIED.includes(name));
-  for (const path of [...sources, ...BUILT.filter((one) => existsSync(join(ROOT, one)))]) {
+  for (const path of [...sources, ...BUILT.filter((output) => existsSync(join(ROOT, output)))]) {
     cpSync(join(ROOT, path), join(folder, path), { recursive: true });
   }
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));

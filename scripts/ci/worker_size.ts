@@ -26,22 +26,22 @@ export interface WorkerSize {
 
 /** The main module and everything that it imports, directly or not. */
 function startupModules(folder: string): string[] {
-  const found = ["worker.js"];
-  for (const file of found) {
+  const modules = ["worker.js"];
+  for (const file of modules) {
     const text = readFileSync(join(folder, file), "utf8");
     for (const [, path = ""] of text.matchAll(/(?:from|import) ?["'`](\.[\w./-]+\.js)["'`]/g)) {
       const name = join(dirname(file), path);
-      if (!found.includes(name)) found.push(name);
+      if (!modules.includes(name)) modules.push(name);
     }
   }
-  return found;
+  return modules;
 }
 
 export function workerSize(folder: string): WorkerSize {
   const kib = (...files: string[]) =>
     gzipSync(Buffer.concat(files.map((file) => readFileSync(join(folder, file))))).length / 1024;
   const main = startupModules(folder);
-  const later = globSync("**/*.js", { cwd: folder }).filter((one) => !main.includes(one));
+  const later = globSync("**/*.js", { cwd: folder }).filter((file) => !main.includes(file));
   return {
     main: main.reduce((sum, file) => sum + kib(file), 0),
     largest: Math.max(...later.map((file) => kib(file))),

@@ -53,7 +53,8 @@ export function routeReference(): string {
 
 function routeSection(endpoint: Endpoint, shared: RouteRows): string {
   const rows = routeRows(endpoint);
-  const isOwn = (kind: keyof RouteRows, row: Row) => !shared[kind].some((one) => isSame(row, one));
+  const isOwn = (kind: keyof RouteRows, row: Row) =>
+    !shared[kind].some((sharedRow) => isSame(row, sharedRow));
   const own = (kind: keyof RouteRows) => rows[kind].filter((row) => isOwn(kind, row));
   const names = (kind: keyof RouteRows) =>
     rows[kind].map((row) => (isOwn(kind, row) ? code(row.name) : linkTo(SHARED, code(row.name))));

@@ -92,8 +92,8 @@ export function buildFieldCells(contents: readonly MediaContent[]): string[][] {
 
 /** Puts flags in backticks, which some schema descriptions omit. */
 function withFlagsAsCode(text: string): string {
-  return text.replace(/`[^`]*`|--[a-z][a-z-]*/g, (found) =>
-    found[0] === "`" ? found : code(found),
+  return text.replace(/`[^`]*`|--[a-z][a-z-]*/g, (match) =>
+    match[0] === "`" ? match : code(match),
   );
 }
 

@@ -32,9 +32,9 @@ const ENVIRONMENT = `export PATH=${shellWord(join(PROJECT_ROOT, "bin"))}:"$PATH"
 
 /** The groups of a pattern's first match in the manual. */
 function inManual(pattern: string): string[] {
-  const found = new RegExp(pattern, "m").exec(MANUAL);
-  if (found === null) throw new Error(`the manual has no ${pattern}`);
-  return found.slice(1);
+  const match = new RegExp(pattern, "m").exec(MANUAL);
+  if (match === null) throw new Error(`the manual has no ${pattern}`);
+  return match.slice(1);
 }
 
 /** The first line in the manual that matches `start` at its beginning. */

@@ -34,7 +34,9 @@ export function examineExampleLab({ tally }: DeepRun): void {
     for (const { name, exam } of programsExamSchema.parse(json).programs) {
       const { cases } = exam;
       const isPlanted = name === "planted";
-      const correct = cases.filter((one) => (isPlanted ? namesBug(one) : one.outcome === "passed"));
+      const correct = cases.filter((testCase) =>
+        isPlanted ? namesBug(testCase) : testCase.outcome === "passed",
+      );
       const isCorrect = correct.length === cases.length;
       tally.count(correct.length, cases.length);
       if (!isCorrect) tally.failures.push(`${LAB}, program ${name}:\n${log}`);

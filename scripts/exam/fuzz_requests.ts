@@ -90,9 +90,9 @@ function checkVerdict(dump: Uint8Array, body: Uint8Array, report: Report): strin
   const rest = isLonger ? "trailing-bytes" : body.length < dump.length ? "truncated" : "match";
   const verdict = differing >= 0 ? "mismatch" : rest;
   const offset = differing >= 0 ? differing : rest === "match" ? null : common;
-  const found = report.first_divergence?.offset ?? null;
-  if (report.verdict === verdict && found === offset) return null;
-  return `${report.verdict} at ${found}, not ${verdict} at ${offset}`;
+  const reportedOffset = report.first_divergence?.offset ?? null;
+  if (report.verdict === verdict && reportedOffset === offset) return null;
+  return `${report.verdict} at ${reportedOffset}, not ${verdict} at ${offset}`;
 }
 
 /**

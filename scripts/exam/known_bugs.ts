@@ -60,7 +60,7 @@ interface BugCase {
 
 /** Pairs each bug variant with the first listed scenario that reveals it, if any does. */
 function bugCases(lab: Lab): BugCase[] {
-  const scenarios = listedScenarios(lab).map((one) => instantiateScenario(lab, one));
+  const scenarios = listedScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const expectedDumps = scenarios.map(simulate);
   return lab.bugs.flatMap(variantsOf).flatMap((variant) => {
     for (const [i, scenario] of scenarios.entries()) {

@@ -56,9 +56,9 @@ async function eventsOf(scenario: Scenario): Promise<ExpectedOutput> {
 
 /** The recorded hash of the --digests output for each scenario in the suites. */
 function recordedDigests(lab: Lab): ExpectedOutput[] {
-  return offeredScenarios(lab).map((one) => ({
-    flags: `${instantiateScenario(lab, one).flags} --digests`,
-    sha256: one.digests_sha256,
+  return offeredScenarios(lab).map((listed) => ({
+    flags: `${instantiateScenario(lab, listed).flags} --digests`,
+    sha256: listed.digests_sha256,
   }));
 }
 
@@ -89,8 +89,8 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
         let passed = 0;
         for (const [i, { flags, sha256 }] of expected.entries()) {
           const printed = answers[i]?.printed ?? "";
-          const found = name === "random runs" ? printed : await textSha256(printed);
-          if (tally.check(found === sha256, `${program} ${flags}`)) passed++;
+          const actual = name === "random runs" ? printed : await textSha256(printed);
+          if (tally.check(actual === sha256, `${program} ${flags}`)) passed++;
         }
         rows.set(name, [...(rows.get(name) ?? []), formatScore(passed, expected.length)]);
       }

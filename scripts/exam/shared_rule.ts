@@ -26,9 +26,11 @@ const HEARTBEATS = [
  */
 export async function examineSharedRule(tally: Tally): Promise<void> {
   try {
-    const changed = await Promise.all(HEARTBEATS.map((one) => buildWithHeartbeat(one, 40)));
+    const changed = await Promise.all(
+      HEARTBEATS.map((heartbeat) => buildWithHeartbeat(heartbeat, 40)),
+    );
     const { cases, totals, log } = crossExam(
-      changed.map((one) => asKind(LAB, shellWord(one), "hash")),
+      changed.map((program) => asKind(LAB, shellWord(program), "hash")),
     );
     const unlike = cases.filter(({ cross }) => cross?.baseline?.agreeing.length === 0).length;
     tally.check(totals.passed === cases.length && unlike > 0, `ports that share a rule:\n${log}`);
@@ -39,7 +41,7 @@ export async function examineSharedRule(tally: Tally): Promise<void> {
 
     const mixed = changed.with(1, await buildWithHeartbeat(HEARTBEATS[1], 45));
     const odd = crossExam(
-      mixed.map((one) => shellWord(one)),
+      mixed.map((program) => shellWord(program)),
       "--without=dump,digests",
     );
     const { splits: [split] = [], logs: [logs] = [] } = odd.cross ?? {};

@@ -46,7 +46,7 @@ async function hasSameHashes(lab: Lab, listed: SuiteScenario): Promise<boolean> 
 /** Says why the lab's data is stale; null if it is current. */
 export async function describeStaleness(lab: Lab): Promise<string | null> {
   const listed = listedScenarios(lab);
-  const scenarios = listed.map((one) => instantiateScenario(lab, one));
+  const scenarios = listed.map((scenario) => instantiateScenario(lab, scenario));
   if (extraRareScenarios(lab, scenarios).length > 0) return "rare.tsv has a new scenario";
   const auto = (await AUTO_SUITES[lab.id]?.())?.auto;
   if (auto && withFixedCases(lab, auto) !== auto) return "fixed.tsv has a new scenario";

@@ -42,8 +42,8 @@ const replaceModules: Plugin = {
   enforce: "pre",
   async resolveId(source, importer) {
     if (importer === undefined) return null;
-    const found = await this.resolve(source, importer, { skipSelf: true });
-    const replacement = REPLACED_MODULES[found?.id.replace(`${SRC}/`, "") ?? ""];
+    const resolved = await this.resolve(source, importer, { skipSelf: true });
+    const replacement = REPLACED_MODULES[resolved?.id.replace(`${SRC}/`, "") ?? ""];
     return replacement === undefined ? null : join(SRC, replacement);
   },
 };

@@ -35,7 +35,8 @@ export function declarationsOf(name: string, schema: object): string {
   // A root with a $ref is already in $defs, so don't declare it twice.
   const all = root.$ref === undefined ? { ...root.$defs, [name]: root } : (root.$defs ?? {});
   const declarations = Object.entries(all).map(
-    ([one, its]) => `${comment(its, "")}export type ${one} = ${typeOf(its, "")};\n`,
+    ([typeName, definition]) =>
+      `${comment(definition, "")}export type ${typeName} = ${typeOf(definition, "")};\n`,
   );
   return declarations.join("\n");
 }
@@ -43,12 +44,13 @@ export function declarationsOf(name: string, schema: object): string {
 function typeOf(schema: JsonSchema, indent: string): string {
   const { $ref, anyOf, properties, items, prefixItems, additionalProperties } = schema;
   if ($ref !== undefined) return $ref.split("/").at(-1) as string;
-  if (anyOf !== undefined) return anyOf.map((one) => typeOf(one, indent)).join(" | ");
+  if (anyOf !== undefined) return anyOf.map((option) => typeOf(option, indent)).join(" | ");
   if (schema.const !== undefined) return JSON.stringify(schema.const);
-  if (schema.enum !== undefined) return schema.enum.map((one) => JSON.stringify(one)).join(" | ");
+  if (schema.enum !== undefined)
+    return schema.enum.map((value) => JSON.stringify(value)).join(" | ");
   if (properties !== undefined) return objectOf(schema, indent);
   if (prefixItems !== undefined) {
-    return `readonly [${prefixItems.map((one) => typeOf(one, indent)).join(", ")}]`;
+    return `readonly [${prefixItems.map((item) => typeOf(item, indent)).join(", ")}]`;
   }
   if (items !== undefined) return `readonly (${typeOf(items, indent)})[]`;
   if (schema.type === "object" && typeof additionalProperties === "object") {

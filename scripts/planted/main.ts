@@ -152,15 +152,15 @@ async function seek(count: number): Promise<void> {
     const hidden = all.filter(({ plant, isDetected }) => plant.lab === lab.id && !isDetected);
     const scenarios = randomCases(lab, new Draws({ hi: 0, lo: SEED }), count);
     for (const { plant } of hidden) {
-      let found: string | null = null;
+      let revealingFlags: string | null = null;
       for (const { scenario } of scenarios) {
         const [printed] = await outputHashes(await programOf(plant), [scenario], "digests");
         if (printed === (await expectedHashes.get(scenario, "digests"))) continue;
-        found = scenario.flags;
+        revealingFlags = scenario.flags;
         break;
       }
       expectedHashes.save();
-      console.log(`${plant.id}: ${found ?? `not seen in ${count} random scenarios`}`);
+      console.log(`${plant.id}: ${revealingFlags ?? `not seen in ${count} random scenarios`}`);
     }
   }
 }

@@ -81,13 +81,13 @@ function cppCommand(program: string, sources: ReadonlyMap<string, string>): stri
 /** The text of a C++ file, and of all files of the port that it includes, directly or not. */
 function textsOf(file: string, sources: ReadonlyMap<string, string>): string[] {
   const files = new Set([file]);
-  for (const one of files) {
-    for (const [, name = ""] of sources.get(one)?.matchAll(/^#include "(.+)"/gm) ?? []) {
-      const beside = posix.join(posix.dirname(one), name);
+  for (const path of files) {
+    for (const [, name = ""] of sources.get(path)?.matchAll(/^#include "(.+)"/gm) ?? []) {
+      const beside = posix.join(posix.dirname(path), name);
       files.add(sources.has(beside) ? beside : `src/${name}`);
     }
   }
-  return [...files].map((one) => sources.get(one) ?? "");
+  return [...files].map((path) => sources.get(path) ?? "");
 }
 
 export const PORT_NAMES: readonly string[] = Object.keys(BUILDS);
@@ -151,8 +151,8 @@ export async function buildPlanted(
 function sourcesIn(folder: string, wanted: RegExp): Map<string, string> {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   const named = files.map((file) => file.replaceAll("\\", "/")).filter((file) => wanted.test(file));
-  const found = named.filter((file) => /\.\w+$/.test(file)).sort();
-  return new Map(found.map((file) => [file, readFileSync(join(folder, file), "utf8")]));
+  const paths = named.filter((file) => /\.\w+$/.test(file)).sort();
+  return new Map(paths.map((file) => [file, readFileSync(join(folder, file), "utf8")]));
 }
 
 /**

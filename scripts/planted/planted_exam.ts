@@ -55,7 +55,7 @@ export interface PlantedResult {
 export function planScenarios(lab: Lab, random: readonly Scenario[]): ScenarioPlan {
   const suites = diagnosticSuites(lab.suites).map(({ id, scenarios }) => ({
     name: id,
-    scenarios: scenarios.map((one) => instantiateScenario(lab, one)),
+    scenarios: scenarios.map((listed) => instantiateScenario(lab, listed)),
   }));
   return { lab, groups: [...suites, { name: RANDOM_GROUP, scenarios: random }] };
 }
@@ -77,7 +77,7 @@ export async function examine(
     const cases = await (isSuite ? casesOfSuite : firstWrong)(built, scenarios, expectedHashes);
     detections.set(name, strongest(cases.map(detectionOf)));
     if (isSuite) suites.push(...cases);
-    wrong ??= cases.find((one) => detectionOf(one) !== "nothing") ?? null;
+    wrong ??= cases.find((testCase) => detectionOf(testCase) !== "nothing") ?? null;
   }
   // Only explain the first failing scenario: explaining all would take longer than the runs, and a
   // single scenario proves nothing.
@@ -156,7 +156,7 @@ function detectionOf({ printed, expected }: CaseOutput): Detection {
 
 function strongest(detections: readonly Detection[]): Detection {
   const order = ["dump", "digests"] as const;
-  return order.find((one) => detections.includes(one)) ?? "nothing";
+  return order.find((detection) => detections.includes(detection)) ?? "nothing";
 }
 
 /** Reruns a scenario to capture the dump and the digests, where their hashes were wrong. */

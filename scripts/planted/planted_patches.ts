@@ -74,7 +74,7 @@ function headersOf(head: string, parseError: (what: string) => Error): Map<Heade
   const headers = new Map<Header, string>();
   for (const line of head.split("\n")) {
     const [, name, value = ""] = /^([A-Z][a-z ]*): (.+)$/.exec(line) ?? [];
-    const header = HEADERS.find((one) => one === name);
+    const header = HEADERS.find((known) => known === name);
     if (header === undefined) {
       throw parseError(`${JSON.stringify(line)} is none of the headers ${HEADERS.join(", ")}`);
     }
@@ -121,7 +121,7 @@ export function pairsOf(bugs: readonly PlantedBug[]): PlantedBug[] {
   for (const first of unpaired) {
     unpaired.delete(first);
     const second = [...unpaired].find(
-      (one) => one.lab === first.lab && one.port === first.port && areApart(first, one),
+      (bug) => bug.lab === first.lab && bug.port === first.port && areApart(first, bug),
     );
     if (second !== undefined && unpaired.delete(second)) pairs.push(combined([first, second]));
   }

@@ -71,10 +71,10 @@ export async function outputHashes(
   const all = [...new Set(scenarios.map(({ flags }) => flags))];
   const left = all.filter((flags) => !cache.has(flags));
   const printed = left.length === 0 ? [] : await hashesOf(built.program, left, MODES[what]);
-  const found = new Map(left.map((flags, i) => [flags, printed[i] as string]));
+  const newHashes = new Map(left.map((flags, i) => [flags, printed[i] as string]));
   const hashes: string[] = [];
   for (const { flags } of scenarios) {
-    hashes.push(await cache.getOrCompute(flags, () => found.get(flags) as string));
+    hashes.push(await cache.getOrCompute(flags, () => newHashes.get(flags) as string));
   }
   cache.save();
   return hashes;

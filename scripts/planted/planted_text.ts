@@ -8,7 +8,7 @@ import type { PlantedBug } from "./planted_patches.ts";
  * by totals per lab and any false proofs.
  */
 export function plantedText(labs: readonly Lab[], all: readonly PlantedResult[]): string {
-  const lines = all.map((one) => [one.plant.id, ...cells(groupsOf([one]), one)]);
+  const lines = all.map((result) => [result.plant.id, ...cells(groupsOf([result]), result)]);
   const widths = (lines[0] ?? []).map((_, column) =>
     Math.max(...lines.map((line) => line[column]?.length ?? 0)),
   );
@@ -58,11 +58,11 @@ const CELLS: Readonly<Record<Detection, string>> = {
   nothing: "·",
 };
 
-function cells(groups: readonly string[], one: PlantedResult): string[] {
-  const { plant, isDetected, first, concluded } = one;
+function cells(groups: readonly string[], result: PlantedResult): string[] {
+  const { plant, isDetected, first, concluded } = result;
   const claims = [first, concluded].map((claim) => describeClaim(plant, claim));
   return [
-    ...groups.map((group) => CELLS[one.detections.get(group) ?? "nothing"]),
+    ...groups.map((group) => CELLS[result.detections.get(group) ?? "nothing"]),
     ...(isDetected ? claims : ["not seen", ""]),
   ];
 }
@@ -81,7 +81,7 @@ function nameOf({ certainty, bugs, places }: Claim): string {
 }
 
 function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count: number])[] {
-  const count = (isCounted: (one: PlantedResult) => boolean): number =>
+  const count = (isCounted: (result: PlantedResult) => boolean): number =>
     all.filter(isCounted).length;
   const detected = groupsOf(all).flatMap((group): (readonly [string, number])[] => [
     [
@@ -93,12 +93,12 @@ function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count
       count(({ detections }) => detections.get(group) !== "nothing"),
     ],
   ]);
-  const claimTotals = (when: string, claimOf: (one: PlantedResult) => Claim | null) => {
+  const claimTotals = (when: string, claimOf: (result: PlantedResult) => Claim | null) => {
     const countClaims = (certainties: readonly string[], isWanted: boolean | null): number =>
-      count((one) => {
-        const claim = claimOf(one);
+      count((result) => {
+        const claim = claimOf(result);
         if (claim === null || !certainties.includes(claim.certainty)) return false;
-        return isWanted === null || namesPlantedBug(one.plant, claim) === isWanted;
+        return isWanted === null || namesPlantedBug(result.plant, claim) === isWanted;
       });
     return [
       [`${when}: proven, rightly`, countClaims(["proven"], true)],
@@ -106,7 +106,7 @@ function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count
       [`${when}: reproduced by the planted bug`, countClaims(["reproduces"], true)],
       [`${when}: reproduced by something else`, countClaims(["reproduces"], false)],
       [`${when}: consistent, or likely`, countClaims(["consistent", "likely"], null)],
-      [`${when}: nothing`, count((one) => one.isDetected && claimOf(one) === null)],
+      [`${when}: nothing`, count((result) => result.isDetected && claimOf(result) === null)],
     ] as const;
   };
   return [
@@ -115,6 +115,6 @@ function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count
     ...detected,
     ...claimTotals("said first", ({ first }) => first),
     ...claimTotals("said of the suites", ({ concluded }) => concluded),
-    ["said to be proven wrongly, in any place", count((one) => one.wronglyProven.length > 0)],
+    ["said to be proven wrongly, in any place", count((result) => result.wronglyProven.length > 0)],
   ];
 }

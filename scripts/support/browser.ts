@@ -97,10 +97,10 @@ export async function dropFiles(
   files: Readonly<Record<string, Uint8Array>>,
 ): Promise<void> {
   const transfer = await page.evaluateHandle(
-    (given) => {
+    (encodedFiles) => {
       const data = new DataTransfer();
-      for (const [name, content] of given) {
-        const bytes = Uint8Array.from(atob(content), (one) => one.charCodeAt(0));
+      for (const [name, content] of encodedFiles) {
+        const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
         const file = new File([bytes], name.replace(/^\w+\//, ""));
         // Set the relative path, as the browser does when the user selects a folder.
         if (/^\w+\//.test(name)) Object.defineProperty(file, "webkitRelativePath", { value: name });

@@ -37,10 +37,10 @@ export function finalHashOf(run: Run): Promise<string> {
 /** Finds a hypothesis by its id, or by a substring of its description. */
 export async function findHypothesis(lab: Lab, words: string): Promise<Hypothesis> {
   const { bugs, changes } = await hypothesesOf(lab);
-  for (const one of [...bugs, ...changes]) {
-    if (one.id === words) return one;
-    const texts = await one.describe();
-    if (texts.some(({ sentence }) => sentence.includes(words))) return one;
+  for (const hypothesis of [...bugs, ...changes]) {
+    if (hypothesis.id === words) return hypothesis;
+    const texts = await hypothesis.describe();
+    if (texts.some(({ sentence }) => sentence.includes(words))) return hypothesis;
   }
   throw new Error(`no hypothesis of ${lab.id} has ${words}`);
 }
@@ -48,8 +48,8 @@ export async function findHypothesis(lab: Lab, words: string): Promise<Hypothesi
 /** A simulated program under test: returns its run of a scenario, correct or not. */
 export type Program = (scenario: Scenario) => Run;
 
-export function programWith(one: Hypothesis): Program {
-  return (scenario) => one.start(scenario) ?? scenario.start();
+export function programWith(hypothesis: Hypothesis): Program {
+  return (scenario) => hypothesis.start(scenario) ?? scenario.start();
 }
 
 /** The evidence from an exam of a suite, with or without digests and event logs. */
