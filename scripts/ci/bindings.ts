@@ -22,7 +22,7 @@ ${members.replace("__BaseEnv_Env", "Env").replaceAll("\t", "  ")}`;
 if (!process.argv.includes("--check")) writeFileSync(FILE, text);
 else if (readFileSync(FILE, "utf8") !== text) {
   console.error(
-    `${FILE} is not what wrangler.toml binds; expected the output of node scripts/ci/bindings.ts`,
+    `${FILE} doesn't match wrangler.toml; run node scripts/ci/bindings.ts to update it`,
   );
   process.exitCode = 1;
 }

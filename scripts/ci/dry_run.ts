@@ -32,7 +32,7 @@ function wrangler(...args: string[]): string {
   const { status, stdout, stderr, error } = spawnSync("wrangler", args, { encoding: "utf8", env });
   if (error !== undefined) throw error;
   process.stderr.write(stderr);
-  if (status !== 0) throw new Error(`wrangler ended with ${status}`);
+  if (status !== 0) throw new Error(`wrangler exited with ${status}`);
   // Fail on any warning except the one about a proxy, which comes from the environment.
   if (/\[WARNING\] (?!Proxy)/.test(stripVTControlCharacters(stdout + stderr))) hasFailed = true;
   return stdout;

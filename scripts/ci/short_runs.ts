@@ -25,7 +25,7 @@ const wanted = SHORT_RUNS.filter(
 );
 if (wanted.length === 0) {
   const commands = SHORT_RUNS.map(({ command }) => command);
-  console.error(`no command contains that; expected a part of one of:\n${commands.join("\n")}`);
+  console.error(`no command matches; pass part of one of these:\n${commands.join("\n")}`);
   process.exit(2);
 }
 
@@ -68,7 +68,7 @@ async function runScript(
   const [code, signal] = await once(child, "close");
   clearTimeout(timer);
   const problem = (what: string): string => `${what}\n${output.slice(-3000)}`;
-  if (stopped === "late") return problem(`did not end within ${TIMEOUT_MS / 1000} s`);
+  if (stopped === "late") return problem(`did not finish within ${TIMEOUT_MS / 1000} s`);
   if (stopped === undefined && code !== 0) return problem(`ended with ${code ?? signal}`);
   return prints === undefined || prints.test(output) ? null : problem(`did not print ${prints}`);
 }

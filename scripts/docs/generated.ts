@@ -34,8 +34,7 @@ export function withGenerated(document: string): string {
   const parts = generatedParts();
   const whole = document.replace(PART, (_, name: string) => {
     const content = parts.get(name);
-    if (content === undefined)
-      throw new Error(`a document has a part ${name}, which nothing generates`);
+    if (content === undefined) throw new Error(`no generator for the document part "${name}"`);
     return `<!-- generated: ${name} -->\n\n${content}\n\n<!-- end -->`;
   });
   return updateBugLinks(whole);

@@ -14,7 +14,7 @@ const EXAMPLE = /^```ts\n(?<code>.*?)^```\n(?<between>.*?)^```text\n(?<printed>.
 export function exampleOf(page: string): { readonly code: string; readonly printed: string } {
   const { code, printed } = EXAMPLE.exec(page)?.groups ?? {};
   if (code === undefined || printed === undefined) {
-    throw new Error(`${LIBRARY_PAGE} has no example; expected a block of ts and one of text`);
+    throw new Error(`${LIBRARY_PAGE} has no example; expected a ts block followed by a text block`);
   }
   return { code, printed };
 }

@@ -14,7 +14,7 @@ import { LIBRARY_PAGE, updateExampleOutput } from "./library_example.ts";
 const named = process.argv.slice(2);
 const unknown = named.find((path) => !documentPaths().includes(path));
 if (unknown !== undefined) {
-  console.error(`there is no page ${unknown}; expected some of ${documentPaths().join(", ")}`);
+  console.error(`unknown page ${unknown}; choose from ${documentPaths().join(", ")}`);
   process.exit(2);
 }
 

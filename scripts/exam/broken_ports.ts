@@ -141,7 +141,7 @@ async function bisect(
     [bin, ...words, ...parameters],
     PROJECT_ROOT,
   );
-  if (status !== 1) throw new Error(`assay bisect ended with ${status}: ${stderr}`);
+  if (status !== 1) throw new Error(`assay bisect exited with ${status}: ${stderr}`);
   const report = (JSON.parse(stdout) as Exam).cases[0]?.report ?? null;
   const findings = report?.diagnosis?.findings ?? [];
   return {

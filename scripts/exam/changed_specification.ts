@@ -150,7 +150,7 @@ async function exportTests(shell: Shell, folder: string): Promise<Route[]> {
 function oracleRoutes(origin: string, folder: string): Route[] {
   const { cases } = JSON.parse(readFileSync(join(folder, "myzab/golden/manifest.json"), "utf8"));
   const changed = listedScenarios(ZAB).find(({ id, sha256 }) => cases[id].sha256 !== sha256);
-  if (changed === undefined) throw new Error("the recording has changed no dump");
+  if (changed === undefined) throw new Error("recording didn't change any dump");
   const { flags, query } = instantiateScenario(ZAB, changed);
   const dump = `bin/cpp ${flags} --dump > dump.bin`;
   const byParameters = `labs/myzab/verify?${query.map((pair) => pair.join("=")).join("&")}&`;
@@ -177,7 +177,7 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
       ["-c", `${ENVIRONMENT}; ${command}`],
       folder,
     );
-    const log = `${change.name}: ${command} ended with ${status}; expected ${code} and ${output}\n${stdout}${stderr}`;
+    const log = `${change.name}: ${command} exited with ${status}; expected ${code} and ${output}\n${stdout}${stderr}`;
     tally.check(status === code && output.test(stdout), log);
     return stdout;
   };

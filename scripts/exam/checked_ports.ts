@@ -52,12 +52,12 @@ async function examineRefusals({ tally }: DeepRun, port: Port): Promise<void> {
       const isRefused = exitCode === 2 && printed === "";
       return tally.check(
         isRefused,
-        `${port.name}: ${program} ${line}: ${summary}; expected a refusal`,
+        `${port.name}: ${program} ${line}: ${summary}; expected exit code 2 and no output`,
       );
     });
     printRow(`${port.name} ${program}`, [
       formatScore(passed.length, lines.length),
-      "bad command lines refused",
+      "bad command lines rejected",
     ]);
   }
 }

@@ -116,7 +116,7 @@ async function examineClient({ tally, origin }: DeepRun, language: Language, fol
     ),
     tally.check(
       failing.hasFailed && hasAnswer,
-      `${name} doesn't fail with the answer on a wrong dump:\n${failing.printed}`,
+      `${name} doesn't fail and print the report for a wrong dump:\n${failing.printed}`,
     ),
   ];
   printRow(formatScore(results.filter(Boolean).length, results.length), [name]);

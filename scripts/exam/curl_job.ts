@@ -75,7 +75,7 @@ export async function checkJob(
   const passed = Number(/^(\d+) passed, 0 failed/m.exec(log)?.[1]);
   return tally.check(
     code === 0 && passed === selectCases(lab, suite).length,
-    `the curl job with ${program} ended with ${code}:\n${log}`,
+    `the curl job with ${program} exited with ${code}:\n${log}`,
   );
 }
 
@@ -87,7 +87,7 @@ async function examineWrongPort(tally: Tally, origin: string, go: Port): Promise
     const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`);
     const isFound = tally.check(
       code === 1 && log.includes(FIRST_DIVERGENCE) && log.includes(RULE),
-      `the curl job with a wrong port ended with ${code}; expected 1, "${FIRST_DIVERGENCE}" and ${RULE}:\n${log}`,
+      `the curl job with a wrong port exited with ${code}; expected 1, "${FIRST_DIVERGENCE}" and ${RULE}:\n${log}`,
     );
     printPlanted("go zabctl", isFound ? FIRST_DIVERGENCE : null);
     await examineHashOnly(tally, origin, lab, program);
@@ -108,7 +108,7 @@ async function examineHashOnly(
   const [, tick] = /^wrong +After (tick \d+ .*last_committed.*expected \d+)/m.exec(log) ?? [];
   const isFound = tally.check(
     code === 1 && tick !== undefined && /^ +passes .*\n +fails /m.test(log),
-    `the curl job with only the hash ended with ${code}; expected 1, a wrong tick and its two commands:\n${log}`,
+    `the curl job with only the hash exited with ${code}; expected 1, a wrong tick and its two commands:\n${log}`,
   );
   printPlanted("go zabctl with only its hash", isFound ? `after ${tick}` : null);
 }
@@ -126,7 +126,7 @@ async function examineWrongHeal(tally: Tally, origin: string, go: Port): Promise
     const { code, log } = await runJob(origin, lab, dirname(program), command, "auto");
     const isFound = tally.check(
       code === 1 && log.includes(NOT_CONVERGED),
-      `the curl job with a wrong heal() ended with ${code}; expected 1 and "${NOT_CONVERGED}":\n${log}`,
+      `the curl job with a wrong heal() exited with ${code}; expected 1 and "${NOT_CONVERGED}":\n${log}`,
     );
     printPlanted("go kvctl with only its hash", isFound ? NOT_CONVERGED : null);
   } finally {

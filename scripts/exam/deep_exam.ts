@@ -38,7 +38,7 @@ interface Part {
 const PARTS: Readonly<Record<string, Part>> = {
   unit: { title: "the ports' own tests", examine: examineUnitTests },
   vectors: {
-    title: "the oracle and the ports give all recorded hashes",
+    title: "the oracle and the ports match all recorded hashes",
     examine: onDeployedOracle((tally, origin, ports) =>
       examineHashes(tally, origin, ports, recordedGroups),
     ),
@@ -52,7 +52,7 @@ const PARTS: Readonly<Record<string, Part>> = {
     examine: ({ tally }) => examineSharedRule(tally),
   },
   examples: { title: "the documents' examples print what they show", examine: examineManual },
-  life: { title: "a lab in a folder: conformance/examples/life", examine: examineExampleLab },
+  life: { title: "a custom lab: conformance/examples/life", examine: examineExampleLab },
   depot: { title: "random flags: conformance/examples/depot", examine: findByRandomFlags },
   clients: { title: "the example tests in Go, Rust and C++", examine: examineClients },
   bugs: { title: "each known bug is diagnosed over HTTP", examine: examineKnownBugs },
@@ -100,7 +100,7 @@ async function examineBodies(run: DeepRun): Promise<void> {
 const requestedParts = process.argv.slice(2);
 const unknown = requestedParts.find((name) => !(name in PARTS));
 if (unknown !== undefined) {
-  console.error(`there is no part ${unknown}; expected some of ${Object.keys(PARTS).join(", ")}`);
+  console.error(`unknown part ${unknown}; choose from ${Object.keys(PARTS).join(", ")}`);
   process.exit(2);
 }
 

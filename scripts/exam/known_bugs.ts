@@ -47,7 +47,7 @@ export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void
     });
     printRow(lab.id, [
       formatScore(shown.filter((isNamed) => isNamed).length, shown.length),
-      "variants of known bugs named",
+      "known bug variants identified",
     ]);
   }
 }

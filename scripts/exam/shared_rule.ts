@@ -46,10 +46,10 @@ export async function examineSharedRule(tally: Tally): Promise<void> {
     );
     const { splits: [split] = [], logs: [logs] = [] } = odd.cross ?? {};
     const isFound = split?.difference.name === "go" && split.step !== null && !!logs?.line;
-    tally.check(isFound, `an odd port:\n${odd.log}`);
+    tally.check(isFound, `one port that differs:\n${odd.log}`);
     printPlanted(
       "go zabctl, with a heartbeat every 45 ticks",
-      isFound ? `it parts from the others in tick ${split.step}` : null,
+      isFound ? `it diverges from the others in tick ${split.step}` : null,
     );
     for (const line of logs ? describeLogs(logs) : []) console.log(`  ${line}`);
   } catch (error) {

@@ -17,7 +17,7 @@ function rawRequest(origin: string, request: string): Promise<string> {
     });
     socket.on("close", () => resolve(response.split("\r\n")[0] ?? ""));
     socket.on("error", reject);
-    socket.setTimeout(10_000, () => socket.destroy(new Error("no answer in 10 s")));
+    socket.setTimeout(10_000, () => socket.destroy(new Error("no response in 10 s")));
     socket.end(request, "latin1");
   });
 }
@@ -30,11 +30,11 @@ export async function examineUploads({ tally, origin }: DeepRun): Promise<void> 
     "a body shorter than its Content-Length": `${head}Content-Length: 100\r\n\r\nabc`,
     "a Content-Length of 2^63": `${head}Content-Length: 9223372036854775808\r\n\r\nabc`,
     "a chunk size that is not a number": `${head}Transfer-Encoding: chunked\r\n\r\nzz\r\n`,
-    "a chunk that breaks off": `${head}Transfer-Encoding: chunked\r\n\r\n10\r\nabc`,
+    "a truncated chunk": `${head}Transfer-Encoding: chunked\r\n\r\n10\r\nabc`,
   };
   for (const [name, request] of Object.entries(uploads)) {
     const status = await rawRequest(origin, request);
     const isRefused = tally.check(status.startsWith("HTTP/1.1 400"), `${name}: ${status}`);
-    printRow(isRefused ? "refused" : "NOT REFUSED", [name]);
+    printRow(isRefused ? "rejected" : "NOT REJECTED", [name]);
   }
 }

@@ -18,7 +18,7 @@ export async function withServer<T>(
       const [origin] = /http:\S+/.exec(line) ?? [];
       if (origin !== undefined) return await work(origin);
     }
-    throw new Error(`${command} has printed no URL`);
+    throw new Error(`${command} printed no URL`);
   } finally {
     server.kill();
     await ended;

@@ -17,7 +17,7 @@ export function describeRefusal(changed: ReadonlyMap<string, readonly string[]>)
   });
   return `${lines.join("\n")}
 Nothing was written. If you didn't mean to change the specification, the simulation or the layout has a bug.
-A fork accepts the new hashes with: npm run generate -- ${[...changed.keys()].join(" ")} --${ACCEPT}`;
+To accept the new hashes in a fork, run: npm run generate -- ${[...changed.keys()].join(" ")} --${ACCEPT}`;
 }
 
 /** Lists the files that a maintainer must supply for a lab with new hashes. */
@@ -29,6 +29,6 @@ export function describeRemainingWork(lab: string): string {
   const fixtures = [...tables.sort(), `fixtures/${lab}/*/dump.hex`];
   return `${lab} has new hashes. These fixtures check the oracle, so they must come from a port that follows the new rules:
 ${fixtures.map((file) => `  ${file}`).join("\n")}
-fixtures/README.md describes them. Then run npm run generate again, for the golden reports of those dumps.
+fixtures/README.md describes them. Then run npm run generate again to update their golden reports.
 Also rewrite docs/specification/${lab}.md, and give it a new version under \`specification\` in src/labs/${lab}/index.ts.`;
 }

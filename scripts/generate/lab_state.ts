@@ -55,7 +55,7 @@ export async function describeStaleness(lab: Lab): Promise<string | null> {
   const hasSameKills =
     hasStoredKills(lab, "suites.json", listed) &&
     hasStoredKills(lab, "basic.json", basicScenarios(lab));
-  return hasSameKills ? null : "a known bug gives other dumps";
+  return hasSameKills ? null : "a known bug's dumps have changed";
 }
 
 async function hasCurrentIndex(lab: Lab): Promise<boolean> {

@@ -83,7 +83,9 @@ async function run({ title, command }: Step): Promise<void> {
   const [code, signal] = await once(child, "exit");
   process.off("SIGTERM", stop);
   if (code === 0) return;
-  console.error(`node ${command.join(" ")} ended with ${code ?? signal}; the next run repeats it`);
+  console.error(
+    `node ${command.join(" ")} exited with ${code ?? signal}; the next run will retry this step`,
+  );
   process.exit(1);
 }
 

@@ -28,7 +28,7 @@ const DATA_STEPS: readonly ((lab: StaleLab) => Step | null)[] = [
   mutationsStep,
   ({ id }) => suitesStep(id, "keep", "the suites' scores"),
   // Redraw `auto` only if hashes changed: users rely on its scenarios, and a new draw may differ.
-  ({ id, hasNewHashes }) => (hasNewHashes ? suitesStep(id, "auto", "the suite auto") : null),
+  ({ id, hasNewHashes }) => (hasNewHashes ? suitesStep(id, "auto", "the auto suite") : null),
   ({ id }) => ({ title: `${id}: the cause index`, command: ["scripts/causes/main.ts", id] }),
 ];
 

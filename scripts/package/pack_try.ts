@@ -48,7 +48,7 @@ function tryWith(node: string, tarball: string): void {
     );
     if (status !== 0) {
       failures++;
-      console.log(`FAILED: Node ${version}, ${lab.id} ended with ${status}\n${stdout}${stderr}`);
+      console.log(`FAILED: Node ${version}, ${lab.id} exited with ${status}\n${stdout}${stderr}`);
     }
     const verdict = stdout.trimEnd().split("\n").at(-1);
     console.log(`Node ${version}, ${lab.id}: ${verdict} in ${examining} (${program})`);

@@ -111,7 +111,7 @@ async function hashesOf(
     shell.child.stdin?.end(all.map((flags) => `${flags}\n`).join(""));
     const codes = (await shell).stdout.trimEnd().split("\n");
     if (codes.length !== all.length) {
-      throw new Error(`${program} gave ${codes.length} of ${all.length} answers`);
+      throw new Error(`${program} finished ${codes.length} of ${all.length} runs`);
     }
     return codes.map((code, i) => {
       if (code !== "0") return RUN_FAILED;

@@ -111,10 +111,10 @@ function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count
   };
   return [
     ["all", all.length],
-    ["shown by some scenario that was tried", count(({ isDetected }) => isDetected)],
+    ["detected by any scenario", count(({ isDetected }) => isDetected)],
     ...detected,
-    ...claimTotals("said first", ({ first }) => first),
-    ...claimTotals("said of the suites", ({ concluded }) => concluded),
-    ["said to be proven wrongly, in any place", count((result) => result.wronglyProven.length > 0)],
+    ...claimTotals("first failure", ({ first }) => first),
+    ...claimTotals("all suites", ({ concluded }) => concluded),
+    ["wrongly proven in either diagnosis", count((result) => result.wronglyProven.length > 0)],
   ];
 }

@@ -13,7 +13,7 @@ import { manualFiles } from "../../src/build/manual_pages.ts";
 import { LABS } from "../../src/labs/index.ts";
 
 const [folder] = process.argv.slice(2);
-if (folder === undefined) throw new Error("which folder? node scripts/support/documents.ts FOLDER");
+if (folder === undefined) throw new Error("usage: node scripts/support/documents.ts FOLDER");
 const page = readFileSync(join(folder, "index.html"), "utf8");
 const manual = manualFiles(LABS, page);
 const headers = ["/_headers", HEADERS_FILE] as const;

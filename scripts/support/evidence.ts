@@ -42,7 +42,7 @@ export async function findHypothesis(lab: Lab, words: string): Promise<Hypothesi
     const texts = await hypothesis.describe();
     if (texts.some(({ sentence }) => sentence.includes(words))) return hypothesis;
   }
-  throw new Error(`no hypothesis of ${lab.id} has ${words}`);
+  throw new Error(`no ${lab.id} hypothesis matches ${words}`);
 }
 
 /** A simulated program under test: returns its run of a scenario, correct or not. */
