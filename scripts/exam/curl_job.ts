@@ -105,7 +105,7 @@ async function examineHashOnly(
 ): Promise<void> {
   const command = asKind(lab, `./${lab.program}`, "hash");
   const { code, log } = await runJob(origin, lab, dirname(program), command, "auto");
-  const [, tick] = /^wrong +After (tick \d+ .*last_committed.*expected \d+)/m.exec(log) ?? [];
+  const [, tick] = /^wrong +After (tick \d+, .*last_committed.*expected \d+)/m.exec(log) ?? [];
   const isFound = tally.check(
     code === 1 && tick !== undefined && /^ +passes .*\n +fails /m.test(log),
     `the curl job with only the hash exited with ${code}; expected 1, a wrong tick and its two commands:\n${log}`,
