@@ -69,7 +69,7 @@ async function runScript(
   clearTimeout(timer);
   const problem = (what: string): string => `${what}\n${output.slice(-3000)}`;
   if (stopped === "late") return problem(`did not finish within ${TIMEOUT_MS / 1000} s`);
-  if (stopped === undefined && code !== 0) return problem(`ended with ${code ?? signal}`);
+  if (stopped === undefined && code !== 0) return problem(`exited with ${code ?? signal}`);
   return prints === undefined || prints.test(output) ? null : problem(`did not print ${prints}`);
 }
 
