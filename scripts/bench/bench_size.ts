@@ -1,7 +1,6 @@
-/** `npm run bench -- --short` runs every part with little work. That shows that the bench runs; its figures mean nothing. */
+/** A short run does little work in each benchmark. It shows only that the code still runs. */
 const IS_SHORT = process.argv.includes("--short");
 
-/** An amount of work: `full` for a measurement, `short` for a short run. */
 export function fullOrShort<T>(full: T, short: T): T {
   return IS_SHORT ? short : full;
 }

@@ -6,11 +6,11 @@ import { loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 
 /**
- * The oracle with additional paths for `npm run bench`: a plain handler for comparison, and the stages of the core without HTTP. The
- * caller measures the time, because the clock doesn't advance in workerd.
+ * The oracle with extra routes for `npm run bench`: a plain handler as a baseline, and separate
+ * stages of the core. The caller measures the time, because the clock doesn't advance in workerd.
  *
- * Like the Worker, it must not import labs/index.ts. That module awaits the labs, which import the chunk that it is bundled into, so
- * the start would never end.
+ * Like the Worker, this file must not import labs/index.ts, or startup would deadlock: that module
+ * awaits the labs, which import the chunk that it is bundled into.
  */
 
 const app = createApp();
@@ -24,7 +24,10 @@ function scenarioOf(parameters: URLSearchParams): Scenario {
   return lab.scenario(new Map(Object.entries(given)));
 }
 
-/** Diagnoses a hash that nothing explains, so that every known bug, pair, scenario and step is tried. */
+/**
+ * Diagnoses a hash that nothing explains, so that every known bug, pair, scenario and step is
+ * tried.
+ */
 async function diagnoseUnexplained(scenario: Scenario): Promise<Response> {
   const { diagnose } = await import("../../src/diagnose/dump/diagnose.ts");
   const expected = await toExpected(scenario, simulate(scenario));
@@ -38,7 +41,7 @@ export default {
     env: unknown,
     context: Parameters<typeof app.fetch>[2],
   ): Response | Promise<Response> {
-    // Before parsing the URL, so that the oracle doesn't pay for that.
+    // Dispatch API requests first, so that their times don't include parsing the URL here.
     if (request.url.includes("/v1/")) return app.fetch(request, env as object, context);
     const { pathname, searchParams } = new URL(request.url);
     if (pathname === "/plain") return new Response("ok");

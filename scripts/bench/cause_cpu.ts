@@ -6,10 +6,13 @@ import { median } from "./median.ts";
 import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
-/** Measures the CPU time of a looked-up cause with a small budget, in every scenario of ZAB's suite `thorough`. */
+/** Measures the CPU time of a cause lookup on a small budget, across ZAB's `thorough` suite. */
 
 const FREE_PLAN_MILLISECONDS = 10;
-/** How many known bugs to run in each scenario. No request is repeated, so none is answered from a cache. */
+/**
+ * How many known bugs to run in each scenario. No request is repeated, so none is answered from a
+ * cache.
+ */
 const BUGS = fullOrShort(24, 4);
 const VERDICT = "format=text&diagnosis=0";
 const CAUSES = ["format=text", "format=json"];
@@ -27,10 +30,10 @@ export async function benchCauses(): Promise<void> {
   const times = new Map([VERDICT, ...CAUSES].map((query) => [query, [] as number[]]));
   const oracle = await startMeteredOracle(SMALL_BUDGET);
   try {
-    // After the start, which builds the mutations.
+    // Compute the dumps only now, because starting the oracle builds the mutations.
     const { warmUps, measured } = await dumpsOfThorough();
     for (const one of warmUps) for (const query of times.keys()) await cpuOf(oracle, one, query);
-    // In turn, so that a change in the machine's load affects all queries.
+    // Interleave the queries, so that changes in machine load affect them equally.
     for (const one of measured) {
       for (const [query, own] of times) own.push(await cpuOf(oracle, one, query));
     }
@@ -50,7 +53,9 @@ export async function benchCauses(): Promise<void> {
   }
 }
 
-/** The first dump of each scenario warms its simulation and its index file. */
+/**
+ * Wrong dumps for each scenario. The first of each is a warm-up, which fills the oracle's caches.
+ */
 async function dumpsOfThorough() {
   const scenarios = zab.suites.find(({ id }) => id === "thorough")?.scenarios ?? [];
   const warmUps: WrongDump[] = [];

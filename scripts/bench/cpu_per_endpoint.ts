@@ -13,15 +13,15 @@ import {
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /**
- * Measures the CPU time of a request to each endpoint. Most requests use the parameters of published scenarios with new seeds, so
- * that each is simulated. To measure cached responses, they use the published scenarios themselves.
+ * Measures the CPU time of each endpoint. Most requests give a published scenario a new seed, which
+ * forces a simulation. Requests that measure cached responses keep the seed.
  */
 
-/** How many requests to send for a scenario and endpoint. The first third is a warm-up and doesn't count. */
+/** Requests per scenario and endpoint. The first third is an unmeasured warm-up. */
 const REQUESTS = fullOrShort(39, 3);
 /** How many requests to send for a diagnosis with the full budget, which takes a second or two. */
 const LONG_REQUESTS = 3;
-/** How many isolates to start for each lab to measure the first request. The lowest value counts. */
+/** Isolates to start per lab when measuring the first request. The lowest time is reported. */
 const STARTS = fullOrShort(3, 1);
 
 interface BenchRequest {
@@ -31,7 +31,6 @@ interface BenchRequest {
 
 type Endpoint = readonly [name: string, ask: (scenario: Scenario, seed: number) => BenchRequest];
 
-/** The same scenario with another seed. */
 function reseeded({ lab, query }: Scenario, seed: number): Scenario {
   return lab.scenario(new Map([...query, ["seed", String(seed)]]));
 }
@@ -141,7 +140,6 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
   return endpoints;
 }
 
-/** Prints a row for each endpoint. */
 export async function benchEndpoints(): Promise<void> {
   if (!CAN_MEASURE_CPU) {
     console.log("CPU per endpoint: left out, there is no /proc here");
@@ -205,8 +203,8 @@ async function benchColdStart(
     for (let i = 0; i < STARTS; i++) {
       const { url, cpu, stop } = await startMeteredOracle({ bindings });
       try {
-        // Warm up the static asset server. Locally it shares the Worker's thread, but in production the Worker doesn't pay for its
-        // start.
+        // Warm up the static asset server. Locally it shares the Worker's thread, but in production
+        // the Worker doesn't pay for its start.
         await send(url, { path: "/openapi.json" });
         const before = cpu();
         await send(url, makeRequest(one.scenario, 1));
@@ -233,7 +231,7 @@ function meanOf(figures: readonly ScenarioCpu[], of: keyof Cpu): number {
   return figures.reduce((sum, figure) => sum + figure[of], 0) / figures.length;
 }
 
-/** Prints the mean values, with and without the other threads, and the highest one. */
+/** Prints the mean CPU time with and without background threads, then the slowest scenario. */
 function print(what: string, figures: readonly ScenarioCpu[]): void {
   const [slowest] = figures.toSorted((a, b) => b.own - a.own);
   const shown = [meanOf(figures, "all"), meanOf(figures, "own"), slowest?.own ?? 0];

@@ -6,7 +6,6 @@ import { fullOrShort, sample } from "./bench_size.ts";
 import { benchDiffOptions } from "./diff_options_cpu.ts";
 import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./resource_usage.ts";
 
-/** The sizes of the compared files. */
 const MEGABYTES = fullOrShort([5, 50], [0.01, 0.1]);
 
 /** The `i`-th of `count` parts in the expected and in the actual file. */
@@ -20,7 +19,7 @@ interface Shape {
   readonly layout?: string;
   /** If set, the data is split into files of this many bytes, and two folders are compared. */
   readonly step?: number;
-  /** The maximum CPU time, as a multiple of the time that `JSON.parse` takes for two files of records of the same size. */
+  /** The CPU time limit, as a multiple of `JSON.parse` on two JSON files of the same size. */
   readonly goal?: number;
 }
 
@@ -163,18 +162,19 @@ const SHAPES: readonly Shape[] = [
   },
 ];
 
-/** Other tools, for comparison. */
 const TOOLS = { cmp: ["cmp"], diff: ["diff", "-r"], "git diff": ["git", "diff", "--no-index"] };
 const PARSE = "for (const path of process.argv.slice(1)) JSON.parse(fs.readFileSync(path, 'utf8'))";
-/** Two tiny files may take this many times as long as Node's start. */
+/** The goal for comparing two tiny files, as a multiple of Node's startup time. */
 const START_GOAL = 4;
 
 /**
- * Measures the CPU time and the memory of `assay diff` for two files of each shape, ten times as large the second time. Neither may grow
- * faster than the files. The other columns are for the larger files. With a word, only shapes whose names have it.
+ * Measures the CPU time and memory of `assay diff` for each shape whose name contains `word`, at
+ * two file sizes. Neither should grow faster than the files. Comparisons with other tools use the
+ * larger size.
  */
 export function benchDiff(word = ""): void {
-  // Build first: after a source edit, the measured command would otherwise rebuild, or run without its bundle.
+  // Build first: after a source edit, the measured command would otherwise rebuild, or run without
+  // its bundle.
   spawnSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   benchDiffOptions(word);

@@ -29,7 +29,7 @@ const records = <T>(make: (i: number) => T) => Array.from({ length: RECORDS }, (
 /** 1 for a single record near the end of the actual file, and otherwise 0. */
 const errorAt = (i: number, side: number) => (i === RECORDS - 9 ? side : 0);
 
-/** Uses temporary files, because `time` doesn't count a process substitution. */
+/** Masks into temporary files, because `time` wouldn't count a process substitution. */
 const SED_AND_DIFF = `
 for file; do sed -E 's/[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8}Z/TIME/g' "$file" > "$file.masked"; done
 diff "$1.masked" "$2.masked"`;
@@ -93,7 +93,10 @@ const TASKS: readonly Task[] = [
   },
 ];
 
-/** Measures the tasks whose names have `word`. Assay and its rival take turns, and the best round of each counts. */
+/**
+ * Measures the tasks whose names contain `word`. Assay and its rival alternate, and the best round
+ * of each is reported.
+ */
 export function benchDiffOptions(word: string): void {
   for (const task of TASKS.filter(({ name }) => name.includes(word))) {
     const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));

@@ -16,7 +16,10 @@ const ROUNDS = fullOrShort(3, 1);
 const SUITE = fullOrShort("thorough", "published");
 const RECOMMENDED = fullOrShort("auto", "published");
 
-/** Measures the CPU time of exams. `bug` is the planted bug of the failing one, and so chooses the lab and the port. */
+/**
+ * Measures the CPU time of exams. The failing exam uses the planted `bug`, which also determines
+ * the lab and port.
+ */
 export async function benchExam(bug = "zab/go/counter-after-use"): Promise<void> {
   if (!existsSync("/proc/self/stat")) {
     console.log("assay exam: left out, because its CPU time is read from /proc");
@@ -33,7 +36,10 @@ export async function benchExam(bug = "zab/go/counter-after-use"): Promise<void>
   }
 }
 
-/** An exam of small input files beside a bash loop with cmp. The program is `cat`, so nearly all the time is overhead. */
+/**
+ * Compares an exam of small input files with a bash loop that runs cmp. The program is `cat`, so
+ * nearly all the time is overhead.
+ */
 function benchInputFiles(lab: string): void {
   writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: case*.in\nexpected: case*.out\n");
   for (let i = 0; i < CASES; i++) {
@@ -46,7 +52,7 @@ function benchInputFiles(lab: string): void {
   printRow("the exam", seconds, `${times(seconds, loop)} the loop (goal: at most 1.5)`);
 }
 
-/** Assay's own CPU time for a recording, and for one of ten times the cases. */
+/** Measures how the CPU time of `assay record` grows with ten times as many cases. */
 function benchRecording(folder: string): void {
   const secondsFor = (cases: number): number => {
     const lab = mkdtempSync(join(folder, "recorded-"));
@@ -61,7 +67,10 @@ function benchRecording(folder: string): void {
   printRow(`${10 * CASES} input files`, many, `${times(many, few)} (goal: at most 12)`);
 }
 
-/** A port's passing exam beside a bash loop that repeats its starts, and beside the exam of that port with a bug. */
+/**
+ * Compares a port's passing exam with a bash loop that runs the same commands, and with the exam of
+ * a buggy version.
+ */
 async function benchSuite(folder: string, bug: string): Promise<void> {
   const plant = readPlantedBugs().find(({ id }) => id === bug);
   const port = PORTS.find(({ name }) => name === plant?.port);
@@ -74,7 +83,7 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
   const options = optionsFor(SUITE);
   // This first exam also fills Node's compile cache.
   const { starts } = measureExam(folder, [...options, correct]);
-  // An exam refuses the same command twice.
+  // An exam rejects duplicate commands, so spell the same path in different ways.
   const others = [1, 2].map((n) => `--program=${correct.replace("/", "/.".repeat(n).concat("/"))}`);
   const crossing = [...optionsFor(RECOMMENDED), correct, ...others, "--cross", "--names=a,b,c"];
   const rounds = Array.from({ length: ROUNDS }, () => ({

@@ -1,6 +1,6 @@
 /**
- * The bench loads this into an exam, which then saves what can't be seen from outside into probe.json: see measured_exam.ts. Plain
- * JavaScript, because loading Node's type stripping would be measured too.
+ * Preloaded into an exam by measured_exam.ts, to save internal measurements to probe.json. This is
+ * plain JavaScript, because loading Node's type stripping would be measured too.
  */
 const { subscribe } = process.getBuiltinModule("node:diagnostics_channel");
 const { readFileSync, writeFileSync } = process.getBuiltinModule("node:fs");
@@ -10,7 +10,7 @@ const starts = [];
 let launcher = null;
 let causeSeconds = null;
 
-/** User and system time, of the launcher and of the programs that have ended. */
+/** The user and system time of the launcher and its finished child processes. */
 function launcherSeconds() {
   const stat = readFileSync(`/proc/${launcher.pid}/stat`, "utf8");
   const fields = stat.replace(/^.*\) /, "").split(" ");
@@ -21,7 +21,8 @@ function shellLine({ line, env: { MALLOC_PERTURB_: fill } }) {
   return fill === undefined ? line : `MALLOC_PERTURB_=${fill} ${line}`;
 }
 
-// Node announces a child before it gives it `send`. Only the launcher gets one.
+// Record each command sent to the launcher, the only child with a `send` method. Node announces a
+// child before assigning `send`, so intercept the assignment.
 subscribe("child_process", ({ process: child }) => {
   let send;
   const record = (message) => {

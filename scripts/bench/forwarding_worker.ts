@@ -2,8 +2,9 @@ import type { Bindings } from "../../src/api/http/app_env.ts";
 import worker from "../../src/api/worker.ts";
 
 /**
- * The free plan's outer Worker for `npm run bench`. Miniflare would run its Durable Object on the same thread, so the object is an
- * oracle in another process, at the port `OBJECT_PORT`. This process then has only the outer Worker's CPU time, and that of its HTTP.
+ * The free plan's outer Worker, for `npm run bench`. Miniflare would run the Durable Object on the
+ * same thread, so an oracle in another process, at `OBJECT_PORT`, replaces it. This process's CPU
+ * time then covers only the outer Worker and its HTTP handling.
  */
 export default {
   fetch(request: Request, { OBJECT_PORT }: { readonly OBJECT_PORT: number }) {

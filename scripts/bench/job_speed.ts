@@ -20,7 +20,7 @@ const ROUNDS = fullOrShort(7, 1);
 const SUITE = fullOrShort("thorough", "published");
 const RECOMMENDED = fullOrShort("auto", "published");
 const CONNECTION_MILLISECONDS = 50;
-/** The cause index doesn't have this bug, so its jobs search for a cause and for the wrong step. */
+/** Not in the cause index, so the oracle must search for the cause and the first wrong step. */
 const UNINDEXED_BUG = "zab/go/settled-votes-for-itself";
 
 interface Job {
@@ -42,7 +42,10 @@ interface Round {
   readonly bytes: number;
 }
 
-/** Measures the curl job in the default deployment. `bug` is the planted bug of the failing job, and so chooses the lab and the port. */
+/**
+ * Measures the curl job in the default deployment. The failing job uses the planted `bug`, which
+ * also determines the lab and port.
+ */
 export async function benchJob(bug = "zab/go/counter-after-use"): Promise<void> {
   const [plant, unindexed] = [findPlanted(bug), findPlanted(UNINDEXED_BUG)];
   const isBuilt = (await buildForBench(plant.port)) && (await buildForBench(unindexed.port));
@@ -78,7 +81,7 @@ async function failingJob({ plant, lab }: ReturnType<typeof findPlanted>) {
   return { name: plant.id, lab, program: (await buildPlanted(plant, lab)).program, passes: false };
 }
 
-/** The first round meets new isolates. */
+/** Runs the job repeatedly against new isolates, so the first round measures a cold start. */
 async function measureRounds({ name, lab, program, suite, kind, passes }: Job): Promise<Round[]> {
   const flags = selectCases(lab, SUITE).map(({ scenario }) => scenario.flags);
   const loop =

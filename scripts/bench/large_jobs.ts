@@ -18,7 +18,10 @@ const ROUNDS = fullOrShort(41, 1);
 const SUITE = fullOrShort("thorough", "published");
 const HASHER = 'p() { [ $# = 1 ] || exit 2; printf %064d "$1"; }; p';
 
-/** Measures how a job grows with its cases: the bytes that it posts, and the Worker's CPU for a pass. `program` is correct in `lab`. */
+/**
+ * Measures how a passing job's posted bytes and the Worker's CPU time grow with the number of
+ * cases. `program` must pass `lab`.
+ */
 export async function benchLargeJobs(lab: Lab, program: string): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   const [few, many] = [writeInputLab(folder, INPUTS), writeInputLab(folder, 10 * INPUTS)];
@@ -55,7 +58,7 @@ export async function benchLargeJobs(lab: Lab, program: string): Promise<void> {
   }
 }
 
-/** The median CPU time of each post, in alternating requests. */
+/** The median CPU time of each post. The posts are resent in interleaved rounds. */
 async function cpuOf(oracle: MeteredWorker, posts: readonly Post[]): Promise<number[]> {
   const measured = posts.map((post) => ({ post, times: [] as number[] }));
   for (let round = 0; round < ROUNDS; round++) {
@@ -68,7 +71,9 @@ async function cpuOf(oracle: MeteredWorker, posts: readonly Post[]): Promise<num
   return measured.map(({ times }) => median(times));
 }
 
-/** Each output differs in an ignored way, so it must be compared in full. */
+/**
+ * Writes a lab whose outputs differ only in ignored field order, which forces a full comparison.
+ */
 function writeInputLab(parent: string, count: number): string {
   const lab = join(parent, `inputs${count}`);
   mkdirSync(lab);

@@ -1,21 +1,24 @@
 /**
- * `npm run bench` measures the simulation, the encoder and a diagnosis in workerd, with a plain fetch handler and the ports for
- * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. It builds the ports
- * first, and leaves out any whose compiler is missing.
- *   -- --short: every part with little work, to see that it runs.
- *   -- startup: the CPU time of the Worker's start. Fails if it is over the budget.
- *   -- speed: only the simulation, the encoder, small requests and the diagnosis.
- *   -- cpu: only the CPU time of requests.
- *   -- causes: the CPU time of a looked-up cause in ZAB's `thorough`, beside the verdict alone.
- *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
- *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
- *   -- random: how long `assay random` takes, beside the same runs from a shell loop.
- *   -- exam: the CPU time of `assay exam` for 1000 small input files, beside a bash loop with cmp; of a passing `thorough`
- *     exam, beside a bash loop with the same starts; and of a failing one. `-- exam LAB/PORT/NAME`: with that planted bug.
- *     Also that of `assay record` for 1000 and 10,000 cases.
- *   -- job: the requests of the curl job, their size and CPU time, and its time beside a bash loop. It takes a planted bug too.
- *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB, beside `JSON.parse`, cmp, diff and git.
- *     `-- diff JSON`: only for JSON. `-- diff options`: a log, CSV and MessagePack, beside sed, Python and a decoder.
+ * `npm run bench` runs the benchmarks below, except `startup` and `verify` unless they are named.
+ * It builds the ports that it needs, and skips any whose compiler is missing. Only compare figures
+ * from the same run.
+ *   -- --short: every benchmark with little work, to check that it runs.
+ *   -- startup: the Worker's startup CPU time. Fails if it is over budget.
+ *   -- speed: the simulation, the encoder, small requests and a diagnosis in workerd, compared with
+ *     the ports and a plain fetch handler.
+ *   -- cpu: the CPU time of each endpoint.
+ *   -- causes: the CPU time of a cause lookup in ZAB's `thorough` suite, and of a verdict alone.
+ *   -- load: requests per second for a mixed load from 1, 8 and 128 concurrent clients.
+ *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and in total.
+ *   -- random: the duration of `assay random`, compared with a shell loop.
+ *   -- exam [LAB/PORT/NAME]: the CPU time of `assay exam` for 1000 small input files and for
+ *     `thorough`, compared with bash loops and with an exam of that planted bug. Also
+ *     `assay record` for 1000 and 10,000 cases.
+ *   -- job [LAB/PORT/NAME]: the curl job's requests, their size and CPU time, and its duration
+ *     compared with a bash loop.
+ *   -- diff [WORD]: the CPU time and memory of `assay diff` for 5 and 50 MB, compared with
+ *     `JSON.parse`, cmp, diff and git. WORD selects rows: `JSON`, or `options` for a log, CSV and
+ *     MessagePack, compared with sed, Python and a decoder.
  */
 
 import { spawnSync } from "node:child_process";
@@ -53,7 +56,7 @@ async function measure(runs: number, call: () => Promise<unknown>): Promise<Timi
   return figure as Timing;
 }
 
-/** Measures several calls in turn, so that changes in the machine's speed affect all of them alike. */
+/** Interleaves the calls, so that changes in machine load affect them equally. */
 async function measureInTurn(
   runs: number,
   calls: readonly (() => Promise<unknown>)[],
@@ -82,7 +85,7 @@ async function benchSpeed(): Promise<void> {
   for (const port of PORTS) if (await buildForBench(port)) ports.push(port);
   console.log(`${"".padEnd(44)}${"median".padStart(10)}${"minimum".padStart(10)}`);
   await withOracle((client) => benchSimulation(client, ports));
-  // In a new isolate: otherwise small requests would wait for the garbage of large dumps.
+  // Use a new isolate, or small requests would wait while the large dumps are garbage-collected.
   await withOracle(benchRequests);
   await withOracle(benchDiagnosis);
 }
@@ -96,7 +99,6 @@ async function withOracle(rows: (client: Client) => Promise<void>): Promise<void
   }
 }
 
-/** An HTTP client for the oracle under measurement. */
 class Client {
   readonly url: string;
 
@@ -182,7 +184,6 @@ async function benchSimulation(client: Client, builtPorts: readonly Port[]): Pro
   );
 }
 
-/** Measures typical small requests. */
 async function benchRequests(client: Client): Promise<void> {
   const plain = await measure(REQUESTS, () => client.get("/plain"));
   printRow("a plain fetch handler (the ceiling)", plain, "1.0");
@@ -212,7 +213,7 @@ async function benchDiagnosis(client: Client): Promise<void> {
 
 interface Part {
   readonly run: (word?: string) => void | Promise<void>;
-  /** Slow, so it only runs if it is named or with --short. */
+  /** Set for slow benchmarks, which run only when named or with --short. */
   readonly isOptional?: true;
 }
 

@@ -6,11 +6,14 @@ import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 /** What exam_probe.js saves. */
 interface Probe {
   readonly code: number;
-  /** The command line of each start of the program. */
+  /** The command line of each execution of the program. */
   readonly starts: readonly string[];
-  /** The CPU time until a cause was shown ahead of its proof; null if none was. */
+  /** The CPU time until the exam showed a cause that it had yet to prove; null if it never did. */
   readonly causeSeconds: number | null;
-  /** The launcher ends after the exam, so `times` misses it and the programs. */
+  /**
+   * The CPU time of the launcher and the programs. Bash's `times` misses it, because the launcher
+   * outlives the exam.
+   */
   readonly launcherSeconds: number;
 }
 

@@ -11,7 +11,10 @@ export interface Post {
   readonly body: Buffer<ArrayBuffer>;
 }
 
-/** Passes a job's requests on to the oracle. Delays each post, and adds it to `posts`, and the oracle's CPU time for it to `cpu`. */
+/**
+ * Forwards a job's requests to the oracle after a delay. Records each POST in `posts`, and the
+ * oracle's CPU time for it in `cpu`.
+ */
 export async function startMeteringProxy(oracle: MeteredWorker, delayMilliseconds = 0) {
   const cpu: number[] = [];
   const posts: Post[] = [];

@@ -6,7 +6,10 @@ import { median } from "./median.ts";
 import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
-/** Simulates the load of many CI jobs on one oracle. Each concurrency level gets the same requests, so the rates are comparable. */
+/**
+ * Simulates the load of many CI jobs on one oracle. Each concurrency level gets the same requests,
+ * so the rates are comparable.
+ */
 
 const CLIENTS = [1, 8, 128];
 /** Large enough that most requests come after the initial burst, when all clients start at once. */
@@ -100,7 +103,7 @@ async function measure(
   let sent = 0;
   const client = async (): Promise<void> => {
     while (sent < requests) {
-      // A step that shares no factor with the deck's length mixes the kinds.
+      // Stepping by 7, which is coprime to the deck's length, mixes the kinds.
       const kind = deck[(7 * sent++) % deck.length] as RequestKind;
       const [path, body] = kind.request(serial++);
       const start = performance.now();

@@ -10,8 +10,8 @@ const PROGRAM = join(PROJECT_ROOT, "build/depot/reference");
 const RUNS = fullOrShort(1_000, 10);
 
 /**
- * Measures `assay random` with a program that agrees with itself, beside the same runs from a shell loop. Each random run starts the
- * program twice: once as the reference.
+ * Compares the duration of `assay random` with shell loops that make the same runs. The program is
+ * also its own reference, so each random run executes it twice.
  */
 export function benchRandom(): void {
   if (!existsSync(PROGRAM)) {

@@ -3,7 +3,10 @@ import { join } from "node:path";
 
 export const ROOT = join(import.meta.dirname, "../..");
 
-/** A module preloaded into the command. At exit, it writes the CPU time and peak memory to file descriptor 3. */
+/**
+ * A module preloaded into the command. At exit, it writes the CPU time and peak memory to file
+ * descriptor 3.
+ */
 const USAGE_HOOK = `
   import { writeSync } from "node:fs";
   process.on("exit", () => {
@@ -18,7 +21,7 @@ export interface ResourceUsage {
   readonly memory: number;
 }
 
-/** Other tools get this many seconds of CPU. */
+/** The CPU time limit for other tools. */
 const TOOL_SECONDS = 10;
 
 /** Measures a program that starts Node. Throws unless it exits with `code`. */
@@ -28,7 +31,8 @@ export function measureUsage(
   code: number,
 ): ResourceUsage {
   const hookUrl = `data:text/javascript,${encodeURIComponent(USAGE_HOOK)}`;
-  // Linux counts a parent's memory towards its forked child, so start the program from a small shell.
+  // Linux counts a parent's memory towards its forked child, so start the program from a small
+  // shell.
   const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
     env: { ...process.env, NODE_OPTIONS: `--import=${hookUrl}` },
     stdio: ["ignore", "ignore", "inherit", "pipe"],
@@ -38,7 +42,10 @@ export function measureUsage(
   return JSON.parse(output[3] ?? "");
 }
 
-/** The CPU time of another tool; null if it isn't installed, can't compare these files, or takes too long. */
+/**
+ * The CPU time of another tool; null if it isn't installed, can't compare these files, or takes too
+ * long.
+ */
 export function secondsOfTool(words: readonly string[], code: number): number | null {
   const script = `ulimit -t ${TOOL_SECONDS}; TIMEFORMAT='%U %S'; time "$@" >/dev/null 2>&1`;
   const { status, stderr } = spawnSync("bash", ["-c", script, "bash", ...words], {

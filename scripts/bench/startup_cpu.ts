@@ -1,14 +1,19 @@
 import { fullOrShort } from "./bench_size.ts";
 import { CAN_MEASURE_CPU, measureStartupCpu } from "./workerd_cpu.ts";
 
-/** Our CPU budget for startup. */
 const STARTUP_BUDGET_MS = 500;
-/** The budget is for a machine that starts an empty Worker in this time. Slower machines get proportionally more. */
+/**
+ * The budget is for a machine that starts an empty Worker in this time. Slower machines get
+ * proportionally more.
+ */
 const REFERENCE_BASELINE_MS = 165;
 /** The platform rejects a Worker that needs more, so the budget never exceeds this. */
 const PLATFORM_STARTUP_MS = 1000;
 
-/** Measures the Worker's start. Except in a short run, the bench fails if that is over the budget, or can't be measured. */
+/**
+ * Measures the Worker's startup CPU time. Except in a short run, fails the bench if the time is
+ * over budget or can't be measured.
+ */
 export async function benchStartup(): Promise<void> {
   if (!(await isStartupInBudget()) && fullOrShort(true, false)) process.exitCode = 1;
 }

@@ -11,11 +11,14 @@ import type { Bug } from "../../src/labs/parts/bug.ts";
 import { fullOrShort, sample } from "./bench_size.ts";
 
 /**
- * Measures the CPU seconds of `assay verify` for wrong dumps, including its start: until the first line, and until the end. The dumps
- * are those of published scenarios with one damaged byte, and one for every known bug.
+ * Measures the CPU time of `assay verify`, including startup, until its first line and in total. It
+ * verifies each published scenario's dump with one damaged byte, and one dump per known bug.
  */
 
-/** A module preloaded into the command. It writes the CPU seconds at the first output and at exit to file descriptor 3. */
+/**
+ * A module preloaded into the command. It writes the CPU seconds at the first output and at exit to
+ * file descriptor 3.
+ */
 const TIMING_HOOK = `
   import { writeSync } from "node:fs";
   const write = process.stdout.write;
@@ -35,7 +38,10 @@ interface Seconds {
 
 const ROOT = join(import.meta.dirname, "../..");
 
-/** The CPU seconds for verifying a dump. Takes the lowest of several runs, in case the machine is busy. */
+/**
+ * The CPU seconds for verifying a dump. Takes the lowest of several runs, in case the machine is
+ * busy.
+ */
 function secondsOf({ lab, listed }: Scenario, dump: Uint8Array, runs: number): Seconds {
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   const file = join(folder, "dump.bin");
@@ -62,7 +68,6 @@ function row(what: string, { first, end }: Seconds): void {
   console.log(`${what.padEnd(44)}${first.toFixed(2).padStart(10)}${end.toFixed(2).padStart(10)}`);
 }
 
-/** The expected dump with one flipped bit in the middle. */
 function damagedDump(scenario: Scenario): Uint8Array {
   const dump = Uint8Array.from(simulate(scenario));
   const at = dump.length >> 1;
@@ -70,7 +75,6 @@ function damagedDump(scenario: Scenario): Uint8Array {
   return dump;
 }
 
-/** The dump of a program with a known bug. */
 function dumpWith({ id, kind }: Bug, scenario: Scenario): Uint8Array {
   const variant = { bug: id, variant: 0 };
   return kind === "protocol"
@@ -87,7 +91,7 @@ function firstFailingCase(lab: Lab, bug: Bug): { scenario: Scenario; dump: Uint8
 }
 
 export function benchVerify(): void {
-  // After a change of the source, the first start builds the command, and would be measured too.
+  // Warm up: the first run after a source edit rebuilds the command, which shouldn't be measured.
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   console.log(`${"CPU seconds of assay verify".padEnd(44)}first line       end`);
   for (const lab of sample(LABS)) {

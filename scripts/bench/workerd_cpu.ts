@@ -5,7 +5,10 @@ import { type MiniflareOracle, startWorker } from "../../src/cli/oracles/minifla
 import { fullOrShort } from "./bench_size.ts";
 import { median } from "./median.ts";
 
-/** The CPU time of workerd, as the scheduler counts it. The same work takes more of it on a busy machine, so measure several times. */
+/**
+ * Reads workerd's CPU time from the Linux scheduler. The same work takes more CPU time on a busy
+ * machine, so measure several times.
+ */
 
 /** Whether this system counts CPU time per thread. */
 export const CAN_MEASURE_CPU = existsSync("/proc/self/schedstat");
@@ -47,7 +50,7 @@ export interface MeteredWorker {
   readonly url: string;
   /** The CPU time since the process began. */
   cpu(): Cpu;
-  /** How long the Worker's thread has waited for a core that other processes had, in milliseconds. */
+  /** How long the Worker's thread has waited for a free core, in milliseconds. */
   delayed(): number;
   stop(): Promise<void>;
 }
@@ -57,7 +60,7 @@ async function startMetered(start: () => Promise<MiniflareOracle>): Promise<Mete
   const { url, stop } = await start();
   const [pid] = workerdPids().filter((one) => !before.has(one));
   if (pid === undefined) throw new Error("no workerd was started");
-  // Wait until it has started: it answers this request without doing any work.
+  // Wait for startup to finish, with a request that costs the Worker almost nothing.
   await (await fetch(`${url}/nothing`)).arrayBuffer();
   return {
     url,
@@ -67,14 +70,16 @@ async function startMetered(start: () => Promise<MiniflareOracle>): Promise<Mete
   };
 }
 
-/** Starts the built Worker in a new isolate, with the static assets: they have the cause index. */
+/**
+ * Starts the built Worker in a new isolate. By default it gets the static assets, which include the
+ * cause index.
+ */
 export function startMeteredOracle(
   settings: Parameters<typeof startOracle>[0],
 ): Promise<MeteredWorker> {
   return startMetered(() => startOracle(settings));
 }
 
-/** Starts a Worker that does nothing. */
 function startEmpty(): Promise<MeteredWorker> {
   const folder = join(PROJECT_ROOT, "build/empty_worker");
   mkdirSync(folder, { recursive: true });
@@ -92,7 +97,10 @@ function startEmpty(): Promise<MeteredWorker> {
   );
 }
 
-/** How often to start each Worker. We compare medians, because the ratio of the lowest times varies more on a busy machine. */
+/**
+ * How often to start each Worker. We compare medians, because the ratio of the lowest times varies
+ * more on a busy machine.
+ */
 const STARTS = 15;
 
 /** CPU times in milliseconds, of the thread that runs the Worker. */

@@ -4,7 +4,10 @@ import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 
-/** The different wrong dumps that known bugs or mutations give in a listed scenario. At most `max` are run, evenly spread over all. */
+/**
+ * The distinct wrong dumps that known bugs or mutations produce in a listed scenario. Runs an
+ * evenly spaced sample of at most `max` of them.
+ */
 export async function wrongDumps(
   scenario: Scenario,
   kind: "known bug" | "mutation",

@@ -1,6 +1,7 @@
 /**
- * `node scripts/causes/main.ts [LAB]` writes the cause index, data/causes/. It runs every known bug and mutation in every listed scenario,
- * which takes a few minutes. With --check it writes nothing, and fails if a file would change.
+ * `node scripts/causes/main.ts [LAB]` writes the cause index to data/causes/. It runs every known
+ * bug and mutation in every listed scenario, which takes a few minutes. With --check it writes
+ * nothing, and fails if a file would change.
  */
 
 import { existsSync, globSync, readFileSync, rmSync } from "node:fs";

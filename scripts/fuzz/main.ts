@@ -1,6 +1,7 @@
 /**
- * `npm run fuzz -- [count] [seed] [formats]` sends random and damaged bodies to a Worker. It fails on any 5xx response, and if the
- * reported mismatch of a damaged dump isn't the first one. With the argument `formats`, it only sends files of binary formats.
+ * `npm run fuzz -- [count] [seed] [formats]` sends random and damaged bodies to a Worker. It fails
+ * on any 5xx response, or if a report misses a damaged dump's first mismatch. With `formats`, it
+ * sends only files in binary formats.
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";

@@ -27,7 +27,10 @@ export type Outcome = "match" | "mismatch" | "refused";
 /** Values of `--ignore` that aren't paths. They are rejected when a layout is used. */
 const ALL_FORMS = [...FORMS, "timestamps", "pid="];
 
-/** Checks every law on the pair of files with this number. Each violation names its law, and has the options and the tables. */
+/**
+ * Generates the pair of files with this number, and checks every law on it. Each violation lists
+ * its law, the options and the tables.
+ */
 export async function checkLaws(
   formatName: string,
   seed: number,
@@ -56,7 +59,7 @@ export async function checkLaws(
 
   if (outcome === "match") law("no other change matches", mayMatch(tables, model));
   else if (outcome === "refused") law("options work", !selectsAnything(tables, model));
-  // If `--only` chooses nothing in a log, all its lines are compared.
+  // Skip this law if `--only` selects nothing, because all lines of a log are then compared.
   else if (selectsAnything(tables, model))
     law("ignored parts don't count", !mustMatch(tables, model, keepsRows));
   law("the report is true", report === null || isReportTrue(report, tables));
@@ -88,13 +91,15 @@ export async function checkLaws(
 
   if (draws.below(3) === 0) {
     const among = await runAmongFiles(draws, [expected, actual], model, format);
-    // Only identical files excuse an `--only` that selects nothing, and the logs differ.
+    // An `--only` that selects nothing may be rejected here: it is only tolerated for identical
+    // files, and the logs differ.
     const mayRefuse = among.outcome === "refused" && !selectsAnything(tables, model);
     law(`among other files (${among.how})`, among.outcome === outcome || mayRefuse);
     return { outcome, violations };
   }
   const [packing, { pack, isArchive }] = draws.pick(Object.entries(PACKERS));
-  // A layout applies to the outer file, not to its unpacked content. So does a .proto schema, except for gzip.
+  // A layout applies to the outer file, not to its unpacked content. So does a .proto schema,
+  // except for gzip.
   if (options.layout === undefined && (options.proto === undefined || packing === "gzip")) {
     const files = [await pack(expected, fileName), await pack(actual, fileName)] as const;
     const inside = optionsOf(model, format, isArchive ? "content" : "");
@@ -104,7 +109,10 @@ export async function checkLaws(
   return { outcome, violations };
 }
 
-/** Compares the files in a folder or archive, after an older entry of their name, and beside a log that the options leave out. */
+/**
+ * Compares the files inside a folder or archive. Each container also holds an older entry with the
+ * same name, and may hold a log that the options exclude.
+ */
 async function runAmongFiles(
   draws: Draws,
   [expected, actual]: readonly [Uint8Array, Uint8Array],
@@ -189,7 +197,10 @@ async function run(
   }
 }
 
-/** Whether changed values differ, and a row that is missing or added by its key is absent from the other table. */
+/**
+ * Whether changed values differ, and a row that is missing or added by its key is absent from the
+ * other table.
+ */
 function isReportTrue({ files }: Report, tables: TwoTables): boolean {
   return (files?.differences ?? []).every(({ what, path, expected, actual }) => {
     if (what === "changed") return expected !== actual;

@@ -20,7 +20,10 @@ type Container = (
 
 const CONTEXT = { registry: REGISTRY };
 
-/** Ways to hold several files, in which a name must select the same ones. Of two entries with one name, the last counts. */
+/**
+ * Containers of several files. A name in an option must select the same files in each. If two
+ * entries share a name, the last one wins.
+ */
 export const CONTAINERS = {
   async folder(expected, actual, options) {
     const byName = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.name, one]));

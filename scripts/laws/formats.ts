@@ -18,14 +18,17 @@ export interface LawFormat {
   /** Set if the laws skip `--tolerance` (lacksFloats) or `--only` (lacksOnly) for this format. */
   readonly lacksFloats?: true;
   readonly lacksOnly?: true;
-  /** The `--ignore` value that hides the difference that `isOtherForm` makes. */
+  /** The `--ignore` value that hides the difference caused by `isOtherForm`. */
   readonly form?: string;
   write(rows: readonly Row[], isOtherForm: boolean): Uint8Array;
-  /** Set if the other form has a header that changes what bytes mean. Gives the row that has this row's bytes there. */
+  /**
+   * Set if the other form's header changes the meaning of a row's bytes. Returns the row that has
+   * the same bytes in that form.
+   */
   reread?(row: Row): Row;
   /** Set if the files have values outside the model's rows, such as a header. */
   readonly hasOtherValues?: true;
-  /** Set if the rows are packed. Equal contents are then compared whole, as bytes. */
+  /** Set if the format wraps another one. Equal contents are then compared whole, as bytes. */
   readonly isWrapper?: true;
   /** The rule as a path for `--ignore` or `--only`; null if the format can't express it. */
   path(rule: ModelRule): string | null;
@@ -42,7 +45,10 @@ const lines = (texts: string[], end = "\n") => Buffer.from(texts.join(end) + end
 const reversed = (row: Row) => Object.fromEntries(Object.entries(row).reverse());
 const jsonLines = (rows: readonly Row[]) => rows.map((row) => JSON.stringify(row));
 
-/** With a schema, omits a zero `x`, as proto3 does. Without one, writes `x + 1`, because a zero wouldn't look like a float. */
+/**
+ * With a schema, omits a zero `x`, as proto3 does. Without one, writes `x + 1`, because a zero
+ * wouldn't look like a float.
+ */
 function protobuf(rows: readonly Row[], isDeclared: boolean): Uint8Array {
   const out = new BinaryWriter();
   for (const { id, level, hp, x } of rows) {
@@ -86,7 +92,7 @@ function layoutFormat(text: string): LawFormat {
   return {
     fileName: "table.bin",
     options: { layout: [{ name: "table.ksy", text }] },
-    // `--only` compares a declared key too, which the model doesn't know.
+    // Skip `--only`, because Assay then also compares the declared key, and the model doesn't.
     ...(text.includes("-assay-key") && { lacksOnly: true }),
     write: (rows) => Buffer.concat(rows.map(struct)),
     path: pathFormatter("rows"),
@@ -97,7 +103,10 @@ function csv(rows: readonly Row[], columns: readonly Column[]) {
   return [columns, ...rows.map((row) => columns.map((name) => row[name]))].map(String);
 }
 
-/** As Fortran writes it: the digits alone differ by less than the tolerance. */
+/**
+ * Writes a number with a Fortran exponent, such as `0.0025D+03`. A parser that ignored the exponent
+ * would find different values within the tolerance.
+ */
 function withPower(value: number): string {
   return `${(value / 1000).toFixed(13).replace(/(?<=\d)0+$/, "")}D+03`;
 }
@@ -243,7 +252,10 @@ export interface Packer {
 }
 
 export const mtime = new Date(2020, 1, 2);
-/** An opaque archive entry. No option applies to it, which must not matter because it is identical in both archives. */
+/**
+ * An opaque archive entry. No option applies to it, which must not matter because it is identical
+ * in both archives.
+ */
 const IMAGE = Uint8Array.of(0xff, 0xd8, 0, 1);
 
 export const PACKERS: Readonly<Record<string, Packer>> = {

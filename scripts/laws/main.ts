@@ -1,4 +1,5 @@
-// Checks the laws of --ignore, --only and --tolerance on seeded pairs of files: node scripts/laws/main.ts [PAIRS] [--seed N]
+// Checks the laws of --ignore, --only and --tolerance on seeded pairs of files:
+// node scripts/laws/main.ts [PAIRS] [--seed N]
 import { parseArgs } from "node:util";
 import { checkLaws } from "./check.ts";
 import { LAW_FORMATS } from "./formats.ts";

@@ -1,6 +1,9 @@
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 
-/** Models a file as plain data, and the effect of the options on it. The model is independent of the differ, so it can check it. */
+/**
+ * Models a file as plain data, and the effect of the options on it. The model shares no code with
+ * the differ, so it can serve as a reference.
+ */
 
 export interface Row {
   readonly id: number;
@@ -32,7 +35,7 @@ export type TwoTables = readonly [readonly Row[], readonly Row[]];
 
 export const TOLERANCE = 0.01;
 
-/** Values repeat often, because equal neighbours make rows hard to pair. */
+/** Draws from few values on purpose, because equal neighbours make rows hard to pair. */
 function drawRow(draws: Draws, id: number): Row {
   return { id, level: 1 + draws.below(3), hp: 1 + draws.below(3), x: draws.pick([0, 1, 2.5]) };
 }
@@ -63,7 +66,10 @@ function mutate(draws: Draws, rows: readonly Row[]): readonly Row[] {
   ]);
 }
 
-/** Most mutations are drawn again until the options hide them, so that about half of the pairs match. */
+/**
+ * Draws a table and a mutated copy. Prefers mutations that the options hide, so that about half of
+ * the pairs match.
+ */
 export function drawTables(draws: Draws, options: ModelOptions): TwoTables {
   const size = draws.below(20) === 0 ? 80 : 2 + draws.below(5);
   const hasIds = draws.below(3) > 0;
@@ -105,7 +111,10 @@ function agree(one: SelectedRow, other: SelectedRow, { hasTolerance }: ModelOpti
   );
 }
 
-/** Whether the tables are equal without their ignored parts. With `keepsRows`, an ignored row still occupies its position. */
+/**
+ * Whether the tables are equal without their ignored parts. With `keepsRows`, an ignored row still
+ * occupies its position.
+ */
 export function mustMatch(tables: TwoTables, options: ModelOptions, keepsRows: boolean): boolean {
   const [expected = [], actual = []] = tables.map((rows) =>
     select(rows, options).filter(({ isLeftOut }) => keepsRows || !isLeftOut),
@@ -141,7 +150,7 @@ export function areAllIgnored(tables: TwoTables, options: ModelOptions): boolean
 
 /** Whether `--only`, if it is given, leaves anything to compare. */
 export function selectsAnything(tables: TwoTables, options: ModelOptions): boolean {
-  // Protobuf doesn't write a zero.
+  // Zeros don't count, because protobuf omits them.
   const isCompared = ({ row, columns }: SelectedRow) => columns.some((name) => row[name] !== 0);
   return options.only.length === 0 || tables.some((rows) => select(rows, options).some(isCompared));
 }

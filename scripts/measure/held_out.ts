@@ -1,10 +1,11 @@
 /**
- * `node scripts/measure/held_out.ts [LAB]` compares the suite `basic` with random scenarios that its search hasn't seen. Both have only
- * published flags, and only final hashes count. It names every wrong program that only the random scenarios catch. A crash or the
- * work limit counts as caught. Options:
+ * `node scripts/measure/held_out.ts [LAB]` compares the `basic` suite with random scenarios that
+ * its search hasn't seen. Both use only published flags and final hashes. It lists every wrong
+ * program that only the random scenarios catch. A program that crashes or hits the work limit
+ * counts as caught. Options:
  *   --count N: how many scenarios (5000).
  *   --seed N: draws other scenarios (1).
- *   --alone: runs each mutation alone, not in groups in which one may hide another. Much slower.
+ *   --alone: runs each mutation alone, so that none can mask another. Much slower.
  */
 import { parseArgs } from "node:util";
 import { buildMutants } from "../../src/build/build_mutants.ts";

@@ -72,7 +72,10 @@ while (open.size > 0) {
   console.log(`${best.scenario.flags}\t${best.shows.join(" | ")}`);
 }
 
-/** The shortest start of a run whose final dump shows a mutation, if it needs no other flags. */
+/**
+ * The shortest prefix of the run that ends in a wrong state with this mutation, and needs no extra
+ * flags. Empty if there is none.
+ */
 function endWhileWrong(scenario: Scenario, number: number): Scenario[] {
   const runner = new MutationRunner(scenario, mutations as NonNullable<typeof mutations>);
   for (const step of runner.wrongSteps(number)) {
@@ -90,7 +93,10 @@ function isCaught(outcome: Outcome): boolean {
   return options.staggered ? outcome === "dump" : outcome !== "same";
 }
 
-/** The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody needs a suite to notice them. */
+/**
+ * The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody
+ * needs a suite to notice them.
+ */
 function namesShownBy(scenario: Scenario): string[] {
   const runner = new MutationRunner(scenario, mutations as NonNullable<typeof mutations>);
   const outcomes: Outcome[] = options.staggered ? ["dump"] : ["dump", "digests"];

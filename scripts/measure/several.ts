@@ -1,7 +1,7 @@
 /**
- * `node scripts/measure/several.ts [COUNT [LAB…]]` tests how well several changes at once are explained. For each lab it makes COUNT random
- * programs (10 by default) with two known bugs, two mutations, and three known bugs. It prints a line for each program and
- * a table, and fails if a wrong explanation was called proven.
+ * `node scripts/measure/several.ts [COUNT [LAB…]]` measures how well Assay explains programs with
+ * several bugs. For each lab it generates COUNT programs (default 10) of each kind in KINDS. It
+ * prints a line per program and a table, and fails if a wrong explanation was reported as proven.
  */
 
 import { WorkLimitError } from "../../src/base/errors.ts";
@@ -37,7 +37,10 @@ const KINDS: readonly Kind[] = [
   { name: "three known bugs", size: 3, accepts: ({ bugs }) => bugs.length > 0 },
 ];
 
-/** `part`: some of the changes explain everything that was seen, because the others don't show or hide each other. */
+/**
+ * `part`: a subset of the changes explains all output, because the rest are invisible or mask each
+ * other.
+ */
 type Outcome = "all" | "part" | "other" | "nothing";
 
 const [countText = "10", ...labIds] = process.argv.slice(2);
@@ -111,7 +114,10 @@ async function hashRun(run: Run): Promise<RunHashes> {
   return { digests, final: await stateSha256(run.dump()) };
 }
 
-/** All output of a program with these changes; null if it doesn't end, or if the changes can't be seen. */
+/**
+ * All output of a program with these changes; null if it doesn't end, or if the changes can't be
+ * seen.
+ */
 async function evidenceOf(
   lab: Lab,
   runs: MutationRuns,

@@ -1,6 +1,7 @@
 /**
- * `node scripts/measure/wrong_guesses.ts [pairs] [seed]` measures how often Assay mistakes two binary files of an unknown format for a known
- * format, and how often it suggests a format. The files of a pair differ in one byte.
+ * `node scripts/measure/wrong_guesses.ts [pairs] [seed]` measures how often Assay mistakes two
+ * binary files of an unknown format for a known format, and how often it suggests a format. The
+ * files of a pair differ in one byte.
  */
 import { compareBinary } from "../../src/files/diff/binary/compare_binary.ts";
 import { detectFormats } from "../../src/files/formats/index.ts";
@@ -19,7 +20,7 @@ const draws = new Draws({ hi: 0, lo: seed });
 const many = (count: number, one: () => number[]) => Array.from({ length: count }, one).flat();
 const randomBytes = (count: number) => many(count, () => [draws.below(256)]);
 const letters = (count: number) => many(count, () => [draws.between(97, 122)]);
-/** Programs mostly hold small numbers. */
+/** Draws mostly small numbers, as in real programs. */
 const someNumber = () => draws.below(draws.pick([2, 10, 100, 256, 1000, 2 ** 16, 2 ** 31]));
 
 function integer(value: number, size: number, isLittleEndian: boolean): number[] {
@@ -31,7 +32,10 @@ function varint(value: number): number[] {
   return value < 128 ? [value] : [(value % 128) | 128, ...varint(Math.floor(value / 128))];
 }
 
-/** Records that share random field types, sometimes preceded by their count. `writerOfField` picks a field's integer encoding. */
+/**
+ * Records that share random field types, sometimes preceded by their count. `writerOfField` picks a
+ * field's integer encoding.
+ */
 function records(writerOfField: () => (value: number) => number[]): number[] {
   const fields = Array.from({ length: draws.between(1, 8) }, () => {
     const write = writerOfField();

@@ -24,9 +24,10 @@ export interface ClassifyOptions {
   readonly random: number;
   readonly listed: number;
   readonly seed: number;
-  /** No new random scenario begins after this many seconds. The table records how many there were. */
+  /**
+   * No new random scenario begins after this many seconds. The table records how many there were.
+   */
   readonly seconds: number;
-  /** Called from time to time with a line of progress. */
   readonly progress: (text: string) => void;
 }
 
@@ -62,10 +63,9 @@ export function scoresOf(
   return scores;
 }
 
-/** The results collected for one mutation. */
 interface MutationRecord {
   readonly outcomes: Set<Outcome>;
-  /** Its outcomes in the listed scenarios, as {@link LETTERS}, and its signatures there. */
+  /** The mutation's outcome (see {@link OUTCOME_LETTERS}) and signature in each listed scenario. */
   readonly letters: string[];
   readonly signatures: string[];
 }
@@ -78,15 +78,22 @@ export const OUTCOME_LETTERS: Readonly<Record<Outcome, string>> = {
   crash: "c",
 };
 
-/** Random scenarios are short, because an undetected mutation runs to the end of each, and every state is compared. */
+/**
+ * Random scenarios are short, because an undetected mutation runs to the end of each, and every
+ * state is compared.
+ */
 const MAX_STEPS = 600;
 
-/** Mutations run one by one in this many random scenarios. After that, the undetected ones run in groups. */
+/**
+ * Mutations run one by one in this many random scenarios. After that, the undetected ones run in
+ * groups.
+ */
 export const UNGROUPED_SCENARIOS = 200;
 
 /**
- * Runs every mutation of a lab in its listed scenarios and in random ones. Random scenarios skip mutations that have already changed
- * a final dump, so they get faster. The same sources and options always give the same table.
+ * Runs every mutation of a lab in its listed scenarios and in random ones. Random scenarios skip
+ * mutations that have already changed a final dump, so they get faster. The same sources and
+ * options always give the same table.
  */
 export function classify(lab: Lab, mutations: Mutations, options: ClassifyOptions): MutationTable {
   const { random, seed, progress } = options;
@@ -196,7 +203,9 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   };
 }
 
-/** Replaces each `d` in the classes' outcomes with a letter derived from the hash of the wrong dump. */
+/**
+ * Replaces each `d` in the classes' outcomes with a letter derived from the hash of the wrong dump.
+ */
 function addDumpLetters(
   classes: readonly MutationClassRow[],
   scenarios: readonly Scenario[],
@@ -240,7 +249,10 @@ function isUnseen(outcomes: ReadonlySet<Outcome>): boolean {
   return outcomes.size === 1 && outcomes.has("same");
 }
 
-/** Always the same scenarios for a seed. After the first {@link UNGROUPED_SCENARIOS}, every second one aims at rare events if the lab can. */
+/**
+ * Yields the same scenarios for the same seed. After the first {@link UNGROUPED_SCENARIOS}, every
+ * second one aims at rare events, if the lab supports that.
+ */
 export function* randomScenarios(lab: Lab, seed: number): Generator<Scenario, never> {
   const draws = new Draws({ hi: 0, lo: seed });
   for (let i = 0; ; ) {
@@ -265,7 +277,7 @@ function classesOf(
   const groups = new Map<string, number[]>();
   for (const number of numbers) {
     const { signatures } = records[number] as MutationRecord;
-    // Outcomes in random scenarios alone don't show which mutations are equivalent.
+    // A mutation that only random scenarios detect has no signature, so it gets its own class.
     const isDetected = signatures.some((signature) => signature !== "");
     const key = isDetected ? signatures.join(" ") : mutations.idOf(number);
     groups.set(key, [...(groups.get(key) ?? []), number]);

@@ -1,11 +1,13 @@
 /**
- * `node scripts/mutants/main.ts` writes the instrumented simulations, if their sources are newer.
- *   -- measure: prints how many mutations there are, how long they take, and their size.
- *   -- classify [LAB] [RANDOM [LISTED]]: runs them in the listed scenarios and in RANDOM random ones (5000 by default), writes
- *      their outcomes to data/<lab>/changes.json, and prints how many can be seen. --seconds N (3600 by default) ends the random
- *      scenarios of a lab.
- *   -- update [LAB]: after a small edit, does the same only for new mutations, known bugs and listed scenarios.
- *   -- scores: calculates the suites' scores again from the existing tables.
+ * `node scripts/mutants/main.ts` regenerates the instrumented simulations if their sources are
+ * newer. Commands:
+ *   measure: prints the number of mutations, their run time and their code size.
+ *   classify [LAB] [RANDOM [LISTED]]: runs the mutations in the listed scenarios and in RANDOM
+ *     random ones (5000), writes the outcomes to data/<lab>/changes.json, and prints how many are
+ *     visible. --seconds N (3600) limits each lab's random scenarios.
+ *   update [LAB]: after a small edit, classifies only new mutations, known bugs and listed
+ *     scenarios.
+ *   scores: recalculates the suites' scores from the existing tables.
  */
 
 import { execFileSync } from "node:child_process";
@@ -133,7 +135,7 @@ function timed(call: () => unknown): number {
   return Math.min(...times);
 }
 
-/** Returns a function that prints a text and the seconds since this call. */
+/** Returns a logger that prefixes each line with the seconds since this call. */
 function progressLogger(): (text: string) => void {
   const start = performance.now();
   return (text) =>
@@ -164,7 +166,7 @@ async function classifyAll(): Promise<void> {
   rewriteScores();
 }
 
-/** Runs in a new process, because this one has already loaded the old tables. */
+/** Writes the scores from a new process, because this one has already loaded the old tables. */
 function rewriteScores(): void {
   execFileSync("node", [import.meta.filename, "scores"], { stdio: "inherit" });
 }

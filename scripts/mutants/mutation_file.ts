@@ -10,7 +10,7 @@ export function writeTable({ id }: Lab, table: MutationTable): void {
   writeWhole(file, `${JSON.stringify(serializeMutationTable(table), null, 2)}\n`);
 }
 
-/** Converts a table to the form that `tableOf` reads. */
+/** Converts a table to the compact form stored in changes.json. */
 export function serializeMutationTable(table: MutationTable): MutationData {
   const { scenarios, random, seed, unseen, broken, classes } = table;
   const bugs = classes.flatMap((one, i) => {

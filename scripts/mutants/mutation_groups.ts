@@ -5,9 +5,9 @@ type Group = readonly number[];
 type Detector = Pick<MutationRunner, "isSeen">;
 
 /**
- * Tests many undetected mutations in one run. If a run with a whole group has the expected states, the scenario detects none of
- * them, unless two cancel out. Otherwise the group is bisected to find the visible mutation. Mutations that are only visible
- * together end up in separate groups.
+ * Tests many undetected mutations in one run. If a run with a whole group has the expected states,
+ * the scenario detects none of them, unless two cancel out. Otherwise the group is bisected to find
+ * the visible mutation. Mutations that are only visible together end up in separate groups.
  */
 export class MutationGroups {
   private groups: readonly Group[];
@@ -54,7 +54,9 @@ export class MutationGroups {
   }
 }
 
-/** Drops the members that the scenario detects. Returns the rest, in groups that it doesn't detect. */
+/**
+ * Drops the members that the scenario detects. Returns the rest, in groups that it doesn't detect.
+ */
 function undetectedGroups(group: Group, detector: Detector): Group[] {
   if (!detector.isSeen(group)) return [group];
   if (group.length === 1) return [];

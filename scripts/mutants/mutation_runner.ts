@@ -6,7 +6,10 @@ import { type AbortReason, MutantAborted } from "../../src/labs/mutations/run.ts
 import { type BugVariant, bugsOf, variantsOf } from "../../src/labs/parts/bug.ts";
 import { letterOf } from "../../src/labs/parts/mutation_table.ts";
 
-/** The effect of a mutation on a scenario: none, a wrong final dump, only wrong digests, a crash, or an endless run. */
+/**
+ * The effect of a mutation on a scenario: none, a wrong final dump, only wrong digests, a crash, or
+ * an endless run.
+ */
 export type Outcome = "same" | "dump" | "digests" | AbortReason;
 
 export interface MutationResult {
@@ -15,7 +18,10 @@ export interface MutationResult {
   readonly signature: string;
 }
 
-/** A mutant's fuel and message limit: LIMIT_FACTOR times what the correct run uses, plus LIMIT_MARGIN for small runs. */
+/**
+ * A mutant's fuel and message limit: LIMIT_FACTOR times what the correct run uses, plus
+ * LIMIT_MARGIN for small runs.
+ */
 const LIMIT_FACTOR = 50;
 const LIMIT_MARGIN = 200_000;
 
@@ -70,7 +76,9 @@ export class MutationRunner {
     }
   }
 
-  /** The outcome of a mutation. Faster than {@link runMutation}, because it computes no signature. */
+  /**
+   * The outcome of a mutation. Faster than {@link runMutation}, because it computes no signature.
+   */
   outcomeOf(number: number): Outcome {
     if (!this.reach.mutations.has(number)) return "same";
     let digestsMatch = true;
@@ -102,7 +110,10 @@ export class MutationRunner {
     }
   }
 
-  /** Whether a mutation's run ends with a wrong dump. Faster than {@link outcomeOf}, because it encodes no other state. */
+  /**
+   * Whether a mutation's run ends with a wrong dump. Faster than {@link outcomeOf}, because it
+   * encodes no other state.
+   */
   hasWrongDump(number: number): boolean {
     if (!this.reach.mutations.has(number)) return false;
     try {
@@ -114,8 +125,9 @@ export class MutationRunner {
   }
 
   /**
-   * The letter for the final dump in data/<lab>/changes.json. Like a diagnosis, this encodes no intermediate state: if a mutation
-   * affects the data that dumps are made from, each dump may depend on earlier ones.
+   * The letter for the final dump in data/<lab>/changes.json. Like a diagnosis, this encodes no
+   * intermediate state: if a mutation affects the data that dumps are made from, each dump may
+   * depend on earlier ones.
    */
   letterOfDump(number: number): string {
     return letterOf(createHash("sha256").update(this.finalDump(number)).digest("hex"));
@@ -159,7 +171,10 @@ export class MutationRunner {
   }
 }
 
-/** A hash similar to FNV-1a that takes four bytes at a time. A classification spends most of its time here. */
+/**
+ * A hash similar to FNV-1a that takes four bytes at a time. A classification spends most of its
+ * time here.
+ */
 function hashBytes(hash: number, bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const words = bytes.length - (bytes.length % 4);
@@ -183,7 +198,6 @@ function hashNumber(hash: number, number: number): number {
   return Math.imul(hash ^ number, 0x01000193) >>> 0;
 }
 
-/** Every variant of the lab's known protocol bugs. */
 export function protocolVariants({ bugs }: Lab): BugVariant[] {
   return bugsOf(bugs, "protocol").flatMap(variantsOf);
 }

@@ -6,8 +6,9 @@ import { OUTCOME_LETTERS } from "./classify.ts";
 import { type MutationResult, MutationRunner, protocolVariants } from "./mutation_runner.ts";
 
 /**
- * Adds a column to the table for each new listed scenario. All mutations in the table must still exist; `numberOf` returns their
- * numbers. A mutation that a new scenario reveals for the first time is removed, so that it counts as new.
+ * Adds a column to the table for each new listed scenario. All mutations in the table must still
+ * exist; `numberOf` returns their numbers. A mutation that a new scenario reveals for the first
+ * time is removed, so that the caller classifies it again.
  */
 export function withNewScenarios(
   lab: Lab,
@@ -25,8 +26,8 @@ export function withNewScenarios(
     runners.map((one) => one.runMutation(numberOf(key)));
   const isStillSame = (key: string): boolean =>
     resultsOf(key).every(({ outcome }) => outcome === "same");
-  // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its
-  // fuel is spent.
+  // Keep a broken mutation (one that only crashes or hangs) even if it crashes in a new scenario.
+  // Otherwise it would rerun in hundreds of random scenarios, each time until its fuel is spent.
   const isStillBroken = (key: string): boolean =>
     runners.every((one) => !["dump", "digests"].includes(one.outcomeOf(numberOf(key))));
   const bugSignatures = protocolVariants(lab).map(({ bug, variant }) => ({
@@ -62,7 +63,8 @@ export function withNewScenarios(
       };
     });
   };
-  // Mutations that only random scenarios detected haven't been compared with others.
+  // A mutation that only random scenarios detected has never been compared with others, so drop its
+  // class if a new scenario detects it.
   const isDetected = ({ outcomes }: MutationClassRow): boolean => /[^.]/.test(outcomes);
   return {
     ...table,

@@ -12,8 +12,8 @@ import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /**
- * Caches the results of a long computation by scenario flags, in a file in `build/suites`, so that an interrupted run can resume.
- * The cache is discarded if the sources or inputs have changed.
+ * Caches the results of a long computation by scenario flags, in a file in `build/suites`, so that
+ * an interrupted run can resume. The cache is discarded if the sources or inputs have changed.
  */
 export class ResultCache<T extends object> {
   private readonly file: string;

@@ -28,14 +28,14 @@ interface NewMutation {
   readonly results: MutationResult[];
   /** The same results in the table's form. */
   outcomes: string;
-  /** Its outcomes in random scenarios. */
   readonly randomOutcomes: Set<Outcome>;
 }
 
 /**
- * Updates the table: removes mutations that no longer exist, and adds new mutations and scenarios. New scenarios run all mutations.
- * Old scenarios only run the new mutations, and old ones that may be equivalent to a new one or to a known bug. The result equals
- * that of a complete classification.
+ * Updates the table: removes mutations that no longer exist, and adds new mutations and scenarios.
+ * New scenarios run all mutations. Old scenarios only run the new mutations, and old ones that may
+ * be equivalent to a new one or to a known bug. The result equals that of a complete
+ * classification.
  */
 export function updateTable(
   lab: Lab,
@@ -83,7 +83,7 @@ export function updateTable(
   const randoms = randomScenarios(lab, table.seed);
   for (let i = 0; i < table.random; i++) {
     const scenario = randoms.next().value;
-    // A mutation that hangs is slow, so it runs only as often as in a complete classification.
+    // Skip the same mutations as a complete classification does, because those that hang are slow.
     const open = fresh.filter(i < UNGROUPED_SCENARIOS ? (one) => !isSeen(one) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
@@ -101,7 +101,8 @@ export function updateTable(
     mutations.numberOf(ids.get(members[0] as string) as string) as number;
   const seen = fresh.filter(isSeen);
   const bugs = bugsIn(lab, mutations, table);
-  // Only run classes with the same outcomes as a new mutation or a known bug: no others can be equivalent.
+  // Only run classes with the same outcomes as a new mutation or a known bug: no others can be
+  // equivalent.
   const sought = new Set([...seen, ...bugs].map(({ outcomes }) => shapeOf(outcomes)));
   const alike = classes.filter(({ outcomes }) => sought.has(shapeOf(outcomes)));
   const wanted = [
@@ -109,12 +110,12 @@ export function updateTable(
     ...bugs.map(({ signature }) => signature),
   ];
   const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf), wanted);
-  // Keyed by the class itself: its first member changes when a new one sorts before it.
+  // Key by the row object, because a class's first member changes when a new one sorts before it.
   const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
   for (const { number, results, outcomes } of seen) {
     const key = mutationKey(mutations.idOf(number));
     const signature = signatureOf(results);
-    // Outcomes in random scenarios alone don't show which mutations are equivalent.
+    // A mutation that only random scenarios detect has no signature, so it gets its own class.
     const isDetected = results.some(({ outcome }) => outcome !== "same");
     const like = classes.find(
       (row) => isDetected && row.outcomes === outcomes && signatures.get(row) === signature,
@@ -154,7 +155,7 @@ function signatureOf(results: readonly MutationResult[]): string {
   return results.map(({ signature }) => signature).join(" ");
 }
 
-/** Outcomes with the same letter for every wrong dump. */
+/** Normalises outcomes by replacing the letter of every wrong dump with `d`. */
 function shapeOf(outcomes: string): string {
   return [...outcomes]
     .map((letter) => (isWrongDumpLetter(letter) ? OUTCOME_LETTERS.dump : letter))
@@ -182,8 +183,8 @@ function bugsIn(
 }
 
 /**
- * The signatures of these mutations in all listed scenarios, by mutation number. A mutation is dropped as soon as its signature
- * can't become a `wanted` one.
+ * The signatures of these mutations in all listed scenarios, by mutation number. A mutation is
+ * dropped as soon as its signature can't become a `wanted` one.
  */
 function signaturesIn(
   lab: Lab,

@@ -5,9 +5,8 @@ import type { Lab, Run, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
 import { type Kills, SURVIVES, type SuiteScenario } from "../../src/labs/parts/suite.ts";
 
-/** Measures what known bugs do in scenarios by running every one, without any table. */
+/** Measures which scenarios catch which known bugs by running each bug, without stored results. */
 
-/** One variant of a bug. */
 export interface VariantOfBug {
   readonly bug: Bug;
   readonly variant: BugVariant;
@@ -22,8 +21,8 @@ export function bugVariantsOf({ bugs }: Lab): VariantOfBug[] {
 const LABELS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
 /**
- * The result of each variant in a scenario, one character each as in {@link Kills}. Throws a WorkLimitError if a cluster with a bug
- * sends more than `message_limit` messages.
+ * The result of each variant in a scenario, one character each as in {@link Kills}. Throws a
+ * WorkLimitError if a cluster with a bug sends more than `message_limit` messages.
  */
 export function killColumn(
   correct: Run,
@@ -55,8 +54,8 @@ function dumpWithBug(
 }
 
 /**
- * The ids of the scenarios whose expected dump is also a wrong dump of a published scenario: one caused by a known bug, or written
- * before the first step.
+ * The ids of the scenarios whose expected dump is also a wrong dump of a published scenario: one
+ * caused by a known bug, or written before the first step.
  */
 export async function ambiguousScenarios(
   lab: Lab,

@@ -5,8 +5,9 @@ export interface CoverBounds {
 }
 
 /**
- * The covers of `everything` with the fewest sets, as lists of indices. A set is a number whose bits are its members. Returns as many
- * as the limits allow, perhaps with duplicates, and none if more than `max` sets are needed.
+ * Finds the smallest set covers of `everything`, as lists of indices into `sets`, which are bit
+ * masks. Returns as many as `bounds` allows, possibly with duplicates, or none if more than `max`
+ * sets are needed.
  */
 export function smallestCovers(
   sets: readonly bigint[],
@@ -21,7 +22,10 @@ export function smallestCovers(
   return [];
 }
 
-/** Covers of at most `size` sets. Each step covers the member that the fewest sets have. */
+/**
+ * Finds covers of at most `size` sets by backtracking. Each step branches on the uncovered member
+ * that is in the fewest sets.
+ */
 function coversOf(
   sets: readonly bigint[],
   everything: bigint,

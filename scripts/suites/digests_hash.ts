@@ -3,8 +3,8 @@ import { computeDigests } from "../../src/labs/digests/digests.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 
 /**
- * The SHA-256 of a run's whole `--digests` output (conformance/README.md). It covers every state. Throws a WorkLimitError if there
- * are too many bytes to hash or the simulation exceeds its limits.
+ * The SHA-256 of a run's whole `--digests` output (conformance/README.md). It covers every state.
+ * Throws a WorkLimitError if there are too many bytes to hash or the simulation exceeds its limits.
  */
 export async function digestsSha256(scenario: Scenario): Promise<string> {
   const lines: string[] = [];

@@ -4,7 +4,9 @@ import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 
-/** Fixture scenarios with more steps or longer flags aren't used as starting points for the search. */
+/**
+ * Fixture scenarios with more steps or longer flags aren't used as starting points for the search.
+ */
 const MAX_STEPS = 3000;
 const MAX_FLAGS_LENGTH = 3000;
 
@@ -23,13 +25,16 @@ export function fixtureScenarios(lab: Lab): Scenario[] {
   );
 }
 
-/** The scenarios of rare.tsv that aren't in `others`. They reveal bugs that random scenarios hardly ever do. */
+/**
+ * The scenarios of rare.tsv that aren't in `others`. They reveal bugs that random scenarios hardly
+ * ever do.
+ */
 export function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scenario[] {
   const listed = new Set(others.map(({ flags }) => flags));
   return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
 }
 
-/** The fixed cases of `auto`. They are named by their line, so only append to fixed.tsv. */
+/** The fixed cases of the `auto` suite. Their ids are line numbers, so only append to fixed.tsv. */
 export function fixedScenarios(lab: Lab): Scenario[] {
   return scenariosIn(lab, "fixed.tsv", 0);
 }

@@ -1,17 +1,20 @@
 /**
- * `npm run suites` searches for each lab's suites again. It writes them to data/<lab>/suites.json, with the hashes of all digests
- * and the result of every known bug in every scenario. Options:
- *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
- *      the hashes and results. Changed hashes of published scenarios go into the lab's index.ts.
- *      Also adds the scenarios of fixtures/<lab>/fixed.tsv to `auto`.
- *   -- catalogue, -- thorough, -- basic: only searches for that suite, and keeps the others. `basic` is in data/<lab>/basic.json.
- *   -- auto: only draws the further scenarios of `auto`, for data/<lab>/auto.json.
+ * `npm run suites` repeats the search for each lab's suites. It writes them to
+ * data/<lab>/suites.json, with the hashes of all digests and the result of every known bug in every
+ * scenario. Options:
+ *   -- keep: skips the search, and updates the hashes and results. Changed hashes of published
+ *     scenarios go into the lab's index.ts. Adds fixtures/<lab>/rare.tsv to `thorough`, and
+ *     fixtures/<lab>/fixed.tsv to `auto`.
+ *   -- catalogue, -- thorough, -- basic: searches only for that suite. `basic` is in
+ *     data/<lab>/basic.json.
+ *   -- auto: only draws the extra scenarios of `auto`, for data/<lab>/auto.json.
  *   -- --candidates N: how many scenarios to try for `thorough` (400) or `basic` (8000).
- *   -- --seconds N: ends the search for `thorough` after this time, with what it has (3600 for each lab). Results are cached in build/suites/, so
- *      the next call continues from there.
- *   -- FOLDER…: only these labs' folders instead of all in src/labs.
- * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
- * same files. Run `node scripts/mutants/main.ts classify` afterwards to measure the suites.
+ *   -- --seconds N: the time limit per lab for the `thorough` search (3600). Results are cached in
+ *     build/suites/, so the next call resumes.
+ *   -- FOLDER…: only these labs instead of all in src/labs.
+ * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of
+ * candidates always give the same files. Run `node scripts/mutants/main.ts classify` afterwards to
+ * measure the suites.
  */
 import "./without_kills.ts";
 import { existsSync } from "node:fs";
@@ -74,7 +77,6 @@ if (![options.candidates ?? "0", options.seconds].every((text) => /^[0-9]{1,6}$/
   process.exit(2);
 }
 
-/** The lab that a folder exports. */
 async function importLab(folder: string): Promise<Lab> {
   const exported: object = await import(pathToFileURL(join(folder, "index.ts")).href);
   const lab = Object.values(exported).find((value) => value?.suites !== undefined);
@@ -99,7 +101,7 @@ function search(lab: Lab): readonly Scenario[] {
   return scenarios;
 }
 
-/** Searches for the suite `thorough`. Returns no scenarios if the lab's simulation has no mutations. */
+/** Searches for the `thorough` suite. Returns no scenarios if the lab has no mutations. */
 async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly Scenario[]> {
   const mutations = await mutationsOf(lab);
   if (mutations === null) return [];

@@ -6,7 +6,10 @@ import { simulate } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { SuiteScenario } from "../../src/labs/parts/suite.ts";
 
-/** The published scenarios of a lab stand in its source, not in data/. A changed specification gives them new hashes too. */
+/**
+ * Updates the hashes of a lab's published scenarios after its specification has changed. They are
+ * in the lab's source, not in data/.
+ */
 
 /** A scenario with the size and hash of the dump that the simulation gives now. */
 export function withCurrentHash(lab: Lab, listed: SuiteScenario): SuiteScenario {
@@ -14,7 +17,10 @@ export function withCurrentHash(lab: Lab, listed: SuiteScenario): SuiteScenario 
   return { ...listed, sha256: hash("sha256", dump), size_bytes: dump.length };
 }
 
-/** Writes the current hashes of the published scenarios into the lab's source `file`, and returns those scenarios. */
+/**
+ * Writes the current hashes of the published scenarios into the lab's source `file`, and returns
+ * those scenarios.
+ */
 export function renewPublished(lab: Lab, file: string): SuiteScenario[] {
   let source = readFileSync(file, "utf8");
   const renewed = lab.scenarios.map((before) => {
@@ -30,7 +36,10 @@ export function renewPublished(lab: Lab, file: string): SuiteScenario[] {
 
 type Hashed = Pick<SuiteScenario, "id" | "sha256" | "size_bytes">;
 
-/** Replaces the first `[SIZE, "HASH"]`, or `"HASH", size_bytes: SIZE`. Throws an Error if the source has neither. */
+/**
+ * Replaces the first `[SIZE, "HASH"]`, or `"HASH", size_bytes: SIZE`. Throws an Error if the source
+ * has neither.
+ */
 export function withNewHash(source: string, before: Hashed, now: Hashed): string {
   const [size, sha256] = [String(before.size_bytes), before.sha256];
   const declaration = new RegExp(

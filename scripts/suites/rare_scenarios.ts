@@ -4,7 +4,10 @@ import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Outage } from "../../src/labs/kernel/links.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 
-/** The ticks that a cluster without faults needs for its first leader, and the ticks that a later election takes. */
+/**
+ * The ticks that a cluster without faults needs for its first leader, and the ticks that a later
+ * election takes.
+ */
 const FIRST_LEADER_TICKS = 300;
 const ELECTION_TICKS = 320;
 const MAX_STEPS = 1700;
@@ -17,11 +20,17 @@ interface Cut {
   readonly from: number;
   readonly until: number;
   readonly side: ReadonlySet<number>;
-  /** Set if messages are lost in one direction only: those that leave the side, or those that enter it. */
+  /**
+   * Set if messages are lost in one direction only: those that leave the side, or those that enter
+   * it.
+   */
   readonly only?: "out" | "in" | undefined;
 }
 
-/** Scenarios that are small enough for a suite, of several kinds in turn. Always the same ones for a seed. */
+/**
+ * Yields scenarios small enough for a suite, cycling through several kinds. The sequence depends
+ * only on the lab and the seed.
+ */
 export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, never> {
   const drawn = () => tryScenario(lab, lab.random(draws));
   const directed = () => tryScenario(lab, (lab.directed ?? lab.random)(draws));
@@ -101,7 +110,10 @@ function staggeredCut(lab: Lab, draws: Draws): Scenario | null {
   return endingAt(start + draws.pick([60, 120, ELECTION_TICKS]));
 }
 
-/** A scenario in which one minority after the other is cut off, so that the nodes end up with the entries of different leaders. */
+/**
+ * A scenario in which one minority after the other is cut off, so that the nodes end up with the
+ * entries of different leaders.
+ */
 function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
   const nodes = 5;
   const cuts: Cut[] = [];
@@ -122,7 +134,10 @@ function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
   return tryScenario(lab, given);
 }
 
-/** A scenario whose faults begin just when a node changes its role, so that elections and synchronizations break off halfway. */
+/**
+ * A scenario whose faults begin just when a node changes its role, so that elections and
+ * synchronizations break off halfway.
+ */
 function interruptedElections(lab: Lab, draws: Draws): Scenario | null {
   const nodes = draws.pick([2, 3, 3, 3, 4, 4, 5, 5, 5]);
   const given = new Map([
@@ -148,7 +163,7 @@ function interruptedElections(lab: Lab, draws: Draws): Scenario | null {
   return scenario;
 }
 
-/** The first change of a node's role from a tick on; null if there is none. */
+/** The first role change at or after tick `from`; null if there is none. */
 function nextRoleChange(scenario: Scenario, from: number): { tick: number; node: number } | null {
   const run = scenario.start();
   try {
@@ -172,8 +187,8 @@ function rolesIn({ scope: { columns, state } }: Lab, run: Run): string[] {
 }
 
 /**
- * A scenario in which a leader is cut off while it takes commands, loses them to another leader, and leads again. Random faults hardly
- * ever do that. Null if none was found.
+ * A scenario in which a leader is cut off while it takes commands, loses them to another leader,
+ * and leads again. Random faults hardly ever do that. Null if none was found.
  */
 function returningLeader(lab: Lab, draws: Draws): Scenario | null {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -223,7 +238,7 @@ function outageOf(nodes: number, cuts: readonly Cut[]): string {
   return links.join(",");
 }
 
-/** The node that became leader last before a tick; null if there is none. */
+/** Of the nodes that are leaders at `tick`, the most recently elected; null if there is none. */
 function leaderIn(scenario: Scenario | null, tick: number): number | null {
   if (scenario === null || tick >= scenario.steps) return null;
   const run = scenario.start();

@@ -27,9 +27,8 @@ import { bugVariantsOf, killColumn, killsOf } from "./bug_kills.ts";
 import { digestsSha256 } from "./digests_hash.ts";
 import { titleOf } from "./suite_search.ts";
 
-/** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants/main.ts classify`. */
+/** Reads and writes a lab's suites and their mutation scores. */
 
-/** A suite as a search returns it. */
 export type FoundSuite = Pick<Suite, "version" | "scenarios">;
 
 export interface FoundSuites {
@@ -40,13 +39,15 @@ export interface FoundSuites {
   readonly thorough: FoundSuite;
 }
 
-/** The file with a lab's suites: in data/ for labs in src/labs, otherwise in the lab's own folder. */
+/**
+ * The file with a lab's suites: in data/ for labs in src/labs, otherwise in the lab's own folder.
+ */
 export function suiteFileOf(folder: string): string {
   const isRegistered = dirname(folder) === join(PROJECT_ROOT, "src/labs");
   return join(isRegistered ? join(PROJECT_ROOT, "data", basename(folder)) : folder, "suites.json");
 }
 
-/** A new lab imports its suites before it has any. */
+/** Creates an empty suite file, because a new lab imports the file before it has any suites. */
 export function createIfMissing(file: string): void {
   if (!existsSync(file)) writeData(file, EMPTY_SUITE_DATA);
 }
@@ -108,7 +109,6 @@ function earlierVersionSizes(
   );
 }
 
-/** Writes the scores of a lab's suites. */
 export function writeScores(file: string, scores: Readonly<Record<string, MutationScore>>): void {
   const all = Object.entries(scores);
   const [, any] = all[0] ?? [];
@@ -148,7 +148,10 @@ export function currentSuites(lab: Lab): FoundSuites {
   };
 }
 
-/** Converts found scenarios to a suite. Known scenarios keep their ids; new ones get unused ids with this letter. */
+/**
+ * Converts found scenarios to a suite. Known scenarios keep their ids; new ones get unused ids with
+ * this letter.
+ */
 export async function suiteOf(
   before: FoundSuite,
   found: readonly Scenario[],
@@ -157,7 +160,7 @@ export async function suiteOf(
   let last = Math.max(0, ...before.scenarios.map(({ id }) => Number(id.slice(1))));
   const scenarios: SuiteScenario[] = [];
   for (const scenario of found) {
-    // Not `toExpected`, which refuses a hash that differs from the stored one.
+    // Avoid `toExpected`, which rejects a hash that differs from the stored one.
     const dump = simulate(scenario);
     scenarios.push({
       id: scenario.listed?.id ?? `${letter}${String(++last).padStart(2, "0")}`,
@@ -173,7 +176,6 @@ export async function suiteOf(
   return { version: isSame ? before.version : String(Number(before.version) + 1), scenarios };
 }
 
-/** The hashes of the published scenarios' digests. */
 export async function publishedDigestHashes(lab: Lab): Promise<FoundSuites["digestHashes"]> {
   const digestHashes: Record<string, string> = {};
   for (const scenario of lab.scenarios) {

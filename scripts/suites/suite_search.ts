@@ -8,15 +8,22 @@ import { killColumn, type VariantOfBug } from "./bug_kills.ts";
 import { smallestCovers } from "./cover.ts";
 
 /**
- * Searches for a lab's suite `catalogue`: as few and small scenarios as possible, so that every variant of every bug fails one. The
- * result depends only on the lab, the seed and the given scenarios.
+ * Searches for a lab's `catalogue` suite: the fewest and smallest scenarios that catch every
+ * variant of every known bug. It tries the given and random scenarios, shrinks those that catch
+ * rare variants, finds a minimum set cover, then shrinks the cover's scenarios. The result depends
+ * only on the lab, the seed and the given scenarios.
  */
 
 /** How many random scenarios to try besides the given ones. */
 const RANDOM_SCENARIOS = 1000;
-/** A variant that at most this many candidates reveal is rare. The search simplifies scenarios that reveal it. */
+/**
+ * A variant that at most this many candidates reveal is rare. The search simplifies scenarios that
+ * reveal it.
+ */
 const RARE_THRESHOLD = 40;
-/** How many candidates to simplify for each rare variant, and how many scenarios to try for each. */
+/**
+ * How many candidates to simplify for each rare variant, and how many scenarios to try for each.
+ */
 const CANDIDATES_TO_SHRINK = 4;
 const SHRINK_ATTEMPTS = 300;
 /** The highest cost of a scenario in the suite: a few milliseconds. */
@@ -24,7 +31,10 @@ const MAX_COST = 40_000;
 const BOUNDS = { branches: 1_000_000, covers: 20_000 };
 /** A scenario is rejected if a cluster with a bug sends more messages than this. */
 const MESSAGE_LIMIT = 300_000;
-/** Weighs the length of a command line for readers against messages and bytes for machines. */
+/**
+ * The cost of one character of a command line, in steps, messages or bytes. Short command lines are
+ * easier to read.
+ */
 const COST_PER_CHARACTER = 20;
 const MAX_SCENARIOS = 12;
 
@@ -32,7 +42,7 @@ interface Candidate {
   readonly scenario: Scenario;
   /** Adds up steps, messages, bytes of the dump and the length of the command line. */
   readonly cost: number;
-  /** The result of every target; see columnOf. */
+  /** The result of every target; see {@link killColumn}. */
   readonly column: string;
   /** A bit mask of the bug variants that fail this scenario. */
   readonly mask: bigint;
@@ -78,8 +88,8 @@ class Search {
   }
 
   /**
-   * Tries a scenario once. Published scenarios aren't part of this suite. `must` has the indices of targets that the scenario must
-   * detect; if it misses one, it is rejected without running the others.
+   * Adds a scenario as a candidate. Returns null if it is published, was tried before, exceeds the
+   * work limit, or misses one of the targets whose indices are in `must`. Those targets run first.
    */
   add(scenario: Scenario, must: readonly number[] = []): Candidate | null {
     if (scenario.published !== null || this.seen.has(scenario.command)) return null;
@@ -126,7 +136,9 @@ class Search {
     }
   }
 
-  /** The cheapest scenario found that is simpler than the candidate and as good. */
+  /**
+   * Shrinks the candidate greedily while it satisfies `isGood` and catches the targets in `must`.
+   */
   private simplify(
     candidate: Candidate,
     isGood: (simpler: Candidate) => boolean,
@@ -148,7 +160,10 @@ class Search {
     return current;
   }
 
-  /** Simplifies each scenario of a cover, as long as the cover stays complete and confuses no more pairs of bugs. */
+  /**
+   * Simplifies each scenario of a cover, as long as the cover stays complete and confuses no more
+   * pairs of bugs.
+   */
   simplifyAll(cover: readonly Candidate[]): Candidate[] {
     const current = [...cover];
     for (const [index, one] of cover.entries()) {
@@ -184,7 +199,10 @@ class Search {
     return pairs;
   }
 
-  /** Among the covers with the fewest scenarios, the one that confuses the fewest bugs, then the cheapest. */
+  /**
+   * Among the covers with the fewest scenarios, the one that confuses the fewest bugs, then the
+   * cheapest.
+   */
   smallestCover(): Candidate[] {
     const pool = undominated(this.candidates.filter(({ cost }) => cost <= MAX_COST));
     const masks = pool.map(({ mask }) => mask);
@@ -211,7 +229,7 @@ function hasBit(mask: bigint, index: number): boolean {
   return ((mask >> BigInt(index)) & 1n) === 1n;
 }
 
-/** Removes candidates if a cheaper one reveals more. */
+/** Removes each candidate whose targets are all caught by a single cheaper one. */
 function undominated(candidates: readonly Candidate[]): Candidate[] {
   const retained: Candidate[] = [];
   for (const one of candidates.toSorted((a, b) => a.cost - b.cost)) {
@@ -220,13 +238,17 @@ function undominated(candidates: readonly Candidate[]): Candidate[] {
   return retained;
 }
 
-/** Describes a scenario in a few words: `3 nodes, 400 rounds, 1 proposal, 2 cuts`. Counts cuts as the web UI and reports do. */
+/**
+ * Describes a scenario in a few words: `3 nodes, 400 rounds, 1 proposal, 2 cuts`. Counts cuts as
+ * the web UI and reports do.
+ */
 export function titleOf(scenario: Scenario): string {
   const { lab, query, parameters } = scenario;
   const isLinks = (value: unknown) => Array.isArray(value) && Array.isArray(value[0]);
   const parts = query.flatMap(([name, text]) => {
     const value = parameters[name];
-    // Leave out the seed, which means nothing to a reader. It is the only text without a list of values.
+    // Omit the seed, which means nothing to a reader. It is the only string parameter without a
+    // list of allowed values.
     if (typeof value === "string") return lab.parameters[name]?.type.values ? [text] : [];
     if (isLinks(value))
       return lab.cuts?.parameters.includes(name)

@@ -5,18 +5,21 @@ import { MutationRunner } from "../mutants/mutation_runner.ts";
 import { ResultCache } from "../mutants/result_cache.ts";
 
 /**
- * Searches for a lab's suite `thorough`. Together with the other suites, it reveals every mutation of the simulation that any
- * candidate reveals, if possible by a final dump, otherwise by digests. This is a greedy cover, from which redundant scenarios are
- * then removed.
+ * Searches for a lab's `thorough` suite. Together with the other suites, it reveals every mutation
+ * that any candidate reveals: by a final dump if possible, otherwise by digests. The search picks a
+ * greedy set cover, then removes redundant scenarios.
  */
 
 export interface ThoroughOptions {
   /** Scenarios that are in the suite anyway. */
   readonly base: readonly Scenario[];
-  /** How many candidates to try. Two in three are directed scenarios if the lab has them, and the rest are random. */
+  /**
+   * How many candidates to try. Two in three are directed scenarios if the lab has them, and the
+   * rest are random.
+   */
   readonly candidates: number;
   readonly seed: number;
-  /** The search stops after this many seconds with what it has. The next call continues from there. */
+  /** The time limit for trying candidates. Results are cached, so the next call resumes. */
   readonly seconds: number;
   readonly max: number;
   readonly progress: (text: string) => void;
@@ -24,7 +27,6 @@ export interface ThoroughOptions {
 
 export interface ThoroughResult {
   readonly scenarios: readonly Scenario[];
-  /** How many candidates were tried. */
   readonly candidates: number;
   /** How many mutations the base and all candidates reveal, and how many the suite reveals. */
   readonly seen: Counts;
@@ -151,7 +153,10 @@ function costOf({ steps, flags }: Scenario): number {
   return steps + 2 * flags.length;
 }
 
-/** Repeatedly picks the candidate that reveals most of the rest; among equal ones the cheapest. */
+/**
+ * Repeatedly picks the candidate that reveals the most remaining mutations, or the cheapest in a
+ * tie.
+ */
 function greedy(candidates: readonly Candidate[], max: number): Candidate[] {
   const left = new Set(candidates.flatMap(({ targets }) => [...targets]));
   const chosen: Candidate[] = [];

@@ -1,6 +1,7 @@
 /**
- * Makes this process import the labs' suites without the results of known bugs, because a lab refuses to load with results that
- * don't fit its current bugs. The files stay as they are. Import this module first: many others load the labs.
+ * Strips the known bugs' results from the suite files as this process imports them, because a lab
+ * fails to load if they don't match its current bugs. The files on disk are unchanged. Import this
+ * module first: many others load the labs.
  */
 
 import { registerHooks } from "node:module";

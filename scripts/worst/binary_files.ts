@@ -27,7 +27,7 @@ function archive(count: number, level: 0 | 6, content: (i: number) => string): U
   return zipSync(Object.fromEntries(entries), { level, mtime: new Date(2020, 1, 2) });
 }
 
-/** The most expensive files of binary formats that we know. */
+/** The most expensive known inputs for the binary formats. */
 export const BINARY_FILES: Record<string, () => TwoFiles> = {
   "binary: CBOR with too many values": filePair(
     (side) => [0x9f, ...repeated(MAX_FILE_BYTES - 2, () => [side]), 0xff],

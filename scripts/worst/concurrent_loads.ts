@@ -4,11 +4,10 @@ import { LAB_ROWS } from "./lab_rows.ts";
 import { DUMP_HEADERS, type RequestRow, times } from "./row.ts";
 import { formOf } from "./two_files.ts";
 
-/** Requests that are sent at once. */
 export interface ConcurrentLoad {
   readonly name: string;
   readonly requests: readonly RequestRow[];
-  /** The most live memory that they may add, if there is a goal besides the total. */
+  /** The most live memory that the requests may add. The isolate's total has a separate goal. */
   readonly added_mb?: number | undefined;
   /** Whether the clients disconnect, so that no response is expected. */
   readonly clientsDisconnect?: boolean;
@@ -16,7 +15,7 @@ export interface ConcurrentLoad {
 
 const findRow = (text: string): RequestRow =>
   LAB_ROWS.find(({ name }) => name.startsWith(text)) as RequestRow;
-/** Uses another seed, so that no two requests need the same dump. */
+/** Gives the request its own seed, so that no two requests need the same dump. */
 const seeded = (row: RequestRow, i: number): RequestRow => ({
   ...row,
   path: row.path.replace(/seed=\d+/, `seed=${100 + i}`),

@@ -11,7 +11,10 @@ export interface Cost {
   readonly seconds: number;
   readonly cpu: number;
   readonly rss: number;
-  /** The median latency of the rows marked `isSmall`. Without such rows, the maximum latency of a repeated probe request. */
+  /**
+   * The median latency of the rows marked `isSmall`. Without such rows, the maximum latency of a
+   * repeated probe request.
+   */
   readonly latency: Latency;
 }
 

@@ -10,7 +10,7 @@ const MEMORY_MB = 70;
 
 const MAX_FILE_BYTES = LIMITS.diffed_dump_bytes;
 
-/** A request to compare two files. They are made when they are needed. */
+/** A request to compare two files, which are generated lazily. */
 function rowOfDiff(name: string, make: () => TwoFiles): RequestRow {
   return {
     name: `diff, ${name}`,
@@ -51,7 +51,7 @@ function withoutByte(bytes: Uint8Array<ArrayBuffer>, at: number): Uint8Array<Arr
   return copy;
 }
 
-/** A binary tree, a byte for each node. */
+/** A complete binary tree in preorder, with one byte per node. */
 function tree(depth: number): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(2 ** (depth + 1) - 1);
   const write = (at: number, left: number): number => {
@@ -72,7 +72,7 @@ seq: [{id: x, type: u1, if: sizeof<t0> == 1}]
 types:
 ${Array.from({ length: 40 }, (_, i) => `  t${i}: {seq: [{id: a, type: t${i + 1}}, {id: b, type: t${i + 1}}]}\n`).join("")}  t40: {seq: [{id: a, type: u1}]}`;
 
-/** A layout of one list to the end of the dump. */
+/** A layout with a single list that repeats until the end of the dump. */
 const listOf = (element: string): string =>
   `meta: {id: t, endian: le, encoding: UTF-8}\nseq: [{id: a, ${element}, repeat: eos}]`;
 

@@ -4,12 +4,11 @@ import type { RunOutput } from "../../src/diagnose/explain/run_outputs.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { findHypothesis, hashRun, programWith } from "../support/evidence.ts";
 
-/** The maximum number of requests that the simulated client sends. */
 const MAX_REQUESTS = 6;
 
 /**
- * The last request of a client of `explain`, as JSON. It has all output of a program with one bug or change, for the suites and for
- * the new scenarios that it was asked to run.
+ * Simulates a client of `explain`, and returns its last request as JSON. That request holds all
+ * output of a program with the bug or mutation `id`, for every scenario that the oracle asked for.
  */
 export async function lastExplainRequest(lab: Lab, id: string): Promise<string> {
   const program = programWith(await findHypothesis(lab, id));

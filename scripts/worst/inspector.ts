@@ -3,7 +3,6 @@ interface HeapUsage {
   readonly backingStorageSize: number;
 }
 
-/** The inspector of the Worker's isolate. */
 export class Inspector {
   private readonly socket: WebSocket;
   private sent = 0;
@@ -25,7 +24,10 @@ export class Inspector {
     return new Inspector(socket);
   }
 
-  /** workerd only collects garbage while the Worker is busy, so `request` is repeated until the collection is done. */
+  /**
+   * workerd only collects garbage while the Worker is busy, so `request` is repeated until the
+   * collection is done.
+   */
   async collectGarbage(request: () => Promise<unknown>): Promise<void> {
     let isCollected = false;
     this.ask("HeapProfiler.collectGarbage").then(() => {
@@ -40,7 +42,10 @@ export class Inspector {
     return (usedSize + backingStorageSize) / 1024 / 1024;
   }
 
-  /** Like {@link held}, without garbage. Buffers are freed in the background, so this collects twice. */
+  /**
+   * Like {@link held}, without garbage. Buffers are freed in the background, so this collects
+   * twice.
+   */
   async retained(origin: string): Promise<number> {
     const request = async () => (await fetch(`${origin}/healthz`)).text();
     await this.collectGarbage(request);

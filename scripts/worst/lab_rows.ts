@@ -11,14 +11,17 @@ const zeroDigests = (from: number, lines: number): string =>
   Array.from({ length: lines }, (_, i) => `${from + i} ${"0".repeat(64)}\n`).join("");
 const hashes = (from: number): string => zeroDigests(from, LIMITS.bisect_digests);
 
-/** Cuts all links between three nodes for a while. */
+/** An outage of all links between three nodes, from tick 8 until 508. */
 const ALL_CUT = [0, 1, 2]
   .flatMap((src) => [0, 1, 2].filter((dst) => dst !== src).map((dst) => `8,508,${src},${dst}`))
   .join();
 const BURST = `seed=1&nodes=3&rounds=1000&proposals=290000&outage=${ALL_CUT}`;
 /** With two nodes, one of them sends all its commands in one tick. */
 const BOTH_CUT = "seed=1&nodes=2&rounds=1000&proposals=590000&outage=8,508,0,1,8,508,1,0";
-/** Cuts the two links between two nodes in turn, so that the leader changes hundreds of times. */
+/**
+ * Cuts the two directions between two nodes alternately, so that the leader changes hundreds of
+ * times.
+ */
 const ALTERNATING_OUTAGES = Array.from({ length: LIMITS.outages }, (_, i) => {
   const from = 600 + 900 * i;
   return `${from},${from + 300},${i % 2},${1 - (i % 2)}`;
@@ -36,7 +39,7 @@ const WRONG_EVENT = JSON.stringify({
 const GZIP = { "Content-Encoding": "gzip", "Content-Type": "application/octet-stream" };
 const FORM = { "Content-Type": "application/x-www-form-urlencoded" };
 
-/** The last request of a client that explains a program with a given change. */
+/** Caches the result of `lastExplainRequest` by bug or mutation id. */
 const EXPLAIN_BODIES = new Map<string, Promise<string>>();
 
 function explainBody(id: string, change: string): Promise<string> {
@@ -46,7 +49,10 @@ function explainBody(id: string, change: string): Promise<string> {
   return known;
 }
 
-/** Requests to explain a program: with whole suites and new scenarios, or with one scenario of large states. */
+/**
+ * Requests to explain a program: with whole suites and new scenarios, or with one scenario of large
+ * states.
+ */
 const EXPLAIN_ROWS: readonly RequestRow[] = [
   ...Object.entries({
     zab: "parameters:partition.src:both-ways-with-dst",
@@ -72,7 +78,7 @@ const EXPLAIN_ROWS: readonly RequestRow[] = [
   },
 ];
 
-/** A request for verdicts on as many cases as are allowed, with every output. Each case has another seed. */
+/** A verdicts request with the maximum number of cases, each with its own seed and every output. */
 function verdictsRow(id: string, what: string, query: string): RequestRow {
   const zero = "0".repeat(64);
   const cases = Array.from({ length: LIMITS.verdict_cases }, (_, seed) => ({
@@ -115,7 +121,10 @@ const others = (count: number, node: number): number[] =>
     .filter((id) => id !== node)
     .slice(0, count);
 
-/** Rows for a lab in which a leader replicates a log. Several need an election, or cut the leader off. */
+/**
+ * Rows for a lab in which a leader replicates a log. Several need an election, or cut the leader
+ * off.
+ */
 function replicatedLogRows(id: string): RequestRow[] {
   const lab = LABS.find((one) => one.id === id) as Lab;
   const base = `/v1/labs/${id}`;

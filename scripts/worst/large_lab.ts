@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type ReadAsset, serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 
-/** A custom lab with one case, whose dump has 20 MB. */
+/** A custom lab with one case, whose dump is 20 MB. */
 export const LARGE_LAB = "zeros";
 
 let served: Promise<ReadAsset> | undefined;

@@ -36,7 +36,7 @@ export class FilledOracle {
   }
 
   static async start(placement: Placement): Promise<FilledOracle> {
-    // Without the deployment's rate limit, which the filling would exceed.
+    // Take only the deployment's Durable Objects: filling the caches would exceed its rate limit.
     const { durableObjects = {} } = deployedSettings().platform ?? {};
     const oracle = await startOracle({
       isInspected: true,
@@ -55,7 +55,7 @@ export class FilledOracle {
     const before = await inspector.retained(oracle.url);
     let [live, held] = [before, before];
     let latest = before;
-    // Two loops, so that sampling goes on during a collection.
+    // Sample and collect in separate loops, so that sampling continues during a collection.
     const stopSampling = poll(async () => {
       latest = await inspector.held();
       held = Math.max(held, latest);

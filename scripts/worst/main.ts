@@ -1,20 +1,20 @@
 /**
- * `node scripts/worst/main.ts` runs the most expensive valid requests that we know against the Worker in workerd, each alone and eight
- * times at once, and also mixed requests and slow clients. Meanwhile it sends small requests. It prints the cost of each row and how
- * long the small requests waited, and fails if a row misses a goal. `node scripts/worst/main.ts TEXT...` only runs rows whose names
- * contain one of the texts. It needs Go, for the curl jobs that fill the caches.
+ * `node scripts/worst/main.ts [TEXT...]` sends the most expensive known valid requests to the
+ * Worker in workerd, each alone and eight at once, then mixed loads and slow clients. It prints the
+ * cost of each row and the latency of concurrent small requests, and fails if a row misses a goal.
+ * TEXT selects rows by part of their name. It needs Go, for the curl jobs that fill the caches.
  *
  * Memory is in MB, and is sampled between time slices, so a short peak can be missed:
- * - "live" is the isolate's total after a garbage collection, with full caches: its heap objects
- *   and buffers. Only this figure has a goal.
+ * - "live" is the isolate's heap objects and buffers after a garbage collection, with full caches.
+ *   Only this figure has a goal.
  * - "held" is the same total, including garbage.
  * - "RSS" is what the requests add to a new workerd process. It includes freed memory that the
  *   allocator keeps (about 25 MB).
- * Rows with several kinds of request, or with slow clients, run in the Durable Object too. CPU,
- * latency and RSS are measured in a separate run, because inspecting costs time.
+ * Mixed loads and slow clients also run in the Durable Object. CPU, latency and RSS are measured in
+ * a separate run, because the inspector slows the Worker down.
  *
- * On a busy machine a small request also waits for other processes. Its goal therefore applies to the lower of two values: its
- * waiting time, and the CPU time that workerd used meanwhile.
+ * On a busy machine a small request also waits for other processes. The latency goal therefore
+ * applies to the lower of its waiting time and the CPU time that workerd used meanwhile.
  */
 
 import { CONCURRENT_LOADS, type ConcurrentLoad } from "./concurrent_loads.ts";
@@ -72,7 +72,8 @@ async function measureInWorker(load: ConcurrentLoad): Promise<void> {
   const { name, requests } = load;
   const { status, seconds, cpu, rss, latency } = await measureCost(requests);
   const memory = await measureMemory("Worker", load);
-  // Above CONCURRENCY requests, the latency goal only applies if the load includes small requests, and then to their median.
+  // Above CONCURRENCY requests, the latency goal only applies if the load includes small requests,
+  // and then to their median.
   const isCrowd = requests.length > CONCURRENCY && !requests.some(({ isSmall }) => isSmall);
   const statuses = new Set(`${status}/${memory.status}`.split("/"));
   const both = { ...memory, status: [...statuses].join("/") };

@@ -1,17 +1,17 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { RequestRow } from "./row.ts";
 
-/** A request whose body is ready, so that making it isn't measured. */
+/** A request whose body is already encoded, so that building it isn't measured. */
 export interface PreparedRequest {
   readonly url: string;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: ArrayBuffer | null;
-  /** The request that follows a successful answer. */
+  /** The request to send after a successful response. */
   readonly next?: PreparedRequest | undefined;
 }
 
-/** Prepares requests. Equal rows share their bodies. */
+/** Encodes the bodies. Rows with the same `body` function share one buffer. */
 export async function prepareRequests(
   origin: string,
   rows: readonly RequestRow[],
@@ -30,7 +30,8 @@ export async function prepareRequests(
       return { url, method: "POST", headers: { ...own, ...headers }, body: bytes, next };
     }),
   );
-  // Making a body can block for longer than workerd keeps an idle connection. Let fetch notice that.
+  // Let fetch notice closed connections: building a body can block for longer than workerd keeps an
+  // idle one open.
   await pause(100);
   return requests;
 }

@@ -1,7 +1,10 @@
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { TwoFiles } from "./two_files.ts";
 
-/** Templates for the fields of a random layout. `N` is replaced by an earlier numeric field, and `T` by a type. */
+/**
+ * Templates for the fields of a random layout. `N` is replaced by an earlier numeric field, and `T`
+ * by a type.
+ */
 const FIELD_TEMPLATES = [
   "type: u1",
   "type: u2",
@@ -67,7 +70,7 @@ function randomLayout(draws: Draws): string {
   return `meta: {id: t, endian: le, encoding: ASCII}\n${structure("  ")}types:\n${own.join("")}`;
 }
 
-/** Small numbers, so that counts and sizes often fit. */
+/** Mostly small byte values, so that those parsed as counts and sizes often fit the file. */
 function randomBytes(draws: Draws, size: number): Uint8Array<ArrayBuffer> {
   const bound = draws.pick([2, 4, 20, 256]);
   return Uint8Array.from({ length: size }, () => draws.below(bound));
@@ -144,7 +147,6 @@ function joined(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   return whole;
 }
 
-/** Random files have bytes, never text. */
 export interface RandomFiles extends TwoFiles {
   readonly expected: Uint8Array<ArrayBuffer>;
   readonly actual: Uint8Array<ArrayBuffer>;

@@ -1,4 +1,3 @@
-/** An expensive request. */
 export interface RequestRow {
   readonly name: string;
   readonly path: string;
@@ -8,9 +7,12 @@ export interface RequestRow {
   readonly headers?: Readonly<Record<string, string>>;
   /** The most live memory that this request may add when it is sent alone. */
   readonly added_mb?: number;
-  /** Set if the request leaves nothing in the oracle's memory, so that the next row may reuse the oracle. */
+  /**
+   * Set if the request leaves nothing in the oracle's memory, so that the next row may reuse the
+   * oracle.
+   */
   readonly isStateless?: true;
-  /** Whether it is a small request, whose waiting time counts. */
+  /** Set for small requests, whose latency is measured. */
   readonly isSmall?: true;
   /** The client disconnects after this time. */
   readonly disconnect_ms?: number;
@@ -18,7 +20,6 @@ export interface RequestRow {
   readonly bytes_per_second?: number;
 }
 
-/** Makes `count` requests from their indexes. */
 export const times = (count: number, make: (i: number) => RequestRow): RequestRow[] =>
   Array.from({ length: count }, (_, i) => make(i));
 

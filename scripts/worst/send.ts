@@ -3,10 +3,10 @@ import { PROBLEMS } from "../../src/base/errors.ts";
 import type { PreparedRequest } from "./prepared.ts";
 import type { RequestRow } from "./row.ts";
 
-/** After this time a row is stopped and counts as missed. */
+/** A request that takes longer is aborted, and its row misses the goal. */
 const TIMEOUT_MS = 300_000;
 const CHUNK_BYTES = 64 * 1024;
-/** How often a slow client sends its request if the oracle is busy. */
+/** The most attempts that a slow client makes while the oracle is busy. */
 const MAX_ATTEMPTS = 3;
 
 type Client = Pick<RequestRow, "disconnect_ms" | "bytes_per_second">;
@@ -34,7 +34,7 @@ export async function send(request: PreparedRequest, client: Client, attempt = 1
   }
 }
 
-/** Returns a function that waits for as long as that many bytes take at the rate. */
+/** Returns a function that sleeps for the time it takes to transfer a number of bytes. */
 function createThrottle(bytesPerSecond: number): (bytes: number) => Promise<void> {
   return (bytes) => pause((1_000 * bytes) / bytesPerSecond);
 }

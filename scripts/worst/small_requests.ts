@@ -25,7 +25,10 @@ interface Sender {
 /** How many of the small requests are sent before the measurement. */
 const WARM_UP_REQUESTS = 30;
 
-/** Sends small requests from a thread of their own, so that large requests don't delay them. Resolves when the thread is ready. */
+/**
+ * Sends small requests from a separate thread, so that sending large ones doesn't delay them.
+ * Resolves when the thread is ready.
+ */
 export async function startSender(options: SenderOptions): Promise<Sender> {
   const thread = new Worker(new URL(import.meta.url), { workerData: options });
   await once(thread, "message");
@@ -41,8 +44,8 @@ export async function startSender(options: SenderOptions): Promise<Sender> {
 }
 
 /**
- * The clock starts once the socket is connected. Otherwise the last of many concurrent requests would include the 100 ms or more
- * that this thread needs to create the others.
+ * The clock starts once the socket is connected. Otherwise the last of many concurrent requests
+ * would include the 100 ms or more that this thread needs to create the others.
  */
 async function latencyOf(
   { url, body, ...options }: PreparedRequest,

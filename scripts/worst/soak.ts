@@ -1,7 +1,8 @@
 /**
- * `node scripts/worst/soak.ts [COUNT]` sends 1,000 wrong submissions, or COUNT, to one isolate in workerd, one at a time. After each
- * tenth it collects the garbage and prints the isolate's total memory: heap objects and buffers, including those of the idle Worker.
- * It fails if that reaches 48 MB or, in a run of at least 1,000, if it hasn't levelled off. The curl jobs need Go.
+ * `node scripts/worst/soak.ts [COUNT]` sends COUNT wrong submissions (default 1,000) to one isolate
+ * in workerd, one at a time. At ten even intervals it collects garbage and prints the isolate's
+ * total memory: heap objects and buffers, including the idle Worker's. It fails if the total
+ * reaches 48 MB or, with at least 1,000 submissions, hasn't levelled off. The curl jobs need Go.
  */
 
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
@@ -11,12 +12,15 @@ import { planSubmissions } from "./soak_submissions.ts";
 const FULL_COUNT = 1_000;
 const SAMPLES = 10;
 const MAX_MB = 48;
-/** Memory has levelled off if the peak of the last samples exceeds the earlier peak by at most MAX_GROWTH_MB. */
+/**
+ * Memory has levelled off if the peak of the last samples exceeds the earlier peak by at most
+ * MAX_GROWTH_MB.
+ */
 const LAST_SAMPLES = 3;
 const MAX_GROWTH_MB = 2;
 
 async function measureSoak(count: number): Promise<number[]> {
-  // With the static assets, so that the cause index is loaded as in a deployment.
+  // Keep the static assets, so that the cause index is loaded as in a deployment.
   const oracle = await startOracle({ isInspected: true });
   try {
     const inspector = await Inspector.open(oracle.inspector as URL);

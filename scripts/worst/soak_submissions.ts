@@ -8,20 +8,29 @@ import { runJob } from "../exam/curl_job.ts";
 import { buildPlanted } from "../planted/planted_builds.ts";
 import { readPlantedBugs } from "../planted/planted_patches.ts";
 
-/** The wrong submissions of the soak run. Each has another scenario, except for curl jobs, which take a suite with another bug. */
+/**
+ * The wrong submissions of the soak run. Each uses a new scenario, except for curl jobs, which run
+ * a suite with a different planted bug.
+ */
 
 /** Sends a submission to an oracle. Rejects unless the oracle reports a mismatch. */
 type Submission = (origin: string) => Promise<void>;
 
-/** A round has one submission for each lab. Jobs are rarer than the other kinds, because each posts dozens of scenarios. */
+/**
+ * A round has one submission for each lab. Jobs are rarer than the other kinds, because each posts
+ * dozens of scenarios.
+ */
 const ROUNDS_PER_JOB = 84;
 const POSTS = [postDump, postHash, postDigests, postEvents] as const;
-/** The messages and steps of most runs. Shorter ones may have no events, and a diagnosis repeats its run a thousand times. */
+/**
+ * The range of work (messages plus steps) for most runs. A shorter run may have no events, and a
+ * longer one is slow, because a diagnosis repeats it a thousand times.
+ */
 const SMALL_WORK = { min: 310, max: 450 };
 /** Large dumps fill the caches early, so that later growth is a leak. */
 const ROUNDS_PER_LARGE_DUMP = 32;
 
-/** The first five rounds have every kind of submission. */
+/** Plans `count` submissions. The first five rounds cover every kind. */
 export function planSubmissions(count: number): Submission[] {
   const draws = new Draws({ hi: 0, lo: 1 });
   return Array.from({ length: count }, (_, index): Submission => {
@@ -48,7 +57,7 @@ function drawSmallScenario(lab: Lab, draws: Draws, seed: number): Scenario {
   }
 }
 
-/** Its dump has up to about 2 MB. */
+/** Draws a scenario whose dump is up to about 2 MB. */
 function drawLargeScenario(lab: Lab, draws: Draws, seed: number): Scenario {
   const size = draws.between(500, 8_000);
   const query =

@@ -11,7 +11,7 @@ interface StartedOracle {
   stop(): Promise<void>;
 }
 
-/** An oracle that can be used again. */
+/** A running oracle that the next stateless row may reuse. */
 let cached: StartedOracle | null = null;
 
 async function startWarmOracle(): Promise<StartedOracle> {
@@ -24,7 +24,10 @@ async function startWarmOracle(): Promise<StartedOracle> {
   return { origin, pid, stop };
 }
 
-/** Calls `use` with an oracle. Reuses a running oracle if these rows and the earlier ones leave nothing in its memory. */
+/**
+ * Calls `use` with an oracle. Reuses a running oracle if these rows and the earlier ones leave
+ * nothing in its memory.
+ */
 export async function withOracle<T>(
   rows: readonly RequestRow[],
   use: (oracle: StartedOracle) => Promise<T>,

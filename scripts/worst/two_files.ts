@@ -1,4 +1,3 @@
-/** Two files to compare, and perhaps the layout of both. */
 export interface TwoFiles {
   readonly expected: Uint8Array<ArrayBuffer> | string;
   readonly actual: Uint8Array<ArrayBuffer> | string;
@@ -7,7 +6,6 @@ export interface TwoFiles {
   readonly ignore?: readonly string[];
 }
 
-/** The form for POST /v1/diff. */
 export function formOf({ expected, actual, layout, as, ignore = [] }: TwoFiles): FormData {
   const form = new FormData();
   form.set("expected", new Blob([expected]), "a.bin");

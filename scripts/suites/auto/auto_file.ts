@@ -18,14 +18,17 @@ import { CLUSTER_RUNS } from "./cluster_runs.ts";
 import { STORE_RUNS } from "./store_runs.ts";
 
 /**
- * Draws the scenarios of `auto`. Apart from the fixed cases, they are random and not chosen by the
- * bugs that they catch, so that they also catch unknown ones.
+ * Draws the scenarios of the `auto` suite. Most are random, not chosen by the bugs that they catch,
+ * so that they also catch unknown bugs.
  */
 
 export interface RunDrawer {
-  /** The parameters that each probe adds to a published scenario, as queries. So any error without them shows in that scenario too. */
+  /**
+   * Each probe is a query of extra parameters for one published scenario. A bug unrelated to those
+   * parameters therefore also fails that scenario.
+   */
   readonly probes: readonly string[];
-  /** The id of that scenario. */
+  /** The id of the published scenario that the probes extend. */
   readonly probed: string;
   short(lab: Lab, draws: Draws): Scenario;
   recovery(lab: Lab, draws: Draws): Scenario;
@@ -88,7 +91,7 @@ function fixedData(lab: Lab): Pick<AutoSuiteData, "fixed"> {
   return fixed.length === 0 ? {} : { fixed };
 }
 
-/** The same scenarios, with what the known bugs do in them now. */
+/** Recomputes which known bugs the `heal` runs catch, and keeps the scenarios. */
 export function withCurrentKills(lab: Lab, auto: AutoSuiteData): AutoSuiteData {
   const runs = auto.heal?.map((line) => instantiateScenario(lab, readAutoLine(line)));
   return runs === undefined ? auto : { ...auto, heal_kills: killsIn(lab, runs) };
@@ -123,7 +126,10 @@ function drawRuns(count: number, draw: (draws: Draws) => Scenario): Scenario[] {
   return [...found.values()].sort((a, b) => a.steps - b.steps);
 }
 
-/** Scenarios within the published ranges that catch what only the `dropped` ones of `basic` do. */
+/**
+ * Finds scenarios within the published ranges for the bugs that `dropped` catches and `kept`
+ * misses.
+ */
 async function findSubstitutes(
   lab: Lab,
   dropped: readonly Scenario[],

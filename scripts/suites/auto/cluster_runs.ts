@@ -13,7 +13,7 @@ import type { RunDrawer } from "./auto_file.ts";
 const HORIZON = 900;
 
 export const CLUSTER_RUNS: RunDrawer = {
-  // Node 0 hears nothing, which changes its state under any rules.
+  // Node 0 receives no messages, which changes its state under any version of the rules.
   probes: ["outage=0,1000,1,0,0,1000,2,0"],
   probed: "A",
 
@@ -39,7 +39,10 @@ export const CLUSTER_RUNS: RunDrawer = {
   },
 };
 
-/** Most have no command or one in each tick, so that they can be shortened. */
+/**
+ * The parameters of a fault-free cluster. Most have no commands or one per tick, so that shortening
+ * the run doesn't move them.
+ */
 function cluster(draws: Draws, nodes: number): Map<string, string> {
   const seed = draws.below(8) === 0 ? draws.u64() : String(draws.below(1000));
   const steady = HORIZON - 1;
@@ -55,7 +58,7 @@ function roleChanges({ scope }: Lab, transitions: readonly Transition[]): Transi
   return transitions.filter(({ changed }) => changed.includes(scope.state));
 }
 
-/** The node whose role no other has. */
+/** Guesses the leader after `step`: the first node with a unique role, or else node 0. */
 function leaderOf(scenario: Scenario, step: number): number {
   const { columns, state } = scenario.lab.scope;
   const run = scenario.start();
@@ -67,7 +70,10 @@ function leaderOf(scenario: Scenario, step: number): number {
   );
 }
 
-/** Ends a run within the handshakes that follow a change of role, or the first transition of some kind, from step `from` on. */
+/**
+ * Ends the run soon after a random role change or the first transition of some kind, at or after
+ * step `from`. The run then often stops in the middle of a handshake.
+ */
 function endedSoonAfterChange(scenario: Scenario, draws: Draws, from: number): Scenario {
   const all = transitionsOf(scenario, Math.min(from, HORIZON));
   const firsts = [...Map.groupBy(all, ({ kind }) => kind).values()].flatMap((some) =>

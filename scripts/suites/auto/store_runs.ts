@@ -7,7 +7,7 @@ const HEAL_WORKLOADS = [
   // With few keys, a Del during the cut removes an older key.
   "seed=1&ops=12&keys=4",
   "seed=2&ops=60&keys=10",
-  // With many, no entry hides another.
+  // With many keys, no entry overwrites another.
   "seed=3&ops=200&keys=5000",
   // Scenario B
   "seed=7&ops=2000&keys=128",
@@ -37,7 +37,7 @@ export const STORE_RUNS: RunDrawer = {
   recovery(lab, draws) {
     const ops = draws.between(4, 40);
     const given = workload(draws, ops, draws.between(2, 12), "partition");
-    // The default cut needs only one of Assay's flags.
+    // A third of the runs keep the default cut, so they need only one extra flag, --replica.
     if (draws.below(3) === 0) return lab.scenario(given.set("replica", draws.pick(["3", "4"])));
     const bits = draws.between(1, 2 ** REPLICAS - 1);
     const cut = Array.from({ length: REPLICAS }, (_, id) => id).filter((id) => (bits >> id) & 1);
@@ -50,7 +50,8 @@ export const STORE_RUNS: RunDrawer = {
     );
   },
 
-  // The course doesn't say who is cut off. So these runs look at every replica, and all but the last leave the cut to the program.
+  // The course doesn't say which replicas are cut off, so dump each replica in turn. All workloads
+  // but the last let the program choose the cut.
   heal: (lab) =>
     HEAL_WORKLOADS.flatMap((query) =>
       Array.from({ length: REPLICAS }, (_, id) =>

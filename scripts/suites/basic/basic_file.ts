@@ -20,7 +20,6 @@ export function basicFileBeside(suiteFile: string): string {
   return join(dirname(suiteFile), "basic.json");
 }
 
-/** Writes the suite `basic` with its measurements. */
 export async function writeBasic(file: string, lab: Lab, suite: FoundSuite): Promise<void> {
   writeData(file, {
     ...serializeSuite(suite),
@@ -30,7 +29,10 @@ export async function writeBasic(file: string, lab: Lab, suite: FoundSuite): Pro
   });
 }
 
-/** Counts among the same mutations as the other suites' scores. Null if they haven't been classified. */
+/**
+ * Scores the suite on the same mutations as the other suites. Returns null if they haven't been
+ * classified.
+ */
 async function measureScore(
   lab: Lab,
   { scenarios }: FoundSuite,

@@ -4,11 +4,17 @@ import { isMessage, type MessageArrival } from "../../../src/labs/parts/events.t
 import { endedAfter, isCluster, shortCluster } from "./scenarios.ts";
 import { type Transition, transitionsOf } from "./transitions.ts";
 
-/** Finds short runs that end just after a node has handled a message. The next message may overwrite what it did wrong. */
+/**
+ * Finds short runs that end just after a node has handled a message, before the next message can
+ * overwrite a wrong state.
+ */
 
 const SHORT_RUNS = 15_000;
 
-/** Transitions, with kinds that name the node's last message in the step: `NewLeader current_epoch last_zxid history_len`. */
+/**
+ * An effect is a transition in a step in which the node received a message. Its kind is the last
+ * such message and the changed columns: `NewLeader current_epoch last_zxid history_len`.
+ */
 function effectsOf(scenario: Scenario): Transition[] {
   const delivered: MessageArrival[] = [];
   const transitions = transitionsOf(scenario, 0, (event) => {
@@ -26,7 +32,9 @@ export function lastEffectsOf(scenario: Scenario): string[] {
   return effectsOf(scenario).flatMap(({ kind, step }) => (step === scenario.steps - 1 ? kind : []));
 }
 
-/** A run that ends with each kind of effect. Effects that change more columns come first. */
+/**
+ * For each kind of effect, a run that ends with it. Effects that change more columns come first.
+ */
 export function findHandshakes(lab: Lab, seed: number): Map<string, Scenario> {
   const found = new Map<string, Scenario>();
   if (!isCluster(lab)) return found;

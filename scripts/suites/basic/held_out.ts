@@ -21,20 +21,22 @@ export interface HeldOutResult {
   readonly missed: ReadonlyMap<Target, readonly Scenario[]>;
 }
 
-/** Compares a suite's final hashes with those of random scenarios that have only published flags. */
+/**
+ * Compares a suite's final hashes with those of random scenarios that have only published flags.
+ */
 export async function compareWithRandom(
   lab: Lab,
   suite: readonly Scenario[],
   { count, seed, groupSize, select = (all) => all }: HeldOutOptions,
 ): Promise<HeldOutResult> {
   const runs = await MutationRuns.of(lab);
-  // Short runs come first: a target that they catch needs no long run.
+  // The suite lists short runs first, so a target that they catch never needs a long run.
   const trials = suite.map((scenario) => new Trial(runs, scenario));
   const { caught = [], left = [] } = Object.groupBy(select(await targetsOf(runs)), (target) =>
     trials.some((trial) => trial.catches(target)) ? "caught" : "left",
   );
   const open = new OpenTargets(runs, left, groupSize);
-  // The search's seeds have 0 in the upper half, so it never draws this sequence.
+  // Use `hi: 1` to get scenarios that the search, which uses `hi: 0`, never drew.
   const draws = new Draws({ hi: 1, lo: seed });
   const missed = new Map<Target, Scenario[]>();
   for (let i = 0; i < count; i++) {

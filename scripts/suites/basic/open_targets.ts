@@ -2,12 +2,14 @@ import type { MutationRuns } from "../../../src/diagnose/hypotheses/mutation_run
 import type { Target } from "./targets.ts";
 import type { Trial } from "./trial.ts";
 
-/** How many mutations share a run by default. */
 const GROUP_SIZE = 64;
-/** One mutation can hide another, so the groups are dealt again after this many scenarios. */
+/** One mutation can mask another, so the groups are rebuilt after this many scenarios. */
 const TRIALS_PER_DEAL = 250;
 
-/** Targets that few scenarios catch. To save runs, mutations run in groups, and only a group that fails is taken apart. */
+/**
+ * The targets that the search still tries to catch. Few scenarios catch them, so mutations run in
+ * groups, and only a failing group is bisected.
+ */
 export class OpenTargets {
   private readonly runs: MutationRuns;
   private readonly open: Set<Target>;
@@ -31,12 +33,15 @@ export class OpenTargets {
   caughtBy(trial: Trial): Target[] {
     if (this.trials++ % TRIALS_PER_DEAL === 0) this.deal();
     const caught = [...this.open].filter((one) => one.kind !== "mutation" && trial.catches(one));
-    // Sifting may add groups.
+    // Reread the length each time, because `sift` may add groups.
     for (let i = 0; i < this.groups.length; i++) caught.push(...this.sift(trial, i));
     return caught;
   }
 
-  /** The caught members of a group. A member that only fails together with others moves to a later group. */
+  /**
+   * The caught members of a group. A member that only fails together with others moves to a later
+   * group.
+   */
   private sift(trial: Trial, index: number): Target[] {
     const group = this.groups[index] as Set<Target>;
     for (;;) {
@@ -49,7 +54,10 @@ export class OpenTargets {
     }
   }
 
-  /** Deals the mutations like cards, so that neighbours in the code are apart. The number of groups varies from deal to deal. */
+  /**
+   * Deals the mutations like cards, so that neighbours in the code are apart. The number of groups
+   * varies from deal to deal.
+   */
   private deal(): void {
     const mutations = [...this.open].filter(({ kind }) => kind === "mutation");
     const count = Math.ceil(mutations.length / this.groupSize) + (this.deals++ % 3);
@@ -57,7 +65,9 @@ export class OpenTargets {
     for (const [i, target] of mutations.entries()) this.place(target, i % count);
   }
 
-  /** Puts a mutation into the first group from index `from` on that can take it, or into a new one. */
+  /**
+   * Puts a mutation into the first group from index `from` on that can take it, or into a new one.
+   */
   private place(target: Target, from: number): void {
     const fits = (group: Set<Target>) =>
       this.runs.canCombine([...group, target].map(({ change }) => change));
@@ -67,7 +77,10 @@ export class OpenTargets {
   }
 }
 
-/** Bisects targets that fail together. Those before the result pass without it, and fail with it. */
+/**
+ * Bisects targets that fail together, to find one whose addition turns a passing prefix into a
+ * failing one.
+ */
 function endOfFailingPrefix(trial: Trial, targets: readonly Target[]): Target {
   let [passing, failing] = [0, targets.length];
   while (failing - passing > 1) {

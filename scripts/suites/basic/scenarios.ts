@@ -5,7 +5,10 @@ import { transitionsOf } from "./transitions.ts";
 
 /** Draws scenarios that have only published flags. */
 
-/** One of the lab's random scenarios without Assay's own flags. Half of the clusters get a new partition in their place. */
+/**
+ * One of the lab's random scenarios, without Assay's extra flags. Half of the clusters get a random
+ * partition instead.
+ */
 export function randomScenario(lab: Lab, draws: Draws): Scenario {
   const given = publishedParameters(lab, lab.random(draws));
   const nodes = Number(given.get("nodes"));
@@ -15,7 +18,10 @@ export function randomScenario(lab: Lab, draws: Draws): Scenario {
   return lab.scenario(given);
 }
 
-/** A scenario for the search. `useful` are earlier ones that caught something rare; a similar run often catches more. */
+/**
+ * Draws a candidate for the search. Some are variations of `useful` scenarios, which caught rare
+ * bugs, because a similar run often catches more.
+ */
 export function candidateScenario(lab: Lab, draws: Draws, useful: readonly Scenario[]): Scenario {
   const kind = draws.below(4);
   if (!isCluster(lab)) {
@@ -46,7 +52,10 @@ function publishedParameters(lab: Lab, given: ReadonlyMap<string, string>): Map<
   return new Map([...given].filter(([name]) => !lab.parameters[name]?.extension));
 }
 
-/** Without outages, leaders only change if some nodes can't hear them, so this cuts many links. */
+/**
+ * Draws a cluster with many cut links. Without outages, the leader only changes if some nodes can't
+ * hear it.
+ */
 function unstableCluster(lab: Lab, draws: Draws): Scenario {
   const nodes = draws.pick([3, 3, 4, 4, 5, 5, 5, 6, 7]);
   const seed = String(draws.below(1_000_000));

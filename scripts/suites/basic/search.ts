@@ -13,8 +13,10 @@ import { endingsOf } from "./transitions.ts";
 import { Trial } from "./trial.ts";
 
 /**
- * Searches for a lab's suite `basic`: scenarios with published flags whose final hashes catch every target that any candidate
- * catches. Spare places go to runs that end in a transition, for bugs that aren't targets.
+ * Searches for a lab's `basic` suite: scenarios with published flags whose final hashes catch every
+ * target (wrong program) that any candidate catches. `survey` tries the candidates, and `cover`
+ * picks a greedy set cover. Remaining slots go to runs that end just after a state change, to catch
+ * bugs that aren't targets.
  */
 
 export interface BasicOptions {
@@ -26,21 +28,21 @@ export interface BasicOptions {
 
 /** Once this many candidates catch a target, later candidates skip it. */
 const ENOUGH_DETECTIONS = 3;
-/** What one of the first candidates catches is common, so later ones skip it at once. */
+/** A target that one of this many first candidates catches is common, so later ones skip it. */
 const EARLY_CANDIDATES = 100;
 /** How many candidates compete for a place in the suite. */
 const RIVALS = 6;
-/** New candidates vary this many of the latest useful ones. */
+/** New candidates may be variations of the latest useful ones, up to this many. */
 const PARENTS = 30;
 /** The most steps and messages of a candidate, so that a diagnosis can try all mutations in it. */
 const MAX_WORK = 8000;
 
 interface Survey {
-  /** The candidates that caught an open target, the latest first. */
+  /** The candidates that caught a target still being sought, latest first. */
   readonly useful: readonly Trial[];
   /** The caught targets, the rarest first. */
   readonly targets: readonly Target[];
-  /** The shortest candidate for each kind of ending. */
+  /** The shortest candidate that ends with each kind of transition. */
   readonly endings: ReadonlyMap<string, Scenario>;
 }
 
@@ -52,14 +54,14 @@ export async function searchBasic(lab: Lab, options: BasicOptions): Promise<Scen
   options.progress(
     `${lab.id}: ${needed.length} scenarios catch ${found.targets.length} targets; ${all.length} also have all endings`,
   );
-  // The rarest targets were covered first, so a cover that is too large loses its start.
+  // If the cover is too large, drop its first scenarios, which were picked for the rarest targets.
   const kept = needed.length > options.max ? needed.slice(-options.max) : all.slice(0, options.max);
   return kept.toSorted((a, b) => a.steps - b.steps);
 }
 
 async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): Promise<Survey> {
   const runs = await MutationRuns.of(lab);
-  // The classification has seen no effect of these, even with all flags and digests.
+  // Skip mutations that had no effect during classification, even with all flags and digests.
   const unseen = new Set(readMutationTable(lab.id)?.unseen);
   const sought = (await targetsOf(runs)).filter(({ id }) => !unseen.has(mutationKey(id)));
   const open = new OpenTargets(runs, sought);
@@ -92,7 +94,10 @@ async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): P
   return { useful, targets, endings };
 }
 
-/** Takes the rarest target that is left, and of the candidates that catch it the one that leaves the fewest others. */
+/**
+ * A greedy cover: repeatedly takes the rarest uncaught target, and picks a candidate that catches
+ * it and as many others as possible.
+ */
 function cover({ useful, targets }: Survey): Trial[] {
   const chosen: Trial[] = [];
   let left = targets;
@@ -124,7 +129,7 @@ function withoutSuperfluous(
   return kept;
 }
 
-/** Adds a scenario for each ending that is missing, in the given order. */
+/** Appends a scenario from `endings` for each kind of ending that the list still lacks. */
 function withEndings(
   needed: readonly Scenario[],
   endings: Survey["endings"],

@@ -7,7 +7,7 @@ import { EXPECTED_TIMING, timingId } from "../../../src/labs/cluster/timing.ts";
 
 export const TARGET_KINDS = ["bug variant", "mutation", "misreading", "timer"] as const;
 
-/** A wrong program that the suite `basic` should catch. */
+/** A wrong program that the `basic` suite should catch. */
 export interface Target {
   readonly id: string;
   /** Changes of the layout and the parameters count as misreadings. */
@@ -15,7 +15,10 @@ export interface Target {
   readonly change: InjectedChange;
 }
 
-/** Every mutation is a target of its own, because those of one class may differ in new scenarios. */
+/**
+ * Lists a lab's targets. Each mutation is a separate target, because mutations in one equivalence
+ * class may differ in new scenarios.
+ */
 export async function targetsOf({ lab, mutations }: MutationRuns): Promise<Target[]> {
   const { bugs, changes } = await hypothesesOf(lab);
   return [

@@ -1,7 +1,10 @@
 import type { Scenario } from "../../../src/labs/lab.ts";
 import type { Observer } from "../../../src/labs/parts/events.ts";
 
-/** A kind of change of one node in one step, such as `Looking to Following: role accepted_epoch`. */
+/**
+ * A change of one node's state in one step. Its `kind` looks like
+ * `Looking to Following: role accepted_epoch`.
+ */
 export interface Transition {
   readonly kind: string;
   readonly step: number;
@@ -38,7 +41,10 @@ export function transitionsOf(
   return transitions;
 }
 
-/** The kinds of transition in the last step. The final dump shows their results before anything can heal them. */
+/**
+ * The kinds of transition in the last step. The final dump shows their results before a later step
+ * can correct them.
+ */
 export function endingsOf(scenario: Scenario): string[] {
   return [...new Set(transitionsOf(scenario, scenario.steps - 1).map(({ kind }) => kind))];
 }

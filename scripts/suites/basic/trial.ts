@@ -9,7 +9,7 @@ import type { Run, Scenario } from "../../../src/labs/lab.ts";
 import { isRunAborted } from "../../../src/labs/mutations/run.ts";
 import type { Target } from "./targets.ts";
 
-/** Runs wrong programs in one scenario, and looks only at how they end. */
+/** Runs wrong programs in one scenario, and compares only their final dumps. */
 export class Trial {
   readonly scenario: Scenario;
   private readonly runs: MutationRuns;
@@ -34,7 +34,10 @@ export class Trial {
     return isCaught;
   }
 
-  /** Whether a program with all these changes gives a wrong final dump, crashes, or exceeds the work limit. */
+  /**
+   * Whether a program with all these changes gives a wrong final dump, crashes, or exceeds the work
+   * limit.
+   */
   fails(targets: readonly Target[]): boolean {
     try {
       return Buffer.compare(this.dumpWith(targets), this.dump) !== 0;
