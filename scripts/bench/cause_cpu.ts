@@ -32,10 +32,11 @@ export async function benchCauses(): Promise<void> {
   try {
     // Compute the dumps only now, because starting the oracle builds the mutations.
     const { warmUps, measured } = await dumpsOfThorough();
-    for (const one of warmUps) for (const query of times.keys()) await cpuOf(oracle, one, query);
+    for (const wrongDump of warmUps)
+      for (const query of times.keys()) await cpuOf(oracle, wrongDump, query);
     // Interleave the queries, so that changes in machine load affect them equally.
-    for (const one of measured) {
-      for (const [query, own] of times) own.push(await cpuOf(oracle, one, query));
+    for (const wrongDump of measured) {
+      for (const [query, own] of times) own.push(await cpuOf(oracle, wrongDump, query));
     }
   } finally {
     await oracle.stop();

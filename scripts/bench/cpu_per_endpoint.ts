@@ -53,23 +53,23 @@ const CORRECT = "verify, match, simulated";
 const ENDPOINTS: readonly Endpoint[] = [
   ["GET /v1/labs", () => ({ path: "/v1/labs" })],
   ["GET /healthz", () => ({ path: "/healthz" })],
-  ["expected, cached", (one) => ({ path: at(one, `expected?${queryOf(one)}`) })],
+  ["expected, cached", (scenario) => ({ path: at(scenario, `expected?${queryOf(scenario)}`) })],
   [
     "expected, simulated",
-    (one, seed) => ({ path: at(one, `expected?${queryOf(reseeded(one, seed))}`) }),
+    (scenario, seed) => ({ path: at(scenario, `expected?${queryOf(reseeded(scenario, seed))}`) }),
   ],
   [
     "verify, match, cached",
-    (one) => ({ path: at(one, `verify?${queryOf(one)}`), body: simulate(one) }),
+    (scenario) => ({ path: at(scenario, `verify?${queryOf(scenario)}`), body: simulate(scenario) }),
   ],
-  [CORRECT, (one, seed) => verifyRequest(reseeded(one, seed), "", simulate)],
+  [CORRECT, (scenario, seed) => verifyRequest(reseeded(scenario, seed), "", simulate)],
   [
     "verify, where only, simulated",
-    (one, seed) => verifyRequest(reseeded(one, seed), "&diagnosis=0", damagedDump),
+    (scenario, seed) => verifyRequest(reseeded(scenario, seed), "&diagnosis=0", damagedDump),
   ],
   [
     "verify, where and why, simulated",
-    (one, seed) => verifyRequest(reseeded(one, seed), "", damagedDump),
+    (scenario, seed) => verifyRequest(reseeded(scenario, seed), "", damagedDump),
   ],
   [
     "verify, where and why, another wrong dump",
@@ -78,20 +78,26 @@ const ENDPOINTS: readonly Endpoint[] = [
   ],
   [
     "digests, 100 lines",
-    (one, seed) => ({
-      path: at(one, `digests?${queryOf(reseeded(one, seed))}&until=${Math.min(100, one.steps)}`),
+    (scenario, seed) => ({
+      path: at(
+        scenario,
+        `digests?${queryOf(reseeded(scenario, seed))}&until=${Math.min(100, scenario.steps)}`,
+      ),
     }),
   ],
   [
     "trace, 100 steps",
-    (one, seed) => ({
-      path: at(one, `trace?${queryOf(reseeded(one, seed))}&until=${Math.min(100, one.steps)}`),
+    (scenario, seed) => ({
+      path: at(
+        scenario,
+        `trace?${queryOf(reseeded(scenario, seed))}&until=${Math.min(100, scenario.steps)}`,
+      ),
     }),
   ],
   [
     "bisect, the first question",
-    (one, seed) => ({
-      path: at(one, `bisect?${queryOf(reseeded(one, seed))}`),
+    (scenario, seed) => ({
+      path: at(scenario, `bisect?${queryOf(reseeded(scenario, seed))}`),
       body: new TextEncoder().encode('{"digests": []}'),
     }),
   ],
@@ -113,9 +119,9 @@ async function send(origin: string, { path, body }: BenchRequest): Promise<void>
 }
 
 const SCENARIOS = sample(LABS).flatMap((lab) =>
-  sample(lab.scenarios).map((one) => ({
-    name: `${lab.id}/${one.id}`,
-    scenario: instantiateScenario(lab, one),
+  sample(lab.scenarios).map((listed) => ({
+    name: `${lab.id}/${listed.id}`,
+    scenario: instantiateScenario(lab, listed),
   })),
 );
 
@@ -179,12 +185,12 @@ async function benchEndpoint(
 ): Promise<number> {
   const warmUps = requests / 3;
   const means: ScenarioCpu[] = [];
-  for (const { name: scenario, scenario: one } of SCENARIOS) {
-    const batch = Array.from({ length: requests }, (_, i) => makeRequest(one, 1_000 + i));
+  for (const { name: scenarioName, scenario } of SCENARIOS) {
+    const batch = Array.from({ length: requests }, (_, i) => makeRequest(scenario, 1_000 + i));
     for (const warmUp of batch.slice(0, warmUps)) await send(url, warmUp);
     const before = cpu();
     for (const counted of batch.slice(warmUps)) await send(url, counted);
-    means.push({ name: scenario, ...cpuPerRequest(before, cpu(), requests - warmUps) });
+    means.push({ name: scenarioName, ...cpuPerRequest(before, cpu(), requests - warmUps) });
   }
   print(`  ${name}`, means);
   return meanOf(means, "own");
@@ -197,8 +203,8 @@ async function benchColdStart(
 ): Promise<void> {
   const all: ScenarioCpu[] = [];
   for (const lab of LABS) {
-    const one = SCENARIOS.findLast(({ scenario }) => scenario.lab === lab);
-    if (one === undefined) continue;
+    const last = SCENARIOS.findLast(({ scenario }) => scenario.lab === lab);
+    if (last === undefined) continue;
     const times: Cpu[] = [];
     for (let i = 0; i < STARTS; i++) {
       const { url, cpu, stop } = await startMeteredOracle({ bindings });
@@ -207,14 +213,14 @@ async function benchColdStart(
         // the Worker doesn't pay for its start.
         await send(url, { path: "/openapi.json" });
         const before = cpu();
-        await send(url, makeRequest(one.scenario, 1));
+        await send(url, makeRequest(last.scenario, 1));
         times.push(cpuPerRequest(before, cpu(), 1));
       } finally {
         await stop();
       }
     }
     const [fastest] = times.toSorted((a, b) => a.own - b.own);
-    if (fastest !== undefined) all.push({ name: one.name, ...fastest });
+    if (fastest !== undefined) all.push({ name: last.name, ...fastest });
   }
   print(`  the first of an isolate: ${name}`, all);
 }

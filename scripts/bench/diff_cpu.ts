@@ -45,8 +45,8 @@ const namedRecord = (i: number, hp: number) =>
 const units =
   (other: (i: number, count: number) => object): Part =>
   (i, count) => {
-    const write = (one: object) =>
-      `${i === 0 ? "[" : ","}${JSON.stringify(one)}${i === count - 1 ? "]" : ""}`;
+    const write = (element: object) =>
+      `${i === 0 ? "[" : ","}${JSON.stringify(element)}${i === count - 1 ? "]" : ""}`;
     return [write(unit(i)), write(other(i, count))];
   };
 

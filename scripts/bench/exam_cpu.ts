@@ -96,24 +96,24 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
     failingRecommended: measureExam(folder, [...optionsFor(RECOMMENDED), wrong], 1).seconds,
   }));
   const [bare, hashing, passing] = [
-    median(rounds, (one) => one.bare).bare,
-    median(rounds, (one) => one.hashing).hashing,
-    median(rounds, (one) => one.passing).passing,
+    median(rounds, (round) => round.bare).bare,
+    median(rounds, (round) => round.hashing).hashing,
+    median(rounds, (round) => round.passing).passing,
   ];
-  const { failing } = median(rounds, (one) => one.failing.seconds);
+  const { failing } = median(rounds, (round) => round.failing.seconds);
   const { seconds, causeSeconds, output } = failing;
   console.log(`assay exam --suite ${SUITE}, without and with ${bug}; medians of ${ROUNDS}`);
   printRow(`passing, ${starts.length} starts`, passing);
   const beside = (loop: number): string => `the exam takes ${times(passing, loop)} as much`;
   printRow("a bash loop that hashes their output", hashing, beside(hashing));
   printRow("a bash loop that discards it", bare, `${beside(bare)} (goal: at most 2)`);
-  const { recommended } = median(rounds, (one) => one.recommended);
+  const { recommended } = median(rounds, (round) => round.recommended);
   printRow(
     `passing ${RECOMMENDED}`,
     recommended,
     `${times(recommended, passing)} (goal: at most 2)`,
   );
-  const { cross } = median(rounds, (one) => one.cross);
+  const { cross } = median(rounds, (round) => round.cross);
   printRow(
     "the same with --cross, three programs",
     cross,
@@ -124,7 +124,7 @@ async function benchSuite(folder: string, bug: string): Promise<void> {
   if (causeSeconds !== null)
     printRow("until it shows the cause", causeSeconds, times(causeSeconds, passing));
   console.log(`  ${/^cause .*/m.exec(output)?.[0] ?? "it names no cause"}`);
-  const { failingRecommended } = median(rounds, (one) => one.failingRecommended);
+  const { failingRecommended } = median(rounds, (round) => round.failingRecommended);
   printRow(
     `failing ${RECOMMENDED}`,
     failingRecommended,

@@ -45,6 +45,6 @@ process.stderr.write = (text) => {
 };
 
 process.on("exit", (code) => {
-  const found = { code, starts, causeSeconds, launcherSeconds: launcherSeconds() };
-  writeFileSync("probe.json", JSON.stringify(found));
+  const probe = { code, starts, causeSeconds, launcherSeconds: launcherSeconds() };
+  writeFileSync("probe.json", JSON.stringify(probe));
 });

@@ -120,7 +120,7 @@ async function measureRounds({ name, lab, program, suite, kind, passes }: Job): 
 }
 
 function printRounds({ name, suite, kind }: Job, rounds: readonly Round[]): void {
-  const ratio = median(rounds.map((one) => one.ratio)).toFixed(1);
+  const ratio = median(rounds.map((round) => round.ratio)).toFixed(1);
   console.log(
     `  ${suite} with ${kind}, ${name}: ${rounds[0]?.outer.length} requests with ${rounds[0]?.bytes} bytes, ${ratio} times a bash loop with the starts of ${SUITE}`,
   );
@@ -130,7 +130,7 @@ function printRounds({ name, suite, kind }: Job, rounds: readonly Round[]): void
     ["object", "the Durable Object"],
   ] as const) {
     const cold = rounds[0]?.[part] ?? [];
-    const warm = cold.map((_, i) => median(rounds.map((one) => one[part][i] ?? 0)));
+    const warm = cold.map((_, i) => median(rounds.map((round) => round[part][i] ?? 0)));
     console.log(`    ms of CPU in ${where}: ${shown(warm)}; in a new isolate: ${shown(cold)}`);
   }
 }

@@ -124,7 +124,9 @@ async function measure(
 }
 
 function medianOf(kind: RequestKind, { responses }: LoadResult): number {
-  const latencies = responses.filter((one) => one.kind === kind).map(({ latency }) => latency);
+  const latencies = responses
+    .filter((response) => response.kind === kind)
+    .map(({ latency }) => latency);
   return median(latencies);
 }
 

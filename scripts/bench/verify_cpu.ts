@@ -105,10 +105,10 @@ export function benchVerify(): void {
   }
   for (const lab of sample(LABS)) {
     const figures = sample(lab.bugs).flatMap((bug) => {
-      const found = firstFailingCase(lab, bug);
-      if (found === null) return [];
-      const what = `${lab.id}/${found.scenario.listed?.id}, ${bug.id}`;
-      return [{ what, seconds: secondsOf(found.scenario, found.dump, 1) }];
+      const failing = firstFailingCase(lab, bug);
+      if (failing === null) return [];
+      const what = `${lab.id}/${failing.scenario.listed?.id}, ${bug.id}`;
+      return [{ what, seconds: secondsOf(failing.scenario, failing.dump, 1) }];
     });
     figures.sort((a, b) => a.seconds.end - b.seconds.end);
     const [median, slowest] = [figures[figures.length >> 1], figures.at(-1)];

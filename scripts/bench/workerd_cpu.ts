@@ -58,7 +58,7 @@ export interface MeteredWorker {
 async function startMetered(start: () => Promise<MiniflareOracle>): Promise<MeteredWorker> {
   const before = new Set(workerdPids());
   const { url, stop } = await start();
-  const [pid] = workerdPids().filter((one) => !before.has(one));
+  const [pid] = workerdPids().filter((candidate) => !before.has(candidate));
   if (pid === undefined) throw new Error("no workerd was started");
   // Wait for startup to finish, with a request that costs the Worker almost nothing.
   await (await fetch(`${url}/nothing`)).arrayBuffer();

@@ -18,12 +18,12 @@ export async function wrongDumps(
   const all =
     kind === "known bug"
       ? bugs
-      : changes.filter((one) => (one.precomputedOutcome(id) ?? "d") === "d");
+      : changes.filter((change) => (change.precomputedOutcome(id) ?? "d") === "d");
   const stride = Math.ceil(all.length / max) || 1;
   const correct = runScenarioSync(scenario);
   const dumps = new Map<string, Uint8Array>();
-  for (const one of all.filter((_, i) => i % stride === 0)) {
-    const { dump } = await dumpOfHypothesis(one, scenario, correct, undefined, {});
+  for (const hypothesis of all.filter((_, i) => i % stride === 0)) {
+    const { dump } = await dumpOfHypothesis(hypothesis, scenario, correct, undefined, {});
     if (dump !== null) dumps.set(await sha256Hex(dump), dump);
   }
   dumps.delete(sha256);

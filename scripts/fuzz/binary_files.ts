@@ -93,7 +93,7 @@ function mutateValue(draws: Draws, value: Value, depth = 0): Value {
   if (way === 0) parts.splice(at, 1);
   else if (way === 1) parts.push(...parts.splice(at, 1));
   else parts[at] = [name, mutateValue(draws, part, depth + 1)];
-  return Array.isArray(value) ? parts.map(([, one]) => one) : Object.fromEntries(parts);
+  return Array.isArray(value) ? parts.map(([, element]) => element) : Object.fromEntries(parts);
 }
 
 export interface BinaryFiles {

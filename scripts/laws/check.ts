@@ -132,7 +132,7 @@ async function runAmongFiles(
   if (draws.below(2) === 0) options.ignore.push(rule);
   else if (options.only.length === 0) options.only.push(fileName);
   const entriesOf = (bytes: Uint8Array, logs: readonly string[]): Entry[] => [
-    ...[expected, bytes].map((one) => ({ name: fileName, bytes: new Uint8Array(one) })),
+    ...[expected, bytes].map((content) => ({ name: fileName, bytes: new Uint8Array(content) })),
     ...logs.map((text) => ({ name: log, bytes: Buffer.from(text) })),
   ];
   const how = `${container} with ${log}`;

@@ -26,7 +26,8 @@ const CONTEXT = { registry: REGISTRY };
  */
 export const CONTAINERS = {
   async folder(expected, actual, options) {
-    const byName = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.name, one]));
+    const byName = (entries: readonly Entry[]) =>
+      new Map(entries.map((entry) => [entry.name, entry]));
     const [a, b] = [byName(expected), byName(actual)];
     const plan = await planFolders(pairNames([...a.keys()], [...b.keys()]), options, CONTEXT);
     for (const { names, comparer } of plan.pairs) {

@@ -143,7 +143,7 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
     hasOtherValues: true,
     write(rows, isIndented) {
       const documents = [null, 1.5, "text", ...(isIndented ? rows.map(reversed) : rows)];
-      return lines(documents.map((one) => JSON.stringify(one, null, isIndented ? 1 : 0)));
+      return lines(documents.map((document) => JSON.stringify(document, null, isIndented ? 1 : 0)));
     },
     path: (rule) => (rule.index === undefined ? pathFormatter("line")(rule) : null),
   },

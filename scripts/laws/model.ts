@@ -105,9 +105,13 @@ function select(rows: readonly Row[], { ignore, only }: ModelOptions): SelectedR
   });
 }
 
-function agree(one: SelectedRow, other: SelectedRow, { hasTolerance }: ModelOptions): boolean {
-  return [...one.columns, ...other.columns].every(
-    (name) => Math.abs(one.row[name] - other.row[name]) <= (hasTolerance ? TOLERANCE : 0),
+function agree(
+  expected: SelectedRow,
+  actual: SelectedRow,
+  { hasTolerance }: ModelOptions,
+): boolean {
+  return [...expected.columns, ...actual.columns].every(
+    (name) => Math.abs(expected.row[name] - actual.row[name]) <= (hasTolerance ? TOLERANCE : 0),
   );
 }
 
@@ -119,13 +123,13 @@ export function mustMatch(tables: TwoTables, options: ModelOptions, keepsRows: b
   const [expected = [], actual = []] = tables.map((rows) =>
     select(rows, options).filter(({ isLeftOut }) => keepsRows || !isLeftOut),
   );
-  const isSame = (one: SelectedRow, other: SelectedRow) =>
-    one.isChosen === other.isChosen &&
-    one.isLeftOut === other.isLeftOut &&
-    agree(one, other, options);
+  const isSame = (expectedRow: SelectedRow, actualRow: SelectedRow) =>
+    expectedRow.isChosen === actualRow.isChosen &&
+    expectedRow.isLeftOut === actualRow.isLeftOut &&
+    agree(expectedRow, actualRow, options);
   return (
     expected.length === actual.length &&
-    expected.every((one, i) => isSame(one, actual[i] as SelectedRow))
+    expected.every((expectedRow, i) => isSame(expectedRow, actual[i] as SelectedRow))
   );
 }
 
@@ -134,12 +138,15 @@ export function mayMatch(tables: TwoTables, options: ModelOptions): boolean {
   const [expected = [], actual = []] = tables.map((rows) => select(rows, options));
   const seen = new Set<string>();
   const from = (i: number, j: number): boolean => {
-    const [one, other] = [expected[i], actual[j]];
-    if (one === undefined && other === undefined) return true;
+    const [expectedRow, actualRow] = [expected[i], actual[j]];
+    if (expectedRow === undefined && actualRow === undefined) return true;
     if (seen.has(`${i} ${j}`)) return false;
     seen.add(`${i} ${j}`);
-    if (one && other && agree(one, other, options) && from(i + 1, j + 1)) return true;
-    return (!!one?.isLeftOut && from(i + 1, j)) || (!!other?.isLeftOut && from(i, j + 1));
+    if (expectedRow && actualRow && agree(expectedRow, actualRow, options) && from(i + 1, j + 1))
+      return true;
+    return (
+      (!!expectedRow?.isLeftOut && from(i + 1, j)) || (!!actualRow?.isLeftOut && from(i, j + 1))
+    );
   };
   return from(0, 0);
 }

@@ -33,13 +33,13 @@ if (labs.length === 0 || ![values.count, values.seed].every((text) => /^\d{1,9}$
 
 function describeCounts(targets: readonly Target[]): string {
   return TARGET_KINDS.map(
-    (kind) => `${targets.filter((one) => one.kind === kind).length} ${kind}s`,
+    (kind) => `${targets.filter((target) => target.kind === kind).length} ${kind}s`,
   ).join(", ");
 }
 
 await buildMutants();
 for (const lab of labs) {
-  const suite = basicScenarios(lab).map((one) => instantiateScenario(lab, one));
+  const suite = basicScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const { caught, missed } = await compareWithRandom(lab, suite, {
     count: Number(values.count),
     seed: Number(values.seed),

@@ -33,7 +33,9 @@ const isInSuite = (outcomes: string): boolean =>
   [...outcomes].some((letter) => letter === "l" || isWrongDumpLetter(letter));
 const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
 const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
-const changes = (await mutations.describe()).filter((one) => keys.has(mutationKey(one.id)));
+const changes = (await mutations.describe()).filter((mutation) =>
+  keys.has(mutationKey(mutation.id)),
+);
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
 const bugs = protocolVariants(lab).filter(({ bug }) => hidden.has(bug));
 
@@ -42,7 +44,7 @@ const groups = new MutationGroups(
   mutations,
 );
 const shown = new Set<number>();
-const found: Scenario[] = [];
+const revealing: Scenario[] = [];
 let tried = 0;
 const drawScenarios = options.staggered ? staggeredScenarios : rareScenarios;
 for (const scenario of drawScenarios(lab, new Draws({ hi: 0, lo: Number(seed) }))) {
@@ -53,15 +55,15 @@ for (const scenario of drawScenarios(lab, new Draws({ hi: 0, lo: Number(seed) })
   const numbers = groups.shownBy(runner);
   const ids = bugsShownBy(runner).filter((bug) => hidden.delete(bug));
   for (const number of numbers) shown.add(number);
-  if (numbers.length + ids.length > 0) found.push(scenario);
+  if (numbers.length + ids.length > 0) revealing.push(scenario);
   if (options.staggered)
-    found.push(...numbers.flatMap((number) => endWhileWrong(scenario, number)));
+    revealing.push(...numbers.flatMap((number) => endWhileWrong(scenario, number)));
   process.stderr.write(`\r\u001b[K${tried} scenarios tried, ${shown.size} changes shown`);
 }
 console.error(`\n${groups.size} changes and ${hidden.size} known bugs are still not shown`);
 
 // A later scenario may make an earlier one redundant, so pick a greedy cover.
-const candidates = found.map((scenario) => ({ scenario, shows: namesShownBy(scenario) }));
+const candidates = revealing.map((scenario) => ({ scenario, shows: namesShownBy(scenario) }));
 const open = new Set(candidates.flatMap(({ shows }) => shows));
 while (open.size > 0) {
   const [best] = candidates
@@ -86,7 +88,7 @@ function endWhileWrong(scenario: Scenario, number: number): Scenario[] {
 }
 
 function bugsShownBy(runner: MutationRunner): string[] {
-  return bugs.filter((one) => isCaught(runner.runBug(one).outcome)).map(({ bug }) => bug);
+  return bugs.filter((variant) => isCaught(runner.runBug(variant).outcome)).map(({ bug }) => bug);
 }
 
 function isCaught(outcome: Outcome): boolean {

@@ -24,7 +24,7 @@ const WORK_BUDGET = 60_000_000;
 interface Kind {
   readonly name: string;
   readonly size: number;
-  readonly accepts: (one: Hypothesis) => boolean;
+  readonly accepts: (hypothesis: Hypothesis) => boolean;
 }
 
 const KINDS: readonly Kind[] = [
@@ -63,8 +63,8 @@ async function measure(lab: Lab, kind: Kind): Promise<string> {
   const runs = await MutationRuns.of(lab);
   const pool = (await combinableHypotheses(lab)).filter(kind.accepts);
   const expectedHashes = new Map<string, RunHashes>();
-  for (const one of listedScenarios(lab)) {
-    expectedHashes.set(one.id, await hashRun(instantiateScenario(lab, one).start()));
+  for (const listed of listedScenarios(lab)) {
+    expectedHashes.set(listed.id, await hashRun(instantiateScenario(lab, listed).start()));
   }
   const counts: Record<Outcome, number> = { all: 0, part: 0, other: 0, nothing: 0 };
   let proven = 0;
@@ -75,13 +75,13 @@ async function measure(lab: Lab, kind: Kind): Promise<string> {
     const evidence = await evidenceOf(lab, runs, members, expectedHashes);
     if (evidence === null) continue;
     made++;
-    const found = await searchChangeSets(evidence, { work: WORK_BUDGET });
-    const outcome = outcomeOf(members, found);
+    const result = await searchChangeSets(evidence, { work: WORK_BUDGET });
+    const outcome = outcomeOf(members, result);
     counts[outcome]++;
-    const isProven = found.sets[0]?.certainty === "proven";
+    const isProven = result.sets[0]?.certainty === "proven";
     if (isProven) proven++;
     if (isProven && outcome === "other") wronglyProven++;
-    const names = found.sets.map((set) => namesOf(set.members).join(" + ")).join(" | ");
+    const names = result.sets.map((set) => namesOf(set.members).join(" + ")).join(" | ");
     const truth = namesOf(members).join(" + ");
     console.log(
       `${lab.id} ${outcome.padEnd(7)} ${isProven ? "proven" : "      "} ${truth}: ${names}`,
@@ -94,8 +94,8 @@ async function measure(lab: Lab, kind: Kind): Promise<string> {
 function drawHypotheses(pool: readonly Hypothesis[], size: number, draws: Draws): Hypothesis[] {
   const members: Hypothesis[] = [];
   while (members.length < size) {
-    const one = pool[draws.below(pool.length)] as Hypothesis;
-    if (!members.some((other) => nameOf(other) === nameOf(one))) members.push(one);
+    const drawn = pool[draws.below(pool.length)] as Hypothesis;
+    if (!members.some((member) => nameOf(member) === nameOf(drawn))) members.push(drawn);
   }
   return members;
 }
@@ -127,9 +127,9 @@ async function evidenceOf(
   const parts = members.map(({ part }) => part);
   const cases: Evidence["cases"][number][] = [];
   try {
-    for (const one of listedScenarios(lab)) {
-      const scenario = instantiateScenario(lab, one);
-      const expected = expectedHashes.get(one.id) as RunHashes;
+    for (const listed of listedScenarios(lab)) {
+      const scenario = instantiateScenario(lab, listed);
+      const expected = expectedHashes.get(listed.id) as RunHashes;
       const seen = await hashRun(runs.start(parts, scenario));
       const states = seen.digests.map((sha256, step) => {
         const agrees = sha256 === expected.digests[step];

@@ -17,7 +17,7 @@ if (!Number.isSafeInteger(pairs) || pairs < 1 || !Number.isSafeInteger(seed)) {
 }
 const draws = new Draws({ hi: 0, lo: seed });
 
-const many = (count: number, one: () => number[]) => Array.from({ length: count }, one).flat();
+const many = (count: number, draw: () => number[]) => Array.from({ length: count }, draw).flat();
 const randomBytes = (count: number) => many(count, () => [draws.below(256)]);
 const letters = (count: number) => many(count, () => [draws.between(97, 122)]);
 /** Draws mostly small numbers, as in real programs. */
@@ -79,9 +79,9 @@ for (const [kind, draw] of Object.entries(KINDS)) {
   const misread = new Map<string, number>();
   let suggested = 0;
   for (let i = 0; i < pairs; i++) {
-    const one = Uint8Array.from(draw());
-    const at = draws.below(one.length);
-    const files = [one, one.with(at, (one[at] as number) + 1)] as const;
+    const original = Uint8Array.from(draw());
+    const at = draws.below(original.length);
+    const files = [original, original.with(at, (original[at] as number) + 1)] as const;
     const { binary, doubts } = await compareBinary(
       files,
       detectFormats(files, {}).binary,

@@ -222,7 +222,7 @@ function addDumpLetters(
       row[column] = runner.letterOfDump(numbers.get(members[0] as string) as number);
     }
   }
-  return classes.map((one, i) => ({ ...one, outcomes: (rows[i] as string[]).join("") }));
+  return classes.map((row, i) => ({ ...row, outcomes: (rows[i] as string[]).join("") }));
 }
 
 /** The keys of these mutations, sorted by mutation id. */

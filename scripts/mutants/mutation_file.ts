@@ -13,8 +13,8 @@ export function writeTable({ id }: Lab, table: MutationTable): void {
 /** Converts a table to the compact form stored in changes.json. */
 export function serializeMutationTable(table: MutationTable): MutationData {
   const { scenarios, random, seed, unseen, broken, classes } = table;
-  const bugs = classes.flatMap((one, i) => {
-    const variants = one.bugs.map(({ bug, variant }) => `${bug}:${variant}`);
+  const bugs = classes.flatMap((row, i) => {
+    const variants = row.bugs.map(({ bug, variant }) => `${bug}:${variant}`);
     return variants.length === 0 ? [] : [[i, variants.join(" ")] as const];
   });
   return {

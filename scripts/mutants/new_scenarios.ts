@@ -23,16 +23,16 @@ export function withNewScenarios(
   const signatureOf = (results: readonly MutationResult[]): string =>
     results.map(({ signature }) => signature).join(" ");
   const resultsOf = (key: string): MutationResult[] =>
-    runners.map((one) => one.runMutation(numberOf(key)));
+    runners.map((runner) => runner.runMutation(numberOf(key)));
   const isStillSame = (key: string): boolean =>
     resultsOf(key).every(({ outcome }) => outcome === "same");
   // Keep a broken mutation (one that only crashes or hangs) even if it crashes in a new scenario.
   // Otherwise it would rerun in hundreds of random scenarios, each time until its fuel is spent.
   const isStillBroken = (key: string): boolean =>
-    runners.every((one) => !["dump", "digests"].includes(one.outcomeOf(numberOf(key))));
+    runners.every((runner) => !["dump", "digests"].includes(runner.outcomeOf(numberOf(key))));
   const bugSignatures = protocolVariants(lab).map(({ bug, variant }) => ({
     name: `${bug}:${variant}`,
-    signature: signatureOf(runners.map((one) => one.runBug({ bug, variant }))),
+    signature: signatureOf(runners.map((runner) => runner.runBug({ bug, variant }))),
   }));
 
   /** Splits a class if the new scenarios tell its members apart. */
@@ -55,7 +55,7 @@ export function withNewScenarios(
       const letterIn = (id: string): string =>
         outcomes[table.scenarios.indexOf(id)] ?? (letters[added.indexOf(id)] as string);
       const isLike = (name: string): boolean =>
-        bugSignatures.some((one) => one.name === name && one.signature === signature);
+        bugSignatures.some((known) => known.name === name && known.signature === signature);
       return {
         members: group.members,
         outcomes: scenarios.map(letterIn).join(""),

@@ -29,8 +29,8 @@ export class ResultCache<T extends object> {
     // The last line may be incomplete if the computation was stopped.
     const validLines = first === key ? lines.filter((line) => line.endsWith("}")) : [];
     for (const line of validLines) {
-      const { flags, found }: { flags: string; found: T } = JSON.parse(line);
-      this.known.set(flags, found);
+      const { flags, found: result }: { flags: string; found: T } = JSON.parse(line);
+      this.known.set(flags, result);
     }
     writeFileSync(this.file, [key, ...validLines, ""].join("\n"));
   }
@@ -39,9 +39,9 @@ export class ResultCache<T extends object> {
   getOrCompute(flags: string, find: () => T): T {
     const known = this.known.get(flags);
     if (known !== undefined) return known;
-    const found = find();
-    appendFileSync(this.file, `${JSON.stringify({ flags, found })}\n`);
-    return found;
+    const result = find();
+    appendFileSync(this.file, `${JSON.stringify({ flags, found: result })}\n`);
+    return result;
   }
 }
 

@@ -71,12 +71,12 @@ export function updateTable(
   progress(`${lab.id}: ${fresh.length} changes are new`);
   for (const id of table.scenarios) {
     const runner = new MutationRunner(scenarioById(lab, id), mutations);
-    for (const one of fresh) {
-      const result = runner.runMutation(one.number);
-      one.results.push(result);
-      one.outcomes +=
+    for (const mutation of fresh) {
+      const result = runner.runMutation(mutation.number);
+      mutation.results.push(result);
+      mutation.outcomes +=
         result.outcome === "dump"
-          ? runner.letterOfDump(one.number)
+          ? runner.letterOfDump(mutation.number)
           : OUTCOME_LETTERS[result.outcome];
     }
   }
@@ -84,7 +84,7 @@ export function updateTable(
   for (let i = 0; i < table.random; i++) {
     const scenario = randoms.next().value;
     // Skip the same mutations as a complete classification does, because those that hang are slow.
-    const open = fresh.filter(i < UNGROUPED_SCENARIOS ? (one) => !isSeen(one) : isUnseen);
+    const open = fresh.filter(i < UNGROUPED_SCENARIOS ? (mutation) => !isSeen(mutation) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
     const runner = new MutationRunner(scenario, mutations);
@@ -96,7 +96,7 @@ export function updateTable(
   const byId = (a: string, b: string): number =>
     (ids.get(a) as string) < (ids.get(b) as string) ? -1 : 1;
   const unseen = fresh.filter(isUnseen);
-  const broken = fresh.filter((one) => !isSeen(one) && !unseen.includes(one));
+  const broken = fresh.filter((mutation) => !isSeen(mutation) && !unseen.includes(mutation));
   const numberOf = ({ members }: Pick<MutationClassRow, "members">): number =>
     mutations.numberOf(ids.get(members[0] as string) as string) as number;
   const seen = fresh.filter(isSeen);
@@ -129,7 +129,7 @@ export function updateTable(
   }
   for (const row of classes) {
     const signature = signatures.get(row);
-    row.bugs = bugs.filter((one) => one.signature === signature).map(({ bug }) => bug);
+    row.bugs = bugs.filter((knownBug) => knownBug.signature === signature).map(({ bug }) => bug);
   }
   return {
     ...table,
@@ -143,12 +143,12 @@ function outcomesOf({ results, randomOutcomes }: NewMutation): Outcome[] {
   return [...results.map(({ outcome }) => outcome), ...randomOutcomes];
 }
 
-function isUnseen(one: NewMutation): boolean {
-  return outcomesOf(one).every((outcome) => outcome === "same");
+function isUnseen(mutation: NewMutation): boolean {
+  return outcomesOf(mutation).every((outcome) => outcome === "same");
 }
 
-function isSeen(one: NewMutation): boolean {
-  return outcomesOf(one).some((outcome) => outcome === "dump" || outcome === "digests");
+function isSeen(mutation: NewMutation): boolean {
+  return outcomesOf(mutation).some((outcome) => outcome === "dump" || outcome === "digests");
 }
 
 function signatureOf(results: readonly MutationResult[]): string {
@@ -193,14 +193,14 @@ function signaturesIn(
   numbers: readonly number[],
   wanted: readonly string[],
 ): Map<number, string> {
-  const found = new Map(numbers.map((number) => [number, [] as MutationResult[]]));
+  const resultsByNumber = new Map(numbers.map((number) => [number, [] as MutationResult[]]));
   for (const id of scenarios) {
     const runner = new MutationRunner(scenarioById(lab, id), mutations);
-    for (const [number, results] of found) {
+    for (const [number, results] of resultsByNumber) {
       results.push(runner.runMutation(number));
       const prefix = signatureOf(results);
-      if (!wanted.some((signature) => signature.startsWith(prefix))) found.delete(number);
+      if (!wanted.some((signature) => signature.startsWith(prefix))) resultsByNumber.delete(number);
     }
   }
-  return new Map([...found].map(([number, results]) => [number, signatureOf(results)]));
+  return new Map([...resultsByNumber].map(([number, results]) => [number, signatureOf(results)]));
 }

@@ -41,18 +41,18 @@ function coversOf(
     );
   }
   const rarestFirst = [...setsByMember].sort(([, a], [, b]) => a.length - b.length);
-  const found: number[][] = [];
+  const covers: number[][] = [];
   let branches = 0;
   const extend = (chosen: readonly number[], covered: bigint): void => {
     const open = rarestFirst.find(([bit]) => (covered & bit) === 0n);
-    if (open === undefined) found.push([...chosen]);
+    if (open === undefined) covers.push([...chosen]);
     else if (chosen.length < size) {
       for (const index of open[1]) {
-        if (++branches > bounds.branches || found.length >= bounds.covers) return;
+        if (++branches > bounds.branches || covers.length >= bounds.covers) return;
         extend([...chosen, index], covered | (sets[index] as bigint));
       }
     }
   };
   extend([], 0n);
-  return found;
+  return covers;
 }

@@ -105,7 +105,7 @@ function search(lab: Lab): readonly Scenario[] {
 async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly Scenario[]> {
   const mutations = await mutationsOf(lab);
   if (mutations === null) return [];
-  const found = searchThorough(lab, mutations, {
+  const result = searchThorough(lab, mutations, {
     base,
     candidates: Number(options.candidates ?? THOROUGH_CANDIDATES),
     seconds: Number(options.seconds),
@@ -115,9 +115,9 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
   });
   const describeCounts = ({ dump, all }: Counts): string => `${all} (${dump} in a final dump)`;
   console.log(
-    `${lab.id}: ${found.scenarios.length} scenarios of ${found.candidates}, beside ${base.length} of the other suites, show ${describeCounts(found.shown)} of ${describeCounts(found.seen)} mutations that any of these shows`,
+    `${lab.id}: ${result.scenarios.length} scenarios of ${result.candidates}, beside ${base.length} of the other suites, show ${describeCounts(result.shown)} of ${describeCounts(result.seen)} mutations that any of these shows`,
   );
-  return found.scenarios;
+  return result.scenarios;
 }
 
 async function write(lab: Lab, folder: string): Promise<void> {
@@ -126,7 +126,7 @@ async function write(lab: Lab, folder: string): Promise<void> {
   const before = currentSuites(lab);
   const isSought = (suite: string): boolean => task === "all" || task === suite;
   const scenariosOf = (list: readonly SuiteScenario[]): Scenario[] =>
-    list.map((one) => instantiateScenario(lab, one));
+    list.map((listed) => instantiateScenario(lab, listed));
   const catalogue = await suiteOf(
     before.catalogue,
     isSought("catalogue") ? search(lab) : scenariosOf(before.catalogue.scenarios),
@@ -136,13 +136,13 @@ async function write(lab: Lab, folder: string): Promise<void> {
     ? await thorough(lab, [...others, ...extraRareScenarios(lab, others)])
     : scenariosOf(before.thorough.scenarios);
   const rare = extraRareScenarios(lab, [...others, ...own]);
-  const found = {
+  const suites = {
     digestHashes: await publishedDigestHashes(lab),
     catalogue,
     thorough: await suiteOf(before.thorough, [...own, ...rare], "T"),
   };
-  const all = [...published, ...found.catalogue.scenarios, ...found.thorough.scenarios];
-  writeSuites(file, found, killsOfScenarios(lab, all), await ambiguousScenarios(lab, all));
+  const all = [...published, ...suites.catalogue.scenarios, ...suites.thorough.scenarios];
+  writeSuites(file, suites, killsOfScenarios(lab, all), await ambiguousScenarios(lab, all));
   const basicBefore = lab.suites.find(isBasic);
   if (basicBefore === undefined) return;
   const candidates = Number(options.candidates ?? BASIC_CANDIDATES);

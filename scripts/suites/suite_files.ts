@@ -63,16 +63,16 @@ export function writeData(file: string, data: SuiteData | BasicSuiteData | AutoS
 /** `kills` must have the results of all scenarios, published ones first. */
 export function writeSuites(
   file: string,
-  found: FoundSuites,
+  suites: FoundSuites,
   kills: Kills,
   ambiguous: readonly string[],
 ): void {
   const before = read(file);
-  const [catalogue, thorough] = [serializeSuite(found.catalogue), serializeSuite(found.thorough)];
+  const [catalogue, thorough] = [serializeSuite(suites.catalogue), serializeSuite(suites.thorough)];
   const isUnchanged = catalogue.version === before.catalogue.version;
   const earlier = isUnchanged ? earlierVersionSizes(before.thorough, thorough) : {};
   writeData(file, {
-    listings: found.digestHashes,
+    listings: suites.digestHashes,
     catalogue,
     thorough: { version: thorough.version, earlier, scenarios: thorough.scenarios },
     kills: serializeKills(kills),
@@ -154,12 +154,12 @@ export function currentSuites(lab: Lab): FoundSuites {
  */
 export async function suiteOf(
   before: FoundSuite,
-  found: readonly Scenario[],
+  chosen: readonly Scenario[],
   letter: "K" | "T" | "B" = "K",
 ): Promise<FoundSuite> {
   let last = Math.max(0, ...before.scenarios.map(({ id }) => Number(id.slice(1))));
   const scenarios: SuiteScenario[] = [];
-  for (const scenario of found) {
+  for (const scenario of chosen) {
     // Avoid `toExpected`, which rejects a hash that differs from the stored one.
     const dump = simulate(scenario);
     scenarios.push({
@@ -188,8 +188,8 @@ export async function publishedDigestHashes(lab: Lab): Promise<FoundSuites["dige
 export function killsOfScenarios(lab: Lab, scenarios: readonly SuiteScenario[]): Kills {
   if (scenarios.length === 0) return {};
   const variants = bugVariantsOf(lab);
-  const columns = scenarios.map((one) => {
-    const scenario = instantiateScenario(lab, one);
+  const columns = scenarios.map((listed) => {
+    const scenario = instantiateScenario(lab, listed);
     return killColumn(runScenarioSync(scenario), scenario, variants);
   });
   return killsOf(variants, columns);

@@ -166,10 +166,10 @@ class Search {
    */
   simplifyAll(cover: readonly Candidate[]): Candidate[] {
     const current = [...cover];
-    for (const [index, one] of cover.entries()) {
+    for (const [index, candidate] of cover.entries()) {
       const others = current.filter((_, i) => i !== index);
       const max = this.confused(current);
-      current[index] = this.simplify(one, (simpler) => {
+      current[index] = this.simplify(candidate, (simpler) => {
         const changed = [...others, simpler];
         return this.covers(changed) && this.confused(changed) <= max;
       });
@@ -178,7 +178,7 @@ class Search {
   }
 
   private covers(candidates: readonly Candidate[]): boolean {
-    return candidates.reduce((mask, one) => mask | one.mask, 0n) === this.everything;
+    return candidates.reduce((mask, candidate) => mask | candidate.mask, 0n) === this.everything;
   }
 
   /** How many pairs of targets of different bugs have the same dumps in all these scenarios. */
@@ -211,7 +211,7 @@ class Search {
       .map((cover) => ({
         cover,
         confused: this.confused(cover),
-        cost: cover.reduce((sum, one) => sum + one.cost, 0),
+        cost: cover.reduce((sum, candidate) => sum + candidate.cost, 0),
       }))
       .toSorted((a, b) => a.confused - b.confused || a.cost - b.cost);
     if (best !== undefined) return best.cover;
@@ -232,8 +232,8 @@ function hasBit(mask: bigint, index: number): boolean {
 /** Removes each candidate whose targets are all caught by a single cheaper one. */
 function undominated(candidates: readonly Candidate[]): Candidate[] {
   const retained: Candidate[] = [];
-  for (const one of candidates.toSorted((a, b) => a.cost - b.cost)) {
-    if (!retained.some(({ mask }) => (mask | one.mask) === mask)) retained.push(one);
+  for (const candidate of candidates.toSorted((a, b) => a.cost - b.cost)) {
+    if (!retained.some(({ mask }) => (mask | candidate.mask) === mask)) retained.push(candidate);
   }
   return retained;
 }

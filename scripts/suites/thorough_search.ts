@@ -84,7 +84,7 @@ export function searchThorough(
 
   const open = all.filter((number) => !baseByDump.has(number));
   const times = new Map<number, number>();
-  const found: (Detections & { readonly scenario: Scenario })[] = [];
+  const tried: (Detections & { readonly scenario: Scenario })[] = [];
   const draws = new Draws({ hi: 0, lo: options.seed });
   for (let i = 0; i < options.candidates && performance.now() < end; i++) {
     const scenario = candidateOf(lab, draws, i, options.base);
@@ -95,7 +95,7 @@ export function searchThorough(
         open.filter((number) => (times.get(number) ?? 0) < ENOUGH_DETECTIONS),
       ),
     );
-    found.push({ scenario, ...shown });
+    tried.push({ scenario, ...shown });
     for (const number of shown.dump) {
       byDump.add(number);
       times.set(number, (times.get(number) ?? 0) + 1);
@@ -111,7 +111,7 @@ export function searchThorough(
 
   const isTarget = (number: number, shows: "dump" | "digests"): boolean =>
     shows === "dump" ? !baseByDump.has(number) : !byDump.has(number) && !baseByDigests.has(number);
-  const candidates = found.map(
+  const candidates = tried.map(
     ({ scenario, dump, digests }): Candidate => ({
       scenario,
       targets: new Set([
@@ -128,7 +128,7 @@ export function searchThorough(
   ).length;
   return {
     scenarios: chosen.map(({ scenario }) => scenario),
-    candidates: found.length,
+    candidates: tried.length,
     seen: { dump: byDump.size, all: byDump.size + onlyIn(byDigests, byDump) },
     shown: { dump, all: dump + shownByDigests },
   };
@@ -181,10 +181,10 @@ function greedy(candidates: readonly Candidate[], max: number): Candidate[] {
 /** Removes superfluous scenarios, trying the most expensive ones first. */
 function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
   let retained = [...chosen];
-  for (const one of chosen.toSorted((a, b) => costOf(b.scenario) - costOf(a.scenario))) {
-    const others = retained.filter((other) => other !== one);
+  for (const candidate of chosen.toSorted((a, b) => costOf(b.scenario) - costOf(a.scenario))) {
+    const others = retained.filter((otherCandidate) => otherCandidate !== candidate);
     const shown = new Set(others.flatMap(({ targets }) => [...targets]));
-    if ([...one.targets].every((target) => shown.has(target))) retained = others;
+    if ([...candidate.targets].every((target) => shown.has(target))) retained = others;
   }
   return retained.toSorted((a, b) => costOf(a.scenario) - costOf(b.scenario));
 }

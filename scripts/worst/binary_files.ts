@@ -63,14 +63,14 @@ export const BINARY_FILES: Record<string, () => TwoFiles> = {
     archive(VALUES / 10, 0, (i) => `[${i + side}]`),
   ),
   "binary: zip that is nothing but a directory": filePair((side) => {
-    const one = Buffer.from(archive(1, 0, () => `${side}`));
-    const [start, end] = [one.indexOf("PK\x01\x02"), one.length - ZIP_END_BYTES];
-    const count = Math.floor((MAX_FILE_BYTES - one.length) / (end - start));
-    const last = Buffer.from(one.subarray(end));
+    const zip = Buffer.from(archive(1, 0, () => `${side}`));
+    const [start, end] = [zip.indexOf("PK\x01\x02"), zip.length - ZIP_END_BYTES];
+    const count = Math.floor((MAX_FILE_BYTES - zip.length) / (end - start));
+    const last = Buffer.from(zip.subarray(end));
     for (const at of [8, 10]) last.writeUInt16LE(count, at);
     last.writeUInt32LE(count * (end - start), 12);
-    const directory = Buffer.alloc(count * (end - start), one.subarray(start, end));
-    return Buffer.concat([one.subarray(0, start), directory, last]);
+    const directory = Buffer.alloc(count * (end - start), zip.subarray(start, end));
+    return Buffer.concat([zip.subarray(0, start), directory, last]);
   }, "zip"),
   "binary: zip with large entries that differ": filePair((side) =>
     archive(40, 6, () => `${side}\n`.repeat(LIMITS.served_unpacked_bytes / 2)),

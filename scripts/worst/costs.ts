@@ -33,7 +33,7 @@ export async function measureCost(rows: readonly RequestRow[]): Promise<Cost> {
     const [cpu, start] = [cpuOf(pid), performance.now()];
     others.begin();
     const statuses = await Promise.all(
-      requests.flatMap((one, i) => (rows[i]?.isSmall ? [] : [send(one, rows[i] ?? {})])),
+      requests.flatMap((request, i) => (rows[i]?.isSmall ? [] : [send(request, rows[i] ?? {})])),
     );
     const seconds = (performance.now() - start) / 1000;
     const latency = await others.end();

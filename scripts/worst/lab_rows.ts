@@ -43,7 +43,7 @@ const FORM = { "Content-Type": "application/x-www-form-urlencoded" };
 const EXPLAIN_BODIES = new Map<string, Promise<string>>();
 
 function explainBody(id: string, change: string): Promise<string> {
-  const lab = LABS.find((one) => one.id === id) as Lab;
+  const lab = LABS.find((candidate) => candidate.id === id) as Lab;
   const known = EXPLAIN_BODIES.get(change) ?? lastExplainRequest(lab, change);
   EXPLAIN_BODIES.set(change, known);
   return known;
@@ -126,7 +126,7 @@ const others = (count: number, node: number): number[] =>
  * off.
  */
 function replicatedLogRows(id: string): RequestRow[] {
-  const lab = LABS.find((one) => one.id === id) as Lab;
+  const lab = LABS.find((candidate) => candidate.id === id) as Lab;
   const base = `/v1/labs/${id}`;
   const crowded = "seed=1&nodes=64&rounds=100000&proposals=78000";
   const crowd = firstLeader(lab, crowded);

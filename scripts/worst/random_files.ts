@@ -62,8 +62,8 @@ function randomLayout(draws: Draws): string {
     }
     const aside = draws.below(3) === 0 ? filled(draws.pick(INSTANCES), names) : null;
     const used = aside === null ? "" : `${indent}- {id: last, type: u1, if: aside == 0}\n`;
-    const one = aside?.startsWith("{") === false ? `{${aside}}` : aside;
-    const instances = aside === null ? "" : `${indent.slice(2)}instances: {aside: ${one}}\n`;
+    const instance = aside?.startsWith("{") === false ? `{${aside}}` : aside;
+    const instances = aside === null ? "" : `${indent.slice(2)}instances: {aside: ${instance}}\n`;
     return `${indent.slice(2)}seq:\n${fields.join("\n")}\n${used}${instances}`;
   };
   const own = Array.from({ length: types }, (_, i) => `  t${i}:\n${structure("      ")}`);

@@ -75,7 +75,7 @@ async function send({ pid, requests }: SenderOptions, parent: MessagePort): Prom
   const [only, ...others] = requests;
   if (only === undefined) throw new Error("there is nothing to send");
   // Warm up: in real use, both the oracle and the client have already compiled this code.
-  for (const one of requests.slice(0, WARM_UP_REQUESTS)) await latencyOf(one, pid);
+  for (const warmUp of requests.slice(0, WARM_UP_REQUESTS)) await latencyOf(warmUp, pid);
   const { promise: begun, resolve: begin } = Promise.withResolvers<void>();
   let isOver = false;
   parent.on("message", (message) => {
@@ -85,7 +85,7 @@ async function send({ pid, requests }: SenderOptions, parent: MessagePort): Prom
   parent.postMessage("ready");
   await begun;
   if (others.length > 0) {
-    return quantile(await Promise.all(requests.map((one) => latencyOf(one, pid))), 0.5);
+    return quantile(await Promise.all(requests.map((prepared) => latencyOf(prepared, pid))), 0.5);
   }
   const latencies: Latency[] = [];
   do {

@@ -17,7 +17,7 @@ let cached: StartedOracle | null = null;
 async function startWarmOracle(): Promise<StartedOracle> {
   const before = new Set(workerdPids());
   const { url: origin, stop } = await startOracle({ hasPage: false, labs: await serveLargeLab() });
-  const pid = workerdPids().find((one) => !before.has(one));
+  const pid = workerdPids().find((candidate) => !before.has(candidate));
   if (pid === undefined) throw new Error("no workerd was started");
   for (let i = 0; i < 20; i++) await (await fetch(`${origin}/healthz`)).arrayBuffer();
   await (await fetch(`${origin}/v1/labs/zab/expected?scenario=A`)).arrayBuffer();
@@ -37,9 +37,9 @@ export async function withOracle<T>(
   const oracle = cached ?? (await startWarmOracle());
   cached = null;
   try {
-    const found = await use(oracle);
+    const result = await use(oracle);
     if (isStateless && (await isResponsive(oracle))) cached = oracle;
-    return found;
+    return result;
   } finally {
     if (cached === null) await oracle.stop();
   }

@@ -12,6 +12,6 @@ export function formOf({ expected, actual, layout, as, ignore = [] }: TwoFiles):
   form.set("actual", new Blob([actual]), "b.bin");
   if (layout !== undefined) form.set("layout", new Blob([layout]), "layout.ksy");
   if (as !== undefined) form.set("as", as);
-  for (const one of ignore) form.append("ignore", one);
+  for (const rule of ignore) form.append("ignore", rule);
   return form;
 }

@@ -45,13 +45,13 @@ const SUBSTITUTE_CANDIDATES = 4_000;
 
 export async function drawAutoSuite(lab: Lab, before: AutoSuiteData): Promise<AutoSuiteData> {
   const drawer = isCluster(lab) ? CLUSTER_RUNS : STORE_RUNS;
-  const basic = basicScenarios(lab).map((one) => instantiateScenario(lab, one));
+  const basic = basicScenarios(lab).map((listed) => instantiateScenario(lab, listed));
   const kept = basic.filter(isWithinRanges);
   const short = drawRuns(SHORT_RUNS, (draws) => drawer.short(lab, draws));
   short.push(
     ...(await findSubstitutes(
       lab,
-      basic.filter((one) => !kept.includes(one)),
+      basic.filter((scenario) => !kept.includes(scenario)),
       [...kept, ...short],
     )),
   );
@@ -115,15 +115,15 @@ function isWithinRanges({ lab, parameters }: Scenario): boolean {
 
 function drawRuns(count: number, draw: (draws: Draws) => Scenario): Scenario[] {
   const draws = new Draws({ hi: 2, lo: count });
-  const found = new Map<string, Scenario>();
-  while (found.size < count) {
+  const byFlags = new Map<string, Scenario>();
+  while (byFlags.size < count) {
     const scenario = draw(draws);
     const run = runScenarioSync(scenario);
     const isSmall = workOf(run) <= MAX_WORK && run.dump().length <= MAX_DUMP_BYTES;
     if (isSmall && scenario.listed === null && isWithinRanges(scenario))
-      found.set(scenario.flags, scenario);
+      byFlags.set(scenario.flags, scenario);
   }
-  return [...found.values()].sort((a, b) => a.steps - b.steps);
+  return [...byFlags.values()].sort((a, b) => a.steps - b.steps);
 }
 
 /**
@@ -137,24 +137,23 @@ async function findSubstitutes(
 ): Promise<Scenario[]> {
   if (dropped.length === 0) return [];
   const runs = await MutationRuns.of(lab);
-  const [old, own] = [dropped, kept].map((some) => some.map((one) => new Trial(runs, one))) as [
-    Trial[],
-    Trial[],
-  ];
+  const [old, own] = [dropped, kept].map((some) =>
+    some.map((scenario) => new Trial(runs, scenario)),
+  ) as [Trial[], Trial[]];
   let open = (await targetsOf(runs)).filter(
     (target) =>
       old.some((trial) => trial.catches(target)) && !own.some((trial) => trial.catches(target)),
   );
   const draws = new Draws({ hi: 2, lo: 0 });
-  const found: Scenario[] = [];
+  const substitutes: Scenario[] = [];
   for (let i = 0; i < SUBSTITUTE_CANDIDATES && open.length > 0; i++) {
-    const trial = new Trial(runs, candidateScenario(lab, draws, found));
+    const trial = new Trial(runs, candidateScenario(lab, draws, substitutes));
     if (!isWithinRanges(trial.scenario) || !open.some((target) => trial.catches(target))) continue;
-    found.push(trial.scenario);
+    substitutes.push(trial.scenario);
     open = open.filter((target) => !trial.catches(target));
   }
   for (const { id } of open) console.log(`${lab.id}: basic catches ${id}, but auto doesn't`);
-  return found;
+  return substitutes;
 }
 
 function linesOf(letter: string, scenarios: readonly Scenario[]): string[] {

@@ -43,15 +43,16 @@ async function measureScore(
   const keys = new Set(table.classes.flatMap(({ members }) => members));
   const seen = (await mutations.describe()).filter(({ id }) => keys.has(mutationKey(id)));
   const runners = scenarios.map(
-    (one) => new MutationRunner(instantiateScenario(lab, one), mutations),
+    (listed) => new MutationRunner(instantiateScenario(lab, listed), mutations),
   );
   const wrongDumps = runners.map((runner) =>
     seen.filter(({ number }) => runner.hasWrongDump(number)),
   );
   const byDump = new Set(wrongDumps.flat());
   const byDigests = seen.filter(
-    (one) =>
-      byDump.has(one) || runners.some((runner) => runner.outcomeOf(one.number) === "digests"),
+    (mutation) =>
+      byDump.has(mutation) ||
+      runners.some((runner) => runner.outcomeOf(mutation.number) === "digests"),
   );
   const counts = scenarios.map(({ id }, i) => [id, wrongDumps[i]?.length ?? 0] as const);
   return {

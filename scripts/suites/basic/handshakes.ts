@@ -21,9 +21,11 @@ function effectsOf(scenario: Scenario): Transition[] {
     if (isMessage(event) && event.kind === "delivered") delivered.push(event);
   });
   const byTick = Map.groupBy(delivered, ({ tick }) => tick);
-  return transitions.flatMap((one) => {
-    const last = byTick.get(one.step)?.findLast(({ to }) => to === one.node);
-    return last === undefined ? [] : { ...one, kind: [last.type, ...one.changed].join(" ") };
+  return transitions.flatMap((transition) => {
+    const last = byTick.get(transition.step)?.findLast(({ to }) => to === transition.node);
+    return last === undefined
+      ? []
+      : { ...transition, kind: [last.type, ...transition.changed].join(" ") };
   });
 }
 
@@ -36,16 +38,16 @@ export function lastEffectsOf(scenario: Scenario): string[] {
  * For each kind of effect, a run that ends with it. Effects that change more columns come first.
  */
 export function findHandshakes(lab: Lab, seed: number): Map<string, Scenario> {
-  const found = new Map<string, Scenario>();
-  if (!isCluster(lab)) return found;
+  const byEffect = new Map<string, Scenario>();
+  if (!isCluster(lab)) return byEffect;
   const draws = new Draws({ hi: 0, lo: seed });
   for (let i = 0; i < SHORT_RUNS; i++) {
     const scenario = shortCluster(lab, draws);
     for (const { kind, step } of effectsOf(scenario)) {
-      if (found.has(kind)) continue;
+      if (byEffect.has(kind)) continue;
       const ended = endedAfter(scenario, step);
-      if (lastEffectsOf(ended).includes(kind)) found.set(kind, ended);
+      if (lastEffectsOf(ended).includes(kind)) byEffect.set(kind, ended);
     }
   }
-  return new Map([...found].toSorted(([a], [b]) => b.split(" ").length - a.split(" ").length));
+  return new Map([...byEffect].toSorted(([a], [b]) => b.split(" ").length - a.split(" ").length));
 }

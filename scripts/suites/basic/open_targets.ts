@@ -32,7 +32,9 @@ export class OpenTargets {
   /** The open targets that the scenario catches. Each is confirmed by a run of its own. */
   caughtBy(trial: Trial): Target[] {
     if (this.trials++ % TRIALS_PER_DEAL === 0) this.deal();
-    const caught = [...this.open].filter((one) => one.kind !== "mutation" && trial.catches(one));
+    const caught = [...this.open].filter(
+      (target) => target.kind !== "mutation" && trial.catches(target),
+    );
     // Reread the length each time, because `sift` may add groups.
     for (let i = 0; i < this.groups.length; i++) caught.push(...this.sift(trial, i));
     return caught;
@@ -45,10 +47,10 @@ export class OpenTargets {
   private sift(trial: Trial, index: number): Target[] {
     const group = this.groups[index] as Set<Target>;
     for (;;) {
-      const active = [...group].filter((one) => trial.reaches(one));
+      const active = [...group].filter((target) => trial.reaches(target));
       if (active.length === 0 || !trial.fails(active)) return [];
       const culprit = endOfFailingPrefix(trial, active);
-      if (trial.catches(culprit)) return active.filter((one) => trial.catches(one));
+      if (trial.catches(culprit)) return active.filter((target) => trial.catches(target));
       group.delete(culprit);
       this.place(culprit, index + 1);
     }

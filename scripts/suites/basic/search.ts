@@ -47,12 +47,14 @@ interface Survey {
 }
 
 export async function searchBasic(lab: Lab, options: BasicOptions): Promise<Scenario[]> {
-  const found = await survey(lab, options);
-  const needed = withoutSuperfluous(cover(found), found.targets).map(({ scenario }) => scenario);
-  const withTransitions = withEndings(needed, found.endings, endingsOf);
+  const surveyed = await survey(lab, options);
+  const needed = withoutSuperfluous(cover(surveyed), surveyed.targets).map(
+    ({ scenario }) => scenario,
+  );
+  const withTransitions = withEndings(needed, surveyed.endings, endingsOf);
   const all = withEndings(withTransitions, findHandshakes(lab, options.seed), lastEffectsOf);
   options.progress(
-    `${lab.id}: ${needed.length} scenarios catch ${found.targets.length} targets; ${all.length} also have all endings`,
+    `${lab.id}: ${needed.length} scenarios catch ${surveyed.targets.length} targets; ${all.length} also have all endings`,
   );
   // If the cover is too large, drop its first scenarios, which were picked for the rarest targets.
   const kept = needed.length > options.max ? needed.slice(-options.max) : all.slice(0, options.max);
@@ -83,9 +85,9 @@ async function survey(lab: Lab, { candidates, seed, progress }: BasicOptions): P
     const caught = open.caughtBy(trial);
     if (caught.length > 0) useful.unshift(trial);
     for (const target of caught) {
-      const found = [...(detections.get(target) ?? []), i];
-      detections.set(target, found);
-      if (i < EARLY_CANDIDATES || found.length === ENOUGH_DETECTIONS) open.close(target);
+      const catchers = [...(detections.get(target) ?? []), i];
+      detections.set(target, catchers);
+      if (i < EARLY_CANDIDATES || catchers.length === ENOUGH_DETECTIONS) open.close(target);
     }
   }
   const targets = [...detections]
@@ -122,9 +124,10 @@ function withoutSuperfluous(
   targets: readonly Target[],
 ): readonly Trial[] {
   let kept = chosen;
-  for (const one of chosen) {
-    const others = kept.filter((other) => other !== one);
-    if (targets.every((target) => others.some((other) => other.catches(target)))) kept = others;
+  for (const trial of chosen) {
+    const others = kept.filter((otherTrial) => otherTrial !== trial);
+    if (targets.every((target) => others.some((otherTrial) => otherTrial.catches(target))))
+      kept = others;
   }
   return kept;
 }
