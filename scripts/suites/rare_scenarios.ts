@@ -121,7 +121,7 @@ function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
   for (let times = draws.between(3, 5); times > 0; times--) {
     const until = from + draws.pick([draws.between(10, 100), draws.between(180, ELECTION_TICKS)]);
     cuts.push({ from, until, side: new Set(randomNodes(draws, nodes, 2)) });
-    // Where two cuts overlap, there may be no majority at all.
+    // Sometimes start the next cut before this one ends, so that there may be no majority at all.
     from = Math.max(from, until - draws.pick([0, draws.below(100)]));
   }
   const given = new Map([

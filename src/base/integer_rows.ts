@@ -22,7 +22,10 @@ export class IntegerRows {
     this.chunks = [new Int32Array(INITIAL_ROWS * width)];
   }
 
-  /** Adds a row of zeros, and returns its number. */
+  /**
+   * Adds a row, and returns its number. The row holds zeros, unless it is reused after `size` was
+   * lowered.
+   */
   add(): number {
     if (this.size === this.capacity) this.grow();
     return this.size++;

@@ -662,8 +662,8 @@ export class Instrumenter {
   }
 
   /**
-   * Adds a mutation that runs the loop backwards. Returns its number and a rewrite for each part of
-   * the loop header.
+   * Adds a mutation that runs a `for…of` or counting loop backwards. Returns its number and the
+   * rewrites of the loop header, or null if no mutation was added.
    */
   private reversed(
     node: AstNode,

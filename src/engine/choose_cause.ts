@@ -184,7 +184,8 @@ async function searchCause(
     further: [...(evidence.further ?? []), ...shorterRuns],
   };
   const isReproduced = reproducesAll(diagnosis);
-  // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
+  // Diagnose again if the event logs suggested timer constants, which the first diagnosis didn't
+  // have. That is unnecessary if its cause already reproduces all suites.
   const mayFitTimers = timer_fits.length > 0 && !(coversAllSuites(evidence) && isReproduced);
   const mayBeRefuted = shorterRuns.length > 0 && isReproduced;
   if ((isUnexplained || mayFitTimers || mayBeRefuted) && !driver.isOver())

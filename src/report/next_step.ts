@@ -54,7 +54,10 @@ function fixOf({ causes: [first], mayFollowCourse }: ReportSummary): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
-/** Suggests a scenario to run after a match; null if none would catch more bugs. */
+/**
+ * After a match, suggests the scenario that catches the most known bugs that this one misses. Null
+ * if there is no such data for this run, or if that scenario catches none that the course forbids.
+ */
 export function nextStepAfterMatch({
   unseen,
   scenario,

@@ -112,7 +112,10 @@ class ResponseCache {
     return new Response(body, { status, headers });
   }
 
-  /** Caches a response. This consumes its body, so send the returned copy instead. */
+  /**
+   * Caches a response unless it is too large. Always consumes its body, so send the returned copy
+   * instead.
+   */
   async store(c: AppContext, response: Response, dump: Uint8Array | null): Promise<Response> {
     const { status, headers } = response;
     const body = await response.arrayBuffer();

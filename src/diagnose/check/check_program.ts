@@ -35,8 +35,8 @@ export async function checkProgram(
 }
 
 /**
- * Finds the causes of a program's hashes in a whole suite, and adds the first one's effects.
- * Returns null if nothing is wrong.
+ * Finds the causes of a program's wrong hashes in a suite, and simulates the first cause's effects
+ * in the first failing scenario. Returns null if no hash is wrong.
  */
 export async function diagnoseSuite(
   evidence: Evidence,

@@ -4,8 +4,8 @@ import type { Leaf } from "./walk.ts";
 export const UNITS_PER_FIELD = 4;
 
 /**
- * Maps the bytes of dumps to fields. Comparing, aligning and reporting use a layout only through
- * this interface.
+ * Maps the bytes of dumps to fields, so that the same code can compare dumps with a built-in
+ * layout, a Kaitai layout or no layout.
  */
 export interface FieldSource {
   /** Every kind of field in the layout. */

@@ -32,7 +32,8 @@ export interface ScoredScenario {
   readonly actual: string | null;
   readonly actual_digests: string | null;
   /**
-   * The findings for a wrong hash; null if it is correct, or if too many were already diagnosed.
+   * The findings for a wrong hash; null if the hash is correct or missing, or if too many were
+   * already diagnosed.
    */
   readonly findings: Findings | null;
 }

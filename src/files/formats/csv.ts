@@ -151,7 +151,10 @@ function shownPath(path: Path): Path {
 }
 
 interface TreeOptions extends Pick<ParseOptions, "masks" | "counter"> {
-  /** Whether rows with equal bytes have equal cells in both tables, given their headers. */
+  /**
+   * Whether rows with equal bytes can be treated as equal. False if a column moved or, with
+   * --ignore or --only, if the columns differ at all.
+   */
   readonly areRowsAlike: boolean;
 }
 

@@ -89,7 +89,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
   {
     name: "protobuf",
     extensions: /\.(pb|binpb|protobuf)$/i,
-    // The tag of a field from 1 to 127.
+    // Try to parse files that start with a protobuf tag whose field number is 1 to 127.
     trial: /^(0[89abd]|[1-7][0-3589abd]|[89a-f][0-3589abd]0[1-7])/,
     load: () => import("./binary/protobuf.ts").then(({ PROTOBUF }) => PROTOBUF),
   },

@@ -54,7 +54,10 @@ export interface CaseRow extends SummarizedCase {
   readonly summary: ReportSummary;
   /** The summary for --details, which may include causes that fit only this case. */
   readonly detailedSummary: ReportSummary;
-  /** Whether the log has a lead, which the runbook's advice for this case may contradict. */
+  /**
+   * Whether the exam's log has a main finding, which this case's runbook advice might contradict.
+   * Always false for a file comparison or a single report.
+   */
   readonly isBesideLead: boolean;
   /** Whether the row is a single submitted dump or hash, from an unknown program. */
   readonly isSubmission: boolean;

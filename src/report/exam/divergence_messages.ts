@@ -279,7 +279,10 @@ function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): str
   return `${timerOf(lab, event)} ${symptom}: ${describeTimer(lab, cause)}${or}`;
 }
 
-/** Says "as if", because a state shows neither the timer nor where it was set. */
+/**
+ * Describes the timer fault that a wrong state suggests. Says "as if", because the state doesn't
+ * show the timer itself.
+ */
 function describeTimerOfState(lab: Lab, { event, isMissing }: StateTimer): string {
   return `as if ${timerOf(lab, event)} had ${isMissing ? "not expired" : "expired too early"}`;
 }

@@ -114,8 +114,8 @@ function hasSize(fields: ParsedDump, at: number): boolean {
 }
 
 /**
- * Finds the row at which `fields` would have the other dump's field `lacking`. That may be before
- * `next`, the next compared field, if ignored fields lie between.
+ * Row `lacking` of `others` has no counterpart in `fields`. Returns the row of `fields` where it
+ * belongs: `next` (the next compared field), or an earlier row if ignored fields precede `next`.
  */
 function insertionRow(
   fields: ParsedDump,

@@ -125,7 +125,10 @@ const LINKED = { style: "a hard link" };
  */
 type StyledValue = readonly [value: string, style?: string];
 
-/** The name of each member, where the header has it, and how to read it. */
+/**
+ * An entry's metadata fields: each one's name, its byte offset in the tar header, and a function
+ * that reads it.
+ */
 const MEMBERS: readonly [string, number, (extended: ExtendedHeader) => StyledValue][] = [
   ["type", 156, ({ header: { type } }) => [TYPES[type] ?? JSON.stringify(type)]],
   ["mode", 100, modeOf],

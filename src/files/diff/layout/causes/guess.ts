@@ -59,7 +59,10 @@ export class GuessChecker {
     return true;
   }
 
-  /** The cause, if the guess ends exactly where the actual dump does. */
+  /**
+   * Call after the last field. Returns the guess's cause if the matched bytes and final padding
+   * cover the whole actual dump; otherwise null.
+   */
   cause(): FilesCause | null {
     const end = this.at + (this.guess.padding?.(null, this.at) ?? 0);
     return end === this.actual.length ? this.guess.cause() : null;

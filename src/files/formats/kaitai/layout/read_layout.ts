@@ -56,8 +56,8 @@ export interface LayoutFile {
   readonly warnings: readonly string[];
   readonly text: string;
   /**
-   * The maximum number of fields to read from a dump. If missing, the limit depends on the size of
-   * the dump.
+   * Caps the work of reading a dump, in steps of about one field. The limit based on the dump's
+   * size applies too.
    */
   readonly max_steps?: number;
 }
