@@ -1,6 +1,5 @@
 /**
- * The largest input to encode with `+=`, which retains one object per part until the string is
- * read.
+ * The largest input to encode with `+=`, which retains an object per byte until the string is read.
  */
 export const HEX_CHUNK_BYTES = 1024;
 

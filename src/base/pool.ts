@@ -1,6 +1,6 @@
 /**
- * Only this many items are deduplicated, because callers either reuse a few items or create a new
- * one each time.
+ * Only the first MAX_SHARED items are deduplicated, because callers either reuse a few items or
+ * never reuse any.
  */
 const MAX_SHARED = 1024;
 

@@ -10,7 +10,7 @@ export interface Alternative {
   readonly what: Phrase;
   /** For the initial value of a constant or field: the mutated number and the original. */
   readonly values?: readonly [own: string, right: string];
-  /** Whether it swaps `===` and `!==`, which ranks as unlikely as a negated condition. */
+  /** Whether it swaps `===` and `!==`, which is ranked like a negated condition. */
   readonly negatesEquality?: boolean;
 }
 

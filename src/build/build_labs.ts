@@ -73,8 +73,8 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
 }
 
 /**
- * Finds the labs directly under `labs`, and warns once about each lab that is left out. That is
- * never an error, because the lab may be archived, or only served locally with `--lab`.
+ * Finds the labs directly under `labs`. A misplaced or symlinked lab only gets a warning, because
+ * it may be archived, or served locally with `--lab`.
  */
 function findLabs(labs: string): { ids: string[]; warnings: string[] } {
   const folders = [...new Set(globSync(`**/${LAB_MARKERS}`, { cwd: labs }).map(dirname))].sort();
@@ -106,7 +106,7 @@ function findWarnings(folder: string, lab: RecordedLab): string[] {
   const warnings = [...lab.warnings];
   const unrecorded = describeUnrecordedCases(lab);
   if (unrecorded !== null) warnings.push(unrecorded);
-  // Repeating `cp -r NAME labs/NAME` puts the new version inside the old one.
+  // Warn about a nested copy, which repeating `cp -r NAME labs/NAME` creates.
   if (globSync(`${lab.id}/${LAB_MARKERS}`, { cwd: folder }).length > 0) {
     warnings.push(`the copy in its subfolder ${lab.id} is not deployed; move it up if it is newer`);
   }

@@ -25,8 +25,8 @@ export function filesIn(path: string): string[] {
 }
 
 /**
- * Records a hash of a build's sources. Timestamps would be wrong after a clock is set back. Create
- * the stamp before building, so that an edit during the build invalidates it.
+ * Records a hash of a build's sources, since timestamps fail if the clock is set back. Create it
+ * before building, so that an edit during the build invalidates it.
  */
 export class BuildStamp {
   /** Whether the output exists and was built from the current sources. */

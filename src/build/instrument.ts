@@ -46,7 +46,10 @@ export interface InstrumentedMutation extends Mutation {
   readonly region: number;
   /** How plausible the bug is; 0 is the likeliest. */
   readonly rank: number;
-  /** Whether it mutates Assay's emulated 64-bit arithmetic or, for `ofMemory`, memory layout. */
+  /**
+   * Whether it mutates Assay's emulated 64-bit arithmetic (`ofHalves`) or memory layout
+   * (`ofMemory`).
+   */
   readonly ofHalves: boolean;
   readonly ofMemory: boolean;
   /** Whether it mutates a module-level constant. */
@@ -95,7 +98,7 @@ interface Region {
   id: number | null;
 }
 
-/** Names shared code as if it were in each lab, to keep ids stable and descriptions familiar. */
+/** Per-lab names for shared code, which keep ids stable and descriptions familiar. */
 const SHARED: Readonly<Record<string, string>> = {
   cluster_loop: "cluster",
   ClusterLoop: "Cluster",

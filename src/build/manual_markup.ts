@@ -12,7 +12,7 @@ import { writtenRules } from "./specification_steps.ts";
 
 /** The oracle's URL in the Markdown sources. */
 const LOCAL_ORACLE = "http://127.0.0.1:8787";
-/** Replaces that URL in served pages, which don't know their host. A script then fills it in. */
+/** Replaces LOCAL_ORACLE in served pages, until a script fills in the real host. */
 const SOME_ORACLE = "https://YOUR_ORACLE";
 const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
 /** A relative link. Code is matched too, so that it can be skipped. */

@@ -1,8 +1,8 @@
 import { type AstNode, children, isFunction, nameOf, parse } from "./ast.ts";
 
 /**
- * Keeps mutation ids and descriptions stable. Both quote code and users store them, so they omit
- * comments and use the names that the simulation had when they were published.
+ * Keeps mutation ids and descriptions stable, because users store them. They quote code without its
+ * comments, using the names that the simulation had at publication.
  *
  * data/published_names.json lists the names of each module and function in order. A new name at the
  * position of a listed name counts as a rename. During instrumentation it is written `new$was$old`:

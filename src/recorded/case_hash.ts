@@ -18,7 +18,7 @@ export function readHashCell(
   const hash = cell === name ? "" : cell.toLowerCase();
   if (hash === "" || SHA256_DIGITS.test(hash)) return hash;
   const why = `${JSON.stringify(cell)} is not a SHA-256; expected 64 hex digits, or an empty cell`;
-  // Only warn about a remark in a recorded case, because earlier versions allowed one here.
+  // Earlier versions allowed a remark here, so a recorded case only gets a warning.
   if (!isRecorded || /[0-9a-f]{32}/.test(hash)) refuse(why);
   warn(why);
   return "";

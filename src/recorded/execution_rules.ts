@@ -28,8 +28,8 @@ function hasPlaceholder({ flags }: { readonly flags: string }): boolean {
 }
 
 /**
- * Returns a function that gives a case's output traits from its flags. An unrecorded case gets the
- * rules of recorded ones that likewise have, or lack, `{dump}`.
+ * Returns a function from a case's flags to its output traits. An unrecorded case follows the
+ * recorded cases that match it in using `{dump}` or not.
  */
 export async function readExecutionRules(
   manifest: Manifest | null,
@@ -67,7 +67,7 @@ function rulesOf(recording: ManifestCase): ExecutionRules | undefined {
 
 /**
  * Whether a recording must have used the 0.8 rules. Under 0.9, the program never sees `{dump}`, and
- * a printed hash is never stored as the dump of a case in a hash table.
+ * a case whose hash is listed never stores a printed hash as its dump.
  */
 async function showsFormerRules(
   [name, recording]: readonly [string, ManifestCase],

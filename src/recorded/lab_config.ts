@@ -42,7 +42,6 @@ export interface CasePatterns {
   readonly list: string | null;
 }
 
-/** The contents of `lab.yaml`. */
 export interface LabConfig {
   /** null if the cases are in `cases.tsv`. */
   readonly patterns: CasePatterns | null;

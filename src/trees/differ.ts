@@ -58,7 +58,10 @@ export const MAX_DEPTH = 256;
 const UNITS_PER_DIFFERENCE = 16;
 /** How many moved parts are listed for a reordering. */
 const LISTED_MOVES = 3;
-/** Trials may read the files TRIAL_PASSES times. Small files count as MIN_TRIAL_BYTES. */
+/**
+ * Trial comparisons (`agree`) may read the files TRIAL_PASSES times. Small files count as
+ * MIN_TRIAL_BYTES.
+ */
 const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
 
 export function diffTrees(
@@ -372,8 +375,8 @@ class Differ {
     };
     const isByIndex = this.options.isByIndex || scope.choosesIndexes;
     const expected = whole(this.expected, pair.expectedNode, this.hashes[0]);
-    // If a rule may drop an element, keep the indexes aligned: equal last elements may not be
-    // partners.
+    // If a rule may drop an element, trim equal tails only in equally long lists: the last elements
+    // may not correspond.
     const mayLeaveOut =
       scope.namesElements &&
       expected.size > 0 &&
@@ -448,7 +451,7 @@ class Differ {
       this.agree({
         expectedNode: elementAt(lists[0], i),
         actualNode: elementAt(lists[1], j),
-        // A PathPattern stores its groups of findings, so give each trial a new one.
+        // Give each trial a new PathPattern, which stores its findings.
         place: { ...above, kind: new PathPattern(), depth: above.depth + 1 },
         scope: scopeOfPair(lists, i, j, scope),
       });

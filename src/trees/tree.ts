@@ -151,7 +151,7 @@ export type { NumberType };
 
 /** What a format or layout knows about a node. */
 export interface NodeInfo {
-  /** Such as "u4le". */
+  /** The type's name, such as "u4le". */
   readonly type?: string;
   readonly doc?: string;
   /** Records of different variants are compared as whole values, even if their names match. */

@@ -13,9 +13,7 @@ import type { Work } from "../base/work.ts";
 
 /** The costs of edits: integers from 1. Each byte of a gap also costs {@link GAP_BYTE_COST}. */
 export interface Costs {
-  /** Replacing a byte. */
   readonly substitution: number;
-  /** Opening a gap. */
   readonly gap: number;
 }
 

@@ -170,7 +170,7 @@ async function readChunks(reader: ReadableStreamBYOBReader, intake: LimitedSink)
 /** Discards the rest of a body. Stops silently after `max` bytes, or if the read fails. */
 export async function discardRest(stream: ReadableStream<Uint8Array>, max: number): Promise<void> {
   await READINGS.get(stream)?.ended.catch(() => undefined);
-  // A body that was read in one call stays locked.
+  // Skip a body that `readAtOnce` consumed, which stays locked.
   if (stream.locked) return;
   await readAll(stream, new LimitedSink(WIRE, max, () => {})).catch(() => undefined);
 }

@@ -8,7 +8,10 @@ export interface PathAccess {
   readonly allowsLocalOrigins: boolean;
 }
 
-/** Any origin may read responses to GET and its POST variant. Other POSTs come from programs. */
+/**
+ * Any origin may read responses to GET and its POST variant. For other POSTs, see
+ * `allowsLocalOrigins`.
+ */
 const ORIGIN = "*";
 const EXPOSED = ["ETag", "Repr-Digest", "Assay-Provenance", "Assay-Expected", "Assay-Ignored"];
 const EXPOSED_TEXT = EXPOSED.join(",");

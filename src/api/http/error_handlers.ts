@@ -19,7 +19,7 @@ export async function notFound(c: AppContext, [first]: Registry): Promise<Respon
   const advice = slash ? `, without the ${slash} slash` : "";
   const url = first && exampleHashUrl(new URL(c.req.url).origin, await first.load());
   const example = url ? `. For an expected hash, try ${url}&format=text` : "";
-  // post_dumps.sh looks for "paths in /openapi.json".
+  // Keep "paths in /openapi.json": post_dumps.sh looks for it.
   const detail = `unknown path ${JSON.stringify(path.slice(0, 200))}; expected one of the paths in /openapi.json${advice}${example}`;
   return problemResponse(new Problem("not-found", [{ detail }]));
 }

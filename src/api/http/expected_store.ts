@@ -38,7 +38,7 @@ export async function getExpectedDump(
 ): Promise<{ expected: Expected; origin: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
-  // Don't hold the dump while waiting, since its memory isn't counted yet. Look it up again.
+  // Look the dump up again after waiting, rather than hold memory that isn't reserved yet.
   await runContext.reserve(findDump(key)?.dump.buffer.byteLength ?? scenario.weight);
   const shared = findDump(key);
   if (shared !== undefined) {

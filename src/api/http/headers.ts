@@ -61,10 +61,10 @@ export function apiResponse(body: BodyInit, status: number, headers: HeaderSet):
   return response;
 }
 
-/** No other code sets this header, so its presence implies all of {@link API_HEADERS}. */
+/** Only `securityHeaders` sets this header, so its presence implies a full set of them. */
 const MARKER_HEADER = "X-XSS-Protection";
 
-/** Sets headers, skipping {@link API_HEADERS} if the response already has them. */
+/** Sets headers, but skips {@link API_HEADERS} if the response already has security headers. */
 export function setHeaders(response: Response, headers: HeaderSet): void {
   if (headers === API_HEADERS && response.headers.has(MARKER_HEADER)) return;
   for (const name in headers) response.headers.set(name, headers[name] as string);

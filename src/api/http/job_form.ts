@@ -39,8 +39,8 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
   const notes = new Map(wordPairs(take("notes")));
   const executions = readExecutions(take("starts"), take("sums"));
   const isPart = files.delete("part");
-  // A partial post has only outputs to compare, which come from successful runs, so fill in exit
-  // code 0. The real execution records arrive with the request for the verdict.
+  // Assume exit code 0, since a partial post has only outputs of successful runs. The real
+  // execution records arrive with the verdict request.
   for (const [name, bytes] of isPart ? files : []) {
     const output = {
       sha256: await sha256Hex(bytes),

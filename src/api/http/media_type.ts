@@ -14,8 +14,8 @@ export type Description = string | ((origin: string) => string);
 
 /**
  * Returns a body's media type in lower case, without parameters (RFC 9110, section 8.3.1), or "" if
- * it has none. Throws `unsupported-media-type` for a type that isn't in `accepted`, quoting each
- * `is` as a hint.
+ * it has none. Throws `unsupported-media-type`, with each type's description, if it isn't in
+ * `accepted`.
  */
 export function requireMediaType(
   contentType: string | undefined,

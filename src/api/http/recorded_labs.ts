@@ -30,7 +30,7 @@ async function asset(c: AppContext, path: string): Promise<Response | null> {
   if (response === undefined) return null;
   if (response.ok) return response;
   if (response.headers.has(LAB_FILE_ERROR_HEADER)) throw new LabFileError(await response.text());
-  // An unread response would keep its connection open.
+  // Cancel the body, which would otherwise keep its connection open.
   await response.body?.cancel();
   return response.status === PROBLEMS["not-found"].status ? null : refuseRead(path);
 }

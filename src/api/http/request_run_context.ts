@@ -91,7 +91,7 @@ export class RequestRunContext implements RunContext {
     if (current !== undefined && current !== pool) scheduler.release(this.task, current);
   }
 
-  /** Reserves `bytes` for a file, then calls `read`. Keeps HEAVY_LOCK if the request is heavy. */
+  /** Reserves `bytes` for a file, takes HEAVY_LOCK if the request is heavy, then calls `read`. */
   async loadFile<T>(bytes: number, read: () => Promise<T>): Promise<T> {
     await this.reserve(bytes);
     await this.begin();

@@ -35,7 +35,9 @@ const HEARTBEAT_MS = 40;
  * for its memory.
  */
 export const SILENT_MS = 2_000;
-/** A turn lasts one {@link afterSockets} round. After this many, the request is presumed dead. */
+/**
+ * A turn normally lasts one {@link afterSockets} round. After this many, presume the request dead.
+ */
 const MAX_ROUNDS_PER_TURN = 4;
 
 /** One request, as the scheduler sees it. */

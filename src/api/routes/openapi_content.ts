@@ -31,7 +31,7 @@ const DEFAULT_SCHEMAS: Readonly<Record<string, Json>> = {
   "image/svg+xml": TEXT,
 };
 
-/** Gives every media type a schema, or a TypeScript client would type the response as `unknown`. */
+/** Gives every media type a schema. Otherwise TypeScript clients type the response as `unknown`. */
 export function contents(content: Readonly<Record<string, MediaContent>>, lab: Lab | null): Json {
   return Object.fromEntries(
     Object.entries(content).map(([type, declared]) => [type, mediaTypeObject(type, declared, lab)]),

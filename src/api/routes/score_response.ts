@@ -104,7 +104,7 @@ async function scoredDocument(
   const conclusion = conclusionOf(lab, cases, checked.diagnosis);
   return {
     lab: lab.id,
-    // Remove bugs that other scenarios rule out from each scenario's diagnosis.
+    // In each diagnosis, drop the bugs that other scenarios rule out.
     scenarios: scenarios.map((scored) => {
       const isConcluded = conclusion !== null && scored.diagnosis !== null;
       return isConcluded

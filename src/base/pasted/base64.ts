@@ -64,8 +64,8 @@ function inPlainAlphabet(digits: string): string {
 }
 
 /**
- * Whether the digits end on a whole byte, with zeros in the spare bits. Other bits would be
- * dropped, so different strings would decode to the same bytes.
+ * Whether the digits end on a whole byte, with zeros in the spare bits. Allowing nonzero bits would
+ * let different strings decode alike.
  */
 function endsOnByte(digits: string): boolean {
   const spareBits = (6 * digits.length) % 8;

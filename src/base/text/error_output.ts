@@ -24,7 +24,7 @@ export const CRASH_LINES = {
     "^(terminate called |libc[+][+]abi.*: terminating)",
     // JavaScript and PHP.
     "^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )",
-    // Ruby. Not `[^ ]+`, which would scan all later lines from each line.
+    // Ruby. Avoid `[^ ]+`, which matches newlines and would take quadratic time.
     "^[!-~]+:[0-9]+:in .*Error[)]",
     // `go run`, for a program that a signal killed.
     "^signal: ",

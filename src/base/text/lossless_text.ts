@@ -14,8 +14,7 @@ const marked = (byte: number): string => `‹0x${byte.toString(16)}›`;
  * strings.
  */
 export function losslessText(bytes: Uint8Array): string {
-  // Escape markers that occur in the input itself, by writing their first character as byte
-  // markers.
+  // If the input itself contains a marker, escape its first character as byte markers.
   const read = (from: number, until: number) =>
     DECODER.decode(bytes.subarray(from, until)).replace(
       BYTE,

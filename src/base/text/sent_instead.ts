@@ -4,7 +4,7 @@ import { InputText } from "./input_text.ts";
 
 /** Recognises what users send instead of a dump: its hash, or its file name. */
 
-/** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
+/** The size limit for sha256sum's output: one line with a hash and a path. */
 const MAX_BYTES = 4_096;
 
 /** Decodes the start of a file: enough for a hash or a file name. */

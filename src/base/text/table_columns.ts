@@ -108,8 +108,8 @@ export function columnsByValues(rows: readonly Row[]): TableColumns | null {
 }
 
 /**
- * Whether a heading row is really a case: it has a hash, or flags in the same column as the other
- * rows. Next to a known title, flags must contain a digit, since a title may mention an option.
+ * Whether a heading row is really a case: it has a hash, or flags where other rows do. If the row
+ * has a known title, the flags need a digit, since titles may mention options.
  */
 function isCase(cells: readonly string[], body: readonly Row[]): boolean {
   const { flags, name, hash } = titled(cells);

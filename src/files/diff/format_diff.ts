@@ -46,8 +46,8 @@ export function selectionOf({ ignoredPaths, only = [], tolerance }: FormatSettin
 }
 
 /**
- * Whether two texts already match, or the options name lines. Lines would mean nothing if the texts
- * were decoded as a binary format, such as PEM.
+ * Whether to skip binary formats such as PEM, because the texts already match or an option selects
+ * lines, which decoding would lose.
  */
 export function mustCompareAsText(
   text: FormatDiff | null,
@@ -83,7 +83,7 @@ export type FormatNote =
   | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
   /** Several separators fit a table, so it was compared line by line. */
   | { readonly why: "ambiguous-table"; readonly separators: readonly string[] }
-  /** The JSON is nested too deep, so that it was compared line by line. */
+  /** The JSON is too deeply nested, so it was compared line by line. */
   | { readonly why: "too-deep" }
   /** The search for inserted and missing lines or elements stopped early. */
   | { readonly why: "given-up" };

@@ -65,8 +65,8 @@ function guessVaryingParts({ differences }: Diff): string[] {
   // Mask timestamps first, so that `time=10:00:00` doesn't also count as a varying word.
   const read = (line: string) =>
     keyValuePairsIn(new TextDecoder().decode(times.apply(utf8Bytes(line))));
-  // Count only values that the expected lines lack. A lost line shifts a counter in every later
-  // line, but both files have the same values.
+  // Count only values that the expected lines lack, because a lost line only shifts a counter's
+  // values to other lines.
   const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));
   const newValueCounts = new Map<string, number>();
   for (const [, line] of pairs) {

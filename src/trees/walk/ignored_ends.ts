@@ -87,8 +87,8 @@ export class IgnoredEnds {
   }
 
   /**
-   * Skips whole blocks of rows while `take` accepts them, and returns the number of rows skipped.
-   * Keeps the last accepted block, which helps the pairing to find a key.
+   * Skips whole blocks of rows while `take` accepts them, and returns the row count. The last
+   * accepted block isn't skipped, to help pairing find a key.
    */
   private *skipBlocks(
     take: (i: number) => boolean,

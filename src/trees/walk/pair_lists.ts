@@ -240,7 +240,7 @@ export class ListPairer {
     return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key };
   }
 
-  /** Pairs unmatched elements that come after the same pair and differ only in their key. */
+  /** Pairs unmatched elements at the same position that differ only in their key. */
   private *pairChangedKeys(partners: Int32Array, key: string): Work<void> {
     const isCounted = (name: string) => name !== key && (this.agreeing?.has(name) ?? true);
     const isFree = new Uint8Array(this.lists[1].size).fill(1);
@@ -255,8 +255,7 @@ export class ListPairer {
         const surplus = until - i - (end - j);
         const isSame = yield* this.areAlike(i, j, isCounted);
         if (isSame) partners[i] = j;
-        // After a mismatch, advance on the side that has more elements left, or on both if neither
-        // has.
+        // After a mismatch, advance the side with more elements left, or both on a tie.
         if (isSame || surplus >= 0) i++;
         if (isSame || surplus <= 0) j++;
       }

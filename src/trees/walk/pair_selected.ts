@@ -13,7 +13,7 @@ export function mayBeAbsent(tree: Tree, node: number, scope: SelectionScope): bo
   if (reason !== "--ignore") return reason !== null;
   const about = tree.about?.(node);
   if (!scope.isChosen && !about?.isAlwaysCompared) return true;
-  // `units[]` lets each element differ, but not their number.
+  // Ignoring `units[]` lets elements differ, but not go missing.
   return scope.leftOutBy?.path?.at(-1) !== ANY && !about?.mustBeThere;
 }
 
@@ -159,8 +159,8 @@ function* findMatchingPairing(
 }
 
 /**
- * Pairs the optional elements that follow the same pair, so that equal ones aren't reported as
- * ignored differences.
+ * Pairs optional elements between the same two pairs, so that equal ones aren't reported as ignored
+ * differences.
  */
 function pairOptional(partners: Int32Array, expected: MarkedList, actual: MarkedList): void {
   const isTaken = new Uint8Array(actual.size);

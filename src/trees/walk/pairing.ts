@@ -25,7 +25,7 @@ export interface Pairing {
 }
 
 /**
- * Insertions and removals must halve the number of differences. Otherwise one wrong number among
+ * Use insertions and removals only if they halve the differences. Otherwise one wrong number among
  * equal ones would look like two shifts.
  */
 const MIN_SAVING_FACTOR = 2;

@@ -7,9 +7,7 @@ type SortRule = (a: string, b: string) => boolean;
 
 /** How many parts are read on each side of the first moved one. */
 const MAX_NEIGHBOURS = 100;
-/**
- * The minimum for trying ALL_RULES. Fewer keys are often sorted by length or in reverse by chance.
- */
+/** The fewest keys for trying ALL_RULES. Fewer often fit a rare order by chance. */
 const MIN_KEYS_FOR_RARE_RULES = 5;
 
 /** The primary sort key of glibc's locales, which ignores case, accents and punctuation. */

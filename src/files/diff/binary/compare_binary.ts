@@ -113,7 +113,8 @@ export async function compareBinary(
   // the limit.
   if (binary !== null && shared.depth === 0 && !selectionOf(settings).isEmpty)
     throwIfLimitReached(binary);
-  // If neither content unpacks, the magic number may have matched by chance.
+  // If neither file's content unpacks, reject the format: the magic number may have matched by
+  // chance.
   const wrapped = binary?.parseErrors.filter(
     ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
   );
@@ -153,8 +154,8 @@ async function compareContents(files: TwoFiles, settings: FormatSettings, shared
 }
 
 /**
- * Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no
- * note: they may apply to the wrapper.
+ * Builds notes saying that paths don't apply to bytes without a format. Forms such as "value
+ * spelling" get none, since they may apply to the wrapper.
  */
 function unappliedNotes({ ignoredPaths, only = [] }: FormatSettings): FormatNote[] {
   const names = [...ignoredPaths, ...only].filter((name) => !FORMS.includes(name));
@@ -228,7 +229,7 @@ class BinaryComparison {
     const each = (event: DiffEvent) => {
       const { form, expected, actual } = event;
       if (isGuessed) this.guesses.take(event, trees[0]);
-      // Ignored differences also mean that the entries aren't the same.
+      // Any difference outside formatting and metadata counts here, even an ignored one.
       const about = expected === NO_NODE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
     };
@@ -440,7 +441,7 @@ class BinaryComparison {
       settings,
       this.shared,
     );
-    // Drop the notes of archive entries, because a name that one lacks may be meant for another.
+    // Drop the notes of archive entries: a name that one entry lacks may exist in another.
     const notes =
       this.wrapped === "file"
         ? [...doubts, ...(comparison?.notes ?? unappliedNotes(settings))]

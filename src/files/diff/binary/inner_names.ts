@@ -37,9 +37,9 @@ export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entr
 }
 
 /**
- * Resolves `--ignore` and `--only` names in these trees. A name that a wrapper lacks refers to its
- * content, and in a list to that member of every element. `inherited` lists the entry members that
- * an enclosing archive ignores.
+ * Resolves `--ignore` and `--only` names in these trees. A name that a wrapper lacks applies to its
+ * content. In a list, a name applies to each element. `inherited` lists the entry members that an
+ * enclosing archive ignores.
  */
 export function resolveSelection(
   trees: readonly BinaryTree[],

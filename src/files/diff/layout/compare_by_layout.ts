@@ -43,8 +43,8 @@ type LayoutComparison = Omit<FilesFindings, "expected" | "actual"> & {
 };
 
 /**
- * `originalActual` is the actual dump before ignored byte ranges were masked. Equal blocks of
- * `blockBytes` are skipped if that changes no finding.
+ * Compares two dumps field by field. `originalActual` is the actual dump before ignored ranges were
+ * masked. Equal blocks of `blockBytes` are skipped if that changes no finding.
  */
 export function* compareByLayout(
   [expected, actual]: TwoFiles,
@@ -196,9 +196,8 @@ function extraFields({ actual, stored: [end] }: LayoutDifferences): LayoutFindin
 }
 
 /**
- * Recomputes the differences of a dump that the layout doesn't fit. If the cause moves no field, a
- * wrong count or length only makes the layout misread correct fields, so the dump is read at the
- * expected dump's offsets.
+ * Compares again, reading the actual dump at the expected offsets, if the cause moves no field. A
+ * wrong count or length then only made the layout misread correct fields.
  */
 function* recompareAtExpectedOffsets(
   differences: LayoutDifferences,
@@ -211,8 +210,8 @@ function* recompareAtExpectedOffsets(
 }
 
 /**
- * With `widths`, `differences` refer to the corrected dump, while `first` and `actualSize` refer to
- * the original.
+ * Summarises the differences. With `widths`, `differences` refer to the corrected dump, while
+ * `first` and `actualSize` refer to the original.
  */
 function comparisonOf(
   differences: LayoutDifferences,

@@ -16,8 +16,8 @@ import { formatLayoutPath } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
 /**
- * The differing fields by kind, as reports list them. `doubles` are the paths of floats that the
- * actual dump has in 8 bytes and the layout in 4: they need more digits.
+ * Groups the differing fields by kind. `doubles` lists the 4-byte floats that the actual dump
+ * writes in 8 bytes, which need more digits.
  */
 export function groupDifferences(
   differences: LayoutDifferences,

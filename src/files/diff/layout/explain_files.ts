@@ -26,7 +26,10 @@ export interface FilesExplanation {
    */
   readonly keyed: KeyedDifferences | null;
   readonly moved: ReorderedList | null;
-  /** Lengths in the actual file that don't count bytes; null unless other fields differ too. */
+  /**
+   * String lengths that count characters instead of bytes. Set only if they don't explain
+   * everything.
+   */
   readonly counted: MiscountedLengths | null;
   /** Numbers that the actual file writes in a different width, and the remaining differences. */
   readonly widths: DifferentWidths | null;

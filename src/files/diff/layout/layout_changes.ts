@@ -66,8 +66,8 @@ class EqualRangeChecker {
   private field = 0;
 
   /**
-   * `changes` collects bytes that still differ between changes, as where one dump has a bit field
-   * and the other unused bits.
+   * `changes` collects the bytes that differ between two changes, for example where only one dump
+   * has a bit field.
    */
   constructor(expected: ParsedDump, actual: ParsedDump, changes: Change[] | null) {
     this.changes = changes;

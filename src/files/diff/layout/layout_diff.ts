@@ -134,7 +134,7 @@ class LayoutDiff {
       ];
       const [kind, otherKind] = [expected.kind(expectedRows[0]), actual.kind(actualRows[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
-      // The rule may exclude only a list's first element, not the whole list.
+      // For a list, `kind` describes only its first element, so check the rest too.
       if (
         at.expectedNode < 0 &&
         (at !== place ||
@@ -207,7 +207,7 @@ class LayoutDiff {
     const at = after === NO_NODE ? lacking.rows(around)[1] : lacking.rows(after)[0];
     const side = isMissing ? "expected" : "actual";
     const key = node < 0 ? uniqueKey(tree, node) : place.key;
-    // Take an unmatched list element by element, because a rule may exclude only some of them.
+    // Report an unmatched list's elements separately, because a rule may exclude only some.
     const nodes = node < 0 && this.namesElements ? Array.from(tree.parts(node)) : [node];
     for (const unmatchedNode of nodes) {
       const rows = tree.rows(unmatchedNode);

@@ -57,7 +57,7 @@ export interface KindCount {
   readonly first_offset: number;
 }
 
-/** More differences than this are only counted: the dumps have little in common. */
+/** Differences beyond this many are counted but not stored. */
 const MAX_STORED = LIMITS.align_cost;
 const MAX_IGNORED = 10_000;
 const MAX_SHIFTS = 100_000;

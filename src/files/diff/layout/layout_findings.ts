@@ -16,8 +16,7 @@ export interface LayoutParseResult {
 }
 
 /**
- * The findings that need a layout. If `widths` is set, the comparison lists only the other
- * differences.
+ * The findings that need a layout. If `widths` is set, the comparison omits the width differences.
  */
 export interface LayoutFindings extends Omit<FilesExplanation, "moved"> {
   /** The first wrong field as the layout reads it; null where no field has a name. */

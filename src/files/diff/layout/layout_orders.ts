@@ -20,7 +20,7 @@ import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
 /** The list at the first difference, if its elements are in a different order. */
 export interface ReorderedList {
   readonly of: "elements";
-  /** `docks[0].ships` */
+  /** The list's path: `docks[0].ships`. */
   readonly path: string;
   /** The field that identifies its elements; null if their own values do. */
   readonly key: string | null;

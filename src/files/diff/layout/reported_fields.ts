@@ -17,7 +17,7 @@ export interface ReportedFields {
 /** Longer values are cut around their first difference. */
 const REPORTED_CHARACTERS = 256;
 
-/** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
+/** Lists up to `max` differences, with sizes, counts, offsets and checksums last. */
 export function reportedFields(layoutDifferences: LayoutDifferences, max: number): ReportedFields {
   const { expected, stored, total, moved } = layoutDifferences;
   const isFollowing = derivedFieldTest(expected.kinds.layout);

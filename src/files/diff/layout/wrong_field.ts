@@ -137,7 +137,7 @@ function describeWrongBlock(
   return { first, wrong: { ...about, type: "hex", ...values } };
 }
 
-/** Collects what is known about row `at` of one dump; `at` is null if the dump lacks the field. */
+/** Describes row `at` of one dump; `at` is null if the dump lacks the field. */
 function sideOf(fields: ParsedDump, at: number | null) {
   if (at === null) {
     const nothing = { leaf: null, value: () => null, bytes: new Uint8Array(0), isUnread: false };

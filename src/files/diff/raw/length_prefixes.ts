@@ -98,7 +98,7 @@ function* matchPrefixes(
   };
   while (wrong < long.length) {
     const prefix = nextPrefix();
-    // Zeros before the first length are more likely padding than empty parts.
+    // Reject a first length of 0, which is more likely padding.
     if (prefix === null || (first === null && prefix.length === 0)) return null;
     const { offset, size, length } = prefix;
     if (isAdded) gaps.add(offset - shift, offset, size);

@@ -33,7 +33,7 @@ interface Head {
   readonly start: number;
   /** The tag number of a known universal type; otherwise -1. */
   readonly type: number;
-  /** `INTEGER`, `[0]`. */
+  /** Such as `INTEGER` or `[0]`. */
   readonly name: string;
   readonly isConstructed: boolean;
   /** The content's length in bytes; null if indefinite. */
@@ -103,8 +103,8 @@ function consumeEndMarker(input: Cursor): boolean {
 }
 
 /**
- * Reads one value. DER inside a string (`isInString`) is only a guess and the real value is the
- * string's bytes, so there a different encoding or order counts as a different value.
+ * Reads one value. With `isInString`, the DER is only a guess at the string's bytes, so a different
+ * encoding or order counts as a different value.
  */
 function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInString = false): void {
   const head = readHead(input);
@@ -205,8 +205,8 @@ const TAGS_IN_OCTET_STRING = [
 ];
 
 /**
- * Reads a string that holds exactly one DER value, as keys and extensions do, as a one-element
- * list. On failure it returns false and the string stays bytes, so no byte is parsed twice.
+ * Parses a string that holds exactly one DER value, as in keys and extensions, into a one-element
+ * list. On failure, returns false and the string stays bytes, so no byte is parsed twice.
  */
 function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
   const skipped = head.type === BIT_STRING ? 1 : 0;

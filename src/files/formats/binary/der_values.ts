@@ -61,8 +61,8 @@ const READERS: Readonly<Record<string, (content: Uint8Array) => DecodedPrimitive
 };
 
 /**
- * Decodes a primitive value. `type` is -1 if only a schema could tell. Content that can't be
- * decoded stays bytes, labelled with the type's name.
+ * Decodes a primitive value. `type` is -1 if it is unknown without a schema. Undecodable content
+ * stays bytes, labelled with the type's name.
  */
 export function valueOfType(type: number, name: string, content: Uint8Array): DecodedPrimitive {
   const read = READERS[name];

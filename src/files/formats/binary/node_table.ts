@@ -71,8 +71,8 @@ export class NodeTable {
   }
 
   /**
-   * Extends the node that `read` adds back to `start`. The extra bytes only affect its style, to
-   * which `phrase` is appended.
+   * Calls `read`, and moves the new node's start back to `start`. The extra bytes only append
+   * `phrase` to its style.
    */
   prefix(start: number, phrase: string, read: () => void): void {
     const row = this.size;

@@ -110,7 +110,7 @@ class Reader {
     out.close(end, {
       ...UNPACKED,
       ...(packs.length > 0 && { style: packed }),
-      // Without a schema, the packed numbers may as well be a string or bytes.
+      // Without a schema, the packed numbers might really be a string or bytes.
       ...(isDoubtful && {
         alternativeValue: payloads,
         ...(packs.length > 0 && { variant: packed }),
@@ -157,7 +157,7 @@ class Reader {
       end,
       value,
     );
-    // Take back the element's evidence, because any run of equal bytes also parses as a list.
+    // Lower the evidence, because any run of equal bytes also parses as a list.
     if (role === "element" && !type.isText && end - from > 1) out.evidence--;
   }
 

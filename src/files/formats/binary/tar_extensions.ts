@@ -94,8 +94,8 @@ export class ExtendedHeader {
   }
 
   /**
-   * Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values
-   * that match `usual` aren't listed.
+   * Describes how a field is encoded. Some writers repeat the field in the extensions' headers;
+   * those copies are listed unless they match `usual`.
    */
   styleOf(isExtended: boolean, textOf: (header: TarHeader) => string, usual: RegExp): string {
     const texts = this.extensions.map(({ header }) => textOf(header));

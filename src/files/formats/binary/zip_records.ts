@@ -112,8 +112,8 @@ export interface Directory {
 }
 
 /**
- * Finds the central directory from the last valid end record, or returns null. A comment or a
- * stored archive may contain false ones.
+ * Finds the central directory from the last valid end record, or returns null. Comments and nested
+ * archives may contain false end records.
  */
 export function findDirectory(bytes: Uint8Array): Directory | null {
   const last = bytes.length - END_BYTES;

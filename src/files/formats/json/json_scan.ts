@@ -24,7 +24,7 @@ const TREE_LEVELS = LIMITS.nested_values;
 /** An object or array is cached if finding its parts again would scan at least this many bytes. */
 export const MIN_CACHED_BYTES = 2048;
 /**
- * In this many top levels, every long object or array is cached, so that the other file's scan can
+ * Down to this depth, every long object or array is cached, so that the other file's scan can
  * resume there.
  */
 const TOP_LEVELS = 8;
@@ -141,7 +141,7 @@ export class JsonScan {
   }
 
   /**
-   * By how many the text lines outnumber the JSON documents. Scalars count as text if there are
+   * The number of text lines minus the number of JSON documents. Scalars count as text if there are
    * other text lines, or if `allowed` is "half".
    */
   private excessOfText(allowed: AllowedScalars): number {

@@ -197,8 +197,8 @@ export class JsonTree implements Tree {
   }
 
   /**
-   * Reports a spelling difference unless it is only whitespace, after a name or inside a too deeply
-   * nested value.
+   * Reports a spelling difference, except for whitespace after a name or inside a too deeply nested
+   * value.
    */
   spelling(region: Region, expected: NodeSpan, actual: NodeSpan): readonly string[] {
     if (isOpening(this.bytes[expected.start])) return NO_FORMS;

@@ -100,8 +100,8 @@ function* preferLineMember(
 }
 
 /**
- * JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to
- * `x`.
+ * Rewrites rules such as `line[].x` to `x`, because a one-line JSON Lines file parses as plain
+ * JSON.
  */
 function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Selection {
   const fitsIn = (rule: SelectionRule) =>

@@ -100,7 +100,7 @@ export class LayoutTree implements Tree {
     return NO_NODE;
   }
 
-  /** Applies only to small records without lists, with the same field kinds in both dumps. */
+  /** Handles only small records without lists, whose field kinds match in both dumps. */
   changedParts(record: number, other: LayoutTree, otherRecord: number): number[] | null {
     const { fields } = this;
     const others = other.fields;

@@ -5,7 +5,7 @@ import { AFTER_COLOUR, TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
 const WORD = String.raw`[A-Za-z_][\w.-]{0,63}=`;
 /** Keeps `pid=` from covering `ppid=` and `parent.pid=`. */
 const WORD_START = String.raw`(?:(?<![\w.\x80-\uffff-])|${AFTER_COLOUR})`;
-/** A value ends at punctuation other than `_.+-`, which may begin the next pair. */
+/** A value ends at any punctuation except `_.+-`, since the next pair may start there. */
 const VALUE = String.raw`(?:${TIMESTAMP}|[\w.+-]+)`;
 const IS_WORD = new RegExp(`^${WORD}$`);
 const WORDS = new RegExp(`${WORD_START}(${WORD})${VALUE}`, "g");

@@ -49,7 +49,7 @@ export function writeText(bytes: Uint8Array, start: number, end: number, into: V
   writeBetween(bytes, done, end, lastWidth, 0, into);
 }
 
-/** Writes the zero padding that {@link writeText} would write for a lone number. */
+/** Records that a lone number has no spaces around it, as {@link writeText} would. */
 export function writeNoPadding(width: number, into: ValueSink): void {
   into.padding?.(0, 0, width);
   into.padding?.(0, width, 0);

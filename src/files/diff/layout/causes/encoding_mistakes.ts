@@ -34,7 +34,7 @@ export function* findEncodingMistake(
   const guesses = [
     ...guessWidths(types, more),
     ...guessTextEnds(types, more),
-    // Skip padding if elements were skipped as equal, because padding would have shifted them.
+    // Don't guess padding if any elements were skipped as equal: padding would have shifted them.
     ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),
   ].map((guess) => new GuessChecker(guess, expected, actual));
   const keep = (fits: (guess: GuessChecker) => boolean): void => {
@@ -50,7 +50,7 @@ export function* findEncodingMistake(
       const { parsedField } = walk;
       const { start, end } = parsedField;
       if (done < start) keep((guess) => guess.matchBytes(done, start));
-      // A bit field may begin in a byte that the last one covered.
+      // A bit field may start in the previous field's last byte.
       const from = Math.max(done, start);
       while (row < fields.size - 1 && isBefore(fields, row, parsedField)) row++;
       const isIgnored = parsedField.type.kind !== "bits" && fields.kind(row).ignored !== null;

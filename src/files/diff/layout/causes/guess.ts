@@ -11,7 +11,7 @@ export interface CauseGuess {
   /** The field's bytes with the mistake; null if the mistake doesn't change them. */
   readonly written?: (parsedField: ParsedField, bytes: Uint8Array) => Uint8Array | null;
   /**
-   * The number of padding bytes before the field, or at the end of the dump if it is null. `at` is
+   * The number of padding bytes before the field, or, for a null field, at the dump's end. `at` is
    * the offset in the actual dump.
    */
   readonly padding?: (parsedField: ParsedField | null, at: number) => number;

@@ -138,7 +138,7 @@ class PaddedStructs implements CauseGuess {
         entered = entered.holder as ParsedStruct;
       }
     }
-    // Padding before a struct belongs to the one around it.
+    // The enclosing struct decides whether to pad before an inner struct.
     return first === null ? at : this.aligned(at, entered.type, this.structs.alignment(first.type));
   }
 

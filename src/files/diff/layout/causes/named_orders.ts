@@ -96,7 +96,7 @@ export class SortOrderDetector {
     this.left ??= typeof key === "string" ? TEXT_ORDERS : NUMBER_ORDERS;
     if (last === null) return;
     for (const order of this.left) {
-      // Not `>= 0`: NaN breaks the order, too.
+      // Negate `< 0`, so that NaN also rules out the order.
       if (!(order.compare(last, key) < 0))
         this.left = this.left.filter((candidate) => candidate !== order);
     }

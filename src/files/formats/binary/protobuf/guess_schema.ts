@@ -98,7 +98,7 @@ const EVIDENCE_BITS = {
 };
 
 class Guesser {
-  /** The initial score is for the last record ending exactly at the end of the file. */
+  /** Starts at 3 bits, for the last record ending exactly at the file's end. */
   evidence = 3;
   recordsLeft: number;
 
@@ -254,8 +254,8 @@ const isMessage: PayloadPredicate = (wire, from, until) =>
   wire.each(from, until, () => {}) === null;
 
 /**
- * Treats a payload as a string even if it also parses as a message, as many short strings do. The
- * exception is a message that starts with a line feed, which is the tag of a string in field 1.
+ * Whether a payload is a string, even if it also parses as a message, as many short strings do. The
+ * exception is a message starting with 0x0a, which is both a line feed and field 1's tag.
  */
 const isPlainText: PayloadPredicate = (wire, from, until) =>
   wire.isText(from, until) && !(wire.bytes[from] === tagOf(1, LEN) && isMessage(wire, from, until));

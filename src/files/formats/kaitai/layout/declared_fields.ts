@@ -40,7 +40,7 @@ export function listDeclaredFields({ main, files }: LayoutFile): DeclaredField[]
   function addField(field: DeclaredField, inner: LayoutType | null): void {
     const start = declared.length;
     const skipped = start < LIMITS.declared_fields ? enclosing : seen;
-    // Reports name a structure that stands for one value, such as a varint, as a whole.
+    // List a single-value structure, such as a varint, as one field, as reports do.
     const isValue = inner?.shown != null;
     if (inner !== null && !skipped.has(inner))
       addStructure(inner, `${field.path}.`, isValue ? null : field.culprit);

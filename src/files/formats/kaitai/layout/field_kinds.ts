@@ -172,8 +172,8 @@ export class FieldKinds {
     const { ignored, only } = this.selection;
     this.hasValues = ![...ignored, ...only].some((rule) => isInValue(layout, rule));
     this.main = this.add(null, null, layout.main, null, false);
-    // Treat rules for specific elements as selecting all and ignoring none, because keys are known
-    // only after reading. read_dump.ts applies them then.
+    // Until keys are read, assume that rules for specific elements select all and ignore none.
+    // read_dump.ts applies them afterwards.
     this.main.scope = selection.withRules(
       ignored.filter(({ path }) => !path?.some(isSpecificElement)),
       only.map(({ text, path }) => ({ text, path: path && wildcardPath(path) })),

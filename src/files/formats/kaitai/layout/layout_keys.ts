@@ -86,10 +86,7 @@ const PARSING_KEYS = {
 };
 const DOCUMENTATION_KEYS = words("id doc doc-ref");
 
-/**
- * The keys that affect parsing and may have been misspelt or misplaced in a section that allows
- * `keys`.
- */
+/** Lists the parsing keys that an unknown key may have meant, in a section that allows `keys`. */
 function parsingKeysNear(keys: ReadonlySet<string>): string[] {
   if (keys === KEYS.member) return [];
   const typeKeys = [...PARSING_KEYS.meta, ...PARSING_KEYS.type];

@@ -61,7 +61,7 @@ function decoderOf(encoding: string): TextDecoder | null {
   return decoder;
 }
 
-/** `encoding` must come from {@link encodingNamed}. */
+/** Decodes text. `encoding` must come from {@link encodingNamed}. */
 export function decodeText(bytes: Uint8Array, encoding: string): string {
   const decoder = decoderOf(encoding);
   if (decoder !== null) return decoder.decode(bytes);

@@ -139,8 +139,8 @@ export class ElementPlans {
   }
 
   /**
-   * Plans one of a field's types. Returns null if only `DumpWalk` can read it, or hasn't seen it
-   * yet.
+   * Plans one of a field's types. Returns null if the type needs `DumpWalk`, or the walk hasn't
+   * seen it yet.
    */
   planForType(plan: FieldPlan, type: FieldType | null): TypePlan | null {
     const known = plan.types.get(type);
@@ -209,8 +209,8 @@ export class ElementPlans {
     const { type, valid } = field;
     const types =
       type.kind === "switch" ? [type.other, ...type.cases.map(([, caseType]) => caseType)] : [type];
-    // Sizes are planned lazily with their types, after their inputs were scanned, so mark those
-    // inputs now.
+    // Mark the inputs of size expressions now: sizes are planned lazily, after those inputs have
+    // been scanned.
     const sizes = types.flatMap(
       (possibleType) =>
         (possibleType && "extent" in possibleType && possibleType.extent?.size) || [],

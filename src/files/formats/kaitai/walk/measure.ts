@@ -9,8 +9,8 @@ export interface FieldBounds {
 }
 
 /**
- * Finds the end of the field at `at`. `size` is null if the layout gives none. Returns null if the
- * terminator is missing.
+ * Finds the end of the field at `at`; null if a required terminator is missing. `size` is null if
+ * the layout gives none.
  */
 export function measure(
   dump: Uint8Array,

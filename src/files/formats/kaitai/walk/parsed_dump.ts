@@ -52,8 +52,8 @@ const SHOWN_CHARACTERS = 256;
 export class ParsedDump {
   readonly dump: Uint8Array;
   /**
-   * The original dump, even if `dump` has its leftovers blanked. If the layout doesn't fit, they
-   * may be real data.
+   * The original dump, without leftovers blanked. If the layout doesn't fit, leftovers may be real
+   * data.
    */
   readonly written: Uint8Array;
   readonly kinds: FieldKinds;
@@ -156,7 +156,7 @@ export class ParsedDump {
     if (elements.size === 0) return this;
     const gone = new Int32Array(this.size);
     for (const first of elements) {
-      // Already handled with an earlier element of the same list.
+      // Skip a list that an earlier element has already renumbered.
       if (gone[first] !== 0) continue;
       const { field } = this.kind(first);
       const isInList = (at: number) => at < this.size && this.kind(at).field === field;

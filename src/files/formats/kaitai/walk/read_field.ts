@@ -33,7 +33,7 @@ type Members = ReadonlyMap<string, YamlNode>;
 
 export function expressionOf(node: YamlNode, what: string): Expression {
   const text = readYamlString(node, what);
-  // Block scalars end with a line feed.
+  // Trim the line feed that ends a block scalar.
   return parseExpression(text.trim(), node);
 }
 

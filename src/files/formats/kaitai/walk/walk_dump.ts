@@ -147,10 +147,6 @@ export class DumpWalk {
     return struct;
   }
 
-  /**
-   * The value of a structure that was read, if it stands for a single one, such as a varint; else
-   * null.
-   */
   valueOfStruct(struct: ParsedStruct): LayoutValue {
     return valueOfStruct(struct, this.expressions);
   }
