@@ -68,7 +68,6 @@ export function* simulateInSlices(scenario: Scenario): Work<Uint8Array> {
     yield;
     return run.lastDump === undefined ? run.dump() : yield* run.lastDump();
   } finally {
-    // Release the run even after an error or cancellation.
     run.release?.();
   }
 }

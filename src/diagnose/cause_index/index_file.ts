@@ -54,7 +54,7 @@ export function directoryPath(lab: string): string {
   return `/causes/${lab}.txt`;
 }
 
-/** The keys of `entries` are SHA-256 hashes. */
+/** Formats an index file. `entries` is keyed by SHA-256. */
 export function formatIndex(header: IndexHeader, entries: ReadonlyMap<string, IndexEntry>): string {
   const lines = [...entries].map(([sha256, entry]) =>
     `${sha256.slice(0, KEY_DIGITS)} ${entry.map(formatNumbers).join(";")}`.replace(/;+$/, ""),

@@ -65,7 +65,7 @@ export async function lookUpKind(
   const causes = await readCauses(scenario, sha256, runContext);
   if (causes === null) return null;
   if (causes.hypotheses.every(changesEncoding)) return "encoding";
-  // If both kinds fit, a report needs the invariants as well as the alignment.
+  // If both kinds fit, return null so that the caller runs the full check.
   return causes.hypotheses.some(changesEncoding) ? null : "state";
 }
 

@@ -57,7 +57,7 @@ function extent(tried: number, leftOut: readonly SkippedSearch[]): SearchExtent 
   return [tried, leftOut.map(({ what, why }) => [what, why])];
 }
 
-/** Returns a lookup from a hash to `numberOf` each dump with that hash. */
+/** Returns a function that lists the numbers of the dumps with a given hash. */
 async function byHash<T extends { readonly bytes: Uint8Array }>(
   dumps: readonly T[],
   numberOf: (dump: T) => number,

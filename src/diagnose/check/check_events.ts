@@ -132,7 +132,7 @@ function wrongTimer(difference: EventDifference): WrongTimer | null {
   const isMissing = kind !== "additional" && timerOf(expected) !== null;
   const event = isMissing ? expected : timerOf(actual);
   if (event === null || kind === "reordered") return null;
-  // If another event is missing, the log's timer isn't wrong: it is merely the next event.
+  // Don't blame a logged timer that merely follows a missing event.
   const isInstead = kind === "additional" || (kind === "different" && cause.by === "tick");
   if (!isMissing && !isInstead) return null;
   return { event, isMissing, next: late_timer };

@@ -212,8 +212,8 @@ async function addEntryAndShift(
 }
 
 /**
- * Adds the entry and shift. A shift garbles all later values, so it also drops the findings that
- * rely on values.
+ * Adds the wrong entry and the shift. A shift garbles later values, so it clears `shape` and
+ * `violations`.
  */
 function withShift(findings: Findings, entryAndShift: EntryAndShift): Findings {
   return {
@@ -243,7 +243,7 @@ async function addAlignment(
   if (shift !== null) return { ...withShift(findings, { shift, entry: null }), stage, alignment };
   if (findings.shape?.kind === "other-parameter") return { ...findings, stage, alignment };
   const map = expected.scenario.lab.field_map;
-  // Look for unsorted keys only if an invariant is violated: they always cause that, and it proves
+  // Look for unsorted keys only after a violation: they always cause one, and a violation proves
   // that the dump parses.
   const shape =
     ("skipped" in alignment ? null : detectReordering(alignment)) ??
@@ -268,7 +268,7 @@ async function addDiagnosis(
     sha256,
     bytes,
     isHash: kind === "hash",
-    // Omit the runbook row if bytes were shifted, because it only explains wrong values.
+    // The runbook only explains wrong values, so omit its row if bytes were shifted.
     row:
       findings.shift === null && (isUnaligned || isReadable(expected.scenario.lab.field_map, bytes))
         ? row

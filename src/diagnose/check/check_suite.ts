@@ -23,8 +23,8 @@ export interface SuiteScore {
 }
 
 /**
- * Scores the verdicts on a suite's scenarios, given by id. A bug is ruled out if all its variants
- * fail a passed scenario.
+ * Scores a suite's verdicts, keyed by scenario id. A bug is ruled out if each variant would have
+ * failed a scenario that passed.
  */
 export function scoreVerdicts(
   suite: Suite,

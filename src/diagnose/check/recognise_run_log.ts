@@ -55,7 +55,7 @@ export async function recogniseRunLog(
   }
   const last = lastDigest(runLog);
   const steps = last === null ? actualLines.size : last.step + 1;
-  // A program may make one step too many or too few.
+  // Tolerate one step too many or too few.
   const hasLength = (run: Scenario) => run.steps - steps <= 1 && steps - run.steps <= 1;
   const fallback = guessed && hasLength(likely) ? guessed : null;
   for (const { lab, scenario, count } of candidates) {

@@ -161,7 +161,7 @@ export class DigestsComparator {
     return this.submitted.push(chunk);
   }
 
-  /** Returns the result. Call this after pushing the last chunk. */
+  /** Call this after pushing the last chunk. */
   async finish(): Promise<DigestsComparison> {
     await this.submitted.finish();
     await this.comparePending();
@@ -266,8 +266,8 @@ export class DigestsComparator {
   }
 
   /**
-   * The step that the next line must have, or null for the first line. The second line may be
-   * later, which sets the stride.
+   * The step that the next line must have; null for the first line. The second line may skip ahead,
+   * which sets the stride.
    */
   private expectedStep(): number | null {
     return this.last === null ? null : this.last + this.stride;

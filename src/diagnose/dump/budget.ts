@@ -68,7 +68,7 @@ export class Budget {
   readonly leftOut: SkippedSearch[] = [];
   private readonly cutShort = new Set<string>();
 
-  /** `work` is the number of messages and steps. The number of bytes is proportional to it. */
+  /** `work` counts messages and steps. The byte budget is proportional to it. */
   constructor(work: number = LIMITS.diagnosis_work) {
     const share = Math.min(1, work / LIMITS.diagnosis_work);
     this.isSmall = share < 1;

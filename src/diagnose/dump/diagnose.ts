@@ -111,8 +111,8 @@ export async function diagnose(
   }
   const indexed = await lookUpCauses(scenario, sha256, runContext);
   if (indexed !== null && (changes || indexed.hasKnownBug)) {
-    // On an index hit, skip the queue. A known bug needs little memory to simulate, but a mutation
-    // may need a lot.
+    // On an index hit, skip the queue. A known bug needs little memory, so it needn't wait for
+    // other requests; a mutation may need a lot.
     const unused = new Suspects(expected, runContext?.diagnosis_work);
     return run(unused, indexed, indexed.hasKnownBug ? lightRunContext(runContext) : runContext);
   }
@@ -428,7 +428,8 @@ class DumpDiagnoser {
     const { scenario } = this.expected;
     for (const lab of await loadLabs(this.registry)) {
       for (const other of lab.scenarios) {
-        // Skip the requested scenario: its final dump is reported as a wrong step instead.
+        // Skip the requested scenario. Its final dump, sent for an earlier step, is reported as a
+        // wrong step.
         if (other === scenario.listed) continue;
         this.tried.scenarios++;
         if (other.sha256 !== sha256) continue;
@@ -440,7 +441,7 @@ class DumpDiagnoser {
 
   private addStepMatches(matches: Matches<number>): void {
     const matchingSteps = this.recordSearch("steps", matches);
-    // Don't blame the step for a healed follower, which has an earlier state if it lags.
+    // Don't report a wrong step for a healed follower: an earlier state may mean that it lags.
     if (matchingSteps.length === 0 || isHealedFollower(this.expected.scenario)) return;
     const { steps: total, after } = this.expected.scenario;
     this.addMatch([WRONG_STEP], {

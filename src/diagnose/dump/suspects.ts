@@ -294,7 +294,7 @@ export class Suspects {
   }
 
   private hasWorkFor(what: SearchPart): boolean {
-    // A run costs about as much as the correct one.
+    // Estimate a run's cost from the correct run.
     const needed = this.correctRun === null ? 1 : workOf(this.correctRun);
     if (this.budget.work >= needed) return true;
     this.budget.skip(what, "work-spent");

@@ -30,8 +30,8 @@ export async function diagnoseEvents(
   const { bugs, changes } = await hypothesesOf(scenario.lab);
   const correctWork = await workOfCorrectRun(scenario, runContext);
   const lowLimits = scaledLimits(correctWork, 1);
-  // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step
-  // gets a limit that covers the whole log.
+  // Runs that reproduce the first wrong step get a message limit that covers the whole log, because
+  // hitting the limit looks like a mismatch.
   const highLimits = scaledLimits(correctWork + observedEvents.events.count, HIGH_BUDGET_FACTOR);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
@@ -83,7 +83,8 @@ export async function diagnoseEvents(
     const ids = timers.fits.map(({ misreading }) => misreading.id);
     const fitted = await timerHypotheses(scenario.lab, ids);
     tried.changes += fitted.length;
-    // A known bug that matches is stronger evidence than constants that were fitted to match.
+    // Add the fitted constants only if no known bug matches as well, since that is stronger
+    // evidence.
     if (bestHypotheses.every(({ changes }) => changes > 0)) {
       bestHypotheses = timers.fits[0]?.isConfirmed
         ? [...fitted, ...bestHypotheses]

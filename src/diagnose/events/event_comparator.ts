@@ -133,7 +133,7 @@ export class EventComparator {
     return this.submitted.push(chunk);
   }
 
-  /** Returns the result. Call this after pushing the last chunk. */
+  /** Call this after pushing the last chunk. */
   async finish(): Promise<EventComparison> {
     await this.submitted.finish();
     if (this.divergence === null) {
@@ -251,7 +251,8 @@ export class EventComparator {
     this.divergence = divergence;
     if (actual !== null) this.lookForTimer(JSON.stringify(actual));
     const wanted = isSameStep ? keyWithoutSeq(record) : null;
-    // Ignore lines that are expected later anyway: a repeat of a message isn't the missing copy.
+    // While searching for the missing event, ignore lines that are expected later anyway: they may
+    // be repeats.
     const others = new Set(later.map(({ line }) => line));
     this.rest = new RemainingEvents(this.expectedEvents, this.at, (line, event) => {
       if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;

@@ -26,7 +26,7 @@ export function* fitTimers(
   observedEvents: ObservedEvents,
 ): Work<FittedTimers | null> {
   const { timer_constants } = scenario.lab;
-  // If the log ends before its first wrong step, any constants would fit.
+  // Give up if the log ends before its first wrong step: any constants would fit.
   if (timer_constants === undefined || observedEvents.events.firstFrom(observedEvents.wrong) < 0)
     return null;
   const counter = new YieldCounter();

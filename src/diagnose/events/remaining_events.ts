@@ -61,7 +61,7 @@ export class RemainingEvents {
     else this.takeInAnyOrder(canonical);
   }
 
-  /** Returns the result. Call this after the last line. */
+  /** Call this after the last line. */
   async finish(): Promise<RemainderComparison> {
     while (!this.expected.isEnded) await this.close();
     const { differing, missing, again } = this;

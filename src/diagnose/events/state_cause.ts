@@ -20,7 +20,8 @@ export interface StateChange {
 /** The actions that could have changed a node's value in a step, in order. */
 export function* stateCauses(scenario: Scenario, watched: WatchedValue): Work<StateChange> {
   const [start, ...actions] = yield* collectActions(scenario, watched, watched.step);
-  // In a lab without messages, a step is one operation, and its event is logged after it has run.
+  // Without messages, a step is one operation. Its event is logged afterwards, so blame the last
+  // action.
   const isSingleOperation = scenario.lab.scope.message_types.length === 0;
   const all =
     actions.some(isChanging) || actions.length < 2

@@ -127,8 +127,8 @@ function differingReaction(
       };
       return { step: expectedReaction.step, cause, right, wrong, fields, reactions };
     }
-    // If a run's reaction appears later in the other run, the other has an extra reaction here.
-    // Report only the extra one.
+    // If one run's reaction occurs later in the other run, report only the other run's extra
+    // reaction.
     const isLater = (reaction: Reaction | undefined, all: readonly Reaction[]) =>
       reaction === undefined || all.slice(at).some((later) => startOf(later) === startOf(reaction));
     const [isExpectedLater, isActualLater] = [

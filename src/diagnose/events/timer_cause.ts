@@ -89,7 +89,7 @@ export function withConstants(
     return { ...(cause ?? miscalculated), is_certain, fits };
   }
   const constants = [...first.misreading.constants];
-  // A constant that is off by one is indistinguishable from a wrong comparison.
+  // If the constants are off by one, keep blaming the comparison: the two are indistinguishable.
   const isOffByOne = constants.every(({ expected, actual }) => [-1, 1].includes(actual - expected));
   const isShown = isWhole && second === undefined && !Number.isFinite(fitted.reach);
   return {
@@ -125,7 +125,7 @@ function inferCause(
       return before !== undefined && (explainsExpiry(before) || isOverdue);
     });
     if (missed !== undefined) return { kind: "kept", tick: missed.tick, cause: missed.cause };
-    // Only extra resets after the last correct one matter; it overwrote any earlier ones.
+    // Consider only extra resets after the last correct reset, which overwrote earlier ones.
     const set = actions
       .slice(last + 1)
       .filter((action) => !isChanging(action) && explainsExpiry(action));
@@ -133,8 +133,7 @@ function inferCause(
     const extraReset = likely.at(-1) ?? set.at(-1);
     if (extraReset !== undefined)
       return { kind: "set", tick: extraReset.tick, cause: extraReset.cause };
-    // Blame the deadline's formula, unless a reset after the missed expiry could explain the actual
-    // one.
+    // Blame the deadline's formula, unless a later reset could explain the program's expiry.
     let isLater = false;
     for (
       let at = Math.max(tick + 1, actualExpiry - MAX_TIMER_TICKS);

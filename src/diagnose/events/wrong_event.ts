@@ -10,7 +10,10 @@ interface OfTimer {
   readonly deadline?: object | undefined;
 }
 
-/** Picks the event to blame: the unexpected one, or else the expected one. */
+/**
+ * Picks the event to blame: the program's if it is extra, early or a wrong timer; otherwise the
+ * expected one.
+ */
 export function wrongEvent(first: Sides & OfTimer): EventRecord {
   const { kind, expected, actual, timer, deadline } = first;
   const isActualTimer = Boolean(timer ?? deadline) && expected?.["kind"] !== "timer";

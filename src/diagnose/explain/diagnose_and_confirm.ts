@@ -156,7 +156,7 @@ class Confirmation {
 
   /**
    * Reruns the scenarios with incomplete evidence, since an exam collects no events and only a few
-   * runs' states. Returns false if a first rerun shows that the program prints nothing more.
+   * runs' states. Returns false if there are none, or the first rerun adds nothing.
    */
   private async completeEvidence(isAll: boolean): Promise<boolean> {
     const rank = (caseEvidence: CaseEvidence): number =>

@@ -119,8 +119,8 @@ export class RunOutputChecker {
     }
     if (digests !== null) return this.simulate(scenario, true);
     const end = await this.simulate(scenario, false);
-    // Hash every state only if the final dump isn't already wrong. That takes several times as long
-    // as the run.
+    // Hashing every state takes several times as long as the run, so skip it if the final dump is
+    // wrong.
     const isOpen =
       digests_sha256 !== null && !end.digests_sha256 && (sha256 ?? end.sha256) === end.sha256;
     if (!isOpen) return end;

@@ -37,7 +37,7 @@ export async function bestDistinguishingScenario(
     ...known,
     ...all.filter((cause) => !isKnownBug(cause)).slice(0, LIMITS.listed_classes),
   ];
-  // An upper bound for each scenario: assume that every unknown dump differs from all others.
+  // Rank scenarios by their best possible score, assuming that every unknown dump is unique.
   const ranked = listedScenarios(lab)
     .filter(({ id }) => !observedIds.has(id))
     .map((listed) => {
@@ -86,8 +86,9 @@ function lettersOf(
 }
 
 /**
- * Scores the pairs of causes that can't produce the same dump. A letter is a short hash of a dump.
- * The first `known` causes are known bugs, and one pair with a known bug outweighs all other pairs.
+ * Scores a scenario by the pairs of causes that it distinguishes. `letters` has each cause's
+ * one-letter dump hashes. The first `known` causes are known bugs; a pair with one outweighs all
+ * other pairs.
  */
 function scoreDistinctPairs(letters: readonly (readonly string[])[], known: number): number {
   let pairs = 0;

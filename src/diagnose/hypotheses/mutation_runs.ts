@@ -67,8 +67,8 @@ export function scaledLimits(work: number, budgetFactor: number): MutationRunOpt
 }
 
 /**
- * Limits that let a mutation start without measuring the correct run, which takes several times as
- * long as the run itself. The fuel is the minimum that any measurement could give.
+ * Limits for starting a mutation without first measuring the correct run. Measuring takes several
+ * times as long as running. The fuel is the least that a measurement could give.
  */
 export function unmeasuredLimits(work: number): MutationRunOptions {
   const fuel = HIGH_BUDGET_FACTOR * FUEL_LIMIT.extra;

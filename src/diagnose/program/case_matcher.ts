@@ -202,7 +202,7 @@ export class CaseMatcher {
             agreeing++;
             continue;
           }
-          // This run repeats the wrong state of `base`.
+          // Skip hashing if this run repeats the wrong state of `base`.
           if (known !== undefined && stateFingerprint === known) return divergedAt(step);
         }
         if ((await stateSha256(state)) !== sha256) return divergedAt(step);

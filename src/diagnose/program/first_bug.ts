@@ -83,8 +83,8 @@ class PrefixSearch {
   }
 
   /**
-   * Returns the runs that are shorter than the first one that the hypothesis doesn't reproduce, or
-   * none if they include no failure.
+   * Finds the shortest run that the hypothesis doesn't reproduce, and returns all shorter runs.
+   * Returns none unless they include a failure.
    */
   async runsGivenBy(hypothesis: Hypothesis): Promise<readonly CaseEvidence[]> {
     const first = this.all.find(hasWrongHash);

@@ -13,8 +13,8 @@ import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 /** The maximum number of scenarios to draw for a candidate. */
 const MAX_DRAWS = 12_000;
 /**
- * How many random scenarios are simulated for ranking. The maximum applies if the candidate fails
- * too few.
+ * How many scenarios to simulate for ranking: the minimum, or more until enough of them expose the
+ * candidate.
  */
 const MIN_SCORED = 250;
 const MAX_SCORED = 1_000;

@@ -18,9 +18,8 @@ import { workOfCorrectRun } from "./reproduction.ts";
 const MIN_HASHES_IN_PART = 3;
 
 /**
- * Keeps a diagnosis that explains all runs. Otherwise falls back to a cause of the published
- * hashes, or else to a known bug that reproduces most of them. `exam` has only the exam's own
- * cases.
+ * Returns `diagnosis` if it explains all runs. Otherwise looks for a cause of the published hashes
+ * alone, then for a known bug that reproduces most of them. `exam` has only the exam's cases.
  */
 export async function weighPublishedHashes(
   diagnosis: Diagnosis,

@@ -358,8 +358,8 @@ class Reproducer {
     for (const hypothesis of reproducing) {
       const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
       const remaining: Hypothesis[] = [];
-      // One mutation in the class must reproduce the events of all runs. To save time, compare the
-      // others only in failing runs.
+      // Once one mutation in the class reproduces all runs' events, compare the others only in
+      // failing runs, to save time.
       for (const member of each) {
         const hasSameEvents = await this.matchesEvents(
           member,

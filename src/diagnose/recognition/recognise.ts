@@ -280,7 +280,7 @@ async function recogniseInLab(
     }
   }
   const [scenario = similar[0] ?? null, ...others] = fitting;
-  // It isn't a guess if the magic is damaged, because the dump is then wrong for any parameters.
+  // With a damaged magic, the dump can't be correct for other parameters, so `is_guess` is false.
   const is_guess = is_certain && fitting.length === 0;
   return { ...common, scenario, others, is_right: false, is_guess };
 }

@@ -121,7 +121,7 @@ function pathsOfLabEvent(
   member: string | undefined,
 ): RulePath[] {
   const { events = {}, places = {} } = ruleStepsOf(lab);
-  // The message was sent with the correct contents, so they changed in transit.
+  // Wrong contents on arrival must have changed in transit, since the sent message matched.
   if (member?.startsWith("contents.")) return buildRulePath(places["carries"] ?? []);
   const steps = events[`${kind} ${member}`] ?? events[String(kind)] ?? [];
   const paths = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
@@ -278,8 +278,8 @@ function timerRulesIn(
     return { paths: pathsToEffect(lab, sections, [comparesDeadline(column)]) };
   const { sets = {}, loop } = ruleStepsOf(lab);
   const setting = sets[column] ?? [];
-  // The lab's first timer has a reset procedure. Unless its formula is wrong, the program has a
-  // missing or extra call to it.
+  // The lab's first timer has a reset procedure. Unless the deadline is miscalculated, suspect a
+  // missing or extra call.
   const isReset = kind !== "reckoned" && name === lab.timers?.[0]?.name;
   const resetting: StepPredicate = ({ calls = [] }) =>
     setting.some((id) => calls.includes(ruleOfStep(id)));

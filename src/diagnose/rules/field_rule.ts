@@ -162,8 +162,8 @@ function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string)
 }
 
 /**
- * Suspects a procedure that changes a node without logging an event. The rules that the events
- * point to become rivals.
+ * Blames the procedure `name`, which changes a node without logging an event. The previous suspects
+ * become rivals.
  */
 export function ruleOfSilentChange(
   lab: Lab,

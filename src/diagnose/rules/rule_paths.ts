@@ -86,8 +86,8 @@ export function stepsAtEnd(path: RulePath): RuleStep[] {
 }
 
 /**
- * If the last procedure's effect is unconditional, its caller makes the decision, so this shortens
- * the path to that call.
+ * Drops the path's last procedure if its effect is unconditional, because the caller then makes the
+ * decision.
  */
 export function upToCondition(path: RulePath): RulePath {
   const steps = stepsAtEnd(path);

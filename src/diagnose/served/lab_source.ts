@@ -6,8 +6,8 @@ import { AUTO_SUITES } from "../../labs/registry.ts";
 import { goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
 
 /**
- * The built-in lab that a custom lab was exported from. An oracle that serves the custom lab uses
- * it instead of the built-in one.
+ * The built-in lab that a custom lab was exported from. On an oracle, the custom lab replaces this
+ * one.
  */
 export interface LabSource {
   readonly lab: Lab;

@@ -35,7 +35,7 @@ export async function recogniseServed(
   });
   for (const { lab, former, changed, current } of labMatches) {
     if (current === undefined) continue;
-    // Don't pick a case if an outdated or buggy program could write these bytes in another.
+    // Report no case if an outdated or buggy program could write these bytes in a different case.
     const isAmbiguous =
       changed !== undefined ||
       lab.source?.lab.suites.some(

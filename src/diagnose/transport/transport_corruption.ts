@@ -125,8 +125,8 @@ function isWithoutReturns(dump: Uint8Array, received: Uint8Array): boolean {
 }
 
 /**
- * Whether a 0D was inserted before each 0A that had none. If no 0A had one, it is the bug
- * `newline-translated` (transports.ts).
+ * Whether a 0D was inserted before each lone 0A. Requires an existing 0D 0A pair; otherwise
+ * `newline-translated` (transports.ts) applies.
  */
 function isWithReturns(dump: Uint8Array, received: Uint8Array): boolean {
   let [length, pairs] = [0, 0];
@@ -161,7 +161,6 @@ function isTextField(dump: Uint8Array, received: Uint8Array): boolean {
   return hasLoneReturn || (!hasOnlyCrLf(dump) && !areEqual(replaceInvalidSequences(dump), dump));
 }
 
-/** Received text, and whether it was UTF-16. */
 interface ReceivedText {
   readonly text: string;
   readonly isWide: boolean;

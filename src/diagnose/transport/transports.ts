@@ -279,7 +279,6 @@ export function* applyTransportBugs(dump: Uint8Array): Generator<CorruptedDump> 
   for (const { bug, variants } of transformBugs) {
     for (const variant of variants) {
       const bytes = variant(dump);
-      // Skip bugs that have no effect, such as newline translation on a dump without newlines.
       if (!areEqual(bytes, dump)) yield { bug, bytes };
       if (bytes !== dump) releaseLarge(bytes);
     }

@@ -4,10 +4,7 @@ import type { FieldIterator } from "../layout/field_source.ts";
 
 /** A list (repeated field) of a dump, with the elements that the table stores. */
 export interface Repeat {
-  /**
-   * The path without indexes, `nodes[].history`, and with those of the surrounding elements,
-   * `nodes[2].history`.
-   */
+  /** The list's path without indexes (`nodes[].history`) and with them (`nodes[2].history`). */
   readonly kind: string;
   readonly path: string;
   /** The number of enclosing repeats. */

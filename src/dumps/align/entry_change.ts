@@ -1,6 +1,6 @@
 import type { EntryList, ListEntry } from "../layout/entry_lists.ts";
 
-/** The fields are documented in the report's schema. */
+/** How one list entry differs. The report's schema documents the fields. */
 export interface EntryChange {
   readonly kind: "missing" | "extra" | "repeated" | "moved" | "replaced" | "changed";
   readonly id: string;
@@ -21,7 +21,7 @@ export function compareEntries(
   actual: Entries,
 ): EntryChange | null {
   const [lost, added] = [unmatched(expected, actual), unmatched(actual, expected)];
-  // Without a key, a changed entry looks like a lost and an added one.
+  // Without a key, a changed entry looks both lost and added, so compare by index.
   const isByIndex = type.by === null && lost.length > 0 && added.length > 0;
   const surplus = (entries: Entries): EntryChange => {
     const isCopy = ({ identity }: ListEntry) => identity === entries[0]?.identity;

@@ -126,8 +126,8 @@ class FieldPartners {
     ];
     const [until, otherUntil] = [expected.startOfField(i), actual.startOfField(j)];
     if (from === until && otherFrom === otherUntil) return;
-    // Unnamed bytes are compared if they follow the last pair in both dumps, or else precede the
-    // next one.
+    // If both dumps have unnamed bytes after the last pair, compare those. Otherwise compare the
+    // ones before the next pair.
     const isLeading =
       expected.startOfField(next.expected) > from && actual.startOfField(next.actual) > otherFrom;
     const start = isLeading ? expected.startOfField(next.expected) : from;

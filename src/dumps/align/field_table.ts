@@ -12,8 +12,7 @@ export interface Extent {
 }
 
 /**
- * The column indexes in a field's row. Its indexes in the enclosing repeats come last, outermost
- * first.
+ * The columns of a field's row. From INDEXES on, they hold its element indexes, outermost first.
  */
 const START = 0;
 const END = 1;

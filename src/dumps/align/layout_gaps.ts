@@ -17,12 +17,12 @@ export interface LayoutGap {
   readonly list: string | null;
 }
 
-/** The `index` of the field that {@link withGap} puts where the gap is. */
+/** The `index` of the placeholder field that {@link withGap} inserts. */
 export const GAP_INDEX = -1;
 
 /**
- * Every gap that a layout can have. `sizesIn` gives the sizes to try for a new field in the
- * elements of a list.
+ * Yields each possible extra field, and each run of missing fixed-size fields. `sizesIn` gives an
+ * extra field's possible sizes in a list.
  */
 export function* possibleGaps(
   { program }: WalkProgram,

@@ -164,7 +164,7 @@ function alwaysOccurTogether({ leaves }: FieldTable, from: number, to: number): 
   return leaves.slice(from, to).every(({ optional }) => optional === leaves[from]?.optional);
 }
 
-/** Whether the field exists and the submission has its bytes, `shift` bytes further on. */
+/** Whether the field exists, and the submission has its bytes `shift` bytes later. */
 function matchesAtShift(
   table: FieldTable,
   field: number,

@@ -49,7 +49,7 @@ export interface FieldSample {
   readonly bytes: Uint8Array;
 }
 
-/** One reordering for each kind of repeat. */
+/** Describes the first reordered list of each kind. */
 export function summarizeReorderings(
   table: FieldTable,
   reordered: readonly ReorderedRepeat[],

@@ -25,7 +25,7 @@ export interface EntryAndShift {
 
 /**
  * Finds the wrong entry, or the extra or missing field, behind the first difference. Needs no
- * alignment, so it is available to every report.
+ * alignment.
  */
 export function* findEntryAndShift(dumps: ComparedDumps, work?: number): Work<EntryAndShift> {
   const match = yield* findEntry(dumps, work);

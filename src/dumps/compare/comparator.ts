@@ -131,7 +131,7 @@ export class Comparator {
     this.position = start + chunk.length;
   }
 
-  /** Returns the result. Call this after pushing the last chunk. */
+  /** Call this after pushing the last chunk. */
   finish(): Comparison {
     const missing = Math.max(0, this.expected.length - this.position);
     const extra = Math.max(0, this.position - this.expected.length);

@@ -33,9 +33,9 @@ import { type IntegerType, sizeOfNumber } from "./numbers.ts";
 import { addValueChanges } from "./value_changes.ts";
 
 /**
- * Derives from the layout every single mistake in encoding a correct state: a wrong width, order,
- * count and so on. Signedness isn't mutated: a signed integer of the same width has the same bytes,
- * and a wider one differs only from 2^31 on.
+ * Derives encoding mistakes from the layout: one wrong width, order, count and so on. Signedness
+ * isn't mutated: a signed integer of the same width has the same bytes, and a wider one differs
+ * only from 2^31 on.
  */
 export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
   const changes = new ByteChanges(layout);
@@ -203,7 +203,6 @@ class ByteChanges extends LayoutMutations {
     this.add(`${a}:${where}-${other.name}`, a, sentence, whole);
   }
 
-  /** Changes that affect all fields. */
   private addGlobalChanges(): void {
     const everywhere = (what: string, sentence: string, change: FieldRewrite) =>
       this.add(`all:${what}`, "", sentence, editLayout(this.layout, change));

@@ -6,9 +6,9 @@ import { isUnnamed } from "./unnamed_bytes.ts";
 import type { Leaf } from "./walk.ts";
 
 /**
- * A readable dump as a tree of lists, elements and fields. Unnamed bytes are gaps. A node is
+ * A parsed dump as a tree of lists, elements and fields, without its unnamed bytes. A tree node is
  * encoded as `firstField * levels + level`. Level 0 is the dump, lists and elements alternate below
- * it, and the highest level is a field.
+ * it, and the last level is a field.
  */
 export class DumpTree implements Tree {
   readonly bytes: Uint8Array;

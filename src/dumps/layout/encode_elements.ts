@@ -176,7 +176,7 @@ function writeTexts<T>(
       round = upper * length;
       rest = number - round;
     }
-    // Leading zeros spill into the prefix, which overwrites them below.
+    // Leading zeros spill into the prefix, which is written over them below.
     view.setUint32(end - WORD, DIGITS[rest] as number, true);
     if (upper > 0) view.setUint32(end - 2 * WORD, word, true);
     if (upper >= length) {

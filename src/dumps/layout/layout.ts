@@ -44,7 +44,7 @@ export type Count = number | string;
 export interface TextField<T> {
   readonly kind: "text";
   readonly name: string;
-  /** `bytes` is ASCII. Other characters lose all but their lower eight bits. */
+  /** `bytes` means ASCII; other characters are truncated to eight bits. */
   readonly type: "bytes" | "utf8";
   readonly length: Length;
   readonly note: string;

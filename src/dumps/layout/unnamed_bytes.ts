@@ -24,7 +24,7 @@ export function unnamedLeaf(index: number, base = 0): Leaf {
 /** Unnamed bytes are shown in rows of this size. */
 const ROW_BYTES = 16;
 
-/** The end of the row that holds byte `start`. */
+/** The end of the row that holds byte `start`, at most `end`. */
 export function rowEnd(start: number, end: number): number {
   return Math.min(end, (Math.floor(start / ROW_BYTES) + 1) * ROW_BYTES);
 }

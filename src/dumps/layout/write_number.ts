@@ -22,7 +22,7 @@ export function writeNumber(
       break;
     case 8:
       if (isFloat) setFloat(view, offset, value, isLittleEndian);
-      // Fast path: nearly all numbers fit into the lower half, and the upper one is still zero.
+      // Fast path: most numbers fit in 32 bits, and the buffer is already zeroed.
       else if (isLittleEndian && typeof value === "number" && value >>> 0 === value) {
         view.setUint32(offset, value, true);
       } else setHalves(view, offset, halvesOf(value), isLittleEndian);

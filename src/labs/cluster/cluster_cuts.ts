@@ -149,8 +149,8 @@ function withCuts(scenario: CutScenario, userCuts: readonly UserCut[]): EditedSc
 }
 
 /**
- * Lists unplugged nodes as `tick,node,…` where simultaneous cuts cover every link, because the
- * links then don't identify them. Returns null if there are none.
+ * Lists unplugged nodes as `tick,node,…`, or returns null. Needed only when every link is cut at
+ * once, because the links then don't identify the nodes.
  */
 function unpluggedText(userCuts: readonly UserCut[], nodes: number): string | null {
   const groups = Map.groupBy(userCuts, ({ from, end }) => `${from},${end}`);

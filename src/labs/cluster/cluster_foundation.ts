@@ -74,14 +74,14 @@ export class ClusterFoundation implements FoundationWatcher {
   defect(): FoundationDefect | null {
     const defect = findGeneratorDefect(this.samples, this.seed);
     if (defect !== null) return { kind: "generator", ...defect };
-    // Ignore lost messages if their ticks are wrong, since they would always look out of order.
+    // If losses are logged in the wrong ticks, check only the deliveries' order.
     return (this.areLossesOnTime ? this.arrivals : this.deliveries).defect;
   }
 
   private arrive({ tick, from, to, seq, type }: Arrival, isDelivered: boolean): void {
     const sent = this.in_flight.get(seq);
     this.in_flight.delete(seq);
-    // Skip a message that ends in the tick in which it was sent: it was never queued.
+    // Skip a message that is delivered or lost in its sending tick: it was never queued.
     if (sent?.tick === tick) return;
     const arrived = { tick, from, to, seq, type };
     this.arrivals.take(arrived);

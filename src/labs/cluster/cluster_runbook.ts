@@ -29,7 +29,7 @@ export function tooManyElections(
   };
 }
 
-/** Takes `source` because the course publishes this row for only one of the labs. */
+/** The row for a wrong node count. `source` varies: the course publishes it for only one lab. */
 export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {
     id: "node_count",

@@ -5,7 +5,6 @@ import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import type { Episode } from "../parts/narration.ts";
 import type { ElectionContext } from "./cluster_narration.ts";
 
-/** A lab's words for elections. */
 export interface CandidacyTexts {
   /** The word for an election's number: `term` or `ballot`. */
   readonly noun: string;

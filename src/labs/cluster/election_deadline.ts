@@ -2,7 +2,7 @@ export interface TimedNode {
   isTimerExpired(tick: number): boolean;
 }
 
-/** The maximum election timeout in a correct run, in ticks. */
+/** An upper bound on a correct election timeout, in ticks. */
 export const MAX_ELECTION_TIMEOUT = 300;
 
 /** The deadline of a timer that never expires. It exceeds the length of any run. */

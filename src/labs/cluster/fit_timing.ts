@@ -91,7 +91,7 @@ function fitElection(
   const minOf = ({ node, start, ticks }: TimerSample, span: number): number =>
     ticks - jitter(values, node, start, span);
   const unexpected = all.filter((sample) => minOf(sample, expected.span) !== expected.min);
-  // Count timers that draw the same random number only once: they aren't independent evidence.
+  // Timers that draw the same random number count as one, because they aren't independent evidence.
   const wrong = new Set(unexpected.map(({ node, start }) => node ^ start)).size;
   const longest = all.reduce((max, { ticks }) => Math.max(max, ticks), expected.span);
   const fits: FittedConstants<"min" | "span">[] = [];
@@ -99,7 +99,7 @@ function fitElection(
     const min = minOf(first, span);
     if (min < 0 || all.some((sample) => minOf(sample, span) !== min)) continue;
     const unknowns = countUnknowns(min, span);
-    // Require more than two samples for two unknowns, which would fit almost any two.
+    // Two unknowns fit almost any two samples, so require at least three unexpected ones.
     if (unknowns < 2 || wrong > 2) fits.push({ min, span, unknowns, wrong });
   }
   const roundness = ({ min, span }: FittedConstants<"min" | "span">): number =>

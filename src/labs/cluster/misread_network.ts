@@ -49,7 +49,7 @@ export const CORRECT_NETWORK: NetworkVariant = {
   min_gap: 0,
 };
 
-/** A message in transit, with a lane (buffer) of its own. */
+/** A message in transit, with its own buffer (`lane`). */
 interface Message {
   readonly src: number;
   readonly dst: number;

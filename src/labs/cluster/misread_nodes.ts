@@ -5,7 +5,9 @@ import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
-/** A misreading of the rules that all labs' nodes share. An absent field means the correct rule. */
+/**
+ * A misreading of the node rules that cluster labs share. An absent field means the correct rule.
+ */
 export interface NodeVariant {
   readonly quorum?: (nodes: number) => number;
   /** Converts a random number to the ticks added to the minimum election timeout. */
@@ -14,7 +16,7 @@ export interface NodeVariant {
   readonly signs_of_life?: readonly number[];
 }
 
-/** The members that the nodes of all labs share. */
+/** The node members that cluster labs share. */
 export interface MisreadableNode {
   readonly id: number;
   quorum: number;

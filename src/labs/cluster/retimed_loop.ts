@@ -3,7 +3,7 @@ import type { ClusterParts } from "./cluster_misreadings.ts";
 import { NEVER } from "./election_deadline.ts";
 import type { MisreadableNode } from "./misread_nodes.ts";
 
-/** The nodes of all labs have `heartbeat_due`, though some keep it private. */
+/** Every cluster lab's node has `heartbeat_due`, though some keep it private. */
 type HeartbeatNode = MisreadableNode & { heartbeat_due: number };
 
 /**

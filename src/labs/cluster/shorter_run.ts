@@ -3,8 +3,8 @@ import type { ClusterParameters } from "./cluster_parameters.ts";
 import { outagesText } from "./fault_plans.ts";
 
 /**
- * Commands are spread evenly over a run, so reducing `rounds` usually moves them. When it would,
- * they are passed as explicit `request` ticks instead.
+ * Shortens a run without moving its commands. They are spread evenly over `rounds`, so if they
+ * would move, they become explicit `request` ticks.
  */
 export const clusterShortening: Shortening<ClusterParameters> = {
   shorten({ rounds, proposals, outage, request = [] }, ticks) {

@@ -11,7 +11,7 @@ export interface Timing {
 }
 
 /**
- * Duplicated in each lab's node.ts, so that mutations can change them there.
+ * The correct constants. Each node.ts repeats them so that they can be mutated;
  * test/labs/timing.node.test.ts checks that they agree.
  */
 export const EXPECTED_TIMING: Timing = { heartbeat: 50, min: 150, span: 150 };
@@ -21,7 +21,10 @@ export function timingId({ heartbeat, min, span }: Timing): string {
   return `timers-${heartbeat}-${min}-${span}`;
 }
 
-/** Decodes {@link timingId}; null for other ids. Eight digits keep deadlines small integers. */
+/**
+ * Decodes {@link timingId}; null for other ids. The eight-digit limit keeps deadlines small
+ * integers.
+ */
 export function parseTimingId(id: string): Timing | null {
   const match = /^timers-([1-9]\d{0,7})-(0|[1-9]\d{0,7})-([1-9]\d{0,7})$/.exec(id);
   if (match === null || id === timingId(EXPECTED_TIMING)) return null;

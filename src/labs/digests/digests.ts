@@ -53,7 +53,6 @@ export async function* computeDigests(
       yield { step, sha256: await hashes.after(step) };
     }
   } finally {
-    // Release the run even after an error, or if the caller stops early.
     hashes.end();
   }
 }

@@ -80,8 +80,8 @@ export class StateHashes {
   }
 
   /**
-   * Stores the current state in `last`, and charges for that and for the run's work since `before`.
-   * Returns whether it is time to pause.
+   * Stores the current state in `last`. Charges for its size, and for the run's work since
+   * `before`. Returns whether to pause.
    */
   private takeState(step: number, before: number): boolean {
     const { limit, runContext, bytesOf, spend } = this.options;

@@ -6,7 +6,7 @@ const machine = steps("State.c", "commit_to.a");
 
 export const ruleSteps: RuleSteps = {
   fields: {
-    // A key differs first only if live_keys is correct, so blame the sort order.
+    // If the first difference is in a key, live_keys was correct, so blame the sort order.
     "entries[].key_len": steps("Snapshot.c"),
     "entries[].key": steps("Snapshot.c"),
     "entries[].value_len": steps("Workload.5"),

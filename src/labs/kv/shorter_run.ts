@@ -1,7 +1,9 @@
 import type { Shortening } from "../define.ts";
 import type { KvParameters } from "./parameters.ts";
 
-/** The default cut depends on the run's length, so a shorter run passes its bounds explicitly. */
+/**
+ * Shortens a run. Passes the cut's bounds explicitly, because their defaults depend on its length.
+ */
 export const shortening: Shortening<KvParameters> = {
   shorten: (parameters, ops) => ({ ...boundsOf(parameters), ops: String(ops) }),
   pin: boundsOf,

@@ -7,7 +7,7 @@ export const simulation: SimulationSources = {
     "base/u64.ts": ["moduloU32"],
     "labs/kv/parameters.ts": ["REPLICAS", "DEFAULT_CUT", "defaultCutFrom", "defaultCutUntil"],
   },
-  // Names as spelled in data/published_names.json
+  // Names to leave unmutated, as spelled in data/published_names.json
   except: [
     ...["VIGNA_MULTIPLIER_LOW", "HI", "LO"],
     ...["ABSENT", "keyText"],
@@ -17,7 +17,7 @@ export const simulation: SimulationSources = {
     ...["KeySlots", "SPREAD", "MOST_DIGITS", "DIGITS_BASE", "POWERS_OF_TEN", "FIRST_ROOM"],
     ...["SORTED_AT_ONCE", "SORTED_PARTS", "RANKS", "partOf"],
     ...["grow", "enlarged", "release", "releaseLarge", "LARGE_BYTES", "copy"],
-    // Dividing long work into time slices isn't a rule either.
+    // Time slicing isn't in the specification.
     ...["Pieces", "PIECE", "BYTES_OF_A_UNIT", "UNITS_OF_A_DUMP", "unitsOfDump", "finished"],
     ...["observe", "hasJustHealed", "isCutOff"],
     // Skip `--stop heal`: mutations are classified on the fixed suites, which never use it.

@@ -134,7 +134,7 @@ export class MutantRun implements Run {
     throw new MutantAborted(new OutOfFuel());
   }
 
-  /** Reports none, because the invariant checker has no fuel limit and assumes a valid history. */
+  /** Skips the invariants, because their checker has no fuel limit and assumes a valid history. */
   violations(): readonly BrokenInvariant[] {
     return [];
   }

@@ -31,7 +31,8 @@ export interface MutationPlaces {
 /** Controls one lab's instrumented simulation. src/build generates the code that reads it. */
 export class Switch {
   /**
-   * By slot: its active mutation, from 1, or 0 for none. Small numbers keep generated code short.
+   * By slot: which of its mutations is on, from 1, or 0 for none. Small numbers shorten generated
+   * code.
    */
   readonly s: Uint16Array;
   /** By function: whether to run its instrumented copy (1) or the plain one (0). */

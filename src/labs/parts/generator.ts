@@ -11,7 +11,7 @@ import { formatU64, type U64 } from "../../base/u64.ts";
 
 /** A common wrong implementation of splitmix64. `x` and the result are u64. */
 interface GeneratorVariant {
-  /** Set if a cast at one call site could have the same effect, so one wrong use isn't evidence. */
+  /** Set if a cast at one call site could have the same effect. Two uses must then be wrong. */
   readonly isCast?: true;
   /** What the program does. It completes "splitmix64 …". */
   readonly does: string;
@@ -132,7 +132,7 @@ const MIN_DEVIATIONS = 3;
 /** A program may truncate a seed this large, and so get wrong numbers from a correct generator. */
 const LARGE_SEED = 1n << 31n;
 
-/** Returns null if the generator looks correct, or if there are too few samples to tell. */
+/** Checks samples for a wrong splitmix64. Returns null if it looks correct or they are too few. */
 export function findGeneratorDefect(
   all: readonly RandomSample[],
   seed: bigint,
@@ -174,7 +174,6 @@ function isBeyondChance(count: number, all: readonly RandomSample[], deviations:
   return beyond > 0 && beyond * beyond > deviations * deviations * variance;
 }
 
-/** Computes the correct splitmix64. */
 export function randomOf(x: bigint): bigint {
   return correctMix(x);
 }

@@ -25,7 +25,6 @@ export interface NarratedScenario {
 /** Observes a run from its start, and emits each episode when it is over. */
 export interface Narrator {
   event(event: RunEvent): void;
-  /** Called after each step. */
   step(step: number, rows: NodeRows): void;
   /** Called when the run ends. Emits the unfinished episodes. */
   end(): void;

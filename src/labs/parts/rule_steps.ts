@@ -47,7 +47,7 @@ export interface ContentRule {
   readonly steps: readonly RuleId[];
   /** The steps that copy the value into the message, if they aren't the ones that send it. */
   readonly passed?: readonly RuleId[];
-  /** Set if the value is also in the sender's dump, so a correct dump clears these steps. */
+  /** Set if the value is also in the sender's dump, so a correct dump rules out these steps. */
   readonly isDumped?: true;
   /** The hidden trace column that holds the value, for finding the rule that last set it. */
   readonly column?: string;

@@ -29,7 +29,6 @@ export interface GeneratedSuiteData {
 /** A new lab's placeholder until `npm run suites` has run. No other suite may be empty. */
 export const UNGENERATED_SUITE = { version: "0", scenarios: [] } as const;
 
-/** A new lab's placeholder data. */
 export const EMPTY_SUITE_DATA: SuiteData = {
   listings: {},
   catalogue: UNGENERATED_SUITE,
@@ -39,7 +38,6 @@ export const EMPTY_SUITE_DATA: SuiteData = {
   mutation: null,
 };
 
-/** The {@link MutationScore} of each suite. */
 export interface MutationScoreData {
   readonly tried: number;
   readonly seen: number;

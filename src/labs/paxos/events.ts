@@ -12,7 +12,6 @@ function ballotOf({ round, node }: LabEvent): string {
   return `ballot ${round}.${node}`;
 }
 
-/** The event kinds other than messages and timers. */
 export const events: readonly EventKind[] = [
   {
     kind: "campaigned",

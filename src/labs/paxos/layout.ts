@@ -29,7 +29,7 @@ export interface NodeView {
 export interface SlotView {
   readonly ballots: Ballots;
   readonly pvalues: PValues;
-  /** Maps a pvalue to its choice (see pvalues.ts); null if `id` is already a choice. */
+  /** Maps a pvalue to its (slot, value) row in pvalues.ts; null if `id` already is one. */
   readonly choices: Int32Array | null;
   id: PValue | Choice;
 }

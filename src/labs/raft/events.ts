@@ -3,7 +3,6 @@ import { clusterTimers } from "../cluster/cluster_timers.ts";
 import type { EventKind, EventRules } from "../parts/events.ts";
 import { RIGHT } from "./rules.ts";
 
-/** The event kinds other than messages and timers. */
 export const events: readonly EventKind[] = [
   {
     kind: "elected",

@@ -88,7 +88,10 @@ export class InvariantChecker {
     return violations;
   }
 
-  /** Checks the node's new log entries. An entry's predecessors never change, so once is enough. */
+  /**
+   * Checks the node's new log entries. Each is checked only once, because its predecessors never
+   * change.
+   */
   private checkEntries(node: Node, violations: BrokenInvariant[]): void {
     const { logs } = this;
     if (node.last_term > node.current_term) {

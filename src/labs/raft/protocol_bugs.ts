@@ -502,7 +502,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     cause: "The timer is reset in the branch that stores entries, which a heartbeat skips.",
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own, even if it is empty.",
-    // The two variants reset the timer before and after the log check.
+    // The second variant also skips the reset if the log check fails.
     variants: correctExcept(
       { emptyAppendResetsTimer: false },
       { emptyAppendResetsTimer: false, refusedAppendResetsTimer: false },

@@ -22,7 +22,6 @@ export interface TraceLine {
   readonly events: readonly RunEvent[] | null;
 }
 
-/** Selects what a trace includes. */
 export interface TraceSelection {
   /** Whether to leave out steps that change nothing. */
   readonly changes: boolean;
@@ -71,7 +70,8 @@ function* describeSteps(
   const maxStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
   const maxRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
   const unitsPerRow = isFull ? UNITS_PER_FULL_ROW : UNITS_PER_ROW;
-  // Each line needs the states before and after its step. With stride 1, the former is known.
+  // Each line needs the states before and after its step. With stride 1, consecutive lines share
+  // one.
   const statesPerLine = stride === 1 ? 1 : 2;
   const reported = Math.ceil((until - from) / stride);
   checkLimit("node states", statesPerLine * reported * nodes, maxStates, from);
