@@ -13,7 +13,7 @@ for (const stream of [process.stdout, process.stderr]) {
   });
 }
 const assay = typedCommand(process.env, process.argv[1]);
-// Don't pass this on: the program under test may be another assay, started differently.
+// Hide this variable from the program under test, which may be another assay, started differently.
 delete process.env["ASSAY_COMMAND"];
 extractUserHeaders(process.env);
 const { main } = await import("./main.ts");

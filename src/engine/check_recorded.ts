@@ -101,7 +101,8 @@ async function findDamage(
   { isSubmitted = false }: DumpSource,
 ): Promise<Bug | null> {
   const [expected, actual] = [findings.expected.bytes, findings.actual.bytes];
-  // Corruption changes a dump's size, and an empty dump isn't evidence of it.
+  // Skip dumps of equal size, since corruption changes the size. An empty dump isn't evidence of
+  // corruption.
   if (actual.length === expected.length || actual.length === 0) return null;
   // Skip large dumps, because each attempt copies the dump.
   if (Math.max(expected.length, actual.length) > 4 * LIMITS.diagnosed_dump_bytes) return null;

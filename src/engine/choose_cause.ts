@@ -138,7 +138,7 @@ interface SearchResult extends ExamCause {
 }
 
 /**
- * Runs the checks that follow the one for nondeterminism. If they find a wrong state but no cause,
+ * Runs every check after the one for nondeterminism. If that finds a wrong state but no cause,
  * looks for a known bug that explains just the shortest runs.
  */
 async function searchCause(
@@ -185,7 +185,7 @@ async function searchCause(
   };
   const isReproduced = reproducesAll(diagnosis);
   // Diagnose again if the event logs suggested timer constants, which the first diagnosis didn't
-  // have. That is unnecessary if its cause already reproduces all suites.
+  // have, unless the cause already reproduces all suites.
   const mayFitTimers = timer_fits.length > 0 && !(coversAllSuites(evidence) && isReproduced);
   const mayBeRefuted = shorterRuns.length > 0 && isReproduced;
   if ((isUnexplained || mayFitTimers || mayBeRefuted) && !driver.isOver())

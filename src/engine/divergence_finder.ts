@@ -410,8 +410,7 @@ export class DivergenceFinder {
   ): Promise<ReproducibleDivergence | null> {
     if (!this.correct.has(`${scenario.flags} --dump-after ${step}`)) return null;
     const shift = await findShift?.();
-    // If the digest covers several dumps, don't blame the hashing: one that the program never
-    // printed may be wrong.
+    // If the digest covers several dumps, don't blame the hashing: an unseen dump may be wrong.
     if (shift === undefined && scenario.start().digestParts().length > 1) return null;
     const command = `${this.probe.program} ${scenario.flags} --digests`;
     return { divergence: digestDivergence(scenario.lab, step, shift), command };

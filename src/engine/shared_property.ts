@@ -74,7 +74,7 @@ function largeNumbers({ parameters }: Lab): Property[] {
 const DUMP_LENGTH: Property = {
   what: { kind: "dump-length" },
   valueIn({ result: { report, cross }, size_bytes }) {
-    // If no port matches Assay's dump, their dumps' lengths are unknown.
+    // In a cross exam, the size is known only if some port matches Assay's dump.
     if (cross !== undefined && !cross.baseline?.agreeing.length) return undefined;
     const size = size_bytes ?? report?.expected.size_bytes;
     if (size == null) return undefined;

@@ -79,7 +79,7 @@ export async function verifyWithFindings(
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
     earlier.submission.sha256 === submission.sha256;
-  // Align before the early report, whose first line may then blame a field's width instead of its
+  // Align the dumps before the early report, so that it can blame a field's width instead of its
   // value.
   const stage = until === "place" ? until : "alignment";
   const located = isKnown

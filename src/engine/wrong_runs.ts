@@ -49,8 +49,8 @@ const SEARCHED_RUNS = { count: 12, size: 20_000 };
 export const TIMER_RUNS = { count: 12, size: 60_000 };
 
 /**
- * Selects the failing runs to search: by {@link compareByCut}, then wrong digests first, then the
- * shortest. A small budget allows only one.
+ * Selects the failing runs to search, ordered by {@link compareByCut}, then wrong digests first,
+ * then by length. A small budget allows only one run.
  */
 export function searchedRuns<Run extends WrongRun>(
   wrong: readonly Run[],

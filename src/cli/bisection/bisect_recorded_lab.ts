@@ -118,10 +118,7 @@ async function bisectByDigests(
   return { ...result, text };
 }
 
-/**
- * If some fields may differ, only identical digests are conclusive. Returns null if they are
- * identical, and otherwise the reason to give up.
- */
+/** Returns why the digests can't decide a run with ignored fields; null if they are identical. */
 async function doubtOnDigests(
   program: UserProgram,
   testCase: RecordedCase,
@@ -304,7 +301,7 @@ class ReferenceSteps implements SteppedCase {
     if (reformattedStep === null) return null;
     this.comparesFormatting = true;
     const { step } = await searchDumps(this, run);
-    // The search misses a difference that vanishes by the last step, so recheck the known one.
+    // The search misses a difference that vanishes by the last step, so recheck `reformattedStep`.
     if (step === null && !(await this.isWrongAfter(reformattedStep))) return null;
     const values = this.skipped === null ? "all values" : "the compared values";
     const when = step === null ? `in step ${reformattedStep}` : `from step ${step} on`;
@@ -370,7 +367,8 @@ class ReferenceSteps implements SteppedCase {
     const { now } = this.context.commandLine.effort;
     const deadline = now() + 1000 * this.budget;
     const { step, skipped } = await searchUnproven(this, unproven, () => now() >= deadline);
-    // Digests may cover less state than dumps, so the last step that counts as correct is checked.
+    // Digests may cover less state than dumps, so check the dump of the last supposedly correct
+    // step.
     const before = (step ?? run.first + run.steps) - 1;
     if (before >= run.first && (await this.isWrongAfter(before))) {
       this.whyDigestsFail = DIGESTS_DISAGREE;
@@ -421,7 +419,7 @@ class ReferenceSteps implements SteppedCase {
     const last = first + steps - 1;
     const agree = async (a: Uint8Array, b: Uint8Array) =>
       (await stateDifference(this.context, a, b)) === null;
-    // Compare with two steps, since an alternating state repeats every second step.
+    // Compare the first state with two others, because an alternating state could match one.
     const others = [...new Set([last, Math.min(first + 1, last)])].filter((step) => step !== first);
     if (others.length === 0) return null;
     const start = await this.statesAfter(first);

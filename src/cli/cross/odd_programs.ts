@@ -36,7 +36,10 @@ export async function examineOddPrograms(
     result.outcome === "failed" &&
     result.cross?.groups.flat().includes(name) &&
     !isSpecified(name, result);
-  /** The programs that always agree with `name`, including itself. Only the first is examined. */
+  /**
+   * The programs that always agree with `name`, including itself. Only the first of such a group is
+   * examined.
+   */
   const alliesOf = (name: string) =>
     runner.programs.filter(
       (other) => other.name === name || rows.every(([, result]) => agree(result, name, other.name)),

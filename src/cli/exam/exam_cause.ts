@@ -87,7 +87,8 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
   const program: RunnableProgram = {
     isOver,
     async observe(scenarios) {
-      // Skip a program whose hashes don't match its dumps: more would rule out the real cause.
+      // Don't rerun a program whose hashes don't match its dumps: more wrong hashes would rule out
+      // the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
       isInTime ??= startProof();
       const known = observer.runOutputs.length;

@@ -29,7 +29,7 @@ export interface Planner<TCase> {
   readonly settings: FlagSettings;
   readonly probes: SuitePlan<TCase>;
   /**
-   * Whether a few timeouts stop the exam. Not in a custom lab, where a few inputs may hang a
+   * Whether a few timeouts stop the exam. False in a custom lab, where some inputs may hang a
    * parser.
    */
   readonly limitsTimeouts: boolean;

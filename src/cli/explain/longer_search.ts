@@ -14,7 +14,10 @@ import type { ExplainInput } from "./explain_input.ts";
 
 /** The limit on rounds of diagnosing and running the program. The first few are the most useful. */
 const MAX_ROUNDS = 12;
-/** How many failing scenarios contribute all their digests. In just one, a bug may mask another. */
+/**
+ * How many failing scenarios contribute all their digests. One isn't enough: a bug may mask
+ * another.
+ */
 const DIGEST_LISTS = 16;
 
 /** The search that `explain` adds to an exam: combinations of bugs, and runs that test them. */

@@ -14,10 +14,7 @@ function packageIn(folder: string): string {
   return names[0] ?? "conformance";
 }
 
-/**
- * Reads a Go file's package name. Keeps a `//go:build ignore` comment, so that such a file has
- * none.
- */
+/** Reads a Go file's package name; undefined for a file marked `//go:build ignore`. */
 function packageOf(source: string): string | undefined {
   const code = source.replaceAll(/\/\/.*|\/\*[\s\S]*?\*\//g, (comment) =>
     comment.startsWith("//go:build ignore") ? comment : " ",

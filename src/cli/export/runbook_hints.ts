@@ -6,7 +6,7 @@ import { sharedRows } from "../../labs/parts/runbook.ts";
 /** Sample values for matching runbook rows: zero, enum members, and small and large differences. */
 const PROBED_VALUES = [0, 1, 2, 100];
 
-/** Condenses the runbook to one hint per kind of field. Each must hold for any wrong value. */
+/** Condenses the runbook to one hint per kind of field. Each hint must hold for any wrong value. */
 export function runbookHints({ field_map, runbook }: Lab): Map<string, string> {
   const labRows = runbook.filter((row) => !sharedRows.includes(row));
   const hints = field_map.leaves.map((leaf) => [leaf.kind, hintOf(labRows, leaf)] as const);

@@ -29,7 +29,6 @@ export interface TestLanguage {
 export interface TestSetup {
   /** The project file to mention in the instructions. */
   readonly project: ProjectFile;
-  /** The folder in which the test runs. */
   readonly workingFolder: string;
   /** Notes on why the steps are needed, and on common commands that would skip the test. */
   readonly notes: readonly string[];

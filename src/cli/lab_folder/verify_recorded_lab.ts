@@ -11,7 +11,6 @@ import type { Invocation } from "../usage.ts";
 import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_context.ts";
 
-/** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
   const optionNames = ["after", "sha256", ...DUMP_OPTIONS, ...REPORT_OPTIONS] as const;
   const context = await readLabContext(folder, call, optionNames, { positionals: 1 });

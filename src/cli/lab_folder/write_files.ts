@@ -18,7 +18,7 @@ export function writeFiles(changes: readonly FileChange[]): void {
   let current = "";
   let isPartial = false;
   try {
-    // Go backwards, so that the last file's temporary copy exists whenever any other does.
+    // Go backwards, so that the last file's temporary copy marks an unfinished write throughout.
     for (const [path, content] of changes.toReversed()) {
       if (content === null) continue;
       current = path;

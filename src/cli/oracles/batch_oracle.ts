@@ -97,8 +97,8 @@ function firstBatch(cases: readonly string[]): string[] {
 }
 
 /**
- * Posts a batch. Returns null on an error or an unsuitable response; single requests then report
- * why.
+ * Posts a batch. Returns null on an error or an unsuitable response, which the per-case requests
+ * then report.
  */
 async function ask(endpoint: string, lab: Lab, cases: readonly string[]): Promise<Verdicts | null> {
   const request = { path: "verdicts", body: bodyOf(cases), type: "application/json" };

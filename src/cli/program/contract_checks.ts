@@ -262,7 +262,7 @@ function checkRefusal(result: ProgramResult): Finding {
     : PASSED;
 }
 
-/** Whether the step's digest hashes these dumps in this order. If not, the check is skipped. */
+/** Whether the step's digest hashes these dumps in this order. */
 async function isOrdered(parts: readonly Scenario[], step: number): Promise<boolean> {
   const run = (parts[0] as Scenario).start();
   while (run.step_index <= step) run.step();

@@ -123,7 +123,8 @@ class DigestStream {
       asPrinted.update(chunk);
       unparsed.push(chunk);
       size += chunk.length;
-      // Parsing drops what isn't a digest, so endless output doesn't fill the memory.
+      // Parse oversized output now. That drops what isn't a digest, so endless output can't fill
+      // the memory.
       if (size > this.scenario.steps * MAX_LINE_BYTES) parse();
     });
     if (asPrinted.digest("hex") === expected_sha256) {

@@ -210,7 +210,7 @@ async function provideInput(
 ) {
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
-  // Check first, or the program's failure to open the file would count as a rejection.
+  // Check that the file exists, or the program's failure to open it would count as a rejection.
   if (!input.download && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
   if (input.download || !canSubstitutePath(program, file)) {
     const bytes = (await input.download?.read()) ?? readFileSync(file);

@@ -219,7 +219,7 @@ export async function shrinkFlags(
   }
 }
 
-/** Takes up to `count` items without closing the generator, as `take` would. */
+/** Takes up to `count` items. Unlike `Iterator.take`, leaves the generator open. */
 function takeBatch<T>(items: Generator<T>, count: number): T[] {
   const taken: T[] = [];
   while (taken.length < count) {

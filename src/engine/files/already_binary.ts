@@ -31,7 +31,8 @@ export async function areAlreadyBinary(
   };
   const parsedFiles = await readAll(files.map(({ bytes }) => bytes));
   if (parsedFiles === null) return false;
-  // Almost any text parses as a sequence of small numbers, so a successful parse proves little.
+  // Require a single top-level value, because almost any text parses as a sequence of small
+  // numbers.
   const areSingle = parsedFiles.every(({ table }) => table.parts(TOP, 2).length === 1);
   const areNamed = matchesExtension(
     row,

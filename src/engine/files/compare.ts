@@ -244,7 +244,7 @@ export class Comparer {
         runContext,
         byteComparison.findings.binary?.notes,
       );
-      // An explicit format bypasses the lab's layout, so the files may still fit it.
+      // Note that the lab's layout doesn't fit, unless an explicit format bypassed it.
       const misfitLab =
         context.arePeers &&
         layout === null &&

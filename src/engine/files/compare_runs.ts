@@ -17,7 +17,7 @@ function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Arr
 
 export interface RunVariation {
   readonly what: string;
-  /** Selects the advice. For example, a layout can't ignore JSON values. */
+  /** Selects the advice, which differs by kind: a layout can't ignore JSON values, for example. */
   readonly kind: "fields" | "json" | "order" | "leftover";
 }
 

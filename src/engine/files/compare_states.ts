@@ -28,7 +28,7 @@ export async function stateDifference(
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
   const difference = classifyTextDiff(text);
-  // A difference in the root value has no path that `only` could select.
+  // Drop the paths if `only` can't select one of them, such as the root value.
   const absent = await absentMembers(difference.only, [{ bytes: expected }, { bytes: actual }]);
   return absent.length === 0 ? difference : { ...difference, only: [] };
 }

@@ -204,10 +204,7 @@ export class OnlyNameChecker {
           );
   }
 
-  /**
-   * A name found in no file, provided that some pair matched despite different bytes; otherwise
-   * null.
-   */
+  /** An --only name that no file has. Null unless some pair matched despite different bytes. */
   get mistyped(): string | null {
     // If no name was found, the files are plain text, and all their lines were compared.
     const hasNames = this.absent.length < this.requestedNames.length;

@@ -65,8 +65,8 @@ export function planSuite<TCase extends LabCase>(
   const isUnmet = (flag: string) => required.includes(flag) && lacks(capabilities, flag);
   for (const testCase of checks) {
     const flags = assayFlagsOf(testCase.scenario);
-    // If a required flag is unsupported, keep its probe even if that has other flags too. It may be
-    // the only case that shows the problem.
+    // Keep the probe for an unsupported required flag, even if its other flags are unusable. No
+    // other case may show the problem.
     if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(testCase);
   }
   return planOutputs(

@@ -3,7 +3,6 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
 import type { AutoPart } from "../../report/exam/exam.ts";
 
-/** A case in a built-in lab. */
 export interface LabCase {
   /** For example, `zab/A`. */
   readonly name: string;

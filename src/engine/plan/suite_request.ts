@@ -55,7 +55,7 @@ export async function requestSuite<TCase extends LabCase>(
       (testCase.scenario.steps > 0 || !required.includes("digests"));
     checks.push(...[...certain, ...checks, ...spare].filter(hasOutputs).slice(0, 1));
   }
-  // Run all probes, because one with several flags doesn't show which of them is unsupported.
+  // If any probe is needed, run them all: one with several flags doesn't show which is unsupported.
   const flagProbes = checks.some(({ part }) => part === "probes") ? await loadProbes(lab) : [];
   return { ...request, checks, probes: probes ?? flagProbes };
 }

@@ -57,7 +57,7 @@ export function scenarioSize({ steps, parameters }: Scenario): number {
 function canShorten(scenario: Scenario, capabilities: Capabilities): boolean {
   const assayFlags = assayFlagsOf(scenario);
   const isUsable = (flag: string) => assayFlags.includes(flag) || capabilities[flag] === "offered";
-  // Try three lengths, because one might leave the commands' ticks unchanged by chance.
+  // Try three lengths, because one might by chance need no extra flag to keep the commands' ticks.
   return [scenario.steps - 1, scenario.steps - 2, scenario.steps >> 1].every((steps) => {
     const shorter = scenario.shortened(Math.max(0, steps));
     return shorter !== null && assayFlagsOf(shorter).every(isUsable);

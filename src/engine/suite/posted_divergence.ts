@@ -115,7 +115,7 @@ export function createPostedProbe(
       return output?.kind === "given" ? output.sha256 : null;
     },
     async remember(key, find) {
-      // With a full budget, repeat the search: the diagnosis uses the runs that it compares as
+      // With a full budget, don't cache the result: the diagnosis needs the search's runs as
       // evidence.
       if (runContext.diagnosis_work === undefined) return find();
       const name = `${textKey(key)}.found`;

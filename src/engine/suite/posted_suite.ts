@@ -248,7 +248,7 @@ export class PostedSuite {
     const size = executions.get(request.name)?.output?.size ?? null;
     if (size === null || size > LIMITS.recorded_body_bytes) return PENDING;
     if (postsParts) this.addToPart(request.name, size);
-    // If this request needed files, the next one likely does too.
+    // If this request needed uploads, the next likely does too, so request this output now.
     else if (files.size > 0 && this.instructions.sends.size < this.maxComparisons)
       this.requestBytes(request);
     return PENDING;

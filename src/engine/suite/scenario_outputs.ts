@@ -72,7 +72,10 @@ export function decidingDump(posted: PostedSuite, testCase: ScenarioCase): Uint8
   return posted.requestBytes(decidingRequest(posted, testCase));
 }
 
-/** Returns the deciding dump's size without requesting its bytes; null if unknown. */
+/**
+ * Returns the size of the dump that decides the case, without requesting its bytes; null if
+ * unknown.
+ */
 export function decidingDumpSize(posted: PostedSuite, testCase: ScenarioCase): number | null {
   return posted.find(decidingRequest(posted, testCase).name)?.output?.size ?? null;
 }

@@ -57,8 +57,8 @@ export async function checkHashes(
 ): Promise<CheckedSuite> {
   const scenarios: ScoredScenario[] = [];
   let diagnosed = 0;
-  // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the
-  // whole request, so only diagnose one.
+  // A small platform budget covers the whole request, so diagnose only one case: each may use it
+  // all.
   const max = runContext?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
   for (const scenario of suite.scenarios) {
     const submitted = hashes.get(scenario.id) ?? null;

@@ -8,8 +8,8 @@ import { type CaseOutputs, hasState, isDeclined, OUTPUT_NAMES } from "./outputs.
 export type Capabilities = Readonly<Record<string, Support>>;
 
 /**
- * `ignored` means that a scenario flag had no effect, just like an unknown flag. The program may
- * still support it, if the flag wasn't bound to change the output.
+ * `ignored` means that a scenario flag had no effect, like an unknown flag. The program may still
+ * support it, since a flag needn't change every output.
  */
 type Support = (typeof BY_STRENGTH)[number];
 

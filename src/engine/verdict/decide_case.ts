@@ -207,7 +207,7 @@ function decideState(
     ? " because the program rejected --dump"
     : `: ${failure?.message}`;
   const verdict = mismatch("hash", hash, failure && `the wrong field is unknown${why}`);
-  // The note is only a detail, because the report's next step asks for --dump where it would help.
+  // Show the note only with --details, because the next step already suggests --dump.
   const detail_notes = verdict.note === null ? [] : [verdict.note];
   if (lacks(capabilities, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };
   const reason = errorSummary(failure?.stderr ?? "");

@@ -68,7 +68,7 @@ export async function decideCross<P extends PeerOutputs>(
     const { trouble } = peer.verdict;
     return trouble === null ? [] : { name: peer.name, command: rules.commandOf(peer), trouble };
   });
-  // Agreement doesn't help programs that contradict themselves, or that ignore a required flag.
+  // A program that contradicts itself or ignores a required flag fails even if all agree.
   const own_failures = answered
     .filter(({ verdict }) => verdict.outcome === "failed")
     .map((peer) => ({

@@ -23,8 +23,6 @@ import {
 } from "./outputs.ts";
 import { STOPPED_NOTE } from "./timeouts.ts";
 
-/** Verdict rules that depend on all the cases of a suite. */
-
 /**
  * Running totals for a program's cases. They stay small, so a long suite can be decided in batches.
  */
@@ -57,7 +55,8 @@ export function createTally(
   probeOutputs: readonly CaseOutputs[] = [],
 ): SuiteTally {
   const probeResults = probeOutputs.reduce(updateCapabilities, initialCapabilities({ without }));
-  // Keep only the outputs. A scenario flag is reported as refused only if a counted case uses it.
+  // Keep only the output capabilities. A scenario flag is reported as refused only if a counted
+  // case uses it.
   const outputs = Object.entries(probeResults).filter(([name]) =>
     OUTPUT_NAMES.some((outputName) => outputName === name),
   );

@@ -93,7 +93,8 @@ function* followingExecutions(
   // Custom labs skip these extra runs. They perturb memory in every final-state execution, and the
   // exam reruns failures itself.
   if (testCase.scenario && dump?.kind === "given" && dump.isExpected) {
-    // Only the hash execution has perturbed memory, so a program without a hash needs an extra one.
+    // Only the hash execution perturbs memory, so a program without a hash needs an extra
+    // execution.
     if (isDeclined(hash)) yield "perturbed";
     // Repeat a wrong hash, because a nondeterministic program's dump may be correct by chance.
     if (hash?.kind === "given" && !hash.isExpected && !hash.varies) yield* REPEATS;

@@ -20,7 +20,7 @@ export interface Answer {
   readonly rows: readonly CaseRow[];
   /** The failed case that best illustrates the answer. */
   readonly failure: SummarizedCase | undefined;
-  /** Whether the log shows `failure`, rather than a run that comes with the lead. */
+  /** Whether the log shows `failure`, rather than the run behind the main finding. */
   readonly isFailureShown: boolean;
   /** The name of the case that the log shows; undefined if the run shown is not a case. */
   readonly shownCase: string | undefined;

@@ -63,7 +63,8 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
   const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
   // Differing event logs from a published case are more useful than a split in another run.
   const split = published && hasDifferingLogs ? undefined : pairSplit;
-  // Prefer the split, which pinpoints a step, unless hiding the failed case would lose its note.
+  // Show the split instead of the failed case, unless that case is published or its note would be
+  // lost.
   const isFailureShown =
     published !== undefined || split === undefined || (!hasDifferingLogs && failure?.note != null);
   const isSplit = ({ cross }: Case) => cross?.flags === split?.flags;

@@ -85,7 +85,7 @@ function shownCauseBlocks(
 ): Block[] {
   const causes = lead.causes.map((cause) => {
     const isSameRun = isFailureShown && cause.departure?.scenario === failure?.report?.scenario;
-    // If there is a pattern, it chose the run and already describes what goes wrong there.
+    // With a pattern, omit the effects: the pattern already describes what goes wrong.
     const isShown = pattern === null && (!failure || isSameRun);
     return isShown || isDetailed ? cause : { ...cause, departure: undefined, harm: undefined };
   });

@@ -112,7 +112,7 @@ const LEADS: readonly LeadRow[] = [
   },
   {
     kind: "foundation",
-    // The course delivers messages in a different order, so a wrong order only ranks as `event`.
+    // Exclude a wrong delivery order, because the course's order differs too. It ranks as `event`.
     applies: ({ summary: { divergence } }) =>
       divergence?.is_foundation === true && divergence.section !== FOUNDATIONS.order,
     arrange: () => ({ first: ["divergence"], later: ["pattern", "broken"] }),

@@ -90,8 +90,8 @@ function hasOnlyMoved(report: HintSource): boolean {
 }
 
 /**
- * Whether to show a row's advice. It depends only on the bytes, so it is withheld if it might
- * contradict the log's leading finding, or a confirmed bug that belongs to another row.
+ * Whether to show a row's advice. The advice depends only on the bytes, so it is withheld beside
+ * the log's leading finding, or a confirmed bug from another row.
  */
 function mayAdvise(row: Row, { cause, isBesideLead, isBrief }: RunbookOptions): boolean {
   if (isBrief || !isOnlyHint(row)) return false;

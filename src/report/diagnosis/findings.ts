@@ -45,7 +45,7 @@ export function likelyCauses({
   const likely = (diagnosis?.findings ?? []).filter(({ certainty }) => certainty === "likely");
   const shapes = likely.filter(({ runbook }) => runbook === null);
   const isConfirmed = diagnosis === null || likely.length > shapes.length;
-  // A diagnosis already accounts for shifted bytes. Without one, any alignment rules out the row.
+  // Without a diagnosis, which would account for shifted bytes, any alignment rules out the row.
   const isInPlace = alignment === null || diagnosis !== null;
   return { shapes, culprit: isInPlace && isConfirmed ? culprit : null };
 }

@@ -50,14 +50,15 @@ export function suggestAfterDump(
     return mayLocate ? textStep("Submit the dump itself to see the first wrong field.") : null;
   }
 
-  // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
+  // Suggest nothing after an encoding bug: it corrupts every dump, so it must be fixed first.
   const hasEncodingBug = !isExplained(summary) && cause?.kind === "encoding";
   if ((cause && isSure(cause)) || isEncodingOrTransport(summary) || hasEncodingBug) return null;
   if (!isExplained(summary) && (divergence?.field_offset === 0 || cause?.id === "other-parameter"))
     return suggestCheckingRun(report);
   // Don't suggest an exam if no diagnosis was requested.
   if (diagnosis === null) return null;
-  // Suggest published scenarios only if this one is published: other bugs often pass them all.
+  // Suggest a published scenario only if this one is published: bugs found elsewhere often pass
+  // them all.
   const isPublished = provenance === "published";
   const scenario = diagnosis.decided_by_published;
   if (isPublished && scenario !== undefined && isExplained(summary) && others.length > 0) {

@@ -44,7 +44,7 @@ export function suggestNextOutput(
   return isHashOnly && isFieldUnknown && !without.includes("--dump") ? textStep(ADD_DUMP) : events;
 }
 
-/** Reports on other suites also have `large_run: "not-run"`, although they can't include it. */
+/** The suites that can include the large run. Other suites also report `large_run: "not-run"`. */
 const SUITES_WITH_LARGE_RUN = [AUTO, EXPLANATION, SUITE_WITH_LARGE_RUN];
 
 /**

@@ -73,7 +73,7 @@ export function scoreLine(score: Score, largeRun?: Pick<Case, "outcome">): strin
   const { suite, scenarios, bugs } = score;
   const { ruledOut, hidden, all } = countKnownBugs(score);
   if (scenarios.passed === 0 || all === hidden) return [];
-  // The totals line counts the large run, but the score doesn't.
+  // Add the large run, which the score omits, to match the totals line.
   const total = scenarios.total + (largeRun ? 1 : 0);
   const passed = scenarios.passed + (largeRun && VERDICTS[largeRun.outcome] === "passed" ? 1 : 0);
   const part = passed === total ? "" : `${passed} of ${total} scenarios in `;
@@ -83,12 +83,12 @@ export function scoreLine(score: Score, largeRun?: Pick<Case, "outcome">): strin
       : ` (${hidden} ${hidden === 1 ? "isn't" : "aren't"} caught by any known scenario)`;
 
   const hasDifferences = bugs.some(({ not_forbidden = [] }) => not_forbidden.length > 0);
-  // `assay bugs` also counts bugs that the course allows but a published hash refutes. A report
-  // doesn't identify those, so the sentence says which bugs it counts.
+  // Say which bugs are counted, because `assay bugs` also counts those that the course allows but a
+  // published hash refutes.
   const counted = hasDifferences
     ? `the ${all} known bugs that the course forbids`
     : `${all} known bugs`;
-  // Each bug was measured in Assay's simulation. Combined with different rules, it may pass.
+  // State the assumption: each bug was measured under Assay's rules, and may pass under others.
   const condition = hasDifferences ? ", assuming you otherwise follow Assay's specification" : "";
   return [
     `Passing ${part}the ${suite.id} suite rules out ${ruledOut} of ${counted}${rest}${condition}.`,

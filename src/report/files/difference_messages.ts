@@ -290,9 +290,7 @@ export function describeOthers({ what, others, count }: Difference): [string] | 
   return [`also ${what === "missing" ? "missing" : "not expected"}: ${paths}`];
 }
 
-/**
- * Describes a spelling difference. A style such as "float64" uses "is written as", not `subject`.
- */
+/** Describes a spelling difference. `subject` is unused for a style such as "float64". */
 function describeSpelling(difference: Difference, subject: string): string {
   const [, among] = describeLocation(difference);
   const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;

@@ -37,7 +37,10 @@ export function differenceRows(diff: Diff): DifferenceRows {
   return { rows, more: diff.total - rows.length, sentences: describeDiff(diff).length };
 }
 
-/** For each difference, the name for --ignore that hides it; null if that would hide more. */
+/**
+ * For each difference, the --ignore name that hides it; null if that would hide other differences
+ * too.
+ */
 export function ignorableNames({ differences, total }: Diff): (string | null)[] {
   return differences.map((difference) => {
     if (difference.form !== null) return difference.form;

@@ -20,7 +20,7 @@ export function formatDocument(
   const { format, diff, contents, hasOtherEncoding, start } = formatDiff;
   if (formatDiff.isSame) return { format, finding: "everything that is compared agrees" };
   if (verdict === "truncated" || verdict === "trailing-bytes") {
-    // The sizes alone describe these cases.
+    // List no differences if the sizes alone describe the mismatch.
     const isEmpty = contents.some(({ bytes }) => bytes.length === 0);
     const isUnreported = formatDiff.places !== null && (start !== null || isEmpty);
     if (diff.total === 0 || isUnreported) return { format, besides: [] };

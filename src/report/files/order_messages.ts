@@ -20,7 +20,7 @@ export function orderDocument(
   const { cause = null, keyed } = layout ?? {};
   switch (moved?.of) {
     case undefined: {
-      // No moved list was recorded, as for a very long one, so rely on the cause alone.
+      // No moved list was recorded (it may be too long), so rely on the cause.
       if (cause?.kind !== "element-order") return null;
       const { key, expected } = cause;
       const [list = ""] = cause.fields;

@@ -125,8 +125,8 @@ export function digestsReport(
   origin: string | null,
 ): DigestsReport {
   const { divergence, verdict, ...listing } = comparison;
-  // If the last state is wrong, ask whether the course specifies that state: it does after a heal,
-  // whatever happened earlier.
+  // If the last state is wrong, judge by that state: after a heal the course specifies it, whatever
+  // happened earlier.
   const endsWrong = divergence?.last_differing_step === scenario.steps - 1;
   const marks = divergence
     ? courseMarkOfState(scenario, endsWrong ? scenario.steps - 1 : divergence.step)

@@ -81,7 +81,7 @@ export function isGuessExplained(report: Report): boolean {
     (finding) =>
       isReproducing(finding) &&
       (isImpossible || finding.bug !== null) &&
-      // A correct state of another step could equally come from another run.
+      // Exclude another step's correct state, which could equally come from another run.
       finding.bug !== WRONG_STEP_ID,
   );
 }

@@ -61,7 +61,7 @@ export function requiredInRerun(
   { required = [], compared, folder }: Exam,
   { trouble_in }: Case,
 ): string[] {
-  // Most custom labs require the dump anyway.
+  // Skip --dump in a custom lab without hashes, which requires it anyway.
   const optional =
     folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
   const declined = optional.filter((name) => name === trouble_in && compared?.[name]);

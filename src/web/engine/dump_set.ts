@@ -45,7 +45,7 @@ export async function recogniseDumpSet(input: {
   const flagsOf = ({ scenario }: SetDump) =>
     scenario === null ? [] : assayFlagsOf(scenarioById(lab, scenario)).map((flag) => `--${flag}`);
   const written = dumps.filter((_, i) => input.files[i]?.bytes.length !== 0);
-  // If every dump is empty, unsupported flags aren't the explanation.
+  // If every dump is empty, don't blame unsupported flags.
   if (written.length === 0) return dumps;
   const taken = new Set(written.flatMap(flagsOf));
   return dumps.map((dump) => ({

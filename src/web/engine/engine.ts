@@ -33,7 +33,8 @@ let lastExpected: { readonly key: string; readonly expected: Expected } | null =
 
 async function expectedOf(subject: Subject): Promise<Expected> {
   const scenario = await scenarioOfSubject(subject);
-  // An id and its flags share a key, so confirming a guess by its command reuses the findings.
+  // Key a listed scenario by its id even if given as flags, so confirming a guess reuses the
+  // findings.
   const key = JSON.stringify([subject.lab, scenario.listed?.id ?? scenario.query, scenario.after]);
   if (lastExpected?.key === key) return lastExpected.expected;
   const expected = await expectedDump(scenario);

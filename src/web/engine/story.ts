@@ -117,7 +117,10 @@ class LogTailRecorder {
     this.lab = lab;
   }
 
-  /** Records the logs of `nodes`, and returns whether any changed. Skips all if `values` is []. */
+  /**
+   * Records the logs of `nodes`, and returns whether any changed. Does nothing if `values` is
+   * empty.
+   */
   record(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
     const { scope, tracking } = this.lab;
     const [countBefore, maxEntries] = [

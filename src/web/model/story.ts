@@ -195,7 +195,7 @@ export function pressedState(
   const others = other === null ? [...Array(nodes).keys()].filter((id) => id !== node) : [other];
   const isMute = others.every((id) => cut.has(`${node} ${id}`));
   const isDeaf = others.every((id) => cut.has(`${id} ${node}`));
-  // An isolated node isn't shown as unplugged, since it may be all the others that are.
+  // Don't show an isolated node as unplugged: all the other nodes may be unplugged instead.
   if (isMute && isDeaf) return other !== null;
   return isMute || isDeaf ? "mixed" : false;
 }

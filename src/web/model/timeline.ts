@@ -98,7 +98,7 @@ export function leaderStateOf({ columns, state }: Pick<Lab["scope"], "columns" |
   return columns.find(({ name }) => name === state)?.values?.at(-1);
 }
 
-/** The index of the value that a track has after a step; -1 before the first. */
+/** The index of a track's value after a step; -1 before the track starts. */
 function indexAt({ steps }: Track, step: number): number {
   return lastWhere(steps.length, (index) => (steps[index] as number) <= step);
 }

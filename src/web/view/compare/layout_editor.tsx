@@ -133,7 +133,7 @@ function Editor({
 
 const STARTER_NAME = "layout.ksy";
 
-/** Writes a layout that parses any file: one leading integer, then the rest. */
+/** Writes a generic layout: one leading integer, then the rest. */
 function starterLayout(size: number): string {
   return `meta: { id: layout, endian: le }
 seq:

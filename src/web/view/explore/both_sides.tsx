@@ -26,7 +26,7 @@ export function BothSides({
   const { planned } = comparison;
   return (
     <>
-      {/* A side that sends nothing already shows the handled message. */}
+      {/* Omit the handled message if a side sends nothing, since that side already shows it. */}
       {shown.handled !== null && shown.sides.every(({ messages }) => messages.length > 0) && (
         <MessageLine message={shown.handled} />
       )}

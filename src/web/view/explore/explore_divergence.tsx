@@ -66,7 +66,7 @@ export function DivergenceHeader({
   const isKnown = /^[\w-]+:\d+(\+|$)/.test(bug);
   const words = isKnown ? `${title}.` : explanation;
   const { step_name } = lab;
-  // Prefer the rule that Verify shows for a known bug to the first wrong event's rule.
+  // Prefer the known bug's rule, as Verify does, over the first wrong event's rule.
   const { key, result: marked } = useAsyncResult(bug, () =>
     ruleOfCause(lab.id, { bug: id, changes: [] }),
   );

@@ -93,7 +93,7 @@ export function DownloadButton({
   const [isWaiting, setWaiting] = useState(false);
   const save = async () => {
     setWaiting(true);
-    // The promise is rejected if another dump is checked meanwhile.
+    // Ignore a rejection, which means that another dump was submitted meanwhile.
     const made = await Promise.resolve(typeof content === "function" ? content() : content).catch(
       () => null,
     );

@@ -31,7 +31,6 @@ export function Share({
   report: (() => Promise<string>) | null;
   /** The report as the command line prints it. */
   text(): Promise<string>;
-  /** More buttons. */
   children?: ComponentChildren;
 }) {
   return (
@@ -78,7 +77,6 @@ export function ResultDetails({
   complete(): Promise<Report>;
   /** The prefix of the report's file name. */
   name: string;
-  /** More buttons. */
   children?: ComponentChildren;
 }) {
   const { program, curl, assay, expected_dump } = report.reproduce;

@@ -45,7 +45,7 @@ export function SubjectForm({
   // After "Check", focus the first invalid field.
   useLayoutEffect(() => {
     const { activeElement, body } = document;
-    // The button loses focus when the fields appear, so focus on the body also counts.
+    // Accept focus on the body too, because the button loses focus when the fields appear.
     const isHere = activeElement === body || form.current?.contains(activeElement);
     if (onCheck === null || !isHere) return;
     form.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();

@@ -73,7 +73,6 @@ export function ShareDump({
   link: string;
   /** Resolves once the search for causes has finished. */
   explained: Promise<ExplainResult>;
-  /** More buttons. */
   children?: ComponentChildren;
 }) {
   const holds = describeLinkContent(held, checked);

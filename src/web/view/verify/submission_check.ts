@@ -75,8 +75,8 @@ export function withGuessedScenario(report: Report, guess: GuessedScenario | nul
 }
 
 /**
- * Whether to ask the user to confirm a guessed scenario. A match doesn't ask, because its heading
- * already says that the scenario was inferred.
+ * Whether to ask the user to confirm a guessed scenario. False for a match, whose heading already
+ * says that the scenario was inferred.
  */
 export function asksAboutGuess({
   guess,
