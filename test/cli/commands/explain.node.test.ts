@@ -83,7 +83,7 @@ describe("assay explain", () => {
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}one cause explains all output /);
     expect(stdout).toContain("(kind-two-deletes)\n");
-    expect(stdout).toMatch(/\noptional .*--dump .*--dump-after .*--digests .*--events/);
+    expect(stdout).toMatch(/\noptional .*--dump, --dump-after, --digests or --events/);
     expect(stdout).not.toContain("\nprinted ");
     expect(stdout).toContain("\nfound     After operation 0, ");
   });

@@ -85,7 +85,7 @@ describe("assay mutant", () => {
     [["zab", "none", "--seed"], "--seed has no value"],
     [["zab", "none", "--scenario", "A", "--rounds", "9"], "--rounds can't be combined"],
     [["zab", "none", "--scenario", "A", "--format", "dump"], "unknown flag --format; use --dump"],
-    [["zab", "none", "--scenario", "A", "--x", "1"], "--x is not a flag of zabctl"],
+    [["zab", "none", "--scenario", "A", "--x", "1"], "unknown zabctl flag --x"],
     [["zab", "none", ...flags, "--dump-after", "1000"], "after"],
   ])("refuses %j", async (words, why) => {
     const { code, stdout, stderr } = await runCli(["mutant", ...words]);

@@ -229,7 +229,7 @@ test.each([
 test.each([
   [["--lab", "zab"], "--lab zab isn't a folder; expected one with cases.tsv"],
   [["--lab", `${folder}/none`], "/none: no such folder"],
-  [["--lab", folder], "/cases.tsv: no such file; expected the lab's cases, FLAGS<TAB>NAME"],
+  [["--lab", folder], "/cases.tsv: no such file; list the cases in it as FLAGS<TAB>NAME"],
 ])("%j is refused", async (options, message) => {
   const { code, stderr } = await runCli(["record", ...options, "--program", "true"]);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });

@@ -86,7 +86,7 @@ describe("assay episodes", () => {
     const { stdout, code } = await episodes("--scenario", "A");
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^ticks 0 to \d+: Epoch 1: node 2 is elected\n {4}Nodes 0, 1 and 2 look for a leader /,
+      /^ticks 0 to \d+: Epoch 1: node 2 is elected\n {4}Nodes 0, 1 and 2 look for a leader, /,
     );
     const json = await episodes("--scenario", "A", "--format", "json");
     expect(episodesSchema.parse(JSON.parse(json.stdout)).episodes_total).toBe(2);
