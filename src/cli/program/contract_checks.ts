@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { sha256Hex } from "../../base/sha256.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
+import { plural } from "../../base/text/plural.ts";
 import { describeProcessEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
 import type { PrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
@@ -136,7 +137,7 @@ async function checkDumps(
     if (sha256 === hash.sha256) return PASSED;
     if (hash.sha256 === null) return broken("no hash was printed to compare it with");
     return broken(
-      `the ${result.stdout.length} bytes hash to ${sha256}, but the program printed ${hash.sha256}`,
+      `the SHA-256 of its ${plural(result.stdout.length, "byte")} is ${sha256}, but the program printed ${hash.sha256}`,
     );
   };
   const dumpFlags = `${flags} --dump`;

@@ -35,7 +35,7 @@ testRows(
   const program = mutantProgram(`${lab} none`);
   const { code, stdout } = await runCli(["contract", "--lab", lab, "--program", program]);
   const lines = stdout.trimEnd().split("\n");
-  expect(stdout).toMatch(/\n\n\w+ contract: 17 kept, 0 broken\n$/);
+  expect(stdout).toMatch(/\n\ncontract of \w+: 17 kept, 0 broken\n$/);
   expect(lines.filter((line) => line.startsWith("kept     "))).toHaveLength(17);
   expect(code).toBe(0);
 });
@@ -57,7 +57,7 @@ testRows<[string, string, number, unknown[]]>(4, [
     1,
     expect.arrayContaining([
       ["broken", "hash", expect.stringContaining('"starting"')],
-      ["broken", "dump", expect.stringContaining("the 71 bytes hash to")],
+      ["broken", "dump", expect.stringContaining("the SHA-256 of its 71 bytes is")],
       ["broken", "digests", expect.stringContaining('line 1 is "starting"')],
       ["broken", "events", 'line 1 is "starting"; expected an event as one JSON object'],
     ]),
@@ -108,7 +108,7 @@ testRows<[string, string, number, unknown[]]>(4, [
     "dumps another state than it hashes",
     on("*--dump", "printf x"),
     1,
-    [["broken", "dump", expect.stringMatching(/^the 1 bytes hash to 2d711642/)]],
+    [["broken", "dump", expect.stringMatching(/^the SHA-256 of its 1 byte is 2d711642/)]],
   ],
   [
     "ignores an unknown flag",
@@ -153,13 +153,9 @@ testRows<[string, string, number, unknown[]]>(4, [
     2,
     [["trouble", "dump", expect.stringContaining("killed by SIGSEGV")]],
   ],
-])(
-  "checks a program that %s",
-  async (_, before, code, failedChecks) => {
-    expect(await failedChecksOf(before)).toEqual({ code, failedChecks });
-  },
-  60_000,
-);
+])("checks a program that %s", async (_, before, code, failedChecks) => {
+  expect(await failedChecksOf(before)).toEqual({ code, failedChecks });
+});
 
 test("a program that prints random hashes breaks the contract", async () => {
   const { failedChecks } = await failedChecksOf(
@@ -188,7 +184,7 @@ test("a program that can't start is an error, and only the first check runs", as
   expect(stdout).toMatch(
     /^trouble {2}hash .*could not run the program \(exit code 127\); .*zabctl doesn't exist; stderr: .*not found\n/,
   );
-  expect(stdout).toMatch(/\n\nzab contract: 0 kept, 0 broken, 1 error\n$/);
+  expect(stdout).toMatch(/\n\ncontract of zab: 0 kept, 0 broken, 1 error\n$/);
 });
 
 test.each([
