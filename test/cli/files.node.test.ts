@@ -14,7 +14,7 @@ test("a suite and a known-failing list may be written by PowerShell", () => {
   const suite = write(folder, "s.txt", byPowerShell(`# mine\n${published("A").flags}\tfirst\n`));
   expect(suiteCases(zab, suite).map(({ name }) => name)).toEqual(["zab/first"]);
   const list = write(folder, "k.txt", byPowerShell("# wrong\nzab/A\n"));
-  const known = readKnownFailing(list);
+  const known = readKnownFailing(list, []);
   expect(known?.apply([[caseOf("zab/A", "passed")]])).toMatchObject({ stale: [] });
   expect(known?.corrected([])).toBe("# wrong\n");
 });
