@@ -6,7 +6,7 @@ import { AUTO, examineStore } from "./store_job.ts";
 
 const BOTH = ["replica", "stop"];
 const OTHER_CUT = { cut: [1, 2], cutDivisor: 3 };
-const EXCUSES = /may be correct|may differ here|without/i;
+const EXCUSES = /may be correct|course may differ|without/i;
 
 /** Runs the curl job without the `auto` suite's short runs, which don't test heal(). */
 async function examine(store, suite = AUTO, options = {}) {
@@ -51,7 +51,7 @@ describe("a correct store", () => {
     const { log } = await examine({ has: [] }, kv.suites[0]);
     expect(log.match(/^(untested|next) .*/gm)).toEqual([
       "untested  heal() wasn't tested: no follower's snapshot was compared after it.",
-      "next      To test heal(), run the suite auto, with --replica and --stop heal in your program: SUITE=auto",
+      "next      To test heal(), run the auto suite (it needs --replica and --stop heal): SUITE=auto",
     ]);
   });
 
@@ -142,7 +142,7 @@ describe("a wrong store", () => {
   test("that stops too late is told where the run must end", async () => {
     const { exam, log } = await examine({ has: BOTH, slip: "the stop comes after the proposal" });
     expect(exam.conclusion.catch_up.kind).toBe("stop");
-    expect(log).toContain("In H001, the run must end with the heal() of operation 9.");
+    expect(log).toContain("In H001, the run must end after heal() in operation 9.");
     expect(log).not.toMatch(/converged|may be correct/);
   });
 });
@@ -150,7 +150,7 @@ describe("a wrong store", () => {
 test("a store whose digests differ only by cutting off other replicas gets the course caveat", async () => {
   const { exam, log } = await examine({ has: ["digests"], ...OTHER_CUT }, kv.suites[0]);
   expect(exam.conclusion.catch_up).toBeUndefined();
-  expect(log).toContain("may be correct by the course");
+  expect(log).toContain("may be correct if you followed the course");
 });
 
 test.each([

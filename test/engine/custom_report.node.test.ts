@@ -71,7 +71,7 @@ test("a report shows the bytes, the lab's runbook row and the cause, without gen
                         ^^ ^^ ^^    ^^ ^^ ^^    ^^ ^^ ^^    ^^ ^^
 
       runbook   Row "bids[].price": The best bid comes first.
-      cause     found: sorting bids by price as numbers instead of backwards reproduces these bytes exactly
+      cause     found: sorting bids by price as numbers instead of in reverse reproduces these bytes exactly
     "
   `);
   expect(renderText(report, undefined, true)).toContain("PROGRAM");

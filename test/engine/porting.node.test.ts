@@ -21,7 +21,7 @@ test("if --keys overflows an int, the log reports the 2^31 threshold from hashes
   const { failed, passed } = exam.totals;
   expect(exam.shared_property).toMatchObject({ flag: "--keys", bits: 31, failing: failed });
   expect(linesOf(log, "wrong|check|cause|next")).toEqual([
-    `All ${failed} failing cases have --keys of 2^31 or more; the ${passed} cases below that pass.`,
+    `All ${failed} failing cases have --keys of 2^31 or more; the ${passed} cases with smaller values pass.`,
     "Check how --keys is parsed, stored and mixed in.",
   ]);
   expect(log).not.toMatch(EXCUSE);
@@ -32,7 +32,7 @@ test("if SHA-256 padding is wrong, the log reports the failing lengths from hash
   const { failing, lacking } = exam.shared_property;
   expect(linesOf(log, "wrong|check|cause|next")).toEqual([
     `All ${failing} failing cases have a dump whose length is 55 to 63 modulo 64; the ${lacking} cases with other lengths pass.`,
-    "Check the padding of your SHA-256: from 56 bytes in the last block on, the length needs another block.",
+    "Check your SHA-256 padding: if the last block has 56 bytes or more, the length needs an extra block.",
   ]);
   expect(log).not.toMatch(EXCUSE);
 });
@@ -42,9 +42,9 @@ test("if a correct dump has a wrong hash, the log blames SHA-256 rather than a r
   const { log } = await examineStore({ has: ["dump"], porting: { sha256 } });
   expect(linesOf(log, "wrong|check|cause|rule|shows in")).toEqual([
     expect.stringMatching(
-      /^The dump of \w+ is correct, but the printed hash isn't its hash\. So the simulation is correct there\.$/,
+      /^The dump of \w+ is correct, but the printed hash doesn't match it\. So your simulation is correct there\.$/,
     ),
-    "Check your SHA-256, and that it gets exactly the dump's bytes.",
+    "Check your SHA-256, and that you hash exactly the dump's bytes.",
   ]);
   expect(log).not.toMatch(EXCUSE);
 });
@@ -54,7 +54,7 @@ test("unsorted keys are detected from hashes alone", async () => {
   const { log } = await examineStore({ has: [], porting: { order } });
   expect(linesOf(log, "evidence")).toEqual([
     expect.stringMatching(
-      /^After \d+ operations, your hash is that of the correct dump with its keys in another order\.$/,
+      /^After \d+ operations, your hash matches the correct dump with its keys reordered\.$/,
     ),
   ]);
   expect(log).not.toMatch(EXCUSE);
@@ -74,18 +74,20 @@ test("inserted bytes that change between runs are blamed on padding, not on a ha
   );
   expect(exam.differing_runs).toBeDefined();
   expect(linesOf(log, "next")).toEqual([
-    expect.stringContaining(
-      "The inserted bytes may be the padding of a struct, which is uninitialised.",
-    ),
+    expect.stringContaining("The inserted bytes may be uninitialised struct padding."),
   ]);
 });
 
 test.each([
   ["a possible state", /^course /m, true],
-  ["an impossible state", /^broken +The dump of \w+ after tick 2 breaks the invariant /m, false],
+  [
+    "an impossible state",
+    /^broken +The dump of \w+ after tick 2 violates the \S+ invariant/m,
+    false,
+  ],
   [
     "a digest",
-    /^wrong +The dump after tick 2 is correct, but the printed digest isn't its hash\./m,
+    /^wrong +The dump after tick 2 is correct, but the printed digest doesn't match it\./m,
     false,
   ],
 ])("%s that is wrong for one tick gets %s", async (what, line, isExcused) => {

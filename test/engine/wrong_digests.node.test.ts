@@ -30,7 +30,7 @@ test.each([
   const { exam, log } = await examineProgram(zab, withDigests(change), { suite });
   expect(exam.conclusion.first_fault.digest_shift).toBe(shift);
   expect(log.includes("Check your SHA-256")).toBe(shift === undefined);
-  expect(log.includes("every digest is that of the tick before")).toBe(shift === -1);
+  expect(log.includes("each digest belongs to the previous tick")).toBe(shift === -1);
 });
 
 test("digests that are wrong only in the first run show nondeterminism", async () => {

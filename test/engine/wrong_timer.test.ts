@@ -84,7 +84,7 @@ test("an exam lists the messages received since a late timer was set, and doesn'
   expect(divergence?.state_only).toMatchObject({
     place: expect.stringContaining("on_tick"),
     suspects: [
-      expect.stringMatching(/^election_deadline.* 160.*RequestVoteReply and RequestVote$/),
+      expect.stringMatching(/^election_deadline.* 160.*RequestVoteReply and RequestVote\)$/),
     ],
     events_link: null,
   });
@@ -96,7 +96,7 @@ test("a likely rule is quoted with the deadline, and a certain one without", asy
     await divergenceIn([ofOneType(450)]),
     await divergenceIn([ofOneType(800)]),
   ];
-  expect(likely?.deadline).toMatch(/^election_deadline.* 160.*RequestVote$/);
+  expect(likely?.deadline).toMatch(/^election_deadline.* 160.*RequestVote\)$/);
   expect(labelsOf(blocksOf(likely))).toEqual(["wrong", "rule", "or"]);
   expect(labelsOf(blocksOf(certain))).toEqual(["wrong", "rule"]);
 });

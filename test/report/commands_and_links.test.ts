@@ -50,7 +50,7 @@ test.each([{ origin: ORIGIN }, { assay: "npx assay" }])(
 test("only a lab whose program has a subcommand explains the placeholder", async () => {
   const textOf = async (scenario) => asText(await reportOnHash(scenario), { details: true });
   expect(await textOf(CUT)).toContain(
-    "./YOUR_PROGRAM includes any subcommand, such as ./clusterctl workload.",
+    "Include any subcommand in ./YOUR_PROGRAM (./clusterctl workload)",
   );
   expect(await textOf(scenarioById(zab, "D"))).not.toContain("subcommand");
 });

@@ -202,9 +202,9 @@ describe("the window of a diagram", () => {
   });
 
   test("has a limit on steps and messages", () => {
-    expect(() => windowOf(A, 0, 301)).toThrow("more than 300 ticks; expected a smaller one");
+    expect(() => windowOf(A, 0, 301)).toThrow("more than 300 ticks; use a smaller window");
     const crowd = scenarioOfArguments(zab, "--seed 1 --nodes 64 --rounds 20 --proposals 0");
-    expect(() => windowOf(crowd, 0, 20)).toThrow("more than 4000 messages; expected a smaller one");
+    expect(() => windowOf(crowd, 0, 20)).toThrow("more than 4000 messages; use a smaller window");
   });
 });
 

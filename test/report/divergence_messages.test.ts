@@ -29,7 +29,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const behind = { causes: [], timer: null, procedures: untold(3), before: null };
   expect(stateDivergence(lab, report, "replica 1", behind)).toMatchObject({
     sentence: expect.stringMatching(
-      /^After operation 3 \(in a correct run: heal\(\)\) .* of replica 1 is /,
+      /^After operation 3, replica 1's .* is .*\. In a correct run: heal\(\)\.$/,
     ),
     rule: { paths: [{ rules: ["kv#heal", "kv#truncate_and_replay"] }] },
   });
@@ -49,7 +49,7 @@ test("for a wrong hash, everything that a correct run does in that step is liste
   expect(describeStateOnly(lab, stateOnly, { path: null, others: [] }).suspects).toEqual([
     'partition (kv.md, "Operations")',
     'heal or truncate_and_replay (kv.md, "Operations")',
-    expect.stringContaining("the draws"),
+    expect.stringContaining("the random draws"),
   ]);
 });
 
@@ -67,7 +67,7 @@ test("a wrong state's sentence says that a timer seems to have expired, but not 
     before: null,
   });
   expect(sentence).toMatch(
-    /Following \(1\), as if the election timer of node 0 had run out too early\.$/,
+    /Following \(1\), as if node 0's election timer had expired too early\.$/,
   );
 });
 
@@ -94,7 +94,7 @@ test("two messages to one node in the wrong order are told apart, and lead to th
     lines[firstAt] = first.replace('"slot":0,"value":"val-0"', '"slot":1,"value":"val-1"');
     lines[secondAt] = second.replace('"slot":1,"value":"val-1"', '"slot":0,"value":"val-0"');
   });
-  expect(sentence).toMatch(/too late: .*slot 0.*; before it comes: .*slot 1/);
+  expect(sentence).toMatch(/too late: .*slot 0.* \(it should precede: .*slot 1/);
   expect(rule.paths[0]?.steps).toContain("paxos#propose_at.3");
 });
 

@@ -88,7 +88,7 @@ test.each<[string, string, string, Change]>([
     "entry 3 and 2 more are extra",
     (all) => all.slice(0, 2),
   ],
-  ["zab", "transaction 1.3 is there twice", "transaction 1.3 is there once, not twice", double(2)],
+  ["zab", "transaction 1.3 appears twice", "transaction 1.3 appears once, not twice", double(2)],
   [
     "zab",
     "transaction 1.9 is extra",
@@ -138,8 +138,10 @@ test("an uncounted entry is not taken for a new field", async () => {
     places: [{ field: "entries[2]" }],
     has_wrong_values: false,
   });
-  expect(renderVerdict(report)).toContain('entries[2].key_len: the key "k1" is there twice\n');
-  expect(summarizeReport(report).causes[0]?.title).toBe("The dump has more entries than it counts");
+  expect(renderVerdict(report)).toContain('entries[2].key_len: the key "k1" appears twice\n');
+  expect(summarizeReport(report).causes[0]?.title).toBe(
+    "The dump has more entries than its count says",
+  );
 });
 
 test("padding is not taken for an entry", async () => {

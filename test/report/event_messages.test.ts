@@ -18,8 +18,8 @@ const vote = {
 };
 
 test.each([
-  ["sent", "Node 0 sends RequestVoteReply to node 1 and refuses its vote in term 2."],
-  ["delivered", "Node 1 gets RequestVoteReply from node 0, which refuses its vote in term 2."],
+  ["sent", "Node 0 sends RequestVoteReply to node 1 and denies its vote in term 2."],
+  ["delivered", "Node 1 gets RequestVoteReply from node 0, which denies its vote in term 2."],
   ["lost", "Node 0's RequestVoteReply to node 1 is lost."],
 ])("a message that is %s has one sentence", (kind, sentence) => {
   expect(describeEvent(raft, { ...vote, kind })).toBe(sentence);
@@ -58,13 +58,13 @@ test.each([...LABS, ring])(
 );
 
 test.each([
-  ["K03", "commit-any-term", "Then commit_index of node 1 is 25, expected 24."],
+  ["K03", "commit-any-term", "Then node 1's commit_index is 25, expected 24."],
   [
     "K02",
     "vote-ignores-log",
     "Then node 2 sends RequestVoteReply to node 0, with granted true, expected false.",
   ],
-  ["K02", "delay-by-seq", "It has an extra event: node 1 gets RequestVote from node 0."],
+  ["K02", "delay-by-seq", "There is an extra event: node 1 gets RequestVote from node 0."],
 ])("a divergence says what differs: %s %s", async (id, bug, sentence) => {
   const { departure } = await effectsOfBug(scenarioById(raft, id), bug);
   expect(describeBugDivergence(raft, departure, id)[1]).toBe(sentence);
@@ -73,9 +73,9 @@ test.each([
 test("a divergence and a harm both give their location", async () => {
   const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
   expect([describeBugDivergence(raft, departure, "K02")[0], describeHarm(raft, harm)]).toEqual([
-    "With this bug, scenario K02 differs from tick 1275 on, when node 2 gets RequestVote from node 0.",
+    "With this bug, scenario K02 diverges in tick 1275, when node 2 gets RequestVote from node 0.",
     expect.stringMatching(
-      /^In tick 527 of scenario K03, this bug breaks the invariant leader-complete: node 3 /,
+      /^In tick 527 of scenario K03, this bug violates the leader-complete invariant: node 3 /,
     ),
   ]);
 });

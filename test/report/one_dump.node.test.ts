@@ -104,7 +104,7 @@ describe("a dump that differs only in which node leads", () => {
       null,
     ]);
     expect(text).toContain(
-      "  leader    The dump differs only in which node leads: node 3, expected node 4. Any change of order or timing can elect another node.\n",
+      "  leader    Only the leader differs: it is node 3, expected node 4. Any change in order or timing can elect a different node.\n",
     );
     const [{ title }] = report.diagnosis.findings;
     expect([text.includes(title), details.includes(title)]).toEqual([false, true]);
@@ -127,7 +127,7 @@ describe("a dump that differs only in which node leads", () => {
 });
 
 test.each([
-  ["the first state", (scenario) => scenario.start().dump(), /^Nothing happens/],
+  ["the first state", (scenario) => scenario.start().dump(), /^This is the initial state/],
   ["a distant state", (scenario) => simulate(afterStep(scenario, "400")), /stops making progress/],
   ["the next state", (scenario) => simulate(afterStep(scenario, "166")), /^Steps count from 0/],
 ])("a dump of the wrong step gets advice specific to %s", async (_, dumpOf, advice) => {

@@ -78,7 +78,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     const answer = { ...((await given()) as Json), schema_version: 2, verdict: 7 };
     expect(parseResponse(schema, answer)).toEqual({
       isRead: false,
-      parseError: "its schema_version is 2; expected 1, that of this version",
+      parseError: "its schema_version is 2; expected 1",
     });
   });
 

@@ -69,7 +69,7 @@ test("a stale entry counts as one failure, not as one for each program", () => {
   const stale = examOf([caseOf("zab/A", "passed")], { stale_entries: ["zab/Z"] });
   for (const format of ["text", "tap", "junit", "github", "markdown"] as const) {
     const rendered = PROGRAMS_FORMATS[format](programsOf(stale, stale));
-    expect(rendered.match(/has zab\/Z, which matches no case/g)).toHaveLength(
+    expect(rendered.match(/zab\/Z in the known-failing list matches no case/g)).toHaveLength(
       format === "junit" ? 2 : 1,
     );
   }

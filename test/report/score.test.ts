@@ -87,7 +87,7 @@ describe("a score", () => {
     const part = scoreDocument(scoreVerdicts(published, lab.bugs, verdictsOfPart), HASH);
     expect(part.scenarios).toEqual({ total: 6, passed: 1, failed: 0, missing: 1, not_asked: 4 });
     expect(scoreLine(part)).toEqual([
-      expect.stringMatching(/^Passing 1 of 6 scenarios of the suite published rules out /),
+      expect.stringMatching(/^Passing 1 of 6 scenarios in the published suite rules out /),
     ]);
   });
 });
@@ -100,7 +100,7 @@ test("the score says which bugs no scenario can rule out", () => {
   const hidden = raft.bugs.filter(({ is_observable }) => !is_observable).map(({ id }) => id);
   expect(all.bugs.flatMap(({ unobservable = [] }) => unobservable)).toEqual(hidden);
   expect(scoreLine(all)).toEqual([
-    `Passing all ${suite.scenarios.length} scenarios of the suite thorough rules out 52 of 55 known bugs, if your other rules are Assay's; 3 of the 55 pass every known scenario.`,
+    "Passing the thorough suite rules out 52 of the 55 known bugs that the course forbids (3 aren't caught by any known scenario), assuming you otherwise follow Assay's specification.",
   ]);
 });
 
@@ -111,7 +111,7 @@ describe("an exam says which bugs its passes rule out", () => {
 
   test("in one line, without the remaining bugs", () => {
     expect(scoreLine(known)).toEqual([
-      "Passing all 6 scenarios of the suite published rules out 22 of 33 known bugs, if your other rules are Assay's.",
+      "Passing the published suite rules out 22 of the 33 known bugs that the course forbids, assuming you otherwise follow Assay's specification.",
     ]);
     expect(REPORT_FORMATS.text.render(exam)).not.toContain("possible");
   });

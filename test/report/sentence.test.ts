@@ -37,7 +37,7 @@ describe("the sentence", () => {
     [
       "too few bytes",
       (dump) => dump.slice(0, 100),
-      "Your dump is the first 100 of 130 bytes of scenario D's expected dump: it was cut off.",
+      "Your dump is truncated: it matches the first 100 of the 130 bytes expected in scenario D.",
     ],
     [
       "additional bytes in the middle",
@@ -62,12 +62,12 @@ describe("the sentence", () => {
     [
       "no bytes",
       () => new Uint8Array(),
-      "Your dump is empty: 130 of 130 bytes are missing, from magic on.",
+      "Your dump is empty: 130 of 130 bytes are missing, starting at magic.",
     ],
     [
       "an additional byte at the end",
       (dump) => Uint8Array.of(...dump, 10),
-      "Your dump has all 130 bytes, and 1 byte more after them, from byte 130 (0x82) on.",
+      "Your dump has all 130 bytes, plus 1 extra byte starting at byte 130 (0x82).",
     ],
   ])("describes %s", async (_, change, expected) => {
     expect(await sentence(change)).toBe(expected);

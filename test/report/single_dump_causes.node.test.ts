@@ -55,11 +55,11 @@ describe("a dump that several causes reproduce", () => {
     const request = { lab: "zab", scenario: "B02" };
     const { answer, diagnosis } = await verify(request, dump);
     expect(answer).toContain(
-      "\n  cause     ambiguous: many different bugs give this dump; --details (details=1 over HTTP) lists them\n  course ",
+      "\n  cause     ambiguous: many different bugs produce this dump; --details (details=1 over HTTP) lists them\n  course ",
     );
     expect(diagnosis.findings[0].difference).toBe("open");
     expect(answer).not.toContain("leaves this rule open");
-    expect((await verify(request, await sha256Hex(dump))).answer).toContain("give this hash;");
+    expect((await verify(request, await sha256Hex(dump))).answer).toContain("produce this hash;");
   });
 
   test("keeps its causes in an exam and in bisect", async () => {
@@ -89,7 +89,7 @@ describe("the next step", () => {
     const { next } = summarizeWithNextStep(await reportOnBug("zab", "A", "no-vote-reply"));
     expect(next).toMatchObject({
       scenario: "B",
-      text: "Run scenario B: it tells the possible causes apart. A match there rules out some causes, but this dump is still wrong.",
+      text: "Run scenario B to tell the possible causes apart. A match there rules out some causes, but this dump is still wrong.",
     });
   });
 
@@ -122,8 +122,10 @@ test.each([
     const violations = report.violations.filter(({ course_may_break }) => course_may_break);
     expect(violations.map(({ invariant }) => invariant)).toContain("history-contiguous");
     const source = { ...report, ...marks, violations };
-    expect(describeViolations(source)[0].endsWith("course's rules can break it.")).toBe(isExcused);
-    expect(describeImpossibleState(source).includes("by Assay's specification")).toBe(isExcused);
+    expect(describeViolations(source)[0].endsWith("based on the course may violate it.")).toBe(
+      isExcused,
+    );
+    expect(describeImpossibleState(source).includes("of Assay's specification")).toBe(isExcused);
   },
 );
 

@@ -19,7 +19,7 @@ test.each([
 ])("a wrong dump with another scenario's node count is reported as such", async (lab, bug) => {
   const dump = dumpWith(published(lab, "A"), { bug, variant: 0 });
   const report = await textOn(lab, "B", dump);
-  expect(report).toContain("3 nodes, but B has --nodes 5: is this another scenario's dump?");
+  expect(report).toContain("The dump has 3 nodes, but scenario B has --nodes 5.");
   expect(report).not.toContain("bisect");
 });
 

@@ -220,7 +220,7 @@ test("history entries in a different order have only the published row", async (
   wrong.set(b.bytes, a.offset);
   const report = await reportOn(scenario, wrong);
   expect(idsOf(report)).toEqual(["history-entry", "history-entry"]);
-  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry": The order/);
+  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry": Broadcasts must go/);
 });
 
 test("if the bytes show the cause, the row is named without advice", async () => {
@@ -232,12 +232,14 @@ test("if the bytes show the cause, the row is named without advice", async () =>
 test("advice cites its source if it comes from Assay, or from a later wrong field's row", async () => {
   const scenario = await scenarioOf("zab");
   const role = await reportOn(scenario, changed(scenario, "nodes[].role", -1));
-  expect(describeRunbook(role)).toMatch(/^Row "a node's role". Assay's advice: The node/);
+  expect(describeRunbook(role)).toMatch(
+    /^Row "a node's role". Assay's advice: The enum values look correct/,
+  );
   const dump = changed(scenario, "nodes[].last_zxid.counter", -1);
   const both = await reportOn(scenario, changed({ ...scenario, dump }, "nodes[].history_len", -1));
   expect(idsOf(both)).toEqual(["last_zxid", "last_zxid"]);
   expect(describeRunbook(both)).toMatch(
-    /^Row "a node's last_zxid". From the row for a node's history_len: A follower/,
+    /^Row "a node's last_zxid". From row "a node's history_len": A follower/,
   );
 });
 

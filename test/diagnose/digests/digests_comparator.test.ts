@@ -324,8 +324,8 @@ describe("an invalid digest list is rejected with the line's number", () => {
   });
 
   test.each([
-    [{ from: 5 }, 0, 1, "is for tick 0; expected tick 5 or a later one"],
-    [{ stride: 10 }, 15, 1, "is for tick 15; expected tick 0 or one of every 10 after it"],
+    [{ from: 5 }, 0, 1, "is for tick 0; expected tick 5 or later"],
+    [{ stride: 10 }, 15, 1, "is for tick 15; expected tick 0 plus a multiple of 10"],
   ])("a line outside of the expected part %j is rejected", async (part, from, stride, words) => {
     const text = digestText(OF_D, from, 200, stride);
     await expect(compare(D, text, part)).rejects.toThrow(words);
@@ -361,12 +361,10 @@ describe("the text report", () => {
 
   test("says where the mismatch is and what a correct run does there", async () => {
     const text = await rendered(D, digestText(OF_D.with(33, NOBODY)));
-    expect(text).toContain(
-      "MISMATCH  zab scenario D: the first wrong line is line 34, of tick 33\n",
-    );
+    expect(text).toContain("MISMATCH  zab scenario D: the first wrong line is line 34 (tick 33)\n");
     expect(text).toContain("  wrong     1 of 200 lines; tick 34 is correct again\n");
     expect(text).toContain(
-      "In tick 33 a correct run does this:\n              node 0 proposes zab-0\n",
+      "In tick 33, a correct run does this:\n              node 0 proposes zab-0\n",
     );
     expect(text).toContain("    nodes[0].history_len: 0 -> 1\n");
     expect(text).toContain(
@@ -385,17 +383,17 @@ describe("the text report", () => {
   test("says that the program is one tick behind", async () => {
     const text = await rendered(A, digestText([NOBODY, ...OF_A.slice(0, -1)], 1));
     expect(text).toMatch(
-      /shifted {3}from there on every line has the hash of the tick before: the program is one tick behind, or number the lines from 0, not from 1\n/,
+      /shifted {3}from there on, every line has the previous tick's hash: the program is one tick behind, or numbers its lines from 1, not 0\n/,
     );
   });
 
   test("only says to number the lines from 0 if they are numbered from 1", async () => {
     const text = await rendered(A, OF_A.map((sha256, step) => `${step + 1} ${sha256}\n`).join(""));
     expect(text).toMatch(
-      /shifted {3}every line has the hash of the tick before: number the lines from 0, not from 1\n/,
+      /shifted {3}every line has the previous tick's hash; number the lines from 0, not 1\n/,
     );
     expect(text).not.toContain("correct run does this");
-    expect(text).not.toMatch(/behind|missing|too many/);
+    expect(text).not.toMatch(/behind|missing|extra line/);
   });
 
   test("says how many lines are missing, and how to check only the submitted range", async () => {
@@ -403,6 +401,6 @@ describe("the text report", () => {
     expect(text).toMatch(
       /^PARTIAL {2}zab scenario D: every line is correct, but 160 of 200 are missing\n/,
     );
-    expect(text).toContain("only this part, say so in the query: from=120&stride=2\n");
+    expect(text).toContain("To check only this range, add this to the query: from=120&stride=2\n");
   });
 });

@@ -124,7 +124,7 @@ describe("invalid UTF-8 is replaced", () => {
 describe("a correct dump of another scenario or step", () => {
   testRows(4, [
     [published(kv, "A"), published(kv, "B"), "wrong-scenario", "scenario B"],
-    [published(zab, "A"), published(kv, "A"), "wrong-lab", "scenario A of kv"],
+    [published(zab, "A"), published(kv, "A"), "wrong-lab", "kv scenario A"],
     [
       published(zab, "E"),
       scenarioOfArguments(zab, "--seed 42 --nodes 3 --rounds 1000 --proposals 3"),
@@ -158,8 +158,13 @@ describe("a correct dump of another scenario or step", () => {
 
   testRows(3, [
     [zab, "--seed 42 --nodes 3 --rounds 340 --proposals 9", -1, "before the first tick"],
-    [kv, "--seed 42 --ops 50 --keys 9 --scenario default", 40, "after operation 40 "],
-    [kv, "--seed 42 --ops 50 --keys 9 --scenario default", 50, "after one operation too many "],
+    [kv, "--seed 42 --ops 50 --keys 9 --scenario default", 40, "state after operation 40"],
+    [
+      kv,
+      "--seed 42 --ops 50 --keys 9 --scenario default",
+      50,
+      "state after one operation too many",
+    ],
     [zab, "--seed 42 --nodes 3 --rounds 1000 --proposals 9", 500, "after tick"],
   ])("is recognised: %s %s after step %i", async (lab, flags, step, evidence) => {
     const scenario = scenarioOfArguments(lab, flags);
@@ -257,7 +262,7 @@ describe("a dump that no bug reproduces", () => {
     const { findings } = await diagnosisOfDump(expected, bytes);
     expect(findings[0]).toMatchObject({ certainty: "consistent", bug: "role-from-one" });
     expect(findings[0]?.evidence).toMatch(
-      /every wrong field but nodes\[2\]\.history\[2\]\.payload$/,
+      /every wrong field except nodes\[2\]\.history\[2\]\.payload$/,
     );
     expect(findings.at(-1)).toMatchObject({ certainty: "likely", bug: null });
   });
@@ -286,7 +291,7 @@ describe("a dump that no bug reproduces", () => {
     const dump = dumpWith(scenario, { bug: "epoch-plus-two", variant: 0 });
     const { findings } = await diagnosisOfDump(await expectedOf(scenario), dump.subarray(0, 1000));
     expect(findings[0]).toMatchObject({ certainty: "consistent", bug: "epoch-plus-two" });
-    expect(findings[0]?.evidence).toMatch(/^reproduces all bytes of your dump, and writes more/);
+    expect(findings[0]?.evidence).toMatch(/^reproduces your whole dump, but writes more/);
   });
 
   test("has a report on what was tried and what the budget left out", {
@@ -313,7 +318,7 @@ describe("a dump that no bug reproduces", () => {
     const expected = await expectedOf(scenarioOfArguments(zab, flags));
     expect(expected.dump.length).toBeGreaterThan(LIMITS.weighed_dump_bytes);
     const { tried, left_out } = await diagnosisOfHash(expected, "0".repeat(64));
-    expect(left_out).toContainEqual({ what: "pairs of two bugs", why: "the dump is too large" });
+    expect(left_out).toContainEqual({ what: "pairs of bugs", why: "the dump is too large" });
     expect(tried.bugs).toBeGreaterThan(40);
   });
 

@@ -93,7 +93,7 @@ test("a report describes its first cause's effects, unless the oracle's budget i
   });
   expect(others.filter(({ departure }) => departure)).toEqual([]);
   expect(renderText(report)).toMatch(
-    /effect .* tick 715 .*\n.*commit_index.*\n +harm .*leader-complete/,
+    /effect .* tick 715, .*\n.*commit_index.*\n +harm .*leader-complete/,
   );
   const runContext = {
     counter: new YieldCounter(),

@@ -261,21 +261,17 @@ describe("rejects an invalid line, with its number:", () => {
       first.replace(/"contents":.*/, `"contents":${'{"a":'.repeat(500)}1${"}".repeat(501)}`),
       "has no contents.epoch",
     ],
-    [
-      "no kind",
-      "{}",
-      "is of the kind (none); expected one of sent, delivered, lost, timer, injected",
-    ],
-    ["an unknown kind", '{"kind":"toString"}', 'is of the kind "toString"; expected one of sent'],
+    ["no kind", "{}", "has kind (none); expected one of sent, delivered, lost, timer, injected"],
+    ["an unknown kind", '{"kind":"toString"}', 'has kind "toString"; expected one of sent'],
     [
       "an unknown type",
       first.replace("LookForLeader", "constructor"),
-      'has the type "constructor"; expected one of LookForLeader, Vote',
+      'has type "constructor"; expected one of LookForLeader, Vote',
     ],
     [
       "a string instead of a number",
       first.replace('"tick":0', '"tick":"0"'),
-      'has tick "0"; expected an integer 0 .. 4294967295',
+      'has tick "0"; expected an integer from 0 to 4294967295',
     ],
     ["a fraction", first.replace('"seq":0', '"seq":0.5'), "has seq 0.5; expected an integer"],
     [
@@ -296,25 +292,25 @@ describe("rejects an invalid line, with its number:", () => {
     [
       "a missing field",
       first.replace('"seq":0,', ""),
-      "has no seq; expected an integer 0 .. 4294967295",
+      "has no seq; expected an integer from 0 to 4294967295",
     ],
     [
       "an unknown field",
       first.replace('"seq":0', '"seq":0,"x":1'),
-      'has a member "x"; expected kind, tick, seq, from, to, type, contents and no other',
+      'has an unknown field "x"; expected only kind, tick, seq, from, to, type, contents',
     ],
     [
       "an unknown nested field",
       first.replace('"counter":0', '"counter":0,"__proto__":1'),
-      'has a member "contents.zxid.__proto__"; expected epoch, counter and no other',
+      'has an unknown field "contents.zxid.__proto__"; expected only epoch, counter',
     ],
     [
       "contents that aren't an object",
       first.replace(/"contents":.*/, '"contents":[1]}'),
-      "has contents [1]; expected an object of epoch, zxid, candidate",
+      "has contents [1]; expected an object with epoch, zxid, candidate",
     ],
     ["a huge line", " ".repeat(5000) + first, "has more than 4096 bytes"],
-    ["a byte that is not ASCII", `${first}\u00e4`, "has a byte that is not ASCII"],
+    ["a byte that is not ASCII", `${first}\u00e4`, "has a non-ASCII byte"],
     ["NUL", `${first}\0`, "expected an event as one JSON object"],
     ["two events", `${first}${first}`, "expected an event as one JSON object"],
   ])("%s", async (_, line, words) => {
@@ -331,13 +327,15 @@ describe("rejects an invalid line, with its number:", () => {
   });
 
   test("invalid UTF-8, and an endless line", async () => {
-    await expect(compare(Uint8Array.of(0x7b, 0xff, 0x0a))).rejects.toThrow("line 1 has a byte");
+    await expect(compare(Uint8Array.of(0x7b, 0xff, 0x0a))).rejects.toThrow(
+      "line 1 has a non-ASCII byte",
+    );
     await expect(compare(new Uint8Array(10_000_000).fill(0x20))).rejects.toThrow("line 1 has more");
   });
 
   test("too many lines", async () => {
     await expect(compare(text(RIGHT), { maxLines: 10 })).rejects.toThrow(
-      "the body has more than 10 lines; expected a part of the run's events (from and until)",
+      "the body has more than 10 lines; use from and until to send fewer steps",
     );
   });
 });
@@ -362,7 +360,7 @@ test("a step with too many events is an error, both when printing and when compa
   const allowed = { max: 1000, maxInStep: 13 };
   const listed = () => [...streamEventLog(A, whole(A), { ...allowed, maxInStep: 12 })].join("");
   expect([...streamEventLog(A, whole(A), allowed)].join("")).toBe(text(RIGHT));
-  expect(listed).toThrow("more than 12 events in one step (the limit was reached at step");
+  expect(listed).toThrow("more than 12 events in one step (limit reached at step");
   const comparator = new EventComparator(A, whole(A), { maxInStep: 12 });
   await expect(comparator.push(new TextEncoder().encode(text(RIGHT)))).rejects.toThrow(
     "more than 12 events in one step",

@@ -120,7 +120,7 @@ test("a run is released at its end, after an error, and if the caller stops earl
   expect(linesOf(scenario).length).toBeGreaterThan(100);
   expect(held()).toBe(0);
   expect(() => [...streamEventLog(scenario, whole(scenario), { max: 20 })]).toThrow(
-    "more than 20 events (the limit was reached at step 3); expected until at most 3",
+    "exceeds 20 events at step 3; set until to at most 3",
   );
   expect(held()).toBe(0);
   const [first] = streamEventLog(scenario, whole(scenario));

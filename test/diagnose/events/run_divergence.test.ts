@@ -63,7 +63,7 @@ test("a mutation can be run by its id, and an unknown bug is rejected", async ()
   expect(changed.scenario.start().steps).toBe(scenario.steps);
   for (const name of ["no-such-bug", "commit-quorum-excludes-self:9", ""]) {
     await expect(changedScenarios(scenario, name)).rejects.toThrow(
-      `bug is ${JSON.stringify(name)}; expected a known bug of zab`,
+      `unknown bug ${JSON.stringify(name)}; expected a known bug or mutation of zab`,
     );
   }
 });
@@ -92,7 +92,7 @@ test("two bugs together, a misreading and another scenario can be run by name", 
   const name = nameOfScenario(free);
   expect((await run(name)).scenario.command).toBe(free.command);
   for (const unknown of ["role-u32+role-leading-first", "a+b", "parameters:nodes:doubled"]) {
-    await expect(run(unknown)).rejects.toThrow(`bug is ${JSON.stringify(unknown)}`);
+    await expect(run(unknown)).rejects.toThrow(`unknown bug ${JSON.stringify(unknown)}`);
   }
 });
 

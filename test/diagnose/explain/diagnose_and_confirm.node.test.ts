@@ -110,7 +110,7 @@ describe("a bug that explains all suites", () => {
     expect(diagnosis.foretold?.runs).toBeLessThan(REQUIRED_PREDICTIONS.runs);
     const [finding] = diagnosisDocument(kv, diagnosis).findings;
     expect(finding?.evidence).toMatch(
-      /^reproduces your states in the \d+ of \d+ scenarios it was tried in, /,
+      /^reproduces your program's states in the \d+ scenarios tried \(out of \d+\), /,
     );
   });
 

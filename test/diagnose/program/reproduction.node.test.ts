@@ -48,7 +48,7 @@ describe("a case that is run again", async () => {
   });
 });
 
-test("a mutation can reproduce a new scenario that exceeds the default work limit", async () => {
+test("a mutation can reproduce a new scenario that needs more than the minimum fuel limit", async () => {
   const { changes } = await hypothesesOf(zab);
   const mutation = changes.find(
     ({ part, bugs }) => part.of === "simulation" && bugs[0]?.id === "counter-from-zero",

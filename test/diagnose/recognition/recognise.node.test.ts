@@ -186,7 +186,7 @@ test("for a wrong dump of another lab, the report only names that lab", async ()
       certainty: "likely",
       bug: "wrong-lab",
       explanation: "This is a dump of Raft, probably of scenario B, not of ZAB.",
-      evidence: expect.stringContaining("it begins like every dump of raft"),
+      evidence: expect.stringContaining("it begins like a raft dump"),
     },
   ]);
 });

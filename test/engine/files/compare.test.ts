@@ -70,7 +70,7 @@ describe("dumps of a lab", async () => {
   });
 
   test("can't have a field ignored by name", async () => {
-    await expect(diff(dump, dump, { ignore: ["magic"] })).rejects.toThrow("needs a layout");
+    await expect(diff(dump, dump, { ignore: ["magic"] })).rejects.toThrow("by name; pass a layout");
   });
 });
 

@@ -15,7 +15,7 @@ describe("--as with an encoding", () => {
     expect(report.first_divergence).toMatchObject({ offset: 2, actual_bytes: "09" });
     expect(report.files.decoded_from).toEqual({ expected: "hex", actual: "base64" });
     expect(asText(report)).toContain(
-      "decoded   expected from hex, actual from base64; offsets count the decoded bytes",
+      "decoded   expected from hex, actual from base64; offsets refer to decoded bytes",
     );
     const ignored = await diff("0a 04 08\n", "CgQJ\n", { as: "hex", ignore: ["2..2"] });
     expect(ignored.verdict).toBe("match");
@@ -46,14 +46,14 @@ describe("--as with an encoding", () => {
     const { dump } = await expected({ lab: "zab", scenario: "D" });
     const report = await diff(hex(dump), hex(dump.with(33, 9)), { as: "hex" });
     expect(report.first_divergence.field).toBe("nodes[0].last_committed.epoch");
-    expect(report.notes).toEqual(["decoded both from hex; offsets count the decoded bytes"]);
+    expect(report.notes).toEqual(["decoded both from hex; offsets refer to decoded bytes"]);
   });
 
   test("rejects each file that can't be decoded, with the error's position", async () => {
     const { items } = await diff("0a\n0", "CgQI", { as: "numbers" }).catch((error) => error);
     expect(items.map(({ parameter }) => parameter)).toEqual(["expected", "actual"]);
     expect(items[1].detail).toBe(
-      'actual can\'t be read as numbers: line 1, column 1: found "C"; expected a whole number. It reads with --as base64',
+      'actual can\'t be read as numbers: line 1, column 1: found "C"; expected a whole number. Try --as base64',
     );
     await expect(diff("00", "00", { as: "hex,hex" })).rejects.toThrow("is not a format");
   });
@@ -86,12 +86,12 @@ describe("without --as, encoded bytes are compared as text, with a hint to decod
     [
       "0A 02 08 03",
       "0D 0A 02 08 03",
-      'decoded with --as hex, the bytes differ only by this damage: Newlines were translated. Every 0A became 0D 0A. Usual cause: a file opened in text mode on Windows, or a checkout that converts line ends. Open the file in binary mode ("wb", std::ios::binary). For standard output, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
+      'decoded with --as hex, the only difference is this damage: Newlines were translated. Every 0A became 0D 0A. Usual cause: a file opened in text mode on Windows, or a checkout that converts newlines. Open the file in binary mode ("wb", std::ios::binary). For stdout, call _setmode(_fileno(stdout), _O_BINARY). In FormData, append a Blob.',
     ],
     [
       "[0 4 8]",
       "[0 4 9]",
-      "the text looks like numbers; to compare the bytes that it stands for: --as numbers",
+      "the text looks like numbers; to compare the decoded bytes, pass --as numbers",
     ],
   ])("%s and %s", async (expectedText, actualText, hint) => {
     const report = await diff(`${expectedText}\n`, `${actualText}\n`);

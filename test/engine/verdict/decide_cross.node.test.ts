@@ -178,7 +178,7 @@ describe("with a list of known failures", () => {
   test.each([
     [
       "a hash that isn't its dump's",
-      "p0 and p1 agree; p1 prints a hash that isn't that of its dump",
+      "p0 and p1 agree; p1 prints a hash that doesn't match its dump",
     ],
     ["an ignored flag", "p0 and p1 agree; p1 ignores a required flag"],
   ])("a case that fails because of %s gives that reason", async (kind, reason) => {

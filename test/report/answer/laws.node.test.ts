@@ -157,6 +157,12 @@ const LAWS = {
 
   "beside a lead, only the row of its cause gives advice"(_, exam, log: string) {
     if (!log.split("\n").some((line) => LEAD.test(line))) return;
+    // A wrong state in another run may not explain the failed case, so its row still gives advice.
+    const hasOnlyStateOfOtherRun =
+      exam.conclusion?.first_fault?.section === null &&
+      labelled(log, "also").length > 0 &&
+      labelled(log, "cause|broken|flags|rule").length === 0;
+    if (hasOnlyStateOfOtherRun) return;
     const row = zab.runbook.find(
       ({ id }) => id === exam.conclusion?.diagnosis?.findings[0]?.runbook_row,
     );
@@ -206,9 +212,10 @@ const LAWS = {
     const needsDump = ["an impossible state", "a hash that isn't its dump's"].includes(mistake);
     const looksCorrect = mistake === "none" || (needsDump && !outputs.includes("dump"));
     for (const [format, output] of formatsOf(exam))
-      expect(output.match(/correct by the course|course may differ/g)?.length, format).toBe(
-        looksCorrect ? 1 : undefined,
-      );
+      expect(
+        output.match(/correct if you followed the course|course may differ/g)?.length,
+        format,
+      ).toBe(looksCorrect ? 1 : undefined);
     if (mistake === "a hash that isn't its dump's" && !looksCorrect)
       expect(log).toMatch(/^ +note +the printed hash /m);
     if (mistake === "an impossible state" && !looksCorrect)
@@ -217,7 +224,7 @@ const LAWS = {
     expect(log.split("\n")[0]).toContain("the published hashes match");
     expect(log.match(/^.*course.*$/gim)).toHaveLength(1);
     expect(log).toMatch(/^ *(rerun|fails) .*^course .*--cross$/ms);
-    expect(log).not.toMatch(/\b(this|the|your|another) bug\b|\bfix\b/i);
+    expect(log).not.toMatch(/\b(this|the|your|another|different) bug\b|\bfix\b/i);
     const isOnlyDigests = exam.cases.every(({ report }) => report.verdict === "match");
     expect(log.includes("WITHOUT=digests")).toBe(isOnlyDigests);
   },
@@ -234,7 +241,9 @@ const LAWS = {
   },
 
   "no line says what the program's code does"(_, __, log: string) {
-    expect(log).not.toMatch(/your program (did|does|reset|sets)|everything your program printed/i);
+    expect(log).not.toMatch(
+      /your program (did|does(?!n't support)|reset|sets)|everything your program printed/i,
+    );
   },
 };
 

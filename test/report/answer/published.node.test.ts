@@ -96,12 +96,12 @@ describe("a port based on the course", () => {
       gives_published: "all",
     });
     expect(renderExamText(exam)).toMatch(
-      /^cause +likely: .*\nevidence +This reproduces your hashes in the 6 published scenarios, 6 of them failing\.$/m,
+      /^cause +likely: .*\nevidence +This reproduces your hashes in the 6 published scenarios, all of which fail\.$/m,
     );
   });
 
   test.each([
-    [["F"], "in part: .*epoch-plus-two.*\n.*your hashes in the published scenarios, except in F"],
+    [["F"], "in part: .*epoch-plus-two.*\n.*your hashes in all published scenarios except F"],
     [["D", "E", "F"], "not found"],
   ])(
     "with a second bug in %j gets a known bug as the cause only if that explains most hashes",
@@ -123,7 +123,7 @@ describe("a port based on the course", () => {
   });
 
   test.each([
-    [[], /^next +Add --dump to your program, about five lines, .*\n\n/m],
+    [[], /^next +Add --dump to your program \(about five lines of code\) .*\n\n/m],
     [
       ["dump"],
       /^next +If you follow the course, .*--cross\n +If you follow Assay's specification, .*SUITE=auto$/m,
@@ -136,7 +136,7 @@ describe("a port based on the course", () => {
   test("is told that its event log has another format, rather than to add a log", async () => {
     const exam = await examByJob({ ...COURSE, outputs: ["own events"] }, MIXED);
     expect(renderExamText(exam)).toMatch(
-      /^next +Your event log isn't in Assay's form, so only --cross reads it/m,
+      /^next +Your event log isn't in Assay's format, so only --cross reads it/m,
     );
     const { conclusion } = await examByJob(COURSE, MIXED);
     expect(conclusion.first_fault.state_only.has_own_log).toBeUndefined();
