@@ -111,7 +111,8 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
   if (event) return { ...drawn, sentence: describeEvent(lab, event) };
   if (right || wrong) return { ...drawn, sentence: "No such event." };
   if (field === undefined) return { ...drawn, sentence: "No new difference." };
-  return { ...drawn, sentence: `${fieldName(lab, field)} is ${field[which] ?? "missing"}.` };
+  const name = field.node === null ? field.name : capitalise(fieldName(lab, field));
+  return { ...drawn, sentence: `${name} is ${field[which] ?? "missing"}.` };
 }
 
 /**
