@@ -47,7 +47,7 @@ const SMALL: Readonly<Record<string, string>> = {
   raft: "--seed 1374 --nodes 3 --rounds 398 --proposals 5 --outage 176,356,1,0,176,356,1,2",
 };
 
-/** Scenarios long enough to pause. */
+/** With these flags, a run is long enough that `reachInSlices` yields at least once. */
 const CLUSTER = "--seed 7 --nodes 3 --rounds 40000 --proposals 10";
 const LONG: Readonly<Record<string, string>> = {
   paxos: CLUSTER,
