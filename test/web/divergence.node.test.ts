@@ -178,7 +178,7 @@ describe("from the verdict to the run", () => {
     const name = "The bug takes effect in tick 244, and first shows in tick 491";
     await page.getByRole("heading", { name }).waitFor();
     await side(page, "With the bug")
-      .getByText(/Node \d's election_deadline is 491/)
+      .getByText(/node \d's election_deadline is 491/i)
       .waitFor();
   });
 

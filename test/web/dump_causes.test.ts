@@ -145,7 +145,7 @@ test("among equally good scenarios, a dump and its digests suggest the one that 
   });
   const fromDigests = await HANDLERS.digests({ ...given, runLog: utf8Bytes(digests) });
   expect(fromDump.report.diagnosis?.decided_by).toBe("K03");
-  expect(fromDigests.report).toContain("Run scenario K03:");
+  expect(fromDigests.report).toContain("Run scenario K03 to tell the possible causes apart.");
 });
 
 test("a match with a distant step's state ranks below every other cause, and no cause is certain", {

@@ -155,7 +155,7 @@ test("a suggested scenario's command has a placeholder, and doesn't overwrite th
   const dump = dumpWith(scenarioById(zab, "A"), { bug: "no-vote-reply", variant: 0 });
   const page = await verify("lab=zab&scenario=A", dump);
   expect(await page.locator(".next-step:visible").innerText()).toMatch(
-    /^Next: Run scenario ([B-F]):.*\.\/YOUR_PROGRAM --seed .* --dump > zab-\1\.bin/s,
+    /^Next: Run scenario ([B-F]) to tell the possible causes apart.*\.\/YOUR_PROGRAM --seed .* --dump > zab-\1\.bin/s,
   );
 });
 

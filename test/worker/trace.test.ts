@@ -91,7 +91,7 @@ describe("the trace of a run", () => {
     const query = "seed=1&nodes=20&rounds=6000&proposals=0";
     const problem = await getJson<ProblemBody>(`/v1/labs/zab/trace?${query}`, 400);
     expect(problem).toMatchObject({ code: "work-limit-exceeded" });
-    expect(problem.detail).toContain("more than 100000 rows (limit reached at step 5000)");
+    expect(problem.detail).toContain("exceeds the limit of 100000 rows at step 5000");
   });
 });
 
