@@ -41,15 +41,15 @@ test.each([
 
 describe("where two runs diverge", () => {
   test.each([
-    ["raft", "A", "append-no-reset", /^node 0's election_deadline is 469\./i, /is 425/],
+    ["raft", "A", "append-no-reset", /^Node 0's election_deadline is 469\./, /is 425/],
     ["raft", "K02", "delay-by-seq", "No such event.", /gets RequestVote/],
     ["raft", "A", "scenario:B", "node_count is 3.", /is 5/],
     [
       "raft",
       "T20",
       "vigna-constant",
-      /^node 0's election_deadline/i,
-      /^node \d's election_deadline/i,
+      /^Node 0's election_deadline/,
+      /^Node \d's election_deadline/,
     ],
     [
       "zab",

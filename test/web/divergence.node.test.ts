@@ -271,7 +271,7 @@ describe("from the verdict to the run", () => {
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));
-    const said = `Your digests: the first wrong line is line ${Number(tick) + 1} (tick ${tick}).`;
+    const said = `Your digests: the first wrong line is line ${Number(tick) + 1}, for tick ${tick}.`;
     await page.getByRole("heading", { name: said }).waitFor();
     const cause = "The leader does not accept its own epoch";
     await page.getByRole("heading", { name: cause }).waitFor();

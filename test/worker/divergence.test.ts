@@ -133,7 +133,7 @@ describe("a list of digests", () => {
     const response = await post(path("zab", "scenario=A&fail=1"), wrong, headers);
     expect(response.status).toBe(422);
     expect(await response.text()).toMatch(
-      /^MISMATCH {2}zab scenario A: the first wrong line is line 170 \(tick 169\)\n/,
+      /^MISMATCH {2}zab scenario A: the first wrong line is line 170, for tick 169\n/,
     );
     const right = await post(path("zab", "scenario=A&fail=1&format=text"), OF_A);
     expect(right.status).toBe(200);

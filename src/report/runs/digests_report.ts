@@ -243,7 +243,7 @@ export function digestsVerdict(
 ): string {
   const { lines, missing_from, missing_lines, extra_lines } = listing;
   if (first !== null) {
-    return `the first wrong line is line ${first.line} (${step_name} ${first.step})`;
+    return `the first wrong line is line ${first.line}, for ${step_name} ${first.step}`;
   }
   switch (verdict) {
     case "match":

@@ -361,7 +361,9 @@ describe("the text report", () => {
 
   test("says where the mismatch is and what a correct run does there", async () => {
     const text = await rendered(D, digestText(OF_D.with(33, NOBODY)));
-    expect(text).toContain("MISMATCH  zab scenario D: the first wrong line is line 34 (tick 33)\n");
+    expect(text).toContain(
+      "MISMATCH  zab scenario D: the first wrong line is line 34, for tick 33\n",
+    );
     expect(text).toContain("  wrong     1 of 200 lines; tick 34 is correct again\n");
     expect(text).toContain(
       "In tick 33, a correct run does this:\n              node 0 proposes zab-0\n",
