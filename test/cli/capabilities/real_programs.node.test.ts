@@ -70,7 +70,7 @@ const passes = (text: string) => [0, 0].map((code) => [code, expect.stringContai
 const errors = (text: string) => [2, 1].map((code) => [code, expect.stringContaining(text)]);
 
 test.each([
-  ["kv.go", ["go", "build"], "the program printed nothing with --dump"],
+  ["kv.go", ["go", "build"], "with --dump, the program prints nothing"],
   ["kv.py", [], "TypeError"],
   ["kv.rs", ["rustc"], "index out of bounds"],
   ["kv.cc", ["c++"], "no entry"],

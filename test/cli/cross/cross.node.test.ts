@@ -43,7 +43,7 @@ describe("in a built-in lab", () => {
       expect(text).toContain(
         "rust and go agree; cpp differs at 0x19: 4 bytes are missing before nodes[0].last_zxid, in each node",
       );
-      expect(text).toContain("rust and go don't match the published hash of A");
+      expect(text).toMatch(/rust and go don('|&#39;|&apos;)t match the published hash of A/);
       expect(text).not.toMatch(/MISMATCH.*inserted/);
     }
   });
@@ -221,7 +221,7 @@ describe("diff A B C", () => {
 
   test.each([
     ["is a folder", [folder]],
-    ["isn't in any of the files", ["--only=y"]],
+    ["--only selects nothing", ["--only=y"]],
     ["at most 16", Array(14).fill(files[0])],
   ])("refuses what it can't compare: %s", async (words, more) => {
     expect(await runCli(["diff", ...files, ...more])).toMatchObject({

@@ -97,7 +97,7 @@ describe("scenarioOfFlags", () => {
     ["a flag that is given twice", `${FLAGS} --seed 42`, "--seed is given twice"],
     ["a value that the lab refuses", FLAGS.replace("3", "0"), 'nodes is "0"; expected'],
     ["a flag with =", FLAGS.replace("--seed 42", "--seed=42 1"), "unknown zabctl flag --seed=42;"],
-    ["an outage to nowhere", `${FLAGS} --outage 1,2,0,3`, "outage[0] names node 3"],
+    ["an outage of a node that doesn't exist", `${FLAGS} --outage 1,2,0,3`, "outage[0] has node 3"],
   ])("refuses %s", (_, flags, message) => {
     expect(() => scenarioOfFlags(zab, flags)).toThrow(message);
   });

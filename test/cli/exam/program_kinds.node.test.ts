@@ -99,9 +99,11 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
       );
       expect([code, wrongLine, place], stdout).toEqual([
         1,
-        expect.stringMatching(/^After operation \d+, .*\.value .* In a correct run: .*Put /),
+        expect.stringMatching(/^After operation \d+, .*\.value /),
         expect.stringContaining("commit_to"),
       ]);
+      const event = kind === "everything" ? wrongLine : linesAt("events", stdout)[1];
+      expect(event).toContain("Put ");
       expect(linesAt("passes", stdout)).toHaveLength(kind === "everything" ? 0 : 1);
       // Allow more lines with only --dump: the log shows a published case's bytes, then a shorter
       // run.
@@ -185,5 +187,5 @@ test("the HTTP suite routes explain that they can't serve the auto suite", async
     await (await fetch(url)).text(),
     await (await fetch(`${url}/verify`, { method: "POST", body: form })).text(),
   ];
-  for (const answer of answers) expect(answer).toContain("the auto suite adapts to a program");
+  for (const answer of answers) expect(answer).toContain("the auto suite adapts to your program");
 });

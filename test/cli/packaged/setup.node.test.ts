@@ -123,7 +123,7 @@ test("an installation in which npm has skipped a native package is not accepted"
   write(folder, "no-native", "");
   expect(await runInCheckout(folder, ". scripts/support/setup.sh")).toMatchObject({
     code: 2,
-    stderr: "npm didn't install node_modules/@b/native; check your registry, then try again\n",
+    stderr: "npm has not installed node_modules/@b/native; check your registry, then try again\n",
   });
   expect(existsSync(join(folder, "node_modules/.installed"))).toBe(false);
 });
