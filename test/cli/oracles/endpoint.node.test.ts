@@ -281,7 +281,7 @@ describe("an oracle over HTTP", () => {
 
   describe("behind a login", () => {
     const SECRET = "opensesame";
-    /** An oracle that redirects requests without the secret to a login page on another host. */
+    /** An oracle that redirects requests without the secret to a login page on another origin. */
     const guarded = async () => {
       const login = await serve((_, __, response) => {
         response.setHeader("Content-Type", "text/html").write("<h1>Log in</h1>");
