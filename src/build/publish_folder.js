@@ -12,19 +12,36 @@ import { join } from "node:path";
  * @param {string} [entry] The file that refers to the others. It is moved last.
  */
 export function publishFolder(fresh, target, entry) {
+  for (const path of moveFiles(fresh, target, entry)) remove(path);
+  rmSync(fresh, { recursive: true });
+}
+
+/**
+ * Moves the files of `fresh` into `target`. Returns the paths that only the old build has.
+ * @param {string} fresh
+ * @param {string} target
+ * @param {string} [entry]
+ * @returns {string[]}
+ */
+function moveFiles(fresh, target, entry) {
   mkdirSync(target, { recursive: true });
   const isFolder = listFolder(fresh);
-  const wasFolder = listFolder(target);
-  /** @param {string} name */
-  const remove = (name) => rmSync(join(target, name), { recursive: true, force: true });
+  const stale = [];
+  for (const [name, wasFolder] of listFolder(target)) {
+    if (!isFolder.has(name)) stale.push(join(target, name));
+    else if (isFolder.get(name) !== wasFolder) remove(join(target, name));
+  }
   for (const name of isFolder.keys()) {
-    if (wasFolder.has(name) && wasFolder.get(name) !== isFolder.get(name)) remove(name);
-    if (isFolder.get(name)) publishFolder(join(fresh, name), join(target, name));
+    if (isFolder.get(name)) stale.push(...moveFiles(join(fresh, name), join(target, name)));
     else if (name !== entry) renameSync(join(fresh, name), join(target, name));
   }
   if (entry !== undefined) renameSync(join(fresh, entry), join(target, entry));
-  for (const name of wasFolder.keys()) if (!isFolder.has(name)) remove(name);
-  rmSync(fresh, { recursive: true });
+  return stale;
+}
+
+/** @param {string} path */
+function remove(path) {
+  rmSync(path, { recursive: true, force: true });
 }
 
 /**

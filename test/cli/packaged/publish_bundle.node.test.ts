@@ -32,6 +32,14 @@ test("publishing leaves exactly the new files, without recreating their folders"
   expect(existsSync(fresh)).toBe(false);
 });
 
+test("publishing keeps the old files, also in subfolders, until the new entry is in place", () => {
+  const old = { index: "1", stale: "1", "a/old": "1" };
+  const target = folderWith(old);
+  // The new build has no such entry, so publishing stops at the step that moves it.
+  expect(() => publishFolder(folderWith({ "a/new": "2" }), target, "index")).toThrow(/ENOENT/);
+  expect(readFolder(target)).toEqual({ ...old, "a/new": "2" });
+});
+
 test("a running command keeps its chunks through later rebuilds, until they expire", () => {
   const target = join(temporaryFolder(), "commands");
   const rebuild = (version, now) => {
