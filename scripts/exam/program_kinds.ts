@@ -5,8 +5,8 @@ import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /**
- * What a user's program supports: `hash` is only the published flags, `dump` adds --dump and the
- * suites' flags, and `everything` is what our ports support.
+ * The kinds of program that users write. A `hash` program supports only the published flags, a
+ * `dump` program adds --dump and the suites' flags, and `everything` matches our ports.
  */
 export const PROGRAM_KINDS = ["hash", "dump", "everything"] as const;
 export type ProgramKind = (typeof PROGRAM_KINDS)[number];

@@ -110,8 +110,8 @@ async function claimsOfOutput({ scenario, dump, digests }: WrongOutput): Promise
 }
 
 /**
- * Limits the rounds of extra scenarios per program, in place of an exam's time limit. Otherwise a
- * rarely visible bug would keep getting a few more scenarios per thousand simulated, until none
+ * A program gets at most this many rounds of extra scenarios, because no time limit applies here.
+ * Otherwise a rarely visible bug would get a few more scenarios per thousand simulated, until none
  * were left.
  */
 const MAX_ROUNDS = 8;

@@ -238,7 +238,7 @@ function outageOf(nodes: number, cuts: readonly Cut[]): string {
   return links.join(",");
 }
 
-/** Of the nodes that are leaders at `tick`, the most recently elected; null if there is none. */
+/** Returns the most recently elected node that still leads at `tick`, or null if none does. */
 function leaderIn(scenario: Scenario | null, tick: number): number | null {
   if (scenario === null || tick >= scenario.steps) return null;
   const run = scenario.start();

@@ -63,7 +63,7 @@ export interface CrossLab<TCase> {
   ): Promise<CrossFindings>;
 }
 
-/** What a lab's `conclude` needs to rerun the exam's programs. */
+/** Lets a lab's `conclude` rerun the exam's programs. */
 export interface CrossRunner<TCase> {
   readonly programs: readonly NamedProgram[];
   /** The capabilities that all programs share. */

@@ -23,7 +23,10 @@ export function writeNewFiles(files: NewFiles, renewed: NewFiles): void {
   writeFiles([...renewed, ...missing]);
 }
 
-/** Finds what blocks writing `path`: a file in place of a parent folder, or else `path` itself. */
+/**
+ * Returns the existing file that prevents writing `path`. That is an ancestor that is a file
+ * instead of a folder, or else `path` itself.
+ */
 function blockingPath(path: string): string {
   for (let above = path; above !== dirname(above); above = dirname(above)) {
     if (isFile(above)) return above;

@@ -13,7 +13,10 @@ export interface UndetectedBugs {
   readonly bugs: readonly string[];
   /** The total number of observable known bugs. */
   readonly of: number;
-  /** Of the mutations that have any effect, how many pass the scenario; null if none were tried. */
+  /**
+   * Counts the mutations that have an effect (`of`), and those that still pass the scenario. Null
+   * if none were tried.
+   */
   readonly changes: { readonly passed: number; readonly of: number } | null;
   /** The scenario that detects the most of `bugs`, and how many it detects. */
   readonly next: { readonly scenario: string; readonly sees: number } | null;

@@ -15,7 +15,7 @@ export interface MutationDescription {
   /** A stable id, made of the location and the kind of change. */
   readonly id: string;
   /**
-   * What is changed: the simulation, the dump's layout, the parameters, or a rule that the lab
+   * The change applies to the simulation, the dump's layout, the parameters, or a rule that the lab
    * declares easy to misread.
    */
   readonly of: "simulation" | "layout" | "parameters" | "misreading";

@@ -83,7 +83,7 @@ export interface ExplainedChanges {
  * expected order restored.
  */
 export interface Interpretation extends ExplainedChanges {
-  /** What was reordered, if anything. `whole` is the field table of the entire dump. */
+  /** The reordered parts, or null if there are none. `whole` is the entire dump's field table. */
   readonly order: (OrderChanges & { readonly whole: FieldTable }) | null;
 }
 

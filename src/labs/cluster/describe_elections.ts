@@ -8,7 +8,7 @@ import type { ElectionContext } from "./cluster_narration.ts";
 export interface CandidacyTexts {
   /** The word for an election's number: `term` or `ballot`. */
   readonly noun: string;
-  /** What a candidate collects: `vote` or `promise`. */
+  /** The lab's word for a node's support of a candidate: `vote` or `promise`. */
   readonly support: string;
 }
 

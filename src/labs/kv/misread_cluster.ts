@@ -14,7 +14,7 @@ type Part = "cut" | "heal" | "operation";
 
 /** An interpretation of docs/specification/kv.md, "Workload", correct or wrong. Draws are u64s. */
 export interface WorkloadVariant {
-  /** What an operation's three random draws are used for, in order. */
+  /** The purpose of each of an operation's three random draws, in order. */
   readonly draws: readonly Draw[];
   /** Converts a draw to an operation kind, 0 .. 3. */
   readonly kind: (draw: bigint) => bigint;

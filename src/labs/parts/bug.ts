@@ -7,7 +7,7 @@ export interface BugText {
   readonly title: string;
   /** One sentence: what exactly the program does wrong. */
   readonly description: string;
-  /** What a developer would notice. For a protocol bug, its harm or {@link STAYS_SAFE}. */
+  /** Describes the symptom. A protocol bug states its harm, or {@link STAYS_SAFE}. */
   readonly effect: string;
   /** How the bug breaks the protocol's safety, if it always does. `effect` then repeats this. */
   readonly unsafe?: string;

@@ -17,7 +17,7 @@ import type { Report } from "../schema.ts";
  */
 export const OTHER_RUNS = [WRONG_STEP_ID, "wrong-scenario"];
 
-/** What a command observed about a failing program. */
+/** The evidence that a command collected about a failing program. */
 export interface CourseFacts extends CourseMarks {
   readonly reports?: readonly (Report | null | undefined)[];
   /** The program's first wrong states and events. */

@@ -17,7 +17,7 @@ const TYPING_PAUSE_MS = 250;
 /** Delays the job until the previous view has closed, since closing cancels all pending jobs. */
 const AFTER_CLEANUP_MS = 1;
 
-/** Shown in place of an outdated result, so that nobody copies the wrong hash. */
+/** Replaces an outdated result, so that nobody copies the wrong hash. */
 const PENDING = { result: null, error: null };
 
 /** Shows the expected hash for typed flags. Typing another lab's program name selects that lab. */
