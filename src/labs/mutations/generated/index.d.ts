@@ -4,10 +4,16 @@ import type { LayoutBugs } from "../layout_mutations.ts";
 import type { MutationColumns } from "../mutation_columns.ts";
 import type { Switch } from "../switch.ts";
 
-/** The simulation that `node scripts/mutants/main.ts` generates from a lab's sources. The modules beside this file are not committed. */
+/**
+ * The simulation that `node scripts/mutants/main.ts` generates from a lab's sources. The modules
+ * beside this file are not committed.
+ */
 export interface InstrumentedLab {
   readonly $: Switch;
-  /** Turns parsed values into the parameters of a run. Throws the same errors as the lab's own `resolve`. */
+  /**
+   * Turns parsed values into the parameters of a run. Throws the same errors as the lab's own
+   * `resolve`.
+   */
   resolve(values: object): object;
   start(parameters: object, options: RunOptions): Run;
   /** The source region of each mutation, by mutation number. Index 0 is unused. */
@@ -22,7 +28,10 @@ export interface InstrumentedLab {
 /** The parts of an id, between its colons. */
 export type IdColumn = "name" | "mutator" | "hash";
 
-/** The description of a mutation, and its BrokenRule. `values` are joined by a space, and null is stored as an empty string. */
+/**
+ * The description of a mutation, and its BrokenRule. `values` are joined by a space, and null is
+ * stored as an empty string.
+ */
 export type TextColumn =
   | ("file" | "line" | "where" | "section" | "words" | "code")
   | ("breaks" | "place" | "is_spoken" | "values");
@@ -34,7 +43,10 @@ export interface ClassColumns {
   readonly sizes: readonly number[];
   /** The mutation numbers of all members, class by class, delta-encoded. */
   readonly members: readonly number[];
-  /** By class, an outcome letter for each scenario. Classes missing from changes.json come last and have no letters. */
+  /**
+   * By class, an outcome letter for each scenario. Classes missing from changes.json come last and
+   * have no letters.
+   */
   readonly outcomes: string;
   readonly bugs: Readonly<Record<number, readonly BugVariant[]>>;
 }
