@@ -36,6 +36,8 @@ interface RunbookOptions {
   readonly cause?: Cause | undefined;
   /** Whether the log leads with a finding. If so, only the cause's own row gives advice. */
   readonly isBesideLead?: boolean | undefined;
+  /** Whether to give the advice even beside a finding or a cause. */
+  readonly needsAdvice?: boolean | undefined;
   /** Whether to name the row without advice. */
   readonly isBrief?: boolean;
 }
@@ -93,8 +95,12 @@ function hasOnlyMoved(report: HintSource): boolean {
  * Whether to show a row's advice. The advice depends only on the bytes, so it is withheld beside
  * the log's leading finding, or a confirmed bug from another row.
  */
-function mayAdvise(row: Row, { cause, isBesideLead, isBrief }: RunbookOptions): boolean {
+function mayAdvise(
+  row: Row,
+  { cause, isBesideLead, needsAdvice, isBrief }: RunbookOptions,
+): boolean {
   if (isBrief || !isOnlyHint(row)) return false;
+  if (needsAdvice) return true;
   const ofBug = cause?.findings[0]?.runbook_row;
   const isDecided = isBesideLead || (cause !== undefined && isSure(cause) && ofBug !== undefined);
   return !isDecided || row.id === ofBug;

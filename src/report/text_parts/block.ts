@@ -32,6 +32,8 @@ export interface RenderOptions {
    * `--details`.
    */
   readonly isBesideLead?: boolean;
+  /** Whether to give the runbook's advice even beside a finding. */
+  readonly needsAdvice?: boolean;
   /** Whether to omit a case's cause, because the log shows it elsewhere. */
   readonly hidesCause?: boolean;
 }
