@@ -18,15 +18,16 @@ function numberOf(bytes: Uint8Array): number {
   return bytes.reduceRight((number, byte) => number * 256 + byte, 0);
 }
 
-/** Builds the advice for an epoch or similar election counter that is too high. */
+/** Advice for fields that depend on who wins an election, which any change in timing can affect. */
+export const CHECK_NETWORK =
+  "The bug is often outside the protocol: check the random numbers, the message delays and which links are cut.";
+
+/** Replaces a row's advice if an epoch or a similar election counter is too high. */
 export function tooManyElections(
-  subject: string,
+  advice: string,
   isInField: (place: DivergenceSite) => boolean,
 ): NonNullable<RunbookRow["exception"]> {
-  return {
-    advice: `${subject} that is too high points to a wrong formula, or to extra elections caused by timers or heartbeats.`,
-    matches: (place) => isInField(place) && excess(place) > 0,
-  };
+  return { advice, matches: (place) => isInField(place) && excess(place) > 0 };
 }
 
 /** The row for a wrong node count. `source` varies: the course publishes it for only one lab. */

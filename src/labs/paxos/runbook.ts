@@ -1,4 +1,5 @@
 import {
+  CHECK_NETWORK,
   excess,
   matchKinds,
   nodeCountRow,
@@ -36,8 +37,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "ballot-rounds",
     where: "the round of promised or of my_ballot, by a few",
-    culprit:
-      "Check the election timer: the splitmix64 constant, the test t >= deadline, and the resets (on Prepare, Accept and Heartbeat, but not Decided).",
+    culprit: `Check the election timer: the splitmix64 constant, the test t >= deadline, and the resets (on Prepare, Accept and Heartbeat, but not Decided). ${CHECK_NETWORK}`,
     source: "assay",
     matches: (place) => {
       const difference = excess(place);
@@ -47,11 +47,13 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "promised",
     where: "a node's promised",
-    culprit:
-      "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. A Nack must raise it too, and nothing may lower it.",
+    culprit: `Prepare or Accept doesn't check b >= promised, or doesn't raise promised. A Nack must raise it too, and nothing may lower it. ${CHECK_NETWORK}`,
     source: "assay",
     matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
-    exception: tooManyElections("A round", ROUNDS),
+    exception: tooManyElections(
+      `A round that is too high points to a wrong formula, or to extra elections caused by timers or heartbeats. ${CHECK_NETWORK}`,
+      ROUNDS,
+    ),
   },
   {
     id: "two-leaders",

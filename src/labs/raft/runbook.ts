@@ -1,4 +1,5 @@
 import {
+  CHECK_NETWORK,
   matchKinds,
   nodeCountRow,
   nodeIdRow,
@@ -34,8 +35,7 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "voted_for",
     where: "a node's voted_for",
-    culprit:
-      "Write the i64 -1, not 0, if the node hasn't voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn't count as voting in it.",
+    culprit: `Write the i64 -1, not 0, if the node hasn't voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn't count as voting in it. ${CHECK_NETWORK}`,
     source: "assay",
     matches: matchKinds("nodes[].voted_for"),
   },

@@ -17,10 +17,10 @@ types:
     seq:
       - id: round
         type: u4
-        -assay-culprit: Prepare or Accept doesn't check b >= promised, or doesn't raise promised. A Nack must raise it too, and nothing may lower it.
+        -assay-culprit: 'Prepare or Accept doesn''t check b >= promised, or doesn''t raise promised. A Nack must raise it too, and nothing may lower it. The bug is often outside the protocol: check the random numbers, the message delays and which links are cut.'
       - id: proposer
         type: u4
-        -assay-culprit: Prepare or Accept doesn't check b >= promised, or doesn't raise promised. A Nack must raise it too, and nothing may lower it.
+        -assay-culprit: 'Prepare or Accept doesn''t check b >= promised, or doesn''t raise promised. A Nack must raise it too, and nothing may lower it. The bug is often outside the protocol: check the random numbers, the message delays and which links are cut.'
   nodes_my_ballot:
     seq:
       - id: round

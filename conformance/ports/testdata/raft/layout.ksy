@@ -40,7 +40,7 @@ types:
       - id: voted_for
         type: s8
         doc: -1 = none
-        -assay-culprit: Write the i64 -1, not 0, if the node hasn't voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn't count as voting in it.
+        -assay-culprit: 'Write the i64 -1, not 0, if the node hasn''t voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn''t count as voting in it. The bug is often outside the protocol: check the random numbers, the message delays and which links are cut.'
       - id: role
         type: u1
         enum: nodes_role

@@ -63,10 +63,10 @@ types:
         -assay-culprit: 'Check the enum values: Looking = 0, Following = 1, Leading = 2.'
       - id: current_epoch
         type: u4
-        -assay-culprit: In discovery, the leader's new epoch must also be above its current_epoch.
+        -assay-culprit: Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.
       - id: accepted_epoch
         type: u4
-        -assay-culprit: In discovery, the leader's new epoch must also be above its current_epoch.
+        -assay-culprit: Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.
       - id: last_zxid
         type: nodes_last_zxid
       - id: last_committed
