@@ -160,13 +160,13 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   },
   {
     id: "nothing-proposed",
-    title: "Nothing is proposed, as when a release build strips assert(c.propose(...))",
-    description: "The workload never calls propose().",
+    title: "Nothing is committed, for example because an assert around propose() was stripped",
+    description: "No operation commits, as if the workload never called propose().",
     effect: "Every snapshot is the initial state: commit_index is 0, and there are no keys.",
     skips_run: true,
     cause: "C and C++ with -DNDEBUG, and Python with -O, remove an assert and the call in it.",
     runbook: "commit_index",
-    fix: "Call propose() outside the assert: bool ok = c.propose(...); then check ok.",
+    fix: "Check that propose() is called, and that it appends and commits its entry. A release build strips a call inside assert(), so write bool ok = c.propose(...) and then check ok.",
     variants: correctExcept({ callsPropose: false }),
   },
   {
