@@ -2,6 +2,7 @@ import { labDocument } from "../../src/api/labs/documents.ts";
 import { PROBLEMS } from "../../src/base/errors.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
+import { sharedRows } from "../../src/labs/parts/runbook.ts";
 
 /** Generates parts of the manual from Assay's own data, for `npm run docs`. */
 
@@ -23,7 +24,6 @@ function problemTable(): string {
 }
 
 type LabDocument = ReturnType<typeof labDocument>;
-type Runbook = LabDocument["runbook"];
 
 const documentOf = (lab: Lab): LabDocument =>
   labDocument(lab, { engine: "", specification: lab.specification, suite_sha256: "" });
@@ -36,18 +36,12 @@ function runbookTable(runbook: Lab["runbook"]): string {
   return table(["first difference", "likely cause"], rows);
 }
 
-/** The rows that appear in every runbook. */
-function sharedRows([first, ...others]: readonly Runbook[]): Runbook {
-  const isIn = (runbook: Runbook, { where, culprit }: Runbook[number]) =>
-    runbook.some((row) => row.where === where && row.culprit === culprit);
-  return (first ?? []).filter((row) => others.every((runbook) => isIn(runbook, row)));
-}
-
-function labRunbook(lab: Lab, shared: ReadonlySet<string>): string {
+function labRunbook(lab: Lab): string {
   const { title } = documentOf(lab);
   return [
+    `<a id="${lab.id}"></a>`,
     `## [${code(lab.id)}](../specification/${lab.id}.md), ${title}`,
-    runbookTable(lab.runbook.filter(({ where }) => !shared.has(where))),
+    runbookTable(lab.runbook.filter((row) => !sharedRows.includes(row))),
   ].join("\n\n");
 }
 
@@ -62,13 +56,13 @@ export function errorsPage(): string {
 
 /** The whole text of docs/reference/runbooks.md. */
 export function runbooksPage(): string {
-  const shared = sharedRows(LABS.map((lab) => documentOf(lab).runbook));
-  const places = new Set(shared.map(({ where }) => where));
   return pageOf(
     "# Runbooks",
     "A runbook maps the location of the first wrong byte in a dump to its most likely cause, and a report quotes the row that applies. Rows marked as published come from [the course](../course.md); Assay added the rest.",
-    "This page omits the rows that all labs share, which cover reversed bytes, truncated files and files that aren't dumps. `GET /v1/labs/{lab}` returns the complete runbook.",
-    ...LABS.map((lab) => labRunbook(lab, places)),
+    ...LABS.map(labRunbook),
+    "## All labs",
+    "These rows take precedence over each lab's own.",
+    runbookTable(sharedRows),
   );
 }
 

@@ -99,9 +99,13 @@ async function postDump(origin: string, wrongDump: WrongDump): Promise<DumpOutco
 /** Scores only the first cause, because the label makes no claim about those under `or`. */
 export function scoreReport(plant: Pick<PlantedBug, "rules" | "is">, report: Report): DumpScore {
   const { cause, reproduce } = report;
-  if (!cause) return { label: "no cause", isRight: false };
+  if (!cause || cause.is_weak) return { label: "no cause", isRight: false };
   const summary = summarizeReport(report);
-  const blocks = causeListBlocks({ ...summary, causes: summary.causes.slice(0, 1) });
+  const blocks = causeListBlocks({
+    ...summary,
+    causes: summary.causes.slice(0, 1),
+    isAmbiguous: false,
+  });
   const log = renderBlocks(blocks, { origin: reproduce.origin }).join("\n");
   // One dump can't prove a cause.
   const label = cause.is_ambiguous ? "ambiguous" : (cause.certainty as DumpScore["label"]);

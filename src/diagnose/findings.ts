@@ -153,10 +153,22 @@ export type NextRun =
   /** More fresh scenarios, to test predictions. The counts are of those already run. */
   | ({ readonly kind: "fresh" } & Predictions);
 
+/** The correct states that a stalled run's dump equals (dump/stall.ts). */
+export interface Stall {
+  /** The earlier steps of the same run. -1 is the initial state. */
+  readonly steps: readonly number[];
+  /** Another scenario, as `scenario C` or as its flags. */
+  readonly otherScenario: string | null;
+  /** In an exam, the id of the scenario that was checked. */
+  readonly examCase?: string | undefined;
+}
+
 export interface Diagnosis {
   /** The most certain first. Includes every single bug that produces the same bytes. */
   readonly findings: readonly Finding[];
   readonly shared: CauseCounts;
+  /** Set if the run has stalled, so that choosing among the findings would be a guess. */
+  readonly stall?: Stall | undefined;
   /** The ids of scenarios that distinguish all bugs that reproduce the submission. */
   readonly told_apart_by: readonly string[];
   /** The scenario that distinguishes the most causes, if any does. */

@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { diagnoseSuite, withFirstFailureEffects } from "../diagnose/check/check_program.ts";
+import { diagnoseSuite, examineFirstFailure } from "../diagnose/check/check_program.ts";
 import { type Diagnosis, isKnownBug, isReproducing } from "../diagnose/findings.ts";
 import type { EvidenceDiagnosis } from "../diagnose/program/diagnose_evidence.ts";
 import {
@@ -166,7 +166,7 @@ async function searchCause(
   const diagnose = async (observed: Evidence) => {
     if (driver.prove === undefined) return lookUp(observed);
     const proven = await driver.prove(observed);
-    return proven === null || driver.isOver() ? proven : withFirstFailureEffects(observed, proven);
+    return proven === null || driver.isOver() ? proven : examineFirstFailure(observed, proven);
   };
   let diagnosis = isUnexplained ? null : await diagnose(evidence);
   if (diagnosis === null && driver.isOver()) return {};

@@ -62,8 +62,8 @@ export function isSure(cause: Cause): boolean {
 
 /**
  * Lowers the certainty of causes found in a single scenario. One final state can fit a known
- * protocol bug by chance, so such a bug stays `found` only if the dump violates an invariant.
- * `report` is absent if only a hash was seen.
+ * protocol bug by chance, so such a bug stays `found` only if the dump violates an invariant, and
+ * never as half of a pair. `report` is absent if only a hash was seen.
  */
 export function fromOneScenario(
   causes: readonly Cause[],
@@ -72,11 +72,20 @@ export function fromOneScenario(
   const isBroken = report?.violations.some(
     ({ course_may_break }) => !(course_may_break && report.beyond_course),
   );
-  return causes.map((cause) =>
-    cause.kind === "protocol" && cause.bug !== null && !isBroken
-      ? { ...cause, isOnly: false }
-      : cause,
-  );
+  return causes.map((cause) => {
+    const isPair = cause.findings.some((finding) => finding.with !== null);
+    return isProtocolBug(cause) && (isPair || !isBroken) ? { ...cause, isOnly: false } : cause;
+  });
+}
+
+/** Whether a cause is a known protocol bug, or a pair that includes one, which always comes first. */
+function isProtocolBug({ kind, bug }: Cause): boolean {
+  return kind === "protocol" && bug !== null;
+}
+
+/** Whether a cause is a protocol bug that fits only in part. For one dump, that is mostly chance. */
+export function isPartialProtocolBug(cause: Cause): boolean {
+  return isProtocolBug(cause) && isPartial(cause);
 }
 
 /** Whether all causes are encoding or transport bugs, which make protocol rules irrelevant. */

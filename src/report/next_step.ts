@@ -14,6 +14,7 @@ import {
   isExplained,
   type ReportSummary,
   type SuggestedStep,
+  summarizeStall,
 } from "./report_summary.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
 import {
@@ -148,10 +149,12 @@ export function summarizeDiagnosis(
   weigh = (causes: Cause[]) => causes,
 ): ReportSummary {
   if (diagnosis === null) return EMPTY_SUMMARY;
+  const causes = weigh(closestCauses(diagnosis));
   const summary = {
     ...EMPTY_SUMMARY,
     searchTarget,
-    causes: weigh(closestCauses(diagnosis)),
+    causes,
+    ...summarizeStall(diagnosis, causes),
     untried: describeUntried(diagnosis),
   };
   return isExplained(summary)

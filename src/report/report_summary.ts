@@ -1,7 +1,7 @@
 import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
-import { type Cause, fromOneScenario } from "./cause.ts";
+import { type Cause, fromOneScenario, isPartialProtocolBug } from "./cause.ts";
 import { OTHER_RUNS, withCourseVerdict } from "./course/course_verdict.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
@@ -11,7 +11,7 @@ import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_messages.ts";
-import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
+import type { DiagnosisDocument, FindingDocument, Report, StallDocument } from "./schema.ts";
 
 /**
  * Why a program's output is wrong, as data; blocks.ts renders it. It is built from a report's JSON
@@ -28,6 +28,8 @@ export interface ReportSummary {
   readonly doubtful?: readonly Cause[];
   /** Whether so many causes reproduce the output that they are listed only with --details. */
   readonly isAmbiguous?: boolean;
+  /** Set if the cause is ambiguous because the run has stalled. */
+  readonly stall?: StallDocument;
   /**
    * What the search tried to explain, such as `this dump`. If null, "not found" is never printed.
    */
@@ -150,6 +152,8 @@ export function namesExplanation(summary: Pick<ReportSummary, "causes" | "isAmbi
 export interface SummaryOptions {
   /** Whether the user sent this dump or hash. False if Assay ran the program, as in an exam. */
   readonly isSubmission?: boolean;
+  /** Whether a submission's `causes` include the protocol bugs that fit only in part. */
+  readonly keepsPartialBugs?: boolean;
 }
 
 /**
@@ -158,7 +162,7 @@ export interface SummaryOptions {
  */
 export function summarizeReport(
   report: Report,
-  { isSubmission = false }: SummaryOptions = {},
+  { isSubmission = false, keepsPartialBugs = false }: SummaryOptions = {},
 ): ReportSummary {
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
@@ -168,7 +172,10 @@ export function summarizeReport(
   // If only the leader differs, trust only known bugs: there are few possible leaders, so almost
   // any mutation may produce this dump.
   const hasOtherLeader = report.first_divergence?.other_leader !== undefined && !isOfExam;
-  const causes = fitting.filter((cause) => !hasOtherLeader || isReproducingBug(cause));
+  const isAlone = isSubmission && !isOfExam;
+  const causes = fitting
+    .filter((cause) => !hasOtherLeader || isReproducingBug(cause))
+    .filter((cause) => !isAlone || keepsPartialBugs || !isPartialProtocolBug(cause));
   const doubtful = [
     ...fitting.filter((cause) => !causes.includes(cause)),
     ...weakCauses(report.diagnosis),
@@ -176,7 +183,6 @@ export function summarizeReport(
   // Omit "not found" if a doubtful cause fits or only the leader differs.
   const searchTarget =
     report.diagnosis === null || doubtful.length > 0 || hasOtherLeader ? null : what;
-  const isAlone = isSubmission && !isOfExam;
   const isAmbiguous = isAlone && causes.length > 0 && hasTooManyCauses(report, fitting);
   const judged = isOfExam ? causes : fromOneScenario(causes, report);
   const summary = {
@@ -185,9 +191,19 @@ export function summarizeReport(
     causes: isAlone ? withCurlAdvice(judged) : judged,
     ...(doubtful.length > 0 && !isOfExam && { doubtful }),
     ...(isAmbiguous && { isAmbiguous }),
+    ...summarizeStall(report.diagnosis, causes),
     untried: describeUntried(report.diagnosis),
   };
   return withCourseVerdict(summary, { beyond_course: report.beyond_course, reports: [report] });
+}
+
+/** Marks the causes of a stalled run as ambiguous. Returns no fields for any other run. */
+export function summarizeStall(
+  diagnosis: DiagnosisDocument | null,
+  causes: readonly Cause[],
+): Pick<ReportSummary, "isAmbiguous" | "stall"> {
+  const stall = diagnosis?.stall;
+  return stall !== undefined && causes.length > 0 ? { isAmbiguous: true, stall } : {};
 }
 
 /** With this many reproducing causes in an unpublished scenario, the first one is usually wrong. */

@@ -80,6 +80,7 @@ export function asVersion02(response: Members): Members {
     "answer",
     "cause",
     "step_name",
+    "nodes",
     "violations",
     "alignment_skipped",
     "unseen",
@@ -122,6 +123,7 @@ const NEWER_FINDING_MEMBERS = [
 function downgradeDiagnosis(diagnosis: Members): Members {
   const later = [
     "shared",
+    "stall",
     "next",
     "foretold",
     "decided_by",

@@ -1,4 +1,4 @@
-import { certaintyLabel } from "./cause.ts";
+import { certaintyLabel, isPartialProtocolBug } from "./cause.ts";
 import { summarizeReport } from "./report_summary.ts";
 import type { Report } from "./schema.ts";
 import { renderText } from "./text.ts";
@@ -18,10 +18,15 @@ export function withAnswer(report: Report): Report & { answer: string } {
 }
 
 export function causeDocument(report: Report): NonNullable<Report["cause"]> | null {
-  const { causes, isAmbiguous } = summarizeReport(report, { isSubmission: true });
+  const options = { isSubmission: true, keepsPartialBugs: true };
+  const { causes, isAmbiguous } = summarizeReport(report, options);
   const [cause] = causes;
   if (cause === undefined) return null;
   const { bug, title, evidence, fix } = cause;
   const certainty = certaintyLabel(cause);
-  return { certainty, bug, title, evidence, fix, ...(isAmbiguous && { is_ambiguous: true }) };
+  return {
+    ...{ certainty, bug, title, evidence, fix },
+    ...(isAmbiguous && { is_ambiguous: true }),
+    ...(isPartialProtocolBug(cause) && { is_weak: true }),
+  };
 }

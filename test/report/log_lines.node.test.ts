@@ -149,7 +149,7 @@ describe("unsupported output flags", () => {
 
 describe("the runbook line", () => {
   const ROLE = 0x10;
-  const NAME_ONLY = /^runbook {3}Row "[^"]+"$/;
+  const WITH_LINK = /^runbook {3}Row "[^"]+" in \S+\/docs\/reference\/runbooks#zab$/;
   const change = (dump: Buffer) => dump.fill(dump[ROLE] === 0 ? 1 : 0, ROLE, ROLE + 1);
   const port = { rules: "several of the course", mistake: "none", outputs: ["dump"] };
 
@@ -169,10 +169,10 @@ describe("the runbook line", () => {
     expect(lineOf(exam, "runbook")).toMatch(/^runbook {3}Row "a node's role".*: \w/);
   });
 
-  test("only names the row if a finding is about the same run", async () => {
+  test("only links to the row if a finding is about the same run", async () => {
     const exam = await examByJob(port);
     expect(lineOf(exam, "wrong")).toBeDefined();
-    expect(lineOf(exam, "runbook")).toMatch(NAME_ONLY);
+    expect(lineOf(exam, "runbook")).toMatch(WITH_LINK);
   });
 });
 

@@ -84,6 +84,46 @@ describe("a dump that several causes reproduce", () => {
   });
 });
 
+describe("a cause that may fit one dump by chance", () => {
+  const request = { lab: "zab", scenario: "D" };
+  const withAnotherByte = (bug: string) => buggyDump("zab", "D", bug).with(-1, 0x7a);
+
+  test("a protocol bug that fits in part is only in the details, the JSON and an exam", async () => {
+    const report = await verify(request, withAnotherByte("counter-from-zero"));
+    const bug = "counter-from-zero";
+    expect(reportSchema.parse(report).cause).toMatchObject({
+      bug,
+      certainty: "in part",
+      is_weak: true,
+    });
+    expect(report.answer).not.toContain(bug);
+    expect(renderText(report, undefined, true)).toContain(`(${bug})`);
+    expect(rowsOf(report).inExam.reason).toContain(`; cause: in part ${bug}`);
+  });
+
+  test("an encoding bug that fits in part is still named", async () => {
+    const { cause, answer } = await verify(request, withAnotherByte("role-from-one"));
+    expect([cause.certainty, cause.is_weak]).toEqual(["in part", undefined]);
+    expect(answer).toContain("(role-from-one)");
+  });
+
+  test.each([
+    ["counter-from-zero", "likely"],
+    ["role-from-one", "found"],
+  ])("%s and a trailing newline are %s", async (bug, certainty) => {
+    const { cause } = await verify(request, Uint8Array.of(...buggyDump("zab", "D", bug), 0x0a));
+    expect(cause).toMatchObject({ bug: `${bug} with trailing-newline`, certainty });
+  });
+
+  test("a protocol bug with an encoding bug is likely, even if an invariant is broken", async () => {
+    const pair = ["counter-from-zero", "role-from-one"].map((bug) => ({ bug, variant: 0 }));
+    const dump = dumpWith(published(findLab("zab"), "D"), ...pair);
+    const { cause, violations } = await verify(request, dump);
+    expect(violations).not.toEqual([]);
+    expect(cause.certainty).toBe("likely");
+  });
+});
+
 describe("the next step", () => {
   test("after a published scenario says what a match in the next one means", async () => {
     const { next } = summarizeWithNextStep(await reportOnBug("zab", "A", "no-vote-reply"));

@@ -65,6 +65,26 @@ testRows(2, [
   },
 );
 
+testRows(1, [
+  ["a phone", PHONE],
+  ["a laptop", LAPTOP],
+] as const)("a stalled cluster gets the table of nodes, which fits %s", async (_, size) => {
+  const page = await verify("lab=zab&scenario=A", scenarioById(zab, "A").start().dump(), size);
+  const cells = page.locator(".node-states tbody tr:last-child > *");
+  expect(await cells.allTextContents()).toEqual([
+    "2",
+    "Looking (Leading)",
+    "0 (1)",
+    "0 (1)",
+    "0.0 (1.5)",
+    "0.0 (1.5)",
+    "0 (5)",
+  ]);
+  expect(await shortReport(page)).toMatch(/Ambiguous: .*initial state/s);
+  expect(await overflowsWindow(page)).toBe(false);
+  expect(await violations(page)).toEqual([]);
+});
+
 test("the bytes precede the runbook, the cause and the drawings, and don't wait for them", async () => {
   const page = await open("#verify?lab=zab&scenario=A");
   await page.setViewportSize(LAPTOP);

@@ -14,7 +14,7 @@ export async function diagnoseStates(
   const { diagnoseEvidence } = await import("../program/diagnose_evidence.ts");
   const caseEvidence = { scenario, final: null, digestsHash: null, states };
   const evidence = { lab: scenario.lab, cases: [caseEvidence] };
-  return withFirstFailureEffects(
+  return examineFirstFailure(
     evidence,
     await diagnoseEvidence(evidence, { runContext }),
     runContext,
@@ -46,14 +46,14 @@ export async function diagnoseSuite(
   const { lookUpSuite } = await import("../cause_index/look_up_suite.ts");
   const indexed = usesIndex ? await lookUpSuite(evidence, options.runContext) : null;
   const diagnosis = await checkProgram(evidence, { ...options, indexed });
-  return diagnosis && withFirstFailureEffects(evidence, diagnosis, options.runContext);
+  return diagnosis && examineFirstFailure(evidence, diagnosis, options.runContext);
 }
 
 /**
- * Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the
- * program fails.
+ * Adds what the program's first failing scenario shows: the effects of the first finding, and
+ * whether the run has stalled.
  */
-export async function withFirstFailureEffects<D extends Diagnosis>(
+export async function examineFirstFailure<D extends Diagnosis>(
   { cases }: Pick<Evidence, "cases">,
   diagnosis: D,
   runContext?: RunContext,
@@ -61,7 +61,9 @@ export async function withFirstFailureEffects<D extends Diagnosis>(
   const failed = cases.find(hasWrongHash);
   if (failed === undefined) return diagnosis;
   const { withEffects } = await import("../effects/bug_effects.ts");
-  return withEffects(diagnosis, failed.scenario, {
+  const { findExamStall } = await import("../dump/stall.ts");
+  const stall = await findExamStall(cases, diagnosis, runContext);
+  return withEffects({ ...diagnosis, stall }, failed.scenario, {
     sha256: failed.final?.sha256 ?? null,
     runContext,
   });

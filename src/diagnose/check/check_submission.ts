@@ -22,6 +22,7 @@ import {
 } from "../dump/difference_shape.ts";
 import { isExplainedOutsideCatchUp } from "../dump/lagging_follower.ts";
 import { type Diagnosis, isReproducing } from "../findings.ts";
+import { type NodeStates, readNodeStates } from "./node_states.ts";
 import { findOtherLeader, type OtherLeader } from "./other_leader.ts";
 import {
   differencesByKind,
@@ -61,6 +62,8 @@ export interface Findings extends RunbookRows {
   readonly entry: WrongEntry | null;
   /** Set if the dump differs only in which node is the leader, and breaks no invariant. */
   readonly other_leader: OtherLeader | null;
+  /** Each node's state in a cluster's final dump; null if the nodes can't be compared. */
+  readonly nodes: readonly NodeStates[] | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
   /** The invariants that the dump violates. Empty for a hash or an unbuffered dump. */
@@ -86,7 +89,10 @@ export async function checkSubmission(
 ): Promise<Findings> {
   const findings = locateDifference(expected, submission, registry);
   return runRemainingStages(
-    await addEntryAndShift(findings, findEntryAndShift, runContext),
+    await addNodeStates(
+      await addEntryAndShift(findings, findEntryAndShift, runContext),
+      runContext,
+    ),
     until,
     registry,
     runContext,
@@ -116,7 +122,10 @@ export async function checkByIndex(
     located = await addEntryAndShift(located, findEntryAndShift, runContext);
     if (located.shift === null && !hasExpectedLayout(located))
       located = await addAlignment(located, runContext);
-  } else located = await addEntryAndShift(located, findEntry, runContext);
+  } else {
+    located = await addEntryAndShift(located, findEntry, runContext);
+    located = await addNodeStates(located, runContext);
+  }
   const findings = await addDiagnosis(located, "diagnosis", registry, runContext);
   return findings.diagnosis?.findings.some(isReproducing) ? findings : null;
 }
@@ -185,6 +194,7 @@ function locateDifference(
     violations,
     shift: null,
     entry: null,
+    nodes: null,
     stage: "place",
     alignment: null,
     diagnosis: null,
@@ -211,15 +221,27 @@ async function addEntryAndShift(
   );
 }
 
+async function addNodeStates(
+  findings: Findings,
+  runContext: RunContext | undefined,
+): Promise<Findings> {
+  const { lab, after } = findings.expected.scenario;
+  const dumps = comparedDumps(findings);
+  const isFinalCluster = lab.leadership !== undefined && after === null;
+  if (dumps === null || !isFinalCluster || findings.shift !== null) return findings;
+  const nodes = await runInSlices(readNodeStates(dumps, runContext?.diagnosis_work), runContext);
+  return { ...findings, nodes };
+}
+
 /**
- * Adds the wrong entry and the shift. A shift garbles later values, so it clears `shape` and
- * `violations`.
+ * Adds the wrong entry and the shift. A shift garbles later values, so it clears `shape`,
+ * `violations` and `nodes`.
  */
 function withShift(findings: Findings, entryAndShift: EntryAndShift): Findings {
   return {
     ...findings,
     ...entryAndShift,
-    ...(entryAndShift.shift && { shape: null, violations: [] }),
+    ...(entryAndShift.shift && { shape: null, violations: [], nodes: null }),
   };
 }
 

@@ -26,7 +26,7 @@ import type { Bug } from "../../labs/parts/bug.ts";
 import { distinguishingScenarios, idsPreferringSmallSuites } from "../../labs/parts/suite.ts";
 import { lookUpCauses } from "../cause_index/look_up.ts";
 import { withEffects } from "../effects/bug_effects.ts";
-import type { Diagnosis, Finding, FindingEvidence, NextRun } from "../findings.ts";
+import type { Diagnosis, Finding, FindingEvidence, NextRun, Stall } from "../findings.ts";
 import {
   countCauses,
   describeClass,
@@ -57,6 +57,7 @@ import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape
 import { DumpScorer, type PartialMatch } from "./dump_scorer.ts";
 import { weighForLaggingFollower } from "./lagging_follower.ts";
 import { type SingleCauses, searchCauses } from "./single_causes.ts";
+import { findStall } from "./stall.ts";
 import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./submission_matcher.ts";
 import { type SuspectDump, type SuspectGroup, Suspects } from "./suspects.ts";
 import { SuspectsCache } from "./suspects_cache.ts";
@@ -144,6 +145,7 @@ class DumpDiagnoser {
   private readonly bugMatches: BugMatch[] = [];
   private readonly changes: Hypothesis[] = [];
   private hasTriedAllSteps = false;
+  private stall: Stall | undefined;
   private readonly tried = { bugs: 0, changes: 0, pairs: 0, scenarios: 0, steps: 0 };
 
   constructor(
@@ -180,10 +182,9 @@ class DumpDiagnoser {
       const isSubmitted = (dump: Uint8Array) => this.matchesSubmission(matcher, dump);
       const { suspects, mismatch, runContext } = this;
       await this.tryTransportBugs(matcher);
-      await this.trySingleCauses(
-        matcher,
-        indexed ?? searchCauses(suspects, mismatch.sha256, isSubmitted, runContext),
-      );
+      const causes = indexed ?? searchCauses(suspects, mismatch.sha256, isSubmitted, runContext);
+      await this.trySingleCauses(matcher, causes);
+      await this.detectStall(causes);
       if (this.isUnexplained) await this.pairs(matcher);
     }
     const classes = groupIntoClasses(
@@ -219,6 +220,7 @@ class DumpDiagnoser {
     return {
       findings,
       shared: countCauses(classes),
+      stall: this.stall,
       told_apart_by: toldApart,
       decided_by: best ?? undefined,
       decided_by_published: published ?? undefined,
@@ -346,6 +348,15 @@ class DumpDiagnoser {
     if (this.hasTriedAllSteps) this.addStepMatches(await causes.allSteps());
     if (this.isTransportCorruption || !this.triesChanges) return;
     this.changes.push(...this.recordSearch("changes", await causes.mutations()));
+  }
+
+  /** Checks for a stall if the dump is another step's or scenario's, and no other bug fits. */
+  private async detectStall(causes: SingleCauses): Promise<void> {
+    const isOtherRun = ({ bugs: [bug] }: BugMatch) => bug === WRONG_SCENARIO || bug === WRONG_STEP;
+    if (this.bugMatches.length === 0 || !this.bugMatches.every(isOtherRun)) return;
+    const mutationCount = this.changes.reduce((sum, { changes }) => sum + changes, 0);
+    const { scenario } = this.expected;
+    this.stall = await findStall(scenario, this.mismatch.sha256, causes, mutationCount);
   }
 
   /** Records what a search tried and skipped, and returns its matches. */

@@ -54,7 +54,8 @@ export async function weighPublishedHashes(
     ) ?? [];
   if (publishedDiagnosis !== null && causes.length > 0) {
     if (isWholeExam) return weighed(publishedDiagnosis);
-    return { ...diagnosis, findings: causes.map((finding) => asPartial(finding, cases, [])) };
+    const findings = causes.map((finding) => asPartial(finding, cases, []));
+    return { ...diagnosis, findings, stall: publishedDiagnosis.stall };
   }
   const partial = await findBugsInPart(published, runContext);
   if (partial.length > 0) return { ...diagnosis, findings: partial };

@@ -8,6 +8,7 @@ const LEADER = 2;
 export function clusterLeadership(...fields: readonly string[]): Leadership {
   return {
     role: "nodes[].role",
+    leader: LEADER,
     kinds: fields.map((field) => `nodes[].${field}`),
     leadersIn: ({ nodes }) =>
       (nodes as readonly DumpObject[]).flatMap(({ role }, id) => (role === LEADER ? id : [])),

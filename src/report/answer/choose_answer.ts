@@ -15,6 +15,7 @@ import {
   EMPTY_SUMMARY,
   isExplained,
   type ReportSummary,
+  summarizeStall,
   withoutCourseLine,
 } from "../report_summary.ts";
 import type { Answer } from "./answer.ts";
@@ -58,7 +59,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const hasDivergence = hasPart(layout, "divergence");
   const lead = {
     ...eligible,
-    ...(!hasCauses && { causes: [] }),
+    ...(!hasCauses && { causes: [], isAmbiguous: false }),
     ...(!hasDivergence && NO_DIVERGENCE),
   };
   const details = {
@@ -116,8 +117,13 @@ function addCaseCause(
   if (failure?.report?.files) return [{ ...summary, searchTarget: null }, EMPTY_SUMMARY];
   const isLead =
     summary.divergence === null || isExplained(caseSummary) || isEncodingOrTransport(caseSummary);
+  const { causes } = caseSummary;
+  const diagnosis = failure?.report?.diagnosis ?? null;
   return isLead
-    ? [{ ...summary, ...NO_DIVERGENCE, causes: caseSummary.causes }, EMPTY_SUMMARY]
+    ? [
+        { ...summary, ...NO_DIVERGENCE, causes, ...summarizeStall(diagnosis, causes) },
+        EMPTY_SUMMARY,
+      ]
     : [summary, caseSummary];
 }
 

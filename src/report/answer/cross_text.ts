@@ -138,7 +138,8 @@ function splitBlocks(
       `${when}, ${name} differs from ${from}${describeGroupDifference(difference)}.`,
       is_first || hasDifferingLogs ? null : caveat,
     ),
-    ...(isSecondRun ? [] : dumpBlocks(difference, isBesideLead)),
+    // The runbook describes final dumps. In mid-run, any change in timing can affect any field.
+    ...(isSecondRun ? [] : dumpBlocks(difference, isBesideLead || step !== null)),
     ...asDetails(runs, hasDifferingLogs),
   ];
 }

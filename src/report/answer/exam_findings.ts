@@ -7,6 +7,7 @@ import { summarizeDiagnosis } from "../next_step.ts";
 import {
   EMPTY_SUMMARY,
   isExplained,
+  namesExplanation,
   plainCause,
   type ReportSummary,
   weakCauses,
@@ -96,7 +97,7 @@ function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary 
   // explains only part of the output is then a coincidence.
   if (divergence?.is_foundation) return isExplained(summary) ? summary : { ...summary, causes: [] };
   // Don't quote the rule where the divergence appears: the cause may break a different one.
-  if (isExplained(summary)) return { ...summary, rule: null };
+  if (namesExplanation(summary)) return { ...summary, rule: null };
   const common = in_common.map((finding) => ({
     ...plainCause(bugOf(finding) ?? finding.bug, finding.title),
     bug: bugOf(finding),

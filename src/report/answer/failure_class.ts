@@ -81,13 +81,14 @@ export function classifyFailure(
     const kind = first.bug === null ? "change" : "bug";
     const [finding] = first.findings;
     const name = finding?.with ? `${finding.bug}+${finding.with}` : stableIdOf(first);
+    const label = report.diagnosis?.stall ? "One possible" : "Likely";
     const advice =
       first.difference && report.beyond_course
         ? describeCourseDifference(first.difference)
         : first.fix;
     return {
       id: `${lab}/${kind}/${name}`,
-      short: first.bug === null ? `Likely cause: ${first.title}` : first.title,
+      short: first.bug === null ? `${label} cause: ${first.title}` : first.title,
       full: [first.explanation, advice].filter((text) => text !== null).join(" "),
     };
   }

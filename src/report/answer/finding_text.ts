@@ -8,7 +8,7 @@ import { type Block, block, type RenderOptions, renderBlocks } from "../text_par
 import { indented } from "../text_parts/labelled.ts";
 import type { Answer } from "./answer.ts";
 import { renderTitledCase } from "./case_text.ts";
-import type { LeadPart } from "./leads.ts";
+import { type LeadPart, ranksAtLeast } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
 
@@ -129,7 +129,8 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   if (answer.trouble && answer.pattern?.kind === "hash" && isDigestsFailure(failure)) return [];
   // A custom lab has no exam-wide diagnosis, so print the case's full report.
   if (failure.report?.files) return renderTitledCase(failure, answer, renderOptions);
-  const summary = failure.summary && { ...failure.summary, causes: lead.causes };
+  const { causes, isAmbiguous = false } = lead;
+  const summary = failure.summary && { ...failure.summary, causes, isAmbiguous };
   const isDetail = failure.note === failure.detail_notes?.join("; ");
   const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
@@ -137,16 +138,18 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
     ...renderOptions,
     isBesideLead: leadKind !== null,
     hidesCause: true,
+    hidesNodes: ranksAtLeast(leadKind, "property"),
     needsAdvice: isUnexplainedFailure(answer),
   };
   return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions));
 }
 
 /**
- * Whether the log's only finding is a wrong state in a different run, which may not explain the
- * failed case. The runbook's advice is then the only guidance for that case.
+ * Whether the log's only finding is an ambiguous cause, or a wrong state in a different run, which
+ * may not explain the failed case. The runbook's advice is then the only guidance for that case.
  */
 function isUnexplainedFailure({ leadKind, lead, failure }: Answer): boolean {
+  if (lead.isAmbiguous) return true;
   return leadKind === "state" && lead.divergence?.case !== failure?.name;
 }
 

@@ -152,14 +152,14 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "likely-cause",
     applies: ({ summary }) => summary.causes.length > 0,
+    yields: (facts) => facts.summary.isAmbiguous === true && hasWrongEvent(facts),
     arrange: layOutLikelyCause,
     next: chooseDefaultStep,
     isExcusable: true,
   },
   {
     kind: "event",
-    applies: ({ summary: { divergence }, cross }) =>
-      cross?.hasDifferingLogs ?? (divergence !== null && hasRule(divergence)),
+    applies: hasWrongEvent,
     arrange: () => ({ first: [], later: [...DIVERGENCE_PARTS, "broken"] }),
     next: chooseDefaultStep,
     isExcusable: true,
@@ -252,6 +252,10 @@ function layOutLikelyCause(facts: LeadFacts): LeadLayout {
   return finding?.gives === "part" && !finding.gives_published && !hasCaseCause
     ? { first: [], later: ["also", "causes", ...rest] }
     : { first: ["causes"], later: ["also", ...rest] };
+}
+
+function hasWrongEvent({ summary: { divergence }, cross }: LeadFacts): boolean {
+  return cross?.hasDifferingLogs ?? (divergence !== null && hasRule(divergence));
 }
 
 /**

@@ -18,6 +18,8 @@ import { describeBugDivergence, describeHarm } from "../runs/effect_messages.ts"
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_messages.ts";
+import { stallDocument } from "./stall_messages.ts";
+import { describeSteps } from "./step_messages.ts";
 import { describeFailures } from "./tried_messages.ts";
 
 /** Facts about a program that affect the wording of its diagnosis. */
@@ -35,6 +37,7 @@ export function diagnosisDocument(
   return {
     findings: findings.map((finding) => findingDocument(lab, finding, diagnosed)),
     shared: { ...shared },
+    ...(diagnosis.stall && { stall: stallDocument(lab, diagnosis.stall, findings) }),
     told_apart_by: [...told_apart_by],
     decided_by: diagnosis.decided_by ?? null,
     ...(diagnosis.decided_by_published && { decided_by_published: diagnosis.decided_by_published }),
@@ -399,21 +402,6 @@ function describeExplanation({ differing, first }: PartialMatch): string {
   return differing === 1
     ? `explains every wrong field except ${first}`
     : `explains the first wrong field, but not ${differing} others, starting with ${first}`;
-}
-
-/**
- * Formats steps as `after tick 998` or `after ticks 839 to 999`. Step -1 is the initial state, and
- * step `total` is the state after one step too many.
- */
-function describeSteps(matchingSteps: readonly number[], name: string, total: number): string {
-  const within = matchingSteps.filter((step) => step >= 0 && step < total);
-  const [first, last] = [within[0], within.at(-1)];
-  const parts = matchingSteps.includes(-1) ? [`before the first ${name}`] : [];
-  if (first !== undefined && last !== undefined) {
-    const range = first === last ? `${name} ${first}` : `${name}s ${first} to ${last}`;
-    parts.push(`after ${range}${last - first + 1 === within.length ? "" : ", with gaps"}`);
-  } else if (matchingSteps.includes(total)) parts.push(`after one ${name} too many`);
-  return parts.join(" and ");
 }
 
 const PARTS: Readonly<Record<Extract<SearchPart, string>, string>> = {

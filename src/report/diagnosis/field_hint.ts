@@ -1,6 +1,7 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
+import { manualPageOf } from "../manual_address.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import { unwrapped, visible } from "../text_parts/visible.ts";
@@ -18,7 +19,7 @@ export function isOnlyHint(culprit: Culprit): boolean {
 
 type HintSource = Pick<
   Report,
-  "first_divergence" | "files" | "versions" | "alignment" | "provenance"
+  "first_divergence" | "files" | "versions" | "alignment" | "provenance" | "lab" | "reproduce"
 >;
 
 /**
@@ -44,7 +45,8 @@ interface RunbookOptions {
 
 /**
  * Formats the `runbook` line; null if no row covers the first wrong byte. The line names the
- * published row (or else Assay's), and gives the advice of the most specific matching row.
+ * published row (or else Assay's), and gives the advice of the most specific matching row, or a
+ * link if the advice is withheld.
  */
 export function describeRunbook(report: HintSource, options: RunbookOptions = {}): string | null {
   if (hasCustomLayout(report)) return describeCustomRow(report);
@@ -53,11 +55,22 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   if (named === undefined || specific === undefined) return null;
   if (hasOnlyMoved(report))
     return visible(`${nameOf(named)} covers this offset, but the fields have shifted`);
-  if (!mayAdvise(specific, options)) return visible(nameOf(named));
+  if (!mayAdvise(specific, options)) return visible(`${nameOf(named)} in ${linkToRunbook(report)}`);
   if (specific === named) return visible(describeRow(named, report));
   const source =
     specific.source === "published" ? `From row "${specific.where}"` : "Assay's advice";
   return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
+}
+
+const RUNBOOKS_PAGE = "reference/runbooks";
+
+/**
+ * Links to the table with the row that the `runbook` line names: on the oracle at `origin` or,
+ * without one, in the manual's files.
+ */
+export function linkToRunbook(report: HintSource, origin = report.reproduce.origin): string {
+  const page = origin ? origin + manualPageOf(RUNBOOKS_PAGE) : `docs/${RUNBOOKS_PAGE}.md`;
+  return `${page}#${isOnlyHint(rowsOf(report)[0] ?? null) ? report.lab : "all-labs"}`;
 }
 
 /** Formats a row's name and advice, and says so if Assay has corrected a published row's advice. */

@@ -65,7 +65,7 @@ export function describeEquivalentMutations(
 }
 
 /** Names the part of a program that a mutation affects. */
-function describeAffectedPart(
+export function describeAffectedPart(
   { places, scope }: Lab,
   { rule, where }: MutationDescription,
 ): string {

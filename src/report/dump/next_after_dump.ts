@@ -9,7 +9,12 @@ import {
   suggestExplain,
   textStep,
 } from "../next_step.ts";
-import { isExplained, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
+import {
+  isExplained,
+  namesExplanation,
+  type ReportSummary,
+  type SuggestedStep,
+} from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { givenParameters } from "../text_parts/local_commands.ts";
 import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
@@ -61,7 +66,7 @@ export function suggestAfterDump(
   // them all.
   const isPublished = provenance === "published";
   const scenario = diagnosis.decided_by_published;
-  if (isPublished && scenario !== undefined && isExplained(summary) && others.length > 0) {
+  if (isPublished && scenario !== undefined && namesExplanation(summary) && others.length > 0) {
     const ifMatch = `A match there rules out some causes, but this ${divergence ? "dump" : "hash"} is still wrong.`;
     return { ...textStep(`${describeDecidingScenario(scenario, {})} ${ifMatch}`), scenario };
   }

@@ -36,6 +36,8 @@ export interface RenderOptions {
   readonly needsAdvice?: boolean;
   /** Whether to omit a case's cause, because the log shows it elsewhere. */
   readonly hidesCause?: boolean;
+  /** Whether to omit a case's table of nodes, because the log already says what the bug is. */
+  readonly hidesNodes?: boolean;
 }
 
 /** Creates a block, skipping null and undefined lines. */

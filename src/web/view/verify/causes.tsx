@@ -3,6 +3,7 @@ import { capitalise } from "../../../base/text/sentences.ts";
 import { causeBlocks, describeAmbiguity, describeNotFound } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
+import { stallBlocks } from "../../../report/diagnosis/stall_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, selectBlocks } from "../../../report/text_parts/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
@@ -12,14 +13,11 @@ import { RuleText } from "../parts/rule_text.tsx";
 
 /** Shows the likeliest cause of a mismatch, and collapsed lists of other causes. */
 export function Causes({
-  answer: { causes, doubtful = [], isAmbiguous, searchTarget, untried, mayFollowCourse },
+  answer: { causes, doubtful = [], isAmbiguous, stall, searchTarget, untried, mayFollowCourse },
   lab,
   isWorking,
 }: {
-  answer: Pick<
-    ReportSummary,
-    "causes" | "doubtful" | "isAmbiguous" | "searchTarget" | "untried" | "mayFollowCourse"
-  >;
+  answer: Omit<ReportSummary, "divergence" | "rule" | "next">;
   lab: LabSummary;
   isWorking: boolean;
 }) {
@@ -28,6 +26,7 @@ export function Causes({
   return (
     <section class="causes" aria-label="Why">
       {isAmbiguous && <h3>{capitalise(describeAmbiguity({ causes }))}.</h3>}
+      {stall !== undefined && <Blocks blocks={stallBlocks(stall)} />}
       {causes.length === 0 && !isWorking && searchTarget !== null && (
         <h3>{capitalise(describeNotFound(searchTarget))}.</h3>
       )}

@@ -5,6 +5,7 @@ import { decodeValue } from "../../../dumps/layout/value.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
+import { chooseNodeTable } from "../../../report/dump/node_table_text.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import {
   nextStepAfterMatch,
@@ -25,7 +26,8 @@ import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { ResultDetails } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
-import { AlignmentNote, VerdictHeading, Violations } from "./report.tsx";
+import { NodeStateTable } from "./node_table.tsx";
+import { AlignmentNote, RunbookNote, VerdictHeading, Violations } from "./report.tsx";
 import { EveryScenarioHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
@@ -69,6 +71,7 @@ export function DumpResult({
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
   const { size, entry, runbook, broken } = linesByLabel(report, false);
+  const nodes = chooseNodeTable(report, summarizeWithNextStep(report, { isWeb: true }));
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -108,8 +111,9 @@ export function DumpResult({
           {...{ report, subject, lab, otherMatches, isDiagnosing }}
           {...{ dumpSetNote, onSubject, onEvents }}
         >
+          {nodes !== null && !isDiagnosing && <NodeStateTable table={nodes} />}
           {entry !== undefined && !isDiagnosing && <p class="note">{entry}</p>}
-          {runbook !== undefined && <p class="note runbook">Runbook: {runbook}</p>}
+          {runbook !== undefined && <RunbookNote report={report} line={runbook} />}
           {broken !== undefined && !isDiagnosing && <Violations report={report} />}
         </WhyWrong>
       )}

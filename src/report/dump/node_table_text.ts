@@ -1,0 +1,53 @@
+import { plural } from "../../base/text/plural.ts";
+import { nodeFieldName } from "../../diagnose/check/node_states.ts";
+import { hasMoved } from "../diagnosis/shift_messages.ts";
+import type { ReportSummary } from "../report_summary.ts";
+import type { NodeTable, Report } from "../schema.ts";
+import { type Block, block } from "../text_parts/block.ts";
+import { columnLines } from "../text_parts/labelled.ts";
+
+/** Decides when a report shows its table of nodes, and formats the table for every front end. */
+
+/** Returns the table if the report names no cause; otherwise null. */
+export function chooseNodeTable(
+  report: Report,
+  { causes, isAmbiguous }: ReportSummary,
+): NodeTable | null {
+  const namesCause = causes.length > 0 && !isAmbiguous;
+  return namesCause || hasMoved(report) ? null : (report.nodes ?? null);
+}
+
+export function nodeTableBlock(table: NodeTable | null): Block {
+  if (table === null) return block("nodes");
+  const rows = table.rows.map(({ ids, expected, actual }) => [
+    formatNodeIds(ids),
+    ...actual.map((value, i) => (value === expected[i] ? value : `${value} (${expected[i]})`)),
+  ]);
+  const lines = columnLines([["id", ...table.columns], ...rows]);
+  return block("nodes", ...lines, describeNodeTable(table));
+}
+
+export function describeNodeTable({ nodes_left_out: count }: NodeTable): string {
+  const leftOut = ` ${plural(count, "more node")} ${count === 1 ? "is" : "are"} left out.`;
+  return `Expected values are in parentheses.${count === 0 ? "" : leftOut}`;
+}
+
+const MAX_RANGES = 4;
+
+/** Formats ascending ids as `0-3,7`, and counts those that don't fit: `0,2,4,6 and 28 more`. */
+export function formatNodeIds(ids: readonly number[]): string {
+  // Consecutive ids have the same difference from their index.
+  const ranges = [...Map.groupBy(ids, (id, i) => id - i).values()];
+  const shown = ranges
+    .slice(0, MAX_RANGES)
+    .map((range) => (range.length === 1 ? range[0] : `${range[0]}-${range.at(-1)}`));
+  const more = ranges.slice(MAX_RANGES).flat().length;
+  return `${shown.join()}${more === 0 ? "" : ` and ${more} more`}`;
+}
+
+/** Whether the table shows that the list with the wrong entry is empty, which says it all. */
+export function showsEmptyList(table: NodeTable, { first_divergence: first }: Report): boolean {
+  if (first?.entry === undefined) return false;
+  const row = table.rows.find(({ ids }) => ids.some((id) => id === first.node));
+  return row?.actual[table.columns.indexOf(`${nodeFieldName(first.entry.list)}_len`)] === "0";
+}
