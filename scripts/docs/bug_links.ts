@@ -1,60 +1,68 @@
+import { markedBugs } from "../../src/build/bug_markers.ts";
+import { readRules } from "../../src/build/rule_table.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
 import { differenceOf } from "../../src/labs/parts/course.ts";
-import { describeDetection, nameOfSuiteDetecting } from "../../src/labs/parts/suite.ts";
+import { readReference } from "../../src/labs/parts/rule_id.ts";
+import type { Rule, RuleStep } from "../../src/labs/parts/rule_steps.ts";
+import { describeDetection } from "../../src/labs/parts/suite.ts";
 import { describeStance } from "../../src/report/course/course_messages.ts";
+import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
 import { code, table } from "./reference.ts";
 
-/**
- * The text of a link from a specification rule to the known bug that breaks it: the name of the
- * first suite that always catches the bug.
- */
-export function bugLinkText({ suites }: Pick<Lab, "suites">, bug: Bug): string {
-  return nameOfSuiteDetecting(suites, bug) ?? "no suite";
-}
+/** Read from the pages, because the generated rule table may predate the last edit. */
+const RULES = readRules(LABS.map(({ id }) => id));
 
-export function anchorOf(lab: Lab, bug: Bug): string {
+function anchorOf(lab: Lab, bug: Bug): string {
   return `${lab.id}-${bug.id}`;
 }
 
-const BUG_LINK =
-  /\[(\w+: )?(?:published|catalogue|thorough|auto|no suite|\?)\]\((\w+\.md)?#([\w-]+)\)/g;
-
-const LINK_TEXTS = new Map(
-  LABS.flatMap((lab) =>
-    lab.bugs.map((bug) => [anchorOf(lab, bug), bugLinkText(lab, bug)] as const),
-  ),
-);
-
-/** The anchors of the known bugs that a specification page links to. */
-export function linkedBugs(page: string): string[] {
-  return [...page.matchAll(BUG_LINK)].map(([, , , anchor]) => anchor as string);
+/** Throws if a page's markers name a bug that doesn't exist. */
+export function checkBugMarkers(page: string): void {
+  const known = LABS.flatMap((lab) => lab.bugs.map((bug) => anchorOf(lab, bug)));
+  const unknown = markedBugs(page).find((bug) => !known.includes(bug));
+  if (unknown !== undefined) throw new Error(`a marker names ${unknown}, which is not a known bug`);
 }
 
-/** Updates the text of a page's links to known bugs. Throws if a bug doesn't exist. */
-export function updateBugLinks(page: string): string {
-  return page.replace(BUG_LINK, (_, prefix = "", file = "", anchor: string) => {
-    const pin = LINK_TEXTS.get(anchor);
-    if (pin === undefined) throw new Error(`a page has a link to ${anchor}, which is not a bug`);
-    return `[${prefix}${pin}](${file}#${anchor})`;
-  });
+/** Links to the steps that a bug breaks. Throws if no step is marked with it. */
+export function linkToBrokenSteps(lab: Lab, bug: Bug): string {
+  const anchor = anchorOf(lab, bug);
+  const links = RULES.flatMap((rule) =>
+    rule.steps
+      .filter(({ bugs }) => bugs?.includes(anchor))
+      .map((step) => linkToStep(lab, rule, step)),
+  );
+  if (links.length > 0) return links.join(", ");
+  throw new Error(`no step of the specification ends with <!-- bugs: ${anchor} -->`);
 }
 
 /**
- * Lists a lab's known bugs, with anchors for the links, and what else the published hashes don't
- * test.
+ * Links to the step's section, since GitHub has anchors only for headings. The link's title is the
+ * step's own anchor, which the served manual uses instead.
  */
+function linkToStep(lab: Lab, rule: Rule, step: RuleStep): string {
+  const { page = "", section = "" } = readReference(rule.section) ?? {};
+  const [, anchor = ""] = step.id.split("#");
+  const [ruleName, stepName = ""] = anchor.split(".");
+  const name = rule.kind === "procedure" || rule.kind === "handler" ? ruleName : section;
+  const label = /^\d+$/.test(stepName) ? `${name}, step ${stepName}` : name;
+  const file = page === lab.id ? "" : `${page}.md`;
+  return `[${label}](${file}#${anchorOfHeading(section)} "#${anchor}")`;
+}
+
+/** Lists a lab's known bugs, and what else the published hashes don't test. */
 export function knownBugsSection(lab: Lab): string {
   const rowOf = (bug: Bug) => [
     `<a id="${anchorOf(lab, bug)}"></a>${code(bug.id)}`,
     escapeMarkdown(bug.title),
+    linkToBrokenSteps(lab, bug),
     describeDetection(lab.suites, bug) || "no suite",
     describeStance(bug.course, differenceOf(lab, bug)),
   ];
   const tableOf = (name: string, bugs: readonly Bug[]) =>
     table(
-      [name, "what a program with it does", "what it fails", "the course (model-labelled)"],
+      [name, "description", "rule", "caught by", "the course (model-labelled)"],
       bugs.map(rowOf),
     );
   const differences = lab.bugs.filter((bug) => differenceOf(lab, bug));
@@ -70,7 +78,7 @@ export function knownBugsSection(lab: Lab): string {
     ...(breakable.length === 0
       ? []
       : [
-          `A program that follows the course can break these invariants: ${breakable.map(code).join(", ")}.`,
+          `A program that follows the course can violate these invariants: ${breakable.map(code).join(", ")}.`,
         ]),
     "The published hashes don't test:",
     lab.not_pinned.map((statement) => `- ${statement}`).join("\n"),

@@ -1,5 +1,5 @@
 import { LABS } from "../../src/labs/index.ts";
-import { knownBugsSection, updateBugLinks } from "./bug_links.ts";
+import { checkBugMarkers, knownBugsSection } from "./bug_links.ts";
 import { goTest, shortReply } from "./client_example.ts";
 import { buildCommandReference } from "./command_reference.ts";
 import { eventTables } from "./event_reference.ts";
@@ -29,13 +29,13 @@ function generatedParts(): ReadonlyMap<string, string> {
 
 const PART = /<!-- generated: ([\w -]+?) -->\n[\s\S]*?<!-- end -->/g;
 
-/** Updates a document's generated parts and its links to known bugs. */
+/** Updates a document's generated parts. Throws if it marks a bug that doesn't exist. */
 export function withGenerated(document: string): string {
+  checkBugMarkers(document);
   const parts = generatedParts();
-  const whole = document.replace(PART, (_, name: string) => {
+  return document.replace(PART, (_, name: string) => {
     const content = parts.get(name);
     if (content === undefined) throw new Error(`no generator for the document part "${name}"`);
     return `<!-- generated: ${name} -->\n\n${content}\n\n<!-- end -->`;
   });
-  return updateBugLinks(whole);
 }

@@ -2,9 +2,9 @@
 
 import { dirname, join } from "node:path";
 import { Marked, type Token, type Tokens } from "marked";
-import type { Labs } from "../labs/lab_entry.ts";
 import type { RuleId } from "../labs/parts/rule_id.ts";
 import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
+import { withoutBugMarkers } from "./bug_markers.ts";
 import { renderCodeBlock } from "./manual_code.ts";
 import { readSource, SPECIFICATION_FOLDER } from "./manual_sources.ts";
 import { escapeMarkup } from "./markup.ts";
@@ -17,7 +17,7 @@ const SOME_ORACLE = "https://YOUR_ORACLE";
 const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
 /** A relative link. Code is matched too, so that it can be skipped. */
 const CODE_OR_LINK =
-  /^```[\s\S]*?^```$|`[^`\n]*`|\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:)([^)#\s]+)(#[^)\s]*)?\)/gm;
+  /^```[\s\S]*?^```$|`[^`\n]*`|\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:)([^)#\s]+)(#[^)]*)?\)/gm;
 /** Paragraphs that contain only anchors, and the opening tag of the heading below them, if any. */
 const OLD_ANCHORS = /((?:<p>(?:<a id="[^"]+"><\/a>\s*)+<\/p>\s*)+)(<h\d[^>]*>|)/g;
 /** The start of a table with at least six columns. */
@@ -42,9 +42,8 @@ export interface RenderedPage {
   readonly markup: string;
 }
 
-/** The known bugs and served files that a link may point to. */
+/** The served files that a link may point to. */
 export interface LinkTargets {
-  readonly labs: Labs;
   /** Each served file's URL, by repository path. */
   readonly addresses: ReadonlyMap<string, string>;
   /** Like `addresses`, but pages map to their Markdown version. */
@@ -53,7 +52,7 @@ export interface LinkTargets {
 
 export function renderPage(file: string, targets: LinkTargets): RenderedPage {
   const folder = dirname(file);
-  const text = String(readSource(file)).replace(CODE_BLOCK, (code) =>
+  const text = withoutBugMarkers(String(readSource(file))).replace(CODE_BLOCK, (code) =>
     code.replaceAll(LOCAL_ORACLE, SOME_ORACLE),
   );
   const headings: Heading[] = [];
@@ -82,8 +81,11 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
         const markup = escapeMarkup(text).replace(/--[a-z]+/g, "<span>$&</span>");
         return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;
       },
-      link({ href, tokens }) {
-        return linkOf(href, this.parser.parseInline(tokens), folder, targets);
+      link({ href, title, tokens }) {
+        // Steps have anchors only here, so a link to one targets its heading, and has the step's
+        // anchor as its title.
+        const target = title?.startsWith("#") ? href.replace(/#.*/, title) : href;
+        return linkOf(target, this.parser.parseInline(tokens), folder, targets);
       },
       image({ href, text }) {
         const address = targets.addresses.get(join(folder, href));
@@ -157,10 +159,5 @@ function linkOf(href: string, markup: string, folder: string, targets: LinkTarge
     const name = `<code class="long">${file}</code>`;
     return file.endsWith(markup.replace(/\/$/, "")) ? name : `${markup} (${name})`;
   }
-  const bug = targets.labs
-    .flatMap((lab) => lab.bugs.map((bug) => ({ ...bug, anchor: `${lab.id}-${bug.id}` })))
-    .find((candidate) => candidate.anchor === anchor);
-  const mark =
-    bug === undefined ? "" : ` class="bug" title="Known bug: ${escapeMarkup(bug.title)}"`;
-  return `<a href="${address}${anchor === undefined ? "" : `#${anchor}`}"${mark}>${markup}</a>`;
+  return `<a href="${address}${anchor === undefined ? "" : `#${anchor}`}">${markup}</a>`;
 }

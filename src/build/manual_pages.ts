@@ -2,7 +2,6 @@
 
 import { createHash } from "node:crypto";
 import { transformSync } from "rolldown/utils";
-import type { Labs } from "../labs/lab_entry.ts";
 import { type RenderedPage, renderPage } from "./manual_markup.ts";
 import {
   attachments,
@@ -20,7 +19,7 @@ type BuiltPage = Page & RenderedPage;
  * Builds the served files, by path: each page as HTML and Markdown, plus their assets. `webUi` is
  * the web UI's built HTML, whose stylesheets they share.
  */
-export function manualFiles(labs: Labs, webUi: string): ReadonlyMap<string, string | Buffer> {
+export function manualFiles(webUi: string): ReadonlyMap<string, string | Buffer> {
   const sections = manualSections();
   const attached = attachments();
   const addresses = new Map([
@@ -51,7 +50,7 @@ export function manualFiles(labs: Labs, webUi: string): ReadonlyMap<string, stri
     const tabs = tabsOf(sections, section);
     const pages = section.pages.map((page) => ({
       ...page,
-      ...renderPage(page.file, { labs, addresses, textAddresses }),
+      ...renderPage(page.file, { addresses, textAddresses }),
     }));
     for (const page of pages) {
       const document = documentOf(page, { head, tabs, contents: contentsOf(pages, page) });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Marked } from "marked";
 import type { Rule, RuleStep, RuleSteps } from "../labs/parts/rule_steps.ts";
+import { markedBugs, withoutBugMarkers } from "./bug_markers.ts";
 import { type WrittenRule, type WrittenStep, writtenRules } from "./specification_steps.ts";
 
 const FOLDER = join(import.meta.dirname, "../../docs/specification");
@@ -9,15 +10,9 @@ const FOLDER = join(import.meta.dirname, "../../docs/specification");
 /** The sections whose steps run in order. */
 const SEQUENCES = ["on_tick", "Cluster loop", "Workload"];
 
-/** Matches a step's link to a known bug, whose text names the suite that catches the bug. */
-const BUG_LINK =
-  /\s*\[(?:\w+: )?(?:published|catalogue|thorough|auto|no suite|\?)\]\([^#)]*#([^)]*)\)/g;
-
 /** Generates the module with the specification's rules and each lab's references to their steps. */
 export async function rulesModule(labs: readonly string[]): Promise<string> {
-  const rules = ["kernel", ...labs].flatMap((page) =>
-    rulesOfPage(page, readFileSync(join(FOLDER, `${page}.md`), "utf8")),
-  );
+  const rules = readRules(labs);
   const byLab: Record<string, RuleSteps> = {};
   for (const lab of labs) {
     const { ruleSteps } = await import(`../labs/${lab}/rule_steps.ts`);
@@ -25,6 +20,13 @@ export async function rulesModule(labs: readonly string[]): Promise<string> {
     byLab[lab] = ruleSteps;
   }
   return `export const RULES = ${JSON.stringify(rules)};\nexport const RULE_STEPS = ${JSON.stringify(byLab)};\n`;
+}
+
+/** Reads the rules on the kernel's page and on the labs' pages. */
+export function readRules(labs: readonly string[]): Rule[] {
+  return ["kernel", ...labs].flatMap((page) =>
+    rulesOfPage(page, readFileSync(join(FOLDER, `${page}.md`), "utf8")),
+  );
 }
 
 /** Throws if a lab refers to steps that aren't in the specification. */
@@ -82,8 +84,7 @@ function stepOf(
   procedures: readonly WrittenRule[],
   fields: readonly string[],
 ): RuleStep {
-  const text = markdown
-    .replace(BUG_LINK, "")
+  const text = withoutBugMarkers(markdown)
     .replace(/\[([^\]]+)\]\([^)]*\)/g, "$1")
     .trimEnd();
   const words = new Set(text.match(/\w+/g));
@@ -93,7 +94,7 @@ function stepOf(
       .map((procedure) => procedure.id)
       .filter((procedure) => code.has(procedure.split("#")[1])),
     names: fields.filter((name) => words.has(name)),
-    bugs: [...markdown.matchAll(BUG_LINK)].map(([, bug]) => bug),
+    bugs: markedBugs(markdown),
   };
   const condition = /\band stop\b|^Ignored unless/.test(text) ? "stop" : "if";
   return {

@@ -1,5 +1,6 @@
 import type { Token, Tokens } from "marked";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
+import { withoutBugMarkers } from "./bug_markers.ts";
 import { escapeMarkup } from "./markup.ts";
 
 /** A step of a rule, as written in the specification. */
@@ -23,8 +24,8 @@ export interface WrittenRule {
 /** Explanatory sections that define no rules. Everything from "Invariants" on is skipped too. */
 const NOTES = /^(In words|Example|Published scenarios)/;
 const END = "Invariants";
-/** Matches the end of a paragraph that introduces a list, table or code block, plus any links. */
-const INTRODUCES_BLOCK = /(:|with)(\s*\[[^\]]*\]\([^)]*\))*$/;
+/** Matches the end of a paragraph that introduces a list, table or code block. */
+const INTRODUCES_BLOCK = /(:|with)$/;
 
 /** Extracts a page's rules in order, and gives each rule and step its {@link RuleId}. */
 export function writtenRules(page: string, tokens: readonly Token[]): WrittenRule[] {
@@ -76,7 +77,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
     if (block.type === "paragraph" || block.type === "text") {
       parent = item;
       const id = add(labelOf(block.text), block.text, prependTo(block.tokens));
-      if (INTRODUCES_BLOCK.test(block.text.trimEnd())) parent = id;
+      if (INTRODUCES_BLOCK.test(withoutBugMarkers(block.text).trimEnd())) parent = id;
     } else if (block.type === "code") {
       let markup = `<pre><code>${escapeMarkup(block.text)}\n</code></pre>\n`;
       add(undefined, block.text.replace(/^(?=.)/gm, "    "), (text) => {

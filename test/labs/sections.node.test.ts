@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { withoutBugMarkers } from "../../src/build/bug_markers.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
 
 /**
  * Returns a section such as `raft.md, "Handlers"` with its subsections, in lower case and without
- * links. Returns "" if it doesn't exist.
+ * links or markers. Returns "" if it doesn't exist.
  */
 function textOf(reference: string | null): string {
   const [, name, title] = /^(\w+\.md), "(.+)"$/.exec(reference ?? "") ?? [];
@@ -14,7 +15,9 @@ function textOf(reference: string | null): string {
   const page = readFileSync(join(import.meta.dirname, "../../docs/specification", name), "utf8");
   const parts = [...page.split(/^## /m), ...page.split(/^###? /m)];
   const text = parts.find((part) => part.startsWith(`${title}\n`)) ?? "";
-  return text.replace(/\]\([^)]*\)/g, "]").toLowerCase();
+  return withoutBugMarkers(text)
+    .replace(/\]\([^)]*\)/g, "]")
+    .toLowerCase();
 }
 
 /**

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { markedBugs } from "../../src/build/bug_markers.ts";
 
 /** A rule of the specification: a section, or a procedure with its own paragraph in a section. */
 interface Rule {
@@ -34,14 +35,14 @@ export class SpecificationRules {
     return this.usedBy(section).some(({ text }) => this.isMarked(text, bug));
   }
 
-  /** The rules that link to a known bug. */
+  /** The rules that are marked with a known bug. */
   brokenBy(bug: string): string[] {
     const marked = this.rules.filter(({ text }) => this.isMarked(text, bug));
     return marked.map(({ section, name }) => (name === null ? section : `${section}: ${name}`));
   }
 
   private isMarked(text: string, bug: string): boolean {
-    return text.includes(`#${this.lab}-${bug})`);
+    return markedBugs(text).includes(`${this.lab}-${bug}`);
   }
 
   private usedBy(section: string): Rule[] {

@@ -21,9 +21,9 @@ const PAGE = `# Lab
 | --- | --- |
 | count | how many |
 
-**\`add(n)\`**:
+**\`add(n)\`**: <!-- bugs: toy-never-adds -->
 
-1. count += n. [published](#toy-adds-one)
+1. count += n. <!-- bugs: toy-adds-one toy-subtracts -->
 2. If count > 9:
    - send \`Full{}\`.
 
@@ -46,8 +46,13 @@ test("a specification page is parsed into rules and steps with ids", () => {
   ]);
   expect(rules.flatMap(({ steps }) => steps)).toMatchObject([
     { id: "toy#Node-state.count" },
-    { id: "toy#add.a" },
-    { id: "toy#add.1", text: "1. count += n.", names: ["count"], bugs: ["toy-adds-one"] },
+    { id: "toy#add.a", bugs: ["toy-never-adds"] },
+    {
+      id: "toy#add.1",
+      text: "1. count += n.",
+      names: ["count"],
+      bugs: ["toy-adds-one", "toy-subtracts"],
+    },
     { id: "toy#add.2", parent: "toy#add.a", condition: "if" },
     { id: "toy#add.2.a", parent: "toy#add.2" },
     { id: "toy#Put.a", condition: "stop" },
@@ -65,7 +70,7 @@ test("the build rejects a step id that isn't in the specification", () => {
 });
 
 test("every rule and step has exactly one anchor in its page, and headings keep theirs", () => {
-  const pages = manualFiles(LABS, "");
+  const pages = manualFiles("");
   const ids = RULES.flatMap(({ id, steps }) =>
     steps.length > 0 ? [id, ...steps.map((step) => step.id)] : [],
   );
@@ -74,6 +79,18 @@ test("every rule and step has exactly one anchor in its page, and headings keep 
     const markup = String(pages.get(`/specification/${page}.html`));
     expect(markup.split(` id="${anchor}"`).length - 1, id).toBe(1);
   }
+});
+
+test("bug markers appear neither in quoted rules nor in the served manual", () => {
+  const leaking = [...manualFiles("")].filter(([, text]) => /!-- ?bugs/.test(String(text)));
+  expect(leaking.map(([path]) => path)).toEqual([]);
+  expect(JSON.stringify(RULES)).not.toContain("<!--");
+});
+
+test("in the served manual, a known bug links to its step instead of the heading", () => {
+  const markup = String(manualFiles("").get("/specification/zab.html"));
+  expect(markup).toContain('<a href="#become_leader.3">become_leader, step 3</a>');
+  expect(markup).toContain('<a href="/specification/kernel#splitmix64.c">splitmix64</a>');
 });
 
 // A step's id contains its position, so these tests notice a step that was inserted or moved.
