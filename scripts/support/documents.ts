@@ -15,7 +15,7 @@ import { LABS } from "../../src/labs/index.ts";
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error("usage: node scripts/support/documents.ts FOLDER");
 const page = readFileSync(join(folder, "index.html"), "utf8");
-const manual = manualFiles(LABS, page);
+const manual = manualFiles(page);
 const headers = ["/_headers", HEADERS_FILE] as const;
 const script = readFileSync(
   join(import.meta.dirname, "../../conformance/examples", JOB_SCRIPT),
