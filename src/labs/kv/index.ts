@@ -99,8 +99,8 @@ export const kv = defineLab({
   ],
   course: { fixes: "published-flags", may_break: [] },
   not_pinned: [
-    "Which replicas are cut off, and when the cut begins. The course only says that heal() comes at ops*3/4; Assay chose cut and cut_from.",
-    "That heal() replays followers. If it doesn't, the proposal that follows repairs the gap. Only --stop heal shows the state in between.",
-    "Snapshots of the followers. Both published hashes are of replica 0.",
+    "Which replicas are cut off, and when. The course says only that heal() runs at ops*3/4; Assay chose cut and cut_from.",
+    "That heal() replays the followers. Otherwise the next proposal repairs them, so only --stop heal shows the difference.",
+    "The followers' snapshots. Both published hashes cover only replica 0.",
   ],
 });

@@ -76,9 +76,9 @@ export const paxos = defineLab({
   course: { fixes: "published-scenarios", may_break: ["leader-promised-itself"] },
   not_pinned: [
     "Delays and the order of messages. Other delays, FIFO links or broadcasts in descending order give the same hashes.",
-    "A change of leader. In all six scenarios, the first candidate leads to the end, or nobody leads.",
+    "A change of leader. In all six scenarios, either the first candidate leads to the end or no node leads.",
     "Recovery. No new leader finds accepted values or has to fill a gap, so none of the six dumps contains a no-op.",
-    "Repair. Programs without CatchUp, with only one Accept for each value, or without a ballot in Nack give the same hashes.",
-    "Which leader gets the values if there are two. That happens in none of the six scenarios.",
+    "Repair. A program gives the same hashes if it omits CatchUp, sends each Accept only once, or has no ballot in Nack.",
+    "Which leader gets the values if there are two. None of the six scenarios has two leaders.",
   ],
 });
