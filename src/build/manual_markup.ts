@@ -81,10 +81,10 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
         const markup = escapeMarkup(text).replace(/--[a-z]+/g, "<span>$&</span>");
         return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;
       },
-      link({ href, title, tokens }) {
-        // Steps have anchors only here, so a link to one targets its heading, and has the step's
-        // anchor as its title.
-        const target = title?.startsWith("#") ? href.replace(/#.*/, title) : href;
+      link({ href, title: stepAnchor, tokens }) {
+        // GitHub has no anchors for steps, so a link to a step targets its section, and carries the
+        // step's anchor as its title.
+        const target = stepAnchor?.startsWith("#") ? href.replace(/#.*/, stepAnchor) : href;
         return linkOf(target, this.parser.parseInline(tokens), folder, targets);
       },
       image({ href, text }) {
