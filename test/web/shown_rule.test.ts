@@ -6,7 +6,7 @@ const quoted = (lab: string, bug: string) => shownRuleOfCause(lab, { bug, change
 
 test("a quote begins by explaining its message", () => {
   expect(quoted("raft", "vote-ignores-log")?.lead).toMatch(
-    /^RequestVote: a candidate asks for a vote\..*`l` is the term of the last/,
+    /^RequestVote: a candidate asks for a vote\..*the last has term `l`/,
   );
 });
 

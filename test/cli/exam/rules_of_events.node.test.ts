@@ -31,10 +31,10 @@ const withValue = (type: string, member: string) => (eventLog: string) =>
 
 test.each([
   ["raft", "AppendReply", "match", "6. Reply `AppendReply{current_term, true,"],
-  ["raft", "AppendEntries", 'prev":{"index":0,"term', "prev_term = the term of the own entry"],
+  ["raft", "AppendEntries", 'prev":{"index":0,"term', "prev_term = the term of this node's entry"],
   ["raft", "AppendEntries", "index", "2. For each peer p: next_index[p] = length"],
   ["raft", "RequestVote", '"term', "`RequestVote{current_term, length, last_term}`"],
-  ["paxos", "Promise", "accepts_len", "`Promise{b, accepts}`, with all of them"],
+  ["paxos", "Promise", "accepts_len", "`Promise{b, accepts}`, with all of the node's accepts"],
   ["zab", "Heartbeat", "counter", "`Heartbeat{new_epoch, last_zxid, last_committed}`"],
   ["zab", "NewEpoch", "counter", "6. Broadcast `NewEpoch{"],
 ])(
@@ -61,7 +61,7 @@ test("a wrong re-proposed value quotes the rule for merging promises", () => {
     timer: null,
   });
   expect(quoteOf(sought.paths[0])?.lines.join(" ")).toMatch(
-    /if a's ballot for it is.*merged's value/,
+    /its ballot in `a` is.*the slot's value in merged/,
   );
 });
 
