@@ -20,8 +20,8 @@ const CODE_OR_LINK =
   /^```[\s\S]*?^```$|`[^`\n]*`|\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:)([^)#\s]+)(#[^)]*)?\)/gm;
 /** Paragraphs that contain only anchors, and the opening tag of the heading below them, if any. */
 const OLD_ANCHORS = /((?:<p>(?:<a id="[^"]+"><\/a>\s*)+<\/p>\s*)+)(<h\d[^>]*>|)/g;
-/** The start of a table with at least six columns. */
-const WIDE_TABLE = /<table(?=>\s*<thead>\s*<tr>(?:\s*<t[hd].*){6})/g;
+/** The start of a table with at least five columns. */
+const WIDE_TABLE = /<table(?=>\s*<thead>\s*<tr>(?:\s*<t[hd].*){5})/g;
 
 /** Longer words in code may be broken anywhere, so that every table fits a phone. */
 const MAX_UNBROKEN_LENGTH = 16;
