@@ -1,17 +1,21 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import publishedNames from "../../../data/published_names.json" with { type: "json" };
 import {
   declarationOf,
   type InstrumentedSources,
   instrumentLab,
   modulesOf,
+  publishedSources,
 } from "../../../src/build/build_mutants.ts";
 import {
   localNames,
+  namesOf,
   renamingsOf,
   sharedNames,
   withLocals,
 } from "../../../src/build/published_names.ts";
+import { LABS } from "../../../src/labs/index.ts";
 import { EXHAUSTIVE, sampleOf } from "../../support/deep.ts";
 
 test.each([
@@ -27,6 +31,12 @@ test.each([
 ])("renames are distinguished from other edits: %s", (_, listed, declared, renamings) => {
   const detected = renamingsOf(listed.split(" "), declared.split(" "));
   expect(Object.fromEntries(detected)).toEqual(renamings);
+});
+
+test.each(LABS)("data/published_names.json is current for $id", async ({ id }) => {
+  const { sources } = await publishedSources(id);
+  const names = [...sources].map(([path, { program }]) => [`src/${path}`, namesOf(program)]);
+  expect(publishedNames).toMatchObject(Object.fromEntries(names));
 });
 
 const KEYWORDS = new Set(["constructor", "from", "any", "type", "of"]);
