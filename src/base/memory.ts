@@ -1,7 +1,10 @@
 import { WorkLimitError } from "./errors.ts";
 import { LIMITS } from "./limits.ts";
 
-/** Engines collect large arrays late, and an isolate has little memory: free large arrays as soon as they are unused. */
+/**
+ * Frees large arrays explicitly, because the garbage collector is slow to reclaim them and a Worker
+ * isolate has little memory.
+ */
 
 /** Frees an array's memory and leaves it empty. Does nothing if it is empty already or the engine can't do it. */
 export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void {
@@ -9,7 +12,10 @@ export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void 
   buffer.transfer(0);
 }
 
-/** One request may allocate hundreds of arrays this large, faster than they are collected. Smaller arrays are collected in time, unless there are thousands. */
+/**
+ * The size from which an array is freed explicitly. A request can allocate such arrays faster than
+ * they are collected, whereas smaller ones matter only by the thousand.
+ */
 const LARGE_BYTES = 64 * 1024;
 
 /** Frees each array that is large. The caller must be the only user of its whole buffer. */

@@ -23,7 +23,7 @@ export function parseU64(text: string): U64 | null {
   if (!/^[0-9]+$/.test(text)) return null;
   const digits = text.replace(/^0+(?=[0-9])/, "");
   if (digits.length > 20) return null;
-  // A list of outages has thousands of numbers, nearly all of them small.
+  // Avoid BigInt for small numbers, because a list of outages can have thousands of them.
   if (digits.length <= EXACT_DIGITS) {
     const small = Number(digits);
     return { hi: Math.floor(small / 0x1_0000_0000), lo: small >>> 0 };

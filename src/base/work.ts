@@ -1,7 +1,7 @@
 /**
- * A generator that yields every few milliseconds and finally returns its result. A caller with nothing else to do runs it to the
- * end ({@link finished}); others take turns. It is measured in units (one message, one step), not in time, because the
- * core has no clock.
+ * A pausable computation: a generator that yields every few milliseconds and returns its result.
+ * Run it with {@link finished}, or interleave it with other work. Work is measured in units (one
+ * message, one step) instead of time, because the engine has no clock.
  */
 export type Work<T> = Generator<void, T, void>;
 

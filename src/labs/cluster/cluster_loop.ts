@@ -53,8 +53,8 @@ export abstract class ClusterLoop<N extends Ticking> implements Receiver, Arriva
   abstract inject(): void;
 
   /**
-   * Runs one tick. Each lab has its own copy of this loop. A shared one would call nodes of several classes, which made a quiet run of
-   * paxos take 50 % longer.
+   * Runs one tick. Each lab has its own copy of this loop, because a shared one would be
+   * polymorphic over the node classes, which slowed an idle paxos run by 50 %.
    */
   abstract step(): void;
 
@@ -80,7 +80,8 @@ export abstract class ClusterLoop<N extends Ticking> implements Receiver, Arriva
   arrived(src: number, words: Int32Array, start: number, isLost: boolean): void {
     const sent = this.network.sentAt(words[start + SEQUENCE] as number);
     const kind = isLost ? "lost" : "delivered";
-    // Spreading the message into the event takes several times as long, and a proof makes millions of events.
+    // Copy the fields by name: a spread is several times slower, and this may run for millions of
+    // events.
     const { from, to, seq, type, contents } = this.described(src, words, start);
     this.observer?.({ kind, tick: this.tick, sent, from, to, seq, type, contents });
   }

@@ -10,7 +10,10 @@ export interface Outage extends Link {
   readonly until: number;
 }
 
-/** Tells which links lose messages at the current tick: partitioned links always do, others during an outage. */
+/**
+ * Tracks which links lose messages in the current tick: partitioned links always do, and others
+ * during an outage.
+ */
 export class Links {
   /** By link (src * nodes + dst): how many partitions and outages cut it now. */
   private readonly reasons: Uint16Array;

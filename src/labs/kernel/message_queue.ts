@@ -7,9 +7,12 @@ import { FIRST_MULTIPLIER_LOW, HI, LO, splitmix64 } from "./splitmix64.ts";
  * of {@link MessageQueue.send}, which made whole simulations a quarter slower in Node.
  */
 const DELAYS = 3;
-/** The most ticks that a message is under way. */
+/** The maximum delay of a message, in ticks. */
 export const LONGEST_DELAY = DELAYS;
-/** Arrivals are stored by tick modulo SLOTS: enough, since no message is under way longer than DELAYS ticks. */
+/**
+ * Arrivals are stored in a ring, indexed by tick modulo SLOTS. No delay exceeds DELAYS, so a slot
+ * is empty before it is reused.
+ */
 const SLOTS = DELAYS + 1;
 
 /** Offsets of a message's words in its lane. The lab decides what its contents mean. */
@@ -67,14 +70,15 @@ export const NETWORK_RULES: NetworkRules = {
 };
 
 /**
- * The messages under way, with their delays and their order of arrival (docs/specification/kernel.md, "Ticks and
- * messages"). Arrivals of a tick are handled in ascending (src, seq) order. One lane per sender, filled in the order of
- * sending, already has that order, so this needs neither a heap nor a sort.
+ * The messages in flight, with their delays and their order of arrival
+ * (docs/specification/kernel.md, "Ticks and messages"). A tick's arrivals are handled in ascending
+ * (src, seq) order. Each sender has its own lane, filled in sending order, so no heap or sort is
+ * needed.
  */
 export class MessageQueue {
   /** The next `seq`; also the number of messages sent so far. */
   sent = 0;
-  /** Messages sent whose tick of arrival has not been cleared yet. */
+  /** The number of messages in flight, including the current tick's until {@link clear}. */
   under_way = 0;
   /** Words of one message: the header and the contents. */
   readonly message_words: number;
@@ -88,7 +92,8 @@ export class MessageQueue {
   private readonly halves = new Int32Array(2);
   private readonly nodes: number;
   private readonly seed: U64;
-  // Copied out one by one: labs pass objects of many shapes, and every message reads these.
+  // The rules are copied into fields for speed: every send reads them, and the labs' rule objects
+  // have different shapes.
   private readonly first_multiplier_low: number;
   private readonly is_delayed_by_sequence: boolean;
   private readonly is_fifo: boolean;
@@ -110,14 +115,14 @@ export class MessageQueue {
     for (let i = 0; i < SLOTS * nodes; i++) this.lanes.push(new Lane(this.message_words));
   }
 
-  /** Begins `tick`: all messages of the tick before have been sent, and none of this one. */
+  /** Call this at the start of `tick`, before sending any of its messages. */
   begin(tick: number): void {
     this.sent_before[tick % SLOTS] = this.sent;
   }
 
   /**
-   * The tick in which message `seq`, arriving at `tick`, was sent. Messages needn't store it: `seq` rises with the ticks,
-   * and no message is under way longer than the slots reach back.
+   * Finds the tick in which message `seq`, arriving at `tick`, was sent. Messages needn't store it,
+   * because `seq` only increases and `sent_before` covers the longest delay.
    */
   sentAt(tick: number, seq: number): number {
     let sent = tick - 1;

@@ -10,7 +10,7 @@ import {
   RECEIVER,
 } from "./message_queue.ts";
 
-/** What a run says about its network. */
+/** The scenario's parameters that affect the network. */
 export interface NetworkParameters {
   readonly seed: U64;
   readonly nodes: number;
@@ -18,16 +18,19 @@ export interface NetworkParameters {
   readonly outage: readonly Outage[];
 }
 
-/** What a lab chooses for its network. */
+/** The lab's settings for the network. */
 export interface NetworkOptions {
-  /** Words of contents of each message. */
+  /** The size of each message's contents, in 32-bit words. */
   readonly contentWords: number;
   readonly rules?: NetworkRules;
   /** How many messages may be sent, lost ones included. */
   readonly messageLimit?: number | undefined;
 }
 
-/** Handles the messages that arrive. A message's words (message_queue.ts) begin at `words[start]`, valid during the call. */
+/**
+ * Handles the messages that arrive. A message begins at `words[start]` (see message_queue.ts), and
+ * is only valid during the call.
+ */
 export interface Receiver {
   receive(src: number, words: Int32Array, start: number): void;
 }
@@ -60,7 +63,7 @@ export class SimulatedNetwork {
     return this.queue.sent;
   }
 
-  /** Begins `tick`: 0 first, then each tick in turn. Later messages are sent in it. */
+  /** Sets the current tick. Call this for every tick in order, starting at 0. */
   begin(tick: number): void {
     this.tick = tick;
     this.queue.begin(tick);

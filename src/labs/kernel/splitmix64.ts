@@ -7,7 +7,7 @@
 const GAMMA_HI = 0x9e3779b9 | 0;
 const GAMMA_LO = 0x7f4a7c15 | 0;
 const FIRST_MULTIPLIER_HI = 0xbf58476d | 0;
-/** The labs' multiplier, and Vigna's: known bugs use the latter, so callers can choose. */
+/** The lower half of the first multiplier: the labs' value, and Vigna's for known bugs. */
 export const FIRST_MULTIPLIER_LOW = 0x1ce4e7b5 | 0;
 export const VIGNA_MULTIPLIER_LOW = 0x1ce4e5b9 | 0;
 const SECOND_MULTIPLIER_HI = 0x94d049bb | 0;
@@ -80,7 +80,10 @@ export class SplitMix64 {
     this.multiplierLow = multiplierLow;
   }
 
-  /** A generator whose first output mixes the seed itself, one step earlier than the constructor's. */
+  /**
+   * For a known bug: creates a generator that mixes its state before adding the gamma, so its
+   * outputs start one step earlier.
+   */
   static mixingFirst(seedHi: number, seedLo: number): SplitMix64 {
     const borrow = seedLo >>> 0 < GAMMA_LO >>> 0 ? 1 : 0;
     return new SplitMix64(seedHi - GAMMA_HI - borrow, seedLo - GAMMA_LO);

@@ -125,7 +125,7 @@ export class Cluster {
     return true;
   }
 
-  /** Reads the leader's log and commit_index before it changes a follower. */
+  /** Ends the partition, and replays the leader's log on each follower that was cut off. */
   protected heal(): void {
     const { healReplays, healReplaysToLeader, replayEmptiesState } = this.rules;
     const { log_length, commit_index } = this.replicas[0] as Replica;

@@ -8,11 +8,14 @@ export function keyText(number: number): string {
 
 /** The most digits in a key's number, a u32. */
 const MAX_DIGITS = 10;
-/** Larger than any number of digits. */
+/** A rank stores the key's digit count modulo this base, so it must exceed MAX_DIGITS. */
 const DIGITS_BASE = 16;
 const POWERS_OF_TEN = Array.from({ length: MAX_DIGITS + 1 }, (_, digits) => 10 ** digits);
 const FIRST_ROOM = 64;
-/** Slots to sort in a time slice, which takes some five milliseconds. Fewer slots are sorted at once. */
+/**
+ * How many slots to sort between two yields, which takes about five milliseconds. A shorter list is
+ * sorted in one go.
+ */
 const SORTED_AT_ONCE = 32_768;
 /** Ranks are split into this many parts by their upper bits, and each part is sorted separately. */
 const SORTED_PARTS = 1_024;
@@ -23,8 +26,9 @@ const RANKS = 10 ** MAX_DIGITS * DIGITS_BASE;
 const SPREAD = 0x9e3779b1;
 
 /**
- * Gives each used key a slot, in order of first use, so that the key space may have any size. A million keys take 12 MB: 4 bytes for
- * each slot and 8 in the table.
+ * Numbers the keys in order of first use, so memory doesn't depend on the size of the key space. A
+ * key's position in that order is its slot. A million keys take 12 MB: 4 bytes per slot, and 8 in
+ * the hash table.
  */
 export class KeySlots {
   /** The number of used slots. */
@@ -41,7 +45,7 @@ export class KeySlots {
     const slot = this.count++;
     if (slot === this.numbers.length) this.grow();
     this.numbers[slot] = number;
-    // The place has changed if the table has grown.
+    // Look up the position again, because the table may have grown.
     this.table[this.placeOf(number)] = slot + 1;
     return slot;
   }
@@ -50,12 +54,18 @@ export class KeySlots {
     return this.numbers[slot] as number;
   }
 
-  /** A number that sorts keys in ascending byte order of their names (k10 before k2): the digits, then the number of digits. */
+  /**
+   * Returns a number that orders keys by the bytes of their names (k10 before k2). It combines the
+   * digits, padded with zeros on the right, and the digit count.
+   */
   rankOf(slot: number): number {
     return rankOfNumber(this.numbers[slot] as number);
   }
 
-  /** Sorts slots by the names of their keys, in time slices. It sorts numbers, because a string for each key would need much memory. */
+  /**
+   * Sorts slots by key name, yielding regularly. It sorts ranks, because a string per key would
+   * take too much memory.
+   */
   *sorting(slots: Int32Array): Work<void> {
     const { length } = slots;
     if (length < 2) return;
@@ -73,7 +83,10 @@ export class KeySlots {
     release(ranks);
   }
 
-  /** The ranks of slots grouped by part, and the end of each part. */
+  /**
+   * Distributes the slots' ranks into parts, as in a bucket sort. `ends` has the end offset of each
+   * part.
+   */
   private *divided(slots: Int32Array): Work<{ ranks: Float64Array; ends: readonly number[] }> {
     const { length } = slots;
     const ranks = new Float64Array(length);

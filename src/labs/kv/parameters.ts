@@ -12,7 +12,10 @@ export interface KvParameters {
   readonly ops: number;
   readonly keys: number;
   readonly workload: "default" | "partition";
-  /** The default workload has no cut; then this and its bounds are undefined. */
+  /**
+   * The replicas to cut off. This, `cut_from` and `cut_until` are undefined in the default
+   * workload.
+   */
   readonly cut: readonly { readonly id: number }[] | undefined;
   readonly cut_from: number | undefined;
   readonly cut_until: number | undefined;
@@ -146,7 +149,7 @@ function defaultCutUntil(ops: number): number {
   return Math.floor((ops * 3) / 4);
 }
 
-/** The operation that ends the run when heal() returns; null if the run has all its operations. */
+/** The index of the operation at which `--stop heal` ends the run; null if all operations run. */
 export function stopOf({ ops, cut_until, stop }: KvParameters): number | null {
   return stop === "heal" && cut_until !== undefined && cut_until < ops ? cut_until : null;
 }

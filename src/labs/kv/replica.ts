@@ -2,7 +2,9 @@ import type { KeySlots } from "./key_slots.ts";
 import type { OperationLog } from "./operation_log.ts";
 import { StateMachine } from "./state_machine.ts";
 
-/** A state machine that several replicas share. It hasn't applied more entries than any of them has committed. */
+/**
+ * A state machine that several replicas share. It never runs ahead of any holder's commit_index.
+ */
 interface Shared {
   readonly machine: StateMachine;
   readonly holders: Set<Replica>;
@@ -15,9 +17,9 @@ export function emptyReplicas(count: number, log: OperationLog, keys: KeySlots):
 }
 
 /**
- * One replica (docs/specification/kv.md, "State").
- * Only the leader appends, and followers copy its entries. So each log is a prefix of the leader's, and a replica only
- * stores the length. Its state is updated when it is read, once for all replicas that share it.
+ * One replica (docs/specification/kv.md, "State"). Followers only copy the leader's entries, so
+ * each log is a prefix of the leader's, and a replica stores just its length. Committed entries are
+ * applied lazily, once for all replicas that share a state machine.
  */
 export class Replica {
   readonly id: number;

@@ -1,8 +1,9 @@
 import { FIRST_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 
 /**
- * The rules that programmers get wrong (docs/specification/kv.md). Comments describe the correct rule, and some after "else" the wrong one.
- * A correct cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule.
+ * Switches for the rules of docs/specification/kv.md that programmers get wrong. {@link RIGHT} has
+ * the correct settings, and a known bug is a copy with one rule changed. Each comment states the
+ * correct rule; "else" introduces the buggy behaviour.
  */
 export interface Rules {
   // The workload
@@ -30,16 +31,22 @@ export interface Rules {
   readonly cutFollowerIsSilent: boolean;
   /** A leader that is cut off sends nothing. */
   readonly cutLeaderIsSilent: boolean;
-  /** heal() replays the followers that were cut off, up to the leader's commit_index and not their own. */
+  /**
+   * heal() replays the followers that were cut off, up to the leader's commit_index; else up to
+   * their own.
+   */
   readonly healReplays: boolean;
   readonly healReplaysToLeader: boolean;
   readonly replayEmptiesState: boolean;
-  /** heal() copies the leader's log first; else it erases the log when it clears a follower's. */
+  /**
+   * heal() gives each follower a copy of the leader's log; else they share it, and clearing the
+   * follower's log erases the leader's too.
+   */
   readonly healCopiesLog: boolean;
   readonly delRemovesKey: boolean;
 }
 
-/** The rules that the run applies around the cluster. */
+/** The rules that run.ts and replica_states.ts implement, outside the mutated cluster code. */
 export const RULES_OF_RUN = { callsPropose: true, healCopiesLog: true, delRemovesKey: true };
 
 export const RIGHT: Rules = {

@@ -6,7 +6,10 @@ import type { OperationLog } from "./operation_log.ts";
 const ABSENT = 0;
 const FIRST_ROOM = 64;
 
-/** The state after the first `applied` entries of the log. For each live key it knows the entry with the value. */
+/**
+ * The state after the first `applied` entries of the log. Instead of values, it stores which entry
+ * last wrote each live key.
+ */
 export class StateMachine {
   /** The number of applied entries. */
   applied = 0;
@@ -43,7 +46,7 @@ export class StateMachine {
     this.applied = until;
   }
 
-  /** Starts again with the first entry without clearing the state. Replaying the same entries restores it. */
+  /** For a known bug: prepares to replay the log from the start, without clearing the state. */
   rewind(): void {
     this.applied = 0;
     this.order = new Int32Array(0);
@@ -60,21 +63,22 @@ export class StateMachine {
     return copy;
   }
 
-  /** The index of the entry with the value at `slot`; null if the key isn't live. */
+  /** The index of the log entry that holds the key's current value; null if the key isn't live. */
   writerOf(slot: number): number | null {
     const writer = this.written_by[slot] ?? ABSENT;
     return writer === ABSENT ? null : writer - 1;
   }
 
   /**
-   * The slots of the live keys in ascending byte order of the keys: k10 before k2. Since digests need this after every operation, the
-   * cost depends only on the live keys and the entries applied since the last call.
+   * The slots of the live keys, sorted by the keys' bytes: k10 before k2. Digests need this after
+   * every operation, so it sorts only the keys written since the last call, and merges them into
+   * the previous order.
    */
   inOrder(): Int32Array {
     return this.ordered === this.applied ? this.order : finished(this.ordering());
   }
 
-  /** The same in time slices. */
+  /** Like {@link inOrder}, but yields regularly. */
   *ordering(): Work<Int32Array> {
     if (this.ordered === this.applied) return this.order;
     const { keys, written_by, ordered, order: before } = this;
@@ -92,7 +96,7 @@ export class StateMachine {
       for (; next < until; next++) {
         const slot = before[next] as number;
         const writer = written_by[slot] as number;
-        // A key that was put again since then is among the fresh ones.
+        // Skip keys that were deleted, or rewritten since the last sort; `fresh` has the latter.
         if (writer !== ABSENT && writer <= ordered) order[length++] = slot;
       }
     };

@@ -3,14 +3,18 @@ import { trimmed, withRoom } from "../../base/room.ts";
 import { LONGEST_DELAY } from "../kernel/message_queue.ts";
 import { NONE, type PValue } from "./pvalues.ts";
 
-/** The longest time from a Prepare to its Promise, in ticks. Older versions aren't needed. */
+/**
+ * How long a version must stay restorable: the longest round trip from a Prepare to its Promise, in
+ * ticks.
+ */
 const REMEMBERED_TICKS = 2 * LONGEST_DELAY;
 
 /**
  * The values that one node has accepted: slot -> pvalue.
  *
- * A Promise contains all of them as they were when it was sent. Instead of a copy it carries the number of a version. Recent changes are
- * recorded, and undone to restore that version if the candidate wins. So a candidate that loses costs little, however long the log is.
+ * A Promise must report all of these as of the time it was sent. To avoid a copy, it carries a
+ * version number. Recent changes go into an undo log, which restores that version if the candidate
+ * wins. A lost election is therefore cheap, however long the log is.
  */
 export class Accepts {
   /** The number of slots with an accepted value. */
@@ -19,7 +23,10 @@ export class Accepts {
   changes = 0;
   /** One more than the highest slot. */
   end = 0;
-  /** Called for each change, because some values are replaced within a tick. */
+  /**
+   * Called on every change, because comparing states between ticks would miss a value that is
+   * replaced within one.
+   */
   watcher: ((slot: number, before: PValue, pvalue: PValue) => void) | null = null;
   private pvalues = new Int32Array(16);
   private recorded = 0;

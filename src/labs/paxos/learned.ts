@@ -25,7 +25,7 @@ export class Learned {
     return slot < this.end ? (this.choices[slot] as number) : NONE;
   }
 
-  /** Learns a choice for its slot, and replaces an earlier one. */
+  /** Records the choice for a slot, replacing any earlier one. */
   set(slot: number, choice: Choice, isNoOp: boolean): void {
     const before = this.at(slot);
     if (before === choice) return;

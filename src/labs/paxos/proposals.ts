@@ -31,7 +31,10 @@ export class Proposals {
     this.end = 0;
   }
 
-  /** Proposes a value for a slot. `keepsAcceptors` is for a known bug: the acceptors of the slot's earlier proposal count too. */
+  /**
+   * Sets a slot's proposal and clears its acceptors. `keepsAcceptors` is for a known bug, which
+   * doesn't clear them.
+   */
   set(slot: number, pvalue: PValue, keepsAcceptors: boolean): void {
     if (slot >= this.pvalues.length) this.grow(slot + 1);
     this.pvalues[slot] = pvalue;

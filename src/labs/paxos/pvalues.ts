@@ -2,8 +2,8 @@ import { grown, release } from "../../base/memory.ts";
 import { trimmed, withRoom } from "../../base/room.ts";
 
 /**
- * Two tables that only grow: the proposals of all leaders, and the values proposed for each slot. Messages, accepts and proposals refer
- * to their rows.
+ * Two append-only tables: pvalues, which are the proposals of all leaders, and choices, which are
+ * (slot, value) pairs. Messages and nodes store row numbers instead of copies.
  */
 
 /** No row. Rows are numbered from 1. */
@@ -27,7 +27,10 @@ export type PValue = number;
 export class PValues {
   private count = 0;
   private ballots = new Int32Array(64);
-  /** By row. The encoder also reads this, `slots` and `values`. Only this class writes to them. */
+  /**
+   * The choice of each pvalue. This, `slots` and `values` are public for the encoder, which only
+   * reads them.
+   */
   choices = new Int32Array(64);
 
   private choice_count = 0;

@@ -1,9 +1,10 @@
 import { NETWORK_RULES, type NetworkRules } from "../kernel/message_queue.ts";
 
 /**
- * The rules that programmers get wrong (docs/specification/paxos.md). Comments describe the correct rule, and some after "else" the wrong
- * one. A correct cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule. All copies have the same members, which keeps
- * runs fast.
+ * Switches for the rules of docs/specification/paxos.md that programmers get wrong. {@link RIGHT}
+ * has the correct settings, and a known bug is a copy with one rule changed. Each comment states
+ * the correct rule; "else" introduces the buggy behaviour. All copies have the same fields, which
+ * keeps runs fast.
  */
 export interface Rules extends NetworkRules {
   // The cluster loop
@@ -26,12 +27,12 @@ export interface Rules extends NetworkRules {
   readonly equalPrepareIsGranted: boolean;
   readonly prepareRaisesPromised: boolean;
   readonly prepareResetsTimer: boolean;
-  /** obey ends the role of a candidate or leader. */
+  /** obey makes a candidate or leader step down. */
   readonly obeyStepsDown: boolean;
   /** Promise and Accepted only count for the node's own ballot. */
   readonly promisesAreOfOwnBallot: boolean;
   readonly acceptedIsOfOwnBallot: boolean;
-  /** A Nack ends the role of a candidate or leader. */
+  /** A Nack makes a candidate or leader step down. */
   readonly nackStepsDown: boolean;
   readonly nackRaisesPromised: boolean;
 
@@ -64,7 +65,10 @@ export interface Rules extends NetworkRules {
   /** Wrong rule: an acceptor learns the values that it accepts. */
   readonly acceptLearns: boolean;
   readonly decisionIsBroadcast: boolean;
-  /** Decided is learned for its slot; else for the slot whose number is the count of learned slots. */
+  /**
+   * A Decided value is learned for its own slot; else it is appended, as if the learned values were
+   * a list.
+   */
   readonly decidedKeepsSlot: boolean;
   readonly decidedResetsTimer: boolean;
   /** A learned value stays; else a later Decided replaces it. */

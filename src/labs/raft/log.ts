@@ -21,7 +21,10 @@ export class LogTree {
   /** Whether the terms ascend in every log. With some known bugs they don't. */
   isAscending = true;
   private count = 1;
-  /** Both by id. The encoder also reads them, but only this class writes to them. */
+  /**
+   * `terms` and `commands` are indexed by id. They are public for the encoder, which only reads
+   * them.
+   */
   terms = new Int32Array(64);
   commands = new Int32Array(64);
   private parents = new Int32Array(64);
@@ -98,7 +101,8 @@ export class LogTree {
     if (length >= this.index(last)) return own;
     if (this.at(last, length) === own) return last;
     let end = own;
-    // Only needed for a known bug: in a correct cluster, entries with the same index and term are the same object.
+    // Only known bugs get here: in a correct cluster, entries with the same index and term share an
+    // id.
     for (const id of this.entries(last).subarray(length)) {
       end = this.append(end, this.term(id), this.command(id));
     }
@@ -117,7 +121,10 @@ export class LogTree {
     return conflict;
   }
 
-  /** The entries of the log that ends with `last`, from the first. Don't change the array, because it is kept. */
+  /**
+   * The entries of the log that ends with `last`, oldest first. The array is cached, so don't
+   * modify it.
+   */
   entries(last: EntryId): Int32Array {
     if (this.latest?.last === last) return this.latest.ids;
     const ids = new Int32Array(this.index(last));
@@ -126,7 +133,7 @@ export class LogTree {
     return ids;
   }
 
-  /** Frees the search structure. Don't append or look up entries by index afterwards. */
+  /** Frees `jumps`. Don't append or search afterwards. */
   releaseJumps(): void {
     release(this.jumps);
   }

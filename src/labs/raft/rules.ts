@@ -1,9 +1,10 @@
 import { NETWORK_RULES, type NetworkRules } from "../kernel/message_queue.ts";
 
 /**
- * The rules that programmers get wrong (docs/specification/raft.md). Comments describe the correct rule, and some after "else" the wrong
- * one. A correct cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule. All copies have the same members, which keeps
- * runs fast.
+ * Switches for the rules of docs/specification/raft.md that programmers get wrong. {@link RIGHT}
+ * has the correct settings, and a known bug is a copy with one rule changed. Each comment states
+ * the correct rule; "else" introduces the buggy behaviour. All copies have the same fields, which
+ * keeps runs fast.
  */
 export interface Rules extends NetworkRules {
   // The cluster loop
@@ -27,7 +28,10 @@ export interface Rules extends NetworkRules {
   readonly voteIsGivenOnce: boolean;
   /** RequestVote: a node only votes for a candidate whose log is up to date. */
   readonly voteComparesLogs: boolean;
-  /** Wrong rule: another comparison of the logs. It gets the voter's lead in last_term and in length, and refuses if it is positive. */
+  /**
+   * Wrong rule: a different comparison of the logs. Its arguments are the voter's last_term and
+   * length minus the candidate's. A positive result denies the vote.
+   */
   readonly wrongLogOrder: ((terms: number, entries: number) => number) | null;
   readonly grantedVoteResetsTimer: boolean;
   /** Wrong rule: RequestVote resets the timer even if the vote isn't granted. */
@@ -51,7 +55,10 @@ export interface Rules extends NetworkRules {
   /** An AppendEntries without entries is checked too. Else it is always accepted, and commits up to the end of the follower's log. */
   readonly emptyAppendIsChecked: boolean;
   readonly emptyAppendCommits: boolean;
-  /** An AppendEntries without entries goes on after the timer's reset; else it isn't checked, committed or answered. */
+  /**
+   * An AppendEntries without entries is handled in full; else the handler returns right after
+   * resetting the timer.
+   */
   readonly emptyAppendIsAnswered: boolean;
   /** Removes entries from the first conflict on, all entries after prev_index, or none. */
   readonly truncates: "at-conflict" | "always" | "never";
@@ -59,7 +66,7 @@ export interface Rules extends NetworkRules {
   readonly commitsUpTo: "last-new" | "length" | "anything";
   /** A follower only commits if the log check passes. */
   readonly commitFollowsCheck: boolean;
-  /** A follower's commit_index never goes down. */
+  /** A follower's commit_index never decreases. */
   readonly commitIsKept: boolean;
 
   // The leader
@@ -69,12 +76,15 @@ export interface Rules extends NetworkRules {
   readonly heartbeatsCarryEntries: boolean;
   /** AppendReply: the difference between next_index and match_index. */
   readonly nextBeyondMatch: number;
-  /** AppendReply: match_index comes from the reply, and never goes down. */
+  /** AppendReply: match_index comes from the reply, and never decreases. */
   readonly matchIs: "as-replied" | "own-length";
   readonly matchIsKept: boolean;
   /** AppendReply: a refused AppendEntries is retried at once. */
   readonly refusalIsRetried: boolean;
-  /** AppendReply: a refusal lowers next_index by one; else at least to the follower's length. */
+  /**
+   * AppendReply: a refusal lowers next_index by one; else it also caps next_index at the length of
+   * the follower's log.
+   */
   readonly refusalGoesBackOne: boolean;
   readonly noOps: "when-needed" | "never" | "at-elections-too";
 }

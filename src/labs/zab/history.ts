@@ -20,7 +20,10 @@ export class HistoryTree {
   /** Whether the zxids ascend in every history. With some known bugs they don't. */
   private isAscending = true;
   private count = 1;
-  /** This and the next two are by id. The encoder also reads them, but only this class writes to them. */
+  /**
+   * `epochs`, `counters` and `proposals` are indexed by id. They are public for the encoder, which
+   * only reads them.
+   */
   epochs = new Int32Array(64);
   counters = new Int32Array(64);
   proposals = new Int32Array(64);
@@ -118,7 +121,10 @@ export class HistoryTree {
     return highest;
   }
 
-  /** The transactions of the history that ends with `last`, oldest first. Don't change the array, because it is kept. */
+  /**
+   * The transactions of the history that ends with `last`, oldest first. The array is cached, so
+   * don't modify it.
+   */
   transactions(last: TransactionId): Int32Array {
     if (this.latest?.last === last) return this.latest.ids;
     const ids = new Int32Array(this.historyLength(last));
@@ -127,7 +133,7 @@ export class HistoryTree {
     return ids;
   }
 
-  /** Frees the search structure. Don't append transactions or look up zxids afterwards. */
+  /** Frees `jumps`. Don't append or search afterwards. */
   releaseJumps(): void {
     release(this.jumps);
   }

@@ -1,8 +1,9 @@
 import { NETWORK_RULES, type NetworkRules } from "../kernel/message_queue.ts";
 
 /**
- * The rules that programmers get wrong (docs/specification/zab.md). Comments describe the correct rule, and some after "else" the wrong
- * one. A correct cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule. All copies have the same members, which keeps
+ * Switches for the rules of docs/specification/zab.md that programmers get wrong. {@link RIGHT} has
+ * the correct settings, and a known bug is a copy with one rule changed. Each comment states the
+ * correct rule; "else" introduces the buggy behaviour. All copies have the same fields, which keeps
  * runs fast.
  */
 export interface Rules extends NetworkRules {
@@ -19,8 +20,9 @@ export interface Rules extends NetworkRules {
   /** A vote begins with current_epoch, and AckEpoch compares it. */
   readonly votesCarryEpoch: boolean;
   /**
-   * try_elect elects the candidate of the node's own vote if it has a quorum. Else it elects any candidate with a quorum, or the lowest
-   * one if it is also the candidate of the own vote. The last is only wrong if two candidates can have a quorum.
+   * try_elect elects the candidate that the node votes for, once it has a quorum. "any-quorum"
+   * elects any candidate with a quorum. "own-vote-if-lowest" also requires that no lower candidate
+   * has a quorum, which matters only if two quorums can coexist.
    */
   readonly elects: "own-vote" | "any-quorum" | "own-vote-if-lowest";
   /** A node that isn't Looking answers LookForLeader. */
@@ -34,7 +36,7 @@ export interface Rules extends NetworkRules {
   /** new_epoch is above accepted_epoch and max_seen, not only above current_epoch. */
   readonly newEpochAboveAccepted: boolean;
   readonly newEpochAboveSeen: boolean;
-  /** The difference between new_epoch and their maximum. */
+  /** How far new_epoch is above the highest of those epochs. */
   readonly epochStep: number;
   readonly leaderAcceptsOwnEpoch: boolean;
   readonly leaderIsOwnAcceptedFrom: boolean;
@@ -59,7 +61,7 @@ export interface Rules extends NetworkRules {
   /** Heartbeat: a node that lacks a transaction asks for the history. */
   readonly heartbeatResyncs: boolean;
   readonly newLeaderReplacesHistory: boolean;
-  /** Propose: a transaction up to last_zxid is dropped, and after a gap the node asks for the history. */
+  /** Propose: a node ignores a zxid <= last_zxid, and asks for the history if it sees a gap. */
   readonly proposeDropsOld: boolean;
   readonly proposeRefusesGap: boolean;
 }
