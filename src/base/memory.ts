@@ -6,7 +6,10 @@ import { LIMITS } from "./limits.ts";
  * isolate has little memory.
  */
 
-/** Frees an array's memory and leaves it empty. Does nothing if it is empty already or the engine can't do it. */
+/**
+ * Frees an array's memory and leaves it empty. Does nothing if it is empty already or the engine
+ * can't do it.
+ */
 export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void {
   if (!(buffer instanceof ArrayBuffer) || !("transfer" in buffer) || buffer.detached) return;
   buffer.transfer(0);
@@ -23,7 +26,9 @@ export function releaseLarge(...arrays: readonly ArrayBufferView[]): void {
   for (const array of arrays) if (array.byteLength >= LARGE_BYTES) release(array);
 }
 
-/** Copies the array into one of `length` elements, padded with 0. Frees the original if it is large. */
+/**
+ * Copies the array into one of `length` elements, padded with 0. Frees the original if it is large.
+ */
 export function enlarged<C extends Column>(column: C, length: number): C {
   const larger = new (column.constructor as new (length: number) => C)(length);
   larger.set(column);
@@ -34,8 +39,9 @@ export function enlarged<C extends Column>(column: C, length: number): C {
 type Column = Uint8Array | Uint16Array | Int32Array | Uint32Array;
 
 /**
- * Returns a copy with at least twice the capacity and at least `room` elements, padded with 0. Frees the original. Throws
- * WorkLimitError beyond {@link LIMITS.column_elements}, because a buggy simulation may grow for ever.
+ * Returns a copy with at least twice the capacity and at least `room` elements, padded with 0.
+ * Frees the original. Throws WorkLimitError beyond {@link LIMITS.column_elements}, because a buggy
+ * simulation may grow for ever.
  */
 export function grown<C extends Column>(column: C, room = 0): C {
   const length = Math.max(2 * column.length, room);

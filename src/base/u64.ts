@@ -1,8 +1,9 @@
 /**
  * Unsigned 64-bit integers as two 32-bit halves.
  *
- * JavaScript numbers are exact only up to 2^53, and BigInt allocates on every operation, so the simulation carries a u64
- * as `hi` and `lo`. Only the two functions that read and write decimal text use BigInt, once per request.
+ * JavaScript numbers are exact only up to 2^53, and BigInt allocates on every operation, so the
+ * simulation carries a u64 as `hi` and `lo`. Only the two functions that read and write decimal
+ * text use BigInt, once per request.
  */
 
 /** A u64: both halves are unsigned 32-bit integers (0 .. 2^32-1). */

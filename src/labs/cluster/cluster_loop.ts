@@ -23,8 +23,9 @@ interface Ticking {
 }
 
 /**
- * The part of the cluster loop that labs share (docs/specification/<lab>.md, "Cluster loop"): time, the network and the schedule of
- * client commands. Each {@link step} runs one tick; the first is tick 0.
+ * The part of the cluster loop that labs share (docs/specification/<lab>.md, "Cluster loop"): time,
+ * the network and the schedule of client commands. Each {@link step} runs one tick; the first is
+ * tick 0.
  */
 export abstract class ClusterLoop<N extends Ticking> implements Receiver, ArrivalWatcher {
   abstract readonly nodes: readonly N[];

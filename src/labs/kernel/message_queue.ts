@@ -3,8 +3,9 @@ import type { U64 } from "../../base/u64.ts";
 import { FIRST_MULTIPLIER_LOW, HI, LO, splitmix64 } from "./splitmix64.ts";
 
 /**
- * A message arrives 1 .. DELAYS ticks after it is sent. Not exported: V8 doesn't fold an exported constant into the modulo
- * of {@link MessageQueue.send}, which made whole simulations a quarter slower in Node.
+ * A message arrives 1 .. DELAYS ticks after it is sent. Not exported: V8 doesn't fold an exported
+ * constant into the modulo of {@link MessageQueue.send}, which made whole simulations a quarter
+ * slower in Node.
  */
 const DELAYS = 3;
 /** The maximum delay of a message, in ticks. */
@@ -22,8 +23,8 @@ export const TYPE = 2;
 export const CONTENTS = 3;
 
 /**
- * (hi * 2^32 + lo) mod DELAYS. Since 2^16 mod 3 is 1, adding up the 16-bit digits gives the same remainder with a single
- * division; moduloU32 needs three.
+ * (hi * 2^32 + lo) mod DELAYS. Since 2^16 mod 3 is 1, adding up the 16-bit digits gives the same
+ * remainder with a single division; moduloU32 needs three.
  */
 function moduloDelays(hi: number, lo: number): number {
   return ((hi >>> 16) + (hi & 0xffff) + (lo >>> 16) + (lo & 0xffff)) % DELAYS;
@@ -56,7 +57,10 @@ export class Lane {
 export interface NetworkRules {
   /** The lower half of splitmix64's first multiplier. */
   readonly firstMultiplierLow: number;
-  /** What determines a message's delay besides the seed and the link: its `seq`, or the tick in which it is sent. */
+  /**
+   * What determines a message's delay besides the seed and the link: its `seq`, or the tick in
+   * which it is sent.
+   */
   readonly delayKey: "sequence" | "tick";
   /** Whether a message never overtakes an earlier one on the same link. */
   readonly linksAreFifo: boolean;
@@ -141,8 +145,9 @@ export class MessageQueue {
   }
 
   /**
-   * Queues a message sent at `tick`. Before sending anything else, the caller must write all its contents, from word
-   * `latest` + CONTENTS of the returned lane. Lost messages get a `seq` too, since the loss is decided on arrival.
+   * Queues a message sent at `tick`. Before sending anything else, the caller must write all its
+   * contents, from word `latest` + CONTENTS of the returned lane. Lost messages get a `seq` too,
+   * since the loss is decided on arrival.
    */
   send(tick: number, src: number, dst: number, type: number): Lane {
     const seq = this.sent++;

@@ -1,7 +1,7 @@
 /**
- * When client commands fall due. Command i of `proposals`, counted from 0, falls due at tick
- * (i + 1) * rounds / (proposals + 1), rounded down: this spreads them evenly over `rounds` ticks. The limits of rounds
- * and proposals keep the products below 2^53.
+ * When client commands fall due. Command i of `proposals`, counted from 0, falls due at tick (i +
+ * 1) * rounds / (proposals + 1), rounded down: this spreads them evenly over `rounds` ticks. The
+ * limits of rounds and proposals keep the products below 2^53.
  */
 export class ProposalSchedule {
   /** Commands 0 .. due-1 have fallen due. */

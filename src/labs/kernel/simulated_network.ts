@@ -70,8 +70,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Sends a message. The caller then writes its contents as {@link MessageQueue.send} says. Throws a
-   * {@link WorkLimitError} if there would be too many messages.
+   * Sends a message. The caller then writes its contents as {@link MessageQueue.send} says. Throws
+   * a {@link WorkLimitError} if there would be too many messages.
    */
   send(src: number, dst: number, type: number): Lane {
     const { sent, under_way } = this.queue;
@@ -95,7 +95,10 @@ export class SimulatedNetwork {
     this.queue.release();
   }
 
-  /** Delivers this tick's messages in ascending (src, seq) order, except those that their link loses. */
+  /**
+   * Delivers this tick's messages in ascending (src, seq) order, except those that their link
+   * loses.
+   */
   deliver(receiver: Receiver, watcher: ArrivalWatcher | null): void {
     const { tick, queue, links } = this;
     links.advance(tick);

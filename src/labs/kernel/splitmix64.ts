@@ -1,7 +1,8 @@
 /**
  * splitmix64 as the labs define it (docs/specification/kernel.md). All arithmetic wraps at 64 bits.
  *
- * The first multiplier ends in E7B5, while Vigna's ends in E5B9. The labs' published hashes need E7B5.
+ * The first multiplier ends in E7B5, while Vigna's ends in E5B9. The labs' published hashes need
+ * E7B5.
  */
 
 const GAMMA_HI = 0x9e3779b9 | 0;
@@ -13,7 +14,10 @@ export const VIGNA_MULTIPLIER_LOW = 0x1ce4e5b9 | 0;
 const SECOND_MULTIPLIER_HI = 0x94d049bb | 0;
 const SECOND_MULTIPLIER_LO = 0x133111eb | 0;
 
-/** A result `[hi, lo]` as signed 32-bit halves. The array is reused, so that mixing allocates nothing. */
+/**
+ * A result `[hi, lo]` as signed 32-bit halves. The array is reused, so that mixing allocates
+ * nothing.
+ */
 export type Halves = Int32Array;
 
 /** Indexes into {@link Halves}. */
@@ -33,8 +37,8 @@ function multiplyHigh(a: number, b: number): number {
 }
 
 /**
- * Writes splitmix64(hi * 2^32 + lo) into `out`. The inputs may be signed or unsigned halves. `multiplierLow` is the
- * lower half of the first multiplier.
+ * Writes splitmix64(hi * 2^32 + lo) into `out`. The inputs may be signed or unsigned halves.
+ * `multiplierLow` is the lower half of the first multiplier.
  */
 export function splitmix64(
   hi: number,

@@ -12,7 +12,10 @@ export const VALUES = 10_000;
 /** The id of the leader, which never changes. */
 export const LEADER = 0;
 
-/** The cluster and its workload (docs/specification/kv.md). Each {@link step} runs one iteration, beginning with operation 0. */
+/**
+ * The cluster and its workload (docs/specification/kv.md). Each {@link step} runs one iteration,
+ * beginning with operation 0.
+ */
 export class Cluster {
   readonly replicas: readonly Replica[];
   readonly keys = new KeySlots();
@@ -116,7 +119,10 @@ export class Cluster {
     return !this.rules.cutFollowerIsSilent || !this.partitioned.has(id);
   }
 
-  /** Sends a follower the last entry of the leader's log. Returns whether the follower acknowledges it. */
+  /**
+   * Sends a follower the last entry of the leader's log. Returns whether the follower acknowledges
+   * it.
+   */
   private acknowledges(follower: Replica, leader: Replica, index: number): boolean {
     if (follower.tryAppend(index)) return true;
     const { gapIsRepaired, replayEmptiesState } = this.rules;

@@ -35,7 +35,10 @@ export class KeySlots {
   count = 0;
   /** By slot: the number in the key's name. */
   private numbers = new Uint32Array(FIRST_ROOM);
-  /** A hash table with open addressing, at most half full. An element is a slot + 1, or 0 if it is free. */
+  /**
+   * A hash table with open addressing, at most half full. An element is a slot + 1, or 0 if it is
+   * free.
+   */
   private table = new Int32Array(2 * FIRST_ROOM);
 
   slotOf(number: number): number {

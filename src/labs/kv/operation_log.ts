@@ -4,14 +4,20 @@ import type { U64 } from "../../base/u64.ts";
 /** The initial capacity, in entries. */
 const FIRST_ROOM = 64;
 
-/** The leader's log, stored in columns. Entry number i (from 1) is at index i - 1. Its term is always 1. */
+/**
+ * The leader's log, stored in columns. Entry number i (from 1) is at index i - 1. Its term is
+ * always 1.
+ */
 export class OperationLog {
   /** 1 for a Put, 0 for a Del. */
   is_put = new Uint8Array(FIRST_ROOM);
   /** The slot of the key (see KeySlots). */
   slot = new Int32Array(FIRST_ROOM);
   length = 0;
-  /** The halves of a Put's value. Only a known bug gives values above 32 bits, so the upper halves are null until one occurs. */
+  /**
+   * The halves of a Put's value. Only a known bug gives values above 32 bits, so the upper halves
+   * are null until one occurs.
+   */
   private value_lo = new Uint32Array(FIRST_ROOM);
   private value_hi: Uint32Array | null = null;
 

@@ -38,7 +38,10 @@ export class Replica {
     shared.holders.add(this);
   }
 
-  /** Appends entry number `index` of the leader's log. If that would leave a gap, does nothing and returns false. */
+  /**
+   * Appends entry number `index` of the leader's log. If that would leave a gap, does nothing and
+   * returns false.
+   */
   tryAppend(index: number): boolean {
     if (index !== this.log_length + 1) return false;
     this.log_length = index;
@@ -50,7 +53,10 @@ export class Replica {
     this.commit_index = Math.max(this.commit_index, Math.min(index, this.log_length));
   }
 
-  /** Replaces the log with the first `length` entries of the leader's and applies the first `commit` of them again. */
+  /**
+   * Replaces the log with the first `length` entries of the leader's and applies the first `commit`
+   * of them again.
+   */
   truncateAndReplay(length: number, commit: number, emptiesState: boolean): void {
     if (emptiesState) this.hold(new StateMachine(this.log, this.keys), [this]);
     else {

@@ -59,7 +59,10 @@ export class Accepts {
     return this.recorded;
   }
 
-  /** By slot, the values that were accepted when {@link remember} returned `version`. The caller may change the array. */
+  /**
+   * By slot, the values that were accepted when {@link remember} returned `version`. The caller may
+   * change the array.
+   */
   rememberedAt(version: number): Int32Array {
     const then = this.pvalues.slice(0, this.end);
     for (let i = this.recorded - 1; i >= version; i--) {

@@ -2,8 +2,9 @@
 export const ZERO = 0;
 
 /**
- * Represents the ballot (round, proposer) as the integer round * nodes + proposer, which has the same order. An election raises the
- * highest round by one, so within the limits on ticks and nodes the integers stay below 2^31.
+ * Represents the ballot (round, proposer) as the integer round * nodes + proposer, which has the
+ * same order. An election raises the highest round by one, so within the limits on ticks and nodes
+ * the integers stay below 2^31.
  */
 export class Ballots {
   private readonly nodes: number;

@@ -4,7 +4,9 @@ import { NONE, type PValue } from "./pvalues.ts";
 /** The acceptors of a slot are a bit set in words of this size. */
 const BITS = 32;
 
-/** The proposals of a leader for its ballot (slot -> pvalue) and the nodes that have accepted them. */
+/**
+ * The proposals of a leader for its ballot (slot -> pvalue) and the nodes that have accepted them.
+ */
 export class Proposals {
   /** One more than the highest slot. */
   end = 0;
@@ -49,7 +51,10 @@ export class Proposals {
     return this.counts[slot] as number;
   }
 
-  /** Records that a node has accepted the proposal for a slot. It counts only once, unless `countsRepetitions` is set. */
+  /**
+   * Records that a node has accepted the proposal for a slot. It counts only once, unless
+   * `countsRepetitions` is set.
+   */
   add(slot: number, node: number, countsRepetitions: boolean): void {
     const word = slot * this.words + Math.floor(node / BITS);
     const bit = 1 << (node % BITS);

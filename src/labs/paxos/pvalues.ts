@@ -75,7 +75,10 @@ export class PValues {
     return pvalue;
   }
 
-  /** The row of a value for a slot. Reuses the slot's newest row if it has this value, for example after a recovery. */
+  /**
+   * The row of a value for a slot. Reuses the slot's newest row if it has this value, for example
+   * after a recovery.
+   */
   choose(slot: number, value: number): Choice {
     this.latest = withRoom(this.latest, slot);
     const latest = this.latest[slot] as number;

@@ -43,7 +43,9 @@ export interface Rules extends NetworkRules {
   readonly recoveryHasOwnAccepts: boolean;
   /** win proposes for the slots below next_slot. */
   readonly winProposesAgain: boolean;
-  /** win proposes for learned slots too, skips them, or skips them and moves the later values down. */
+  /**
+   * win proposes for learned slots too, skips them, or skips them and moves the later values down.
+   */
   readonly learnedSlots: "proposed" | "skipped" | "closed-up";
   /** win proposes a no-op for slots that are in no promise. */
   readonly gapsAreFilled: boolean;

@@ -3,9 +3,9 @@ import { grown, release } from "../../base/memory.ts";
 /**
  * The logs of all nodes in one tree.
  *
- * The parent of an entry is the entry before it, so the last entry identifies a log. Appending to one log doesn't change others. An
- * AppendEntries needs only two integers, however many entries it carries, and a follower shares the leader's entries instead of copying
- * them.
+ * The parent of an entry is the entry before it, so the last entry identifies a log. Appending to
+ * one log doesn't change others. An AppendEntries needs only two integers, however many entries it
+ * carries, and a follower shares the leader's entries instead of copying them.
  */
 
 /** The empty log, with index 0 and term 0. */
@@ -29,7 +29,10 @@ export class LogTree {
   commands = new Int32Array(64);
   private parents = new Int32Array(64);
   private indexes = new Int32Array(64);
-  /** A distant ancestor of each entry, at skew-binary distances. It takes O(log length) steps to find any ancestor. */
+  /**
+   * A distant ancestor of each entry, at skew-binary distances. It takes O(log length) steps to
+   * find any ancestor.
+   */
   private jumps = new Int32Array(64);
   /** The last result of {@link entries}, since most nodes have the same log. */
   private latest: { readonly last: EntryId; readonly ids: Int32Array } | null = null;
@@ -75,7 +78,9 @@ export class LogTree {
     return id;
   }
 
-  /** The entry at `index` in the log that ends with `last`. If the log is shorter, returns `last`. */
+  /**
+   * The entry at `index` in the log that ends with `last`. If the log is shorter, returns `last`.
+   */
   at(last: EntryId, index: number): EntryId {
     let id = last;
     while (this.index(id) > index) {
@@ -86,8 +91,9 @@ export class LogTree {
   }
 
   /**
-   * Merges the entries of the log `last` after `index` into the log `own`, as a follower does. From the first conflicting or missing entry
-   * on, the result has the entries of `last`. Both logs must have an entry at `index`.
+   * Merges the entries of the log `last` after `index` into the log `own`, as a follower does. From
+   * the first conflicting or missing entry on, the result has the entries of `last`. Both logs must
+   * have an entry at `index`.
    */
   merge(own: EntryId, index: number, last: EntryId): EntryId {
     const shorter = Math.min(this.index(own), this.index(last));
@@ -109,7 +115,10 @@ export class LogTree {
     return end;
   }
 
-  /** The lowest index above `from` with different terms in two logs of the same length; null if there is none. */
+  /**
+   * The lowest index above `from` with different terms in two logs of the same length; null if
+   * there is none.
+   */
   private firstConflict(a: EntryId, b: EntryId, from: number): number | null {
     let conflict: number | null = null;
     // If two logs share an entry, they share all entries before it.

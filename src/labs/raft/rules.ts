@@ -52,7 +52,10 @@ export interface Rules extends NetworkRules {
   readonly emptyAppendResetsTimer: boolean;
   /** The entry before the new ones must have prev_term. */
   readonly prevTermIsChecked: boolean;
-  /** An AppendEntries without entries is checked too. Else it is always accepted, and commits up to the end of the follower's log. */
+  /**
+   * An AppendEntries without entries is checked too. Else it is always accepted, and commits up to
+   * the end of the follower's log.
+   */
   readonly emptyAppendIsChecked: boolean;
   readonly emptyAppendCommits: boolean;
   /**
@@ -62,7 +65,10 @@ export interface Rules extends NetworkRules {
   readonly emptyAppendIsAnswered: boolean;
   /** Removes entries from the first conflict on, all entries after prev_index, or none. */
   readonly truncates: "at-conflict" | "always" | "never";
-  /** A follower commits up to the last entry covered by the message, up to the end of its log, or whatever the message says. */
+  /**
+   * A follower commits up to the last entry covered by the message, up to the end of its log, or
+   * whatever the message says.
+   */
   readonly commitsUpTo: "last-new" | "length" | "anything";
   /** A follower only commits if the log check passes. */
   readonly commitFollowsCheck: boolean;

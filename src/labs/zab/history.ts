@@ -3,9 +3,10 @@ import { grown, release } from "../../base/memory.ts";
 /**
  * The histories of all nodes in one tree.
  *
- * The parent of a transaction is the transaction before it, so the last transaction identifies a history. Appending to one history
- * doesn't change others. A NewLeader message needs only one integer, however long the history is, and a follower shares the leader's
- * transactions instead of copying them.
+ * The parent of a transaction is the transaction before it, so the last transaction identifies a
+ * history. Appending to one history doesn't change others. A NewLeader message needs only one
+ * integer, however long the history is, and a follower shares the leader's transactions instead of
+ * copying them.
  *
  * A zxid is represented by the id of a transaction that has it. {@link ROOT} has the zxid ZERO.
  */
@@ -29,7 +30,10 @@ export class HistoryTree {
   proposals = new Int32Array(64);
   private parents = new Int32Array(64);
   private lengths = new Int32Array(64);
-  /** A distant ancestor of each transaction, at skew-binary distances. It takes O(log length) steps to find any ancestor. */
+  /**
+   * A distant ancestor of each transaction, at skew-binary distances. It takes O(log length) steps
+   * to find any ancestor.
+   */
   private jumps = new Int32Array(64);
   /** The last result of {@link transactions}, since most nodes have the same history. */
   private latest: { readonly last: TransactionId; readonly ids: Int32Array } | null = null;
@@ -89,7 +93,10 @@ export class HistoryTree {
     return id;
   }
 
-  /** Appends transaction `x` to the history that ends with `last`. Only copies it if it can't be shared. */
+  /**
+   * Appends transaction `x` to the history that ends with `last`. Only copies it if it can't be
+   * shared.
+   */
   adopt(last: TransactionId, x: TransactionId): TransactionId {
     if (this.parents[x] === last) return x;
     return this.append(last, this.epoch(x), this.counter(x), this.proposal(x));

@@ -40,7 +40,9 @@ export interface Rules extends NetworkRules {
   readonly epochStep: number;
   readonly leaderAcceptsOwnEpoch: boolean;
   readonly leaderIsOwnAcceptedFrom: boolean;
-  /** An accepted NewEpoch doesn't change current_epoch; else it does so at one of several moments. */
+  /**
+   * An accepted NewEpoch doesn't change current_epoch; else it does so at one of several moments.
+   */
   readonly currentEpochOnNewEpoch:
     | "kept"
     | "set-before-check"
