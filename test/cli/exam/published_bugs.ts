@@ -77,7 +77,7 @@ export const PUBLISHED_BUGS: readonly PublishedBug[] = [
     ...knownBug("kv", "nothing-proposed", "A"),
     build: editedPort("cpp", "src/kv/cluster.cpp", {
       "#include <cstddef>": '#include "assert.h"\n#include <cstddef>',
-      "propose_and_tell(draw_op());": "assert((propose_and_tell(draw_op()), true));",
+      "propose_and_emit(draw_op());": "assert((propose_and_emit(draw_op()), true));",
       "cluster_.propose(draw_op());": "assert(cluster_.propose(draw_op()));",
     }),
   },

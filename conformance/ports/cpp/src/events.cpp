@@ -30,22 +30,22 @@ void append_value(std::string& out, const Object& object) {
 
 }  // namespace
 
-void Log::tell(Tick t, std::string_view kind, const Object& members) {
+void Log::emit(Tick t, std::string_view kind, const Object& members) {
     lines_ += '{';
     append_members(lines_, {{"kind", kind}, {"tick", t}});
     append_members(lines_, members);
     lines_ += "}\n";
 }
 
-void Witness::tell(Tick t, std::string_view kind, const Object& members) const {
+void Observer::emit(Tick t, std::string_view kind, const Object& members) const {
     Object all{{"node", id_}};
     all.insert(all.end(), members.begin(), members.end());
-    log_->tell(t, kind, all);
+    log_->emit(t, kind, all);
 }
 
-void Witness::timer(Tick t, std::string_view name) const {
+void Observer::timer(Tick t, std::string_view name) const {
     if (log_ != nullptr) {
-        tell(t, "timer", {{"timer", name}});
+        emit(t, "timer", {{"timer", name}});
     }
 }
 

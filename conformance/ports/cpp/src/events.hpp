@@ -1,4 +1,4 @@
-// The listing of a run's events: a line of JSON for each ("Events" of the contract).
+// The event log: one line of JSON per event ("Events" in the contract).
 #pragma once
 
 #include "flags.hpp"
@@ -20,16 +20,16 @@ using kernel::Tick;
 
 struct Member;
 
-// A JSON object: its members in their order.
+// A JSON object, with its fields in output order.
 using Object = std::vector<Member>;
 
-// The value is a number, a boolean, a text that needs no escapes, null or an object.
+// A field of a JSON object. A string value must not need escaping.
 struct Member {
     std::string_view name;
     std::variant<std::uint64_t, bool, std::string_view, std::nullptr_t, Object> value;
 };
 
-// A message, as the listing has it.
+// A message's type and contents, for the event log.
 struct Described {
     std::string_view type;
     Object contents;
@@ -37,27 +37,27 @@ struct Described {
 
 class Log {
 public:
-    // Adds a line. The members follow its kind and the tick.
-    void tell(Tick t, std::string_view kind, const Object& members);
+    // Appends the line for an event. `members` are the fields after `kind` and `tick`.
+    void emit(Tick t, std::string_view kind, const Object& members);
 
-    // The lines since the last call.
+    // Returns the buffered lines, and clears the buffer.
     std::string take() { return std::exchange(lines_, {}); }
 
 private:
     std::string lines_;
 };
 
-// Reports the events in a node; does nothing unless the run is observed.
-class Witness {
+// Writes one node's events to the log. Converts to false unless the run is observed.
+class Observer {
 public:
-    Witness() = default;
-    Witness(Log& log, NodeId id) : log_(&log), id_(id) {}
+    Observer() = default;
+    Observer(Log& log, NodeId id) : log_(&log), id_(id) {}
 
     explicit operator bool() const { return log_ != nullptr; }
 
-    // Reports an event if the run is observed. The members follow the node's id.
-    void tell(Tick t, std::string_view kind, const Object& members) const;
-    // A timer has run out.
+    // Logs an event; `members` follow the node's id. Call this only if the run is observed.
+    void emit(Tick t, std::string_view kind, const Object& members) const;
+    // Logs that a timer has expired, if the run is observed.
     void timer(Tick t, std::string_view name) const;
 
 private:
@@ -65,7 +65,7 @@ private:
     NodeId id_ = 0;
 };
 
-// Runs the simulation, and prints what the flags ask for.
+// Runs the simulation, and prints the events of the steps that `output` selects.
 template <typename Simulation>
 void print(Simulation& simulation, const cli::Output& output) {
     Log log;

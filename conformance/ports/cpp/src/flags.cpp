@@ -23,7 +23,8 @@ bool takes_value(std::string_view flag) {
     return flag != dump_flag && flag != digests_flag && flag != events_flag;
 }
 
-// std::from_chars has the specification's strictness: no sign, no space, no base prefix, no wrapping.
+// std::from_chars is as strict as the specification: it rejects signs, spaces, base prefixes and
+// overflow.
 template <typename Integer>
 std::optional<Integer> parse_number(std::string_view word) {
     Integer number{};

@@ -1,4 +1,4 @@
-// The command line of both programs: `--flag value` pairs, and at most one flag that says what to print.
+// The command line of all four programs: `--flag value` pairs, and at most one output flag.
 #pragma once
 
 #include <cstdint>
@@ -23,13 +23,13 @@ public:
 std::optional<std::uint64_t> parse_u64(std::string_view word);
 std::optional<std::uint32_t> parse_u32(std::string_view word);
 
-// Numbers with one comma between two; none if a number is invalid or the list is empty.
+// Parses comma-separated numbers. Returns nullopt if one is invalid or the list is empty.
 std::optional<std::vector<std::uint32_t>> parse_u32_list(std::string_view word);
 
 class Flags {
 public:
-    // `known` are the flags of the lab; the output flags are known to every program. Only splits and
-    // names: the values are judged by whoever asks for them.
+    // Splits `words` into flags and values; the getters validate the values. `known` lists the
+    // lab's flags. The output flags are always allowed.
     Flags(std::span<const std::string_view> words, std::span<const std::string_view> known);
 
     bool has(std::string_view flag) const { return values_.contains(flag); }

@@ -1,4 +1,4 @@
-// The program of the lab `kv`: runs the scenario that its flags describe and prints the result.
+// kvctl: runs the kv scenario that the flags describe, and prints the result.
 
 #include "events.hpp"
 #include "flags.hpp"

@@ -16,13 +16,14 @@ namespace kernel {
 using Tick = std::uint64_t;
 using NodeId = std::uint32_t;
 
-// The last part of the key for a message's delay: the message's own number, or the tick in which it is sent.
+// What is hashed with the seed and the link to get a message's delay: its sequence number, or the
+// tick in which it is sent.
 enum class DelayKey { seq, tick };
 
-// What differs between the kernels of the labs.
+// The network rules that differ between labs.
 struct Links {
     DelayKey delay_key;
-    bool fifo;  // a message waits for the one that was sent before it over the same link
+    bool fifo;  // a message never overtakes an earlier one on its link
 };
 
 template <typename Message>
@@ -33,9 +34,9 @@ public:
         slots_.fill(Slot(nodes));
     }
 
-    // Reports each message that is sent from now on, before it is under way.
-    using Told = std::function<void(std::uint32_t seq, NodeId src, NodeId dst, const Message&)>;
-    void on_send(Told told) { told_ = std::move(told); }
+    // Sets a callback that sees each message just before it is queued.
+    using SendObserver = std::function<void(std::uint32_t seq, NodeId src, NodeId dst, const Message&)>;
+    void on_send(SendObserver observer) { send_observer_ = std::move(observer); }
 
     // Every message gets a `seq`, even if it will be lost on arrival.
     void send(NodeId src, NodeId dst, Message message, Tick t) {
@@ -47,14 +48,14 @@ public:
             at = previous = std::max(at, previous);
         }
         const auto number = static_cast<std::uint32_t>(seq);
-        if (told_) [[unlikely]] {
-            told_(number, src, dst, message);
+        if (send_observer_) [[unlikely]] {
+            send_observer_(number, src, dst, message);
         }
         slots_[at % slots_.size()][src].push_back({dst, number, std::move(message)});
     }
 
-    // Hands every message that arrives at t to `handle(seq, src, dst, message)` in (src, seq) order. To be
-    // called once for each tick, ascending. `handle` may send: what it sends arrives after t.
+    // Passes the messages that arrive at t to `handle(seq, src, dst, message)`, in (src, seq)
+    // order. Call this once per tick, in order. `handle` may send messages, which arrive after t.
     template <typename Handle>
     void deliver(Tick t, Handle handle) {
         Slot& slot = slots_[t % slots_.size()];
@@ -71,7 +72,7 @@ private:
 
     struct Arrival {
         NodeId dst;
-        std::uint32_t seq;  // for who is told: no event has a higher one
+        std::uint32_t seq;  // only used in events; the low 32 bits of the sequence number
         Message message;
     };
     // The messages of one tick by sender. Sends happen in seq order, so each list is in seq order.
@@ -88,11 +89,11 @@ private:
     std::uint64_t seed_;
     Links links_;
     std::uint64_t next_seq_ = 0;
-    // A ring. What is sent at t arrives at t+1 .. t+max_delay (the FIFO rule cannot exceed this either:
-    // the previous message on the link was not sent later), so a slot is drained before it is reused.
+    // A ring buffer, indexed by arrival tick. A message sent at t arrives by t + max_delay, even
+    // with the FIFO rule, so each slot is drained before it is reused.
     std::array<Slot, max_delay + 1> slots_;
     std::vector<std::vector<Tick>> last_arrival_;  // [src][dst], lost messages included
-    Told told_;
+    SendObserver send_observer_;
 };
 
 }  // namespace kernel

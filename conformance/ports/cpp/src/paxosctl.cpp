@@ -1,4 +1,4 @@
-// The program of the lab `paxos`.
+// paxosctl: runs the paxos scenario that the flags describe, and prints the result.
 
 #include "cluster/program.hpp"
 #include "paxos/node.hpp"

@@ -1,4 +1,4 @@
-// The program of the lab `raft`.
+// raftctl: runs the raft scenario that the flags describe, and prints the result.
 
 #include "cluster/program.hpp"
 #include "raft/node.hpp"

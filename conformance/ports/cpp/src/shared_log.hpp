@@ -9,9 +9,9 @@
 
 namespace kernel {
 
-// A length and entries that copies share. The entries only ever grow, so nobody sees another copy append:
-// the log inside a message stays what it was when sent. Nodes that append the same entries share them; one
-// that appends something else than what is already there gets entries of its own.
+// A prefix of a vector that copies share. The vector only grows, so appending never affects another
+// copy, such as the log in a message. A log copies its prefix only if it appends an entry that
+// differs from the one already at that position.
 template <typename Entry>
 class SharedLog {
 public:

@@ -1,4 +1,4 @@
-// The program of the lab `zab`.
+// zabctl: runs the zab scenario that the flags describe, and prints the result.
 
 #include "cluster/program.hpp"
 #include "zab/node.hpp"

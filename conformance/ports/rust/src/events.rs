@@ -1,27 +1,28 @@
-//! The listing of a run's events: a line of JSON for each ("Events" of the contract).
+//! The event log: one line of JSON per event ("Events" in the contract).
 
 use std::fmt::{Debug, Display, Write as _};
 use std::io::{self, Write};
 
 use crate::message_queue::{NodeId, Tick};
 
-/// Something with a name (the type of a message, the kind of an event) and members.
+/// A message or event that can be written to the event log. Its name is the message's type or the
+/// event's kind.
 pub trait Listed {
     fn name(&self) -> &'static str;
 
-    /// Writes the members, in the order of the contract.
+    /// Writes the fields, in the order that the contract specifies.
     fn put(&self, object: &mut Object);
 }
 
-/// Is told about the events of a run. All code is generic over it, so that a run without an
-/// observer is compiled without any cost for events.
+/// Receives the events of a run. The simulation is generic over this trait, so an unobserved run
+/// pays nothing for events.
 pub trait Observer {
-    /// What a message in flight stores of its number.
+    /// The sequence number stored with each message in flight; `()` if the run is unobserved.
     type Seq: Copy + Debug;
 
     fn seq(seq: u64) -> Self::Seq;
 
-    /// A message is `sent`, `delivered` or `lost`.
+    /// Records a message event. `kind` is `sent`, `delivered` or `lost`.
     fn message(
         &mut self,
         kind: &str,
@@ -32,7 +33,7 @@ pub trait Observer {
         message: &impl Listed,
     );
 
-    /// Takes an event in a node.
+    /// Records any other event of a node.
     fn event(&mut self, tick: Tick, node: NodeId, event: &impl Listed);
 }
 
@@ -49,7 +50,7 @@ impl Observer for Unobserved {
     fn event(&mut self, _: Tick, _: NodeId, _: &impl Listed) {}
 }
 
-/// The lines of all events since the last lines were printed.
+/// Buffers the event lines until they are printed.
 #[derive(Debug)]
 pub struct EventLog {
     first: Tick,
@@ -57,7 +58,7 @@ pub struct EventLog {
 }
 
 impl EventLog {
-    /// Leaves out what happens before the tick `first`.
+    /// Creates a log that ignores events before tick `first`.
     pub fn new(first: Tick) -> Self {
         let lines = String::new();
         Self { first, lines }
@@ -69,8 +70,8 @@ impl EventLog {
         Ok(())
     }
 
-    /// Adds a line; `put` writes the members behind the tick.
-    fn tell(&mut self, kind: &str, tick: Tick, put: impl FnOnce(&mut Object)) {
+    /// Appends the line for an event. `put` writes the fields after `kind` and `tick`.
+    fn emit(&mut self, kind: &str, tick: Tick, put: impl FnOnce(&mut Object)) {
         if tick < self.first {
             return;
         }
@@ -98,7 +99,7 @@ impl Observer for EventLog {
         dst: NodeId,
         message: &impl Listed,
     ) {
-        self.tell(kind, tick, |line| {
+        self.emit(kind, tick, |line| {
             line.plain("seq", seq).plain("from", src).plain("to", dst);
             line.text("type", message.name());
             line.object("contents", |contents| message.put(contents));
@@ -106,7 +107,7 @@ impl Observer for EventLog {
     }
 
     fn event(&mut self, tick: Tick, node: NodeId, event: &impl Listed) {
-        self.tell(event.name(), tick, |line| {
+        self.emit(event.name(), tick, |line| {
             line.plain("node", node);
             event.put(line);
         });
@@ -121,10 +122,10 @@ pub struct Object<'a> {
 }
 
 impl Object<'_> {
-    /// A number, a boolean or null.
+    /// Writes an unquoted value: a number, a boolean or null.
     pub fn plain(&mut self, name: &str, value: impl Display) -> &mut Self {
         self.name(name);
-        // A String can be written to whatever its length.
+        // Writing to a String can't fail.
         let _ = write!(self.json, "{value}");
         self
     }

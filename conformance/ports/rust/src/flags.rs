@@ -1,5 +1,5 @@
-//! The command line that the two programs share: flags in any order, each followed by its value as
-//! the next word, and at most one flag that chooses what to print.
+//! The command line of all four programs: `--flag value` pairs in any order, and at most one output
+//! flag.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -59,7 +59,7 @@ pub fn run(
     let (code, message) = match outcome {
         Ok(()) => return ExitCode::SUCCESS,
         Err(Failure::Refused(refusal)) => (2, refusal.to_string()),
-        // The reader has closed the pipe, which is not an error.
+        // The reader closed the pipe, as `head` does, so exit without a message.
         Err(Failure::NotPrinted(error)) if error.kind() == ErrorKind::BrokenPipe => {
             return ExitCode::FAILURE;
         }
@@ -81,7 +81,7 @@ pub enum Output {
     DumpAfter(u32),
     /// One digest for every tick or operation.
     Digests,
-    /// The events from the first tick or operation until before the second.
+    /// The events of the ticks or operations in `from..until`.
     Events { from: u32, until: u32 },
 }
 
@@ -162,8 +162,7 @@ impl Flags {
         }
     }
 
-    /// The comma-separated u32 numbers of an optional flag. An empty list is invalid, because the
-    /// empty text is no number.
+    /// Parses an optional flag's comma-separated u32 numbers. An empty list is invalid.
     pub fn list(&self, flag: &str) -> Result<Option<Vec<u32>>, Refusal> {
         self.value(flag)
             .map(|value| {
@@ -174,7 +173,7 @@ impl Flags {
             .transpose()
     }
 
-    /// What to print of a run of `steps` ticks or operations.
+    /// Parses the output flags. `steps` is the number of ticks or operations in the whole run.
     pub fn output(&self, steps: u32) -> Result<Output, Refusal> {
         let mut asked = [DUMP, DUMP_AFTER, DIGESTS, EVENTS]
             .into_iter()
@@ -211,7 +210,7 @@ impl Flags {
     }
 }
 
-/// One or more ASCII digits. Leading zeros are fine; the sign that `FromStr` would take is not.
+/// Parses one or more ASCII digits. Allows leading zeros, but unlike `FromStr`, no sign.
 fn number<T: FromStr>(text: &str) -> Option<T> {
     let only_digits = text.bytes().all(|byte| byte.is_ascii_digit());
     only_digits.then(|| text.parse().ok()).flatten()

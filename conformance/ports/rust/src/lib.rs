@@ -2,8 +2,8 @@
 //! `paxos` are clusters that elect a leader and replicate a log under faults; `kv` is a replicated
 //! key/value store.
 //!
-//! The kernel (random numbers, messages, hashing) is shared, and so is what a `cluster` does in a
-//! tick. Comments cite the sections of the specification (`kernel.md`, `zab.md`, ...) by name.
+//! The labs share the kernel (random numbers, messages, hashing), and all but `kv` share the loop
+//! in `cluster`. Comments cite sections of the specification (`kernel.md`, `zab.md`, ...) by name.
 
 #![forbid(unsafe_code)]
 

@@ -6,18 +6,18 @@ use crate::splitmix64::splitmix64;
 pub type NodeId = u32;
 pub type Tick = u64;
 
-/// What differs between the kernels of the labs.
+/// The network rules that differ between labs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Links {
     pub delay_key: DelayKey,
-    /// Whether a message waits for the one that was sent before it over the same link.
+    /// If set, a message never overtakes an earlier one on its link.
     pub are_fifo: bool,
 }
 
-/// The last part of the key for a message's delay.
+/// The value that is hashed with the seed and the link to get a message's delay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DelayKey {
-    /// The message's own number.
+    /// The message's sequence number.
     Seq,
     /// The tick in which it is sent.
     Tick,
@@ -38,7 +38,7 @@ pub struct Envelope<M, S> {
     pub message: M,
 }
 
-/// Needs no heap: a message goes into the bucket of its arrival tick, and a bucket is ordered once,
+/// The messages in flight. Instead of a heap, it has one bucket per arrival tick, which is sorted
 /// when that tick comes.
 #[derive(Debug)]
 pub struct MessageQueue<M, O: Observer> {
@@ -87,18 +87,18 @@ impl<M, O: Observer> MessageQueue<M, O> {
         });
     }
 
-    /// The number of the next message.
+    /// The sequence number of the next message.
     pub fn next_seq(&self) -> O::Seq {
         O::seq(self.next_seq)
     }
 
-    /// Makes the messages that arrive at `now` ready for `pop_due`. They must all be popped before
-    /// the next tick, whose messages may use the bucket again.
+    /// Sorts the messages that arrive at `now` for `pop_due`. Pop them all before the next tick,
+    /// which may reuse the bucket.
     pub fn order_due(&mut self, now: Tick) {
         let due = &mut self.buckets[bucket_of(now)];
         // A bucket is in seq order already, and this sort is stable.
         due.sort_by_key(|envelope| envelope.src);
-        // The first is popped first.
+        // Reverse it, because `pop_due` takes from the end.
         due.reverse();
     }
 

@@ -5,10 +5,9 @@ use std::rc::Rc;
 
 /// The first `len` entries of a log that may be shared with others.
 ///
-/// A clone costs the same however long the log is, and does not change when the original grows,
-/// which is what a message that carries a log needs. Nothing in what is shared is ever changed or
-/// removed, so nodes that hold the same entries can go on sharing them; a log copies its own part
-/// only when it appends something else than another one has.
+/// Cloning takes constant time, and a clone doesn't change when the original grows, so a message
+/// can carry a whole log. Shared entries are never modified or removed. A log copies its prefix
+/// only if it appends an entry that differs from the one already at that position.
 #[derive(Debug, Clone)]
 pub struct SharedLog<E> {
     entries: Rc<RefCell<Vec<E>>>,

@@ -1,5 +1,5 @@
-// What the labs of replicated logs share: the nodes, the network between them and the client that
-// proposes ("Cluster loop").
+// The cluster loop that zab, raft and paxos share: the nodes, the network and the client
+// ("Cluster loop").
 #pragma once
 
 #include "cluster/faults.hpp"
@@ -22,27 +22,28 @@ namespace cluster {
 template <typename Node>
 using Network = kernel::MessageQueue<typename Node::Message>;
 
-// A node, as the cluster sees it. What it sends goes to the network at once.
+// The cluster's interface to a protocol. A node's messages enter the network immediately.
 template <typename N>
 concept Member = requires(N node, const N& view, Tick t, std::string& out, events::Log& log) {
     requires std::constructible_from<N, NodeId, const Parameters&, Network<N>&>;
     { N::links } -> std::convertible_to<kernel::Links>;
     { N::magic } -> std::convertible_to<std::string_view>;
-    { N::command } -> std::convertible_to<std::string_view>;  // the client's command i is this and i
+    { N::command } -> std::convertible_to<std::string_view>;  // payload prefix, before the number
     node.on_tick(t);
     node.receive(NodeId{}, typename N::Message{}, t);
-    // Takes a client's command; the node must lead.
+    // Submits a client command. The node must be a leader.
     node.propose(std::string{}, t);
-    // The node's rank as a leader; none if it takes no commands. The highest rank gets them.
+    // The node's rank as a leader, or nullopt if it doesn't accept commands. Commands go to the
+    // leader with the highest rank.
     { *view.leads_as() } -> std::totally_ordered;
     // The node's part of the canonical dump.
     view.append_dump(out);
-    // Sets who is told about events in the node, and describes a message for events.
+    // For the event log: start logging the node's events, and describe a message.
     node.observe(log);
     { N::describe(typename N::Message{}) } -> std::same_as<events::Described>;
 };
 
-// Without an observer, a cluster is compiled without any cost for events.
+// Unless `observable` is set, the delivery loop is compiled without event logging.
 template <Member Node, bool observable = false>
 class Cluster {
 public:
@@ -58,7 +59,7 @@ public:
         }
     }
 
-    // The nodes refer to the network.
+    // Not copyable, because the nodes hold references to `network_`.
     Cluster(const Cluster&) = delete;
     Cluster& operator=(const Cluster&) = delete;
 
@@ -69,7 +70,7 @@ public:
         log_ = &log;
         network_.on_send([this](std::uint32_t seq, NodeId src, NodeId dst,
                                 const typename Node::Message& message) {
-            tell("sent", seq, {src, dst}, message);
+            emit("sent", seq, {src, dst}, message);
         });
         for (Node& node : nodes_) {
             node.observe(log);
@@ -101,7 +102,7 @@ public:
 
 private:
     void schedule() {
-        // The due tick grows with i, so the next proposal decides whether there is anything to do.
+        // Proposals fall due in order, so only the next one needs checking.
         const auto due = [this](std::uint64_t i) { return (i + 1) * rounds_ / (proposals_ + 1); };
         while (scheduled_ < proposals_ && due(scheduled_) == now_) {
             ++scheduled_;
@@ -130,7 +131,7 @@ private:
                                       const typename Node::Message& message) {
             const bool lost = faults_.loses({src, dst}, now_);
             if constexpr (observable) {
-                tell(lost ? "lost" : "delivered", seq, {src, dst}, message);
+                emit(lost ? "lost" : "delivered", seq, {src, dst}, message);
             }
             if (!lost) {
                 nodes_[dst].receive(src, message, now_);
@@ -138,12 +139,12 @@ private:
         });
     }
 
-    void tell(std::string_view kind, std::uint32_t seq, Link link, const typename Node::Message& message) {
+    void emit(std::string_view kind, std::uint32_t seq, Link link, const typename Node::Message& message) {
         if (log_ == nullptr) {
             return;
         }
         auto [type, contents] = Node::describe(message);
-        log_->tell(now_, kind,
+        log_->emit(now_, kind,
                    {{"seq", seq},
                     {"from", link.src},
                     {"to", link.dst},
@@ -154,7 +155,7 @@ private:
     Node* find_leader() {
         Node* leader = nullptr;
         for (Node& node : nodes_) {
-            // Strictly higher: on a tie the lowest id stays. None is lower than any rank.
+            // On a tie, keep the lowest id. nullopt compares below every rank.
             if (node.leads_as() > (leader == nullptr ? std::nullopt : leader->leads_as())) {
                 leader = &node;
             }
@@ -170,8 +171,8 @@ private:
     std::vector<Node> nodes_;
     Tick now_ = 0;
     events::Log* log_ = nullptr;
-    // The pending queue. Payloads are numbered in the order of their scheduling, so it is a range:
-    // numbers below `scheduled_ + requested_` are due, those below `injected_` have left the queue.
+    // Commands are numbered in scheduling order, so the pending queue is just the range from
+    // `injected_` up to `scheduled_ + requested_`.
     std::uint64_t scheduled_ = 0;
     std::size_t requested_ = 0;
     std::uint64_t injected_ = 0;

@@ -1,4 +1,4 @@
-// What a scenario of a cluster lab is made of (zab.md, "Parameters"; raft.md and paxos.md take it over).
+// The parameters of zab, raft and paxos (zab.md, "Parameters").
 #pragma once
 
 #include "flags.hpp"
@@ -37,7 +37,7 @@ struct Parameters {
     std::uint32_t proposals;
     std::vector<Link> partition;
     std::vector<Outage> outages;
-    std::vector<std::uint32_t> requests;  // the ticks in which one more command falls due, ascending
+    std::vector<std::uint32_t> requests;  // one extra command is due at each of these ticks, ascending
 
     NodeId quorum() const { return nodes / 2 + 1; }
 };

@@ -63,7 +63,7 @@ void Workload::step() {
         }
     }
     if (log_ != nullptr) {
-        propose_and_tell(draw_op());
+        propose_and_emit(draw_op());
     } else {
         cluster_.propose(draw_op());
     }

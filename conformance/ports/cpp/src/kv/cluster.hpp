@@ -18,7 +18,7 @@ public:
     void partition(const std::set<ReplicaId>& ids) { partitioned_ = ids; }
     void heal();
 
-    // Whether the operation was committed.
+    // Replicates an operation, and returns whether it was committed.
     bool propose(Op op);
 
     std::span<const Replica, replica_count> replicas() const { return replicas_; }
@@ -49,7 +49,7 @@ public:
 
 private:
     Op draw_op();
-    void propose_and_tell(const Op& op);
+    void propose_and_emit(const Op& op);
 
     std::uint32_t keys_;
     std::optional<Cut> cut_;

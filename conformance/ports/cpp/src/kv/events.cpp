@@ -19,18 +19,18 @@ std::string decimal(std::string_view little_endian) {
 
 }  // namespace
 
-void Workload::propose_and_tell(const Op& op) {
+void Workload::propose_and_emit(const Op& op) {
     const bool committed = cluster_.propose(op);
-    const auto tell = [&](const events::Member& operation, const events::Member& key,
+    const auto emit = [&](const events::Member& operation, const events::Member& key,
                           const events::Member& value) {
-        log_->tell(i_, "proposed",
+        log_->emit(i_, "proposed",
                    {{"node", Cluster::leader_id}, operation, key, value, {"committed", committed}});
     };
     if (const Put* const put = std::get_if<Put>(&op)) {
         const std::string value = decimal(put->value);
-        tell({"operation", "Put"}, {"key", put->key}, {"value", value});
+        emit({"operation", "Put"}, {"key", put->key}, {"value", value});
     } else {
-        tell({"operation", "Del"}, {"key", std::get<Del>(op).key}, {"value", nullptr});
+        emit({"operation", "Del"}, {"key", std::get<Del>(op).key}, {"value", nullptr});
     }
 }
 

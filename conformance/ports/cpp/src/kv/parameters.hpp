@@ -1,4 +1,4 @@
-// What a scenario of the lab is made of (kv.md, "Parameters").
+// The parameters of a kv scenario (kv.md, "Parameters").
 #pragma once
 
 #include "flags.hpp"

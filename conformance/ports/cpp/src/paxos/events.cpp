@@ -10,22 +10,22 @@ namespace {
 using events::Described;
 using events::Object;
 
-Object told(Ballot ballot) { return {{"round", ballot.round}, {"proposer", ballot.proposer}}; }
+Object to_object(Ballot ballot) { return {{"round", ballot.round}, {"proposer", ballot.proposer}}; }
 
-Described described(const Prepare& m) { return {"Prepare", {{"ballot", told(m.ballot)}}}; }
+Described described(const Prepare& m) { return {"Prepare", {{"ballot", to_object(m.ballot)}}}; }
 
 Described described(const Promise& m) {
     Object accepts{{"accepts_len", m.accepts->count()}, {"end_slot", m.accepts->end()}};
-    return {"Promise", {{"ballot", told(m.ballot)}, {"accepts", std::move(accepts)}}};
+    return {"Promise", {{"ballot", to_object(m.ballot)}, {"accepts", std::move(accepts)}}};
 }
 
 Described described(const Accept& m) {
-    Object proposal{{"ballot", told(m.ballot)}, {"slot", m.slot}, {"value", m.value}};
+    Object proposal{{"ballot", to_object(m.ballot)}, {"slot", m.slot}, {"value", m.value}};
     return {"Accept", {{"proposal", std::move(proposal)}}};
 }
 
 Described described(const Accepted& m) {
-    Object proposal{{"ballot", told(m.ballot)}, {"slot", m.slot}};
+    Object proposal{{"ballot", to_object(m.ballot)}, {"slot", m.slot}};
     return {"Accepted", {{"proposal", std::move(proposal)}}};
 }
 
@@ -35,7 +35,7 @@ Described described(const Decided& m) {
 }
 
 Described described(const Heartbeat& m) {
-    return {"Heartbeat", {{"ballot", told(m.ballot)}, {"first_unlearned", m.first_unlearned}}};
+    return {"Heartbeat", {{"ballot", to_object(m.ballot)}, {"first_unlearned", m.first_unlearned}}};
 }
 
 Described described(const CatchUp& m) {
@@ -43,7 +43,7 @@ Described described(const CatchUp& m) {
 }
 
 Described described(const Nack& m) {
-    return {"Nack", {{"ballot", told(m.ballot)}, {"promised", told(m.promised)}}};
+    return {"Nack", {{"ballot", to_object(m.ballot)}, {"promised", to_object(m.promised)}}};
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ struct Ballot {
     auto operator<=>(const Ballot&) const = default;
 };
 
-// The no-op is the empty one.
+// A no-op is the empty string.
 using Value = std::string;
 
 struct AcceptedValue {
@@ -31,7 +31,7 @@ struct AcceptedValue {
     Value value;
 };
 
-// Never changed while somebody else holds it: a promise carries what was accepted when it was sent.
+// An immutable snapshot, so that a promise carries what was accepted when it was sent.
 using Accepts = std::shared_ptr<const Slots<AcceptedValue>>;
 
 struct Prepare {

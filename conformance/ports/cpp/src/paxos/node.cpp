@@ -14,7 +14,7 @@ constexpr Tick min_election_timeout = 150;
 constexpr Tick election_jitter = 150;
 constexpr Tick heartbeat_interval = 50;
 
-// The slots for writing: a copy if somebody else holds them, too.
+// Copy on write: returns the slots for modification, after cloning them if they are shared.
 Slots<AcceptedValue>& own(std::shared_ptr<Slots<AcceptedValue>>& slots) {
     if (slots.use_count() > 1) {
         slots = std::make_shared<Slots<AcceptedValue>>(*slots);
@@ -61,7 +61,8 @@ void Node::accept(Ballot ballot, Slot slot, const Value& value) {
     own(accepts_).set(slot, {ballot, value});
 }
 
-// Whether the node accepts the ballot. If it has promised a higher one, it tells the sender.
+// Promises the ballot and returns true, unless the node has promised a higher one. In that case it
+// sends a Nack and returns false.
 bool Node::obey(NodeId from, Ballot ballot, Tick t) {
     if (ballot < promised_) {
         send(from, Nack{ballot, promised_}, t);
@@ -75,10 +76,10 @@ bool Node::obey(NodeId from, Ballot ballot, Tick t) {
     return true;
 }
 
-// Makes the node follow a higher ballot.
+// Makes the node a follower, because it has seen the higher ballot `by`.
 void Node::step_down(Ballot by, Tick t) {
-    if (witness_ && role_ != Role::follower) {
-        witness_.tell(t, "deposed", {{"round", by.round}, {"by", by.proposer}});
+    if (observer_ && role_ != Role::follower) {
+        observer_.emit(t, "deposed", {{"round", by.round}, {"by", by.proposer}});
     }
     role_ = Role::follower;
     merged_.reset();
@@ -87,15 +88,15 @@ void Node::step_down(Ballot by, Tick t) {
 // Phase 1
 
 void Node::start_election(Tick t) {
-    witness_.timer(t, "election");
+    observer_.timer(t, "election");
     my_ballot_ = {std::max(my_ballot_.round, promised_.round) + 1, id_};
     role_ = Role::candidate;
     promised_ = my_ballot_;
     promises_ = {id_};
     merged_ = accepts_;
     reset_timer(t);
-    if (witness_) {
-        witness_.tell(t, "campaigned", {{"round", my_ballot_.round}});
+    if (observer_) {
+        observer_.emit(t, "campaigned", {{"round", my_ballot_.round}});
     }
     if (promises_.size() >= quorum_) {
         win(t);
@@ -116,15 +117,15 @@ void Node::handle(NodeId from, const Promise& message, Tick t) {
     }
     merge(*message.accepts);
     promises_.insert(from);
-    if (witness_) {
-        witness_.tell(t, "promised", {{"by", from}, {"promises", promises_.size()}});
+    if (observer_) {
+        observer_.emit(t, "promised", {{"by", from}, {"promises", promises_.size()}});
     }
     if (promises_.size() >= quorum_) {
         win(t);
     }
 }
 
-// Of each slot the value with the highest ballot counts.
+// For each slot, keeps the value with the highest ballot.
 void Node::merge(const Slots<AcceptedValue>& promised) {
     promised.for_each([this](Slot slot, const AcceptedValue& accepted) {
         const AcceptedValue* const known = merged_->find(slot);
@@ -139,13 +140,13 @@ void Node::win(Tick t) {
     role_ = Role::leader;
     proposals_.clear();
     heartbeat_due_ = t + heartbeat_interval;
-    if (witness_) {
-        witness_.tell(t, "elected", {{"round", my_ballot_.round}, {"next_slot", merged->end()}});
+    if (observer_) {
+        observer_.emit(t, "elected", {{"round", my_ballot_.round}, {"next_slot", merged->end()}});
     }
     for (Slot slot = 0; slot < merged->end(); ++slot) {
         const AcceptedValue* const accepted = merged->find(slot);
-        if (witness_ && accepted == nullptr) {
-            witness_.tell(t, "filled", {{"slot", slot}});
+        if (observer_ && accepted == nullptr) {
+            observer_.emit(t, "filled", {{"slot", slot}});
         }
         propose_next(accepted == nullptr ? Value{} : accepted->value, t);
     }
@@ -155,8 +156,8 @@ void Node::win(Tick t) {
 // Phase 2
 
 void Node::propose(Value value, Tick t) {
-    if (witness_) {
-        witness_.tell(t, "injected", {{"slot", proposals_.size()}, {"value", value}});
+    if (observer_) {
+        observer_.emit(t, "injected", {{"slot", proposals_.size()}, {"value", value}});
     }
     propose_next(std::move(value), t);
 }
@@ -173,8 +174,8 @@ void Node::try_decide(Slot slot, Tick t) {
     const auto& [value, acceptors] = proposals_[slot];
     if (!learned_.contains(slot) && acceptors.size() >= quorum_) {
         learn(slot, value);
-        if (witness_) {
-            witness_.tell(t, "decided", {{"slot", slot}, {"value", value}});
+        if (observer_) {
+            observer_.emit(t, "decided", {{"slot", slot}, {"value", value}});
         }
         broadcast(Decided{slot, value}, t);
     }
@@ -200,12 +201,12 @@ void Node::handle(NodeId from, const Accepted& message, Tick t) {
 
 void Node::handle(NodeId, const Decided& message, Tick) { learn(message.slot, message.value); }
 
-// Keeping everybody informed
+// Heartbeats and catching up
 
 void Node::send_heartbeats(Tick t) { broadcast(Heartbeat{my_ballot_, learned_.first_gap()}, t); }
 
 void Node::keep_leading(Tick t) {
-    witness_.timer(t, "heartbeat");
+    observer_.timer(t, "heartbeat");
     heartbeat_due_ = t + heartbeat_interval;
     send_heartbeats(t);
     repeat_undecided(t);

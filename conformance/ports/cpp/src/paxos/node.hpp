@@ -23,8 +23,8 @@ using kernel::Tick;
 // The values are those of the canonical dump.
 enum class Role : std::uint8_t { follower = 0, candidate = 1, leader = 2 };
 
-// Every function that can send takes the current tick t. All sends go to the network at once, in the
-// order of the text, because the order decides each message's delay.
+// Every function that can send takes the current tick t. Messages enter the network immediately,
+// and must be sent in the specification's order, which determines their seq.
 class Node {
 public:
     using Message = paxos::Message;
@@ -44,13 +44,13 @@ public:
     }
     void append_dump(std::string& out) const;
 
-    void observe(events::Log& log) { witness_ = {log, id_}; }
+    void observe(events::Log& log) { observer_ = {log, id_}; }
     static events::Described describe(const Message& message);
 
 private:
     struct Proposal {
         Value value;
-        std::vector<NodeId> acceptors;  // a set; nobody joins it once the slot is learned
+        std::vector<NodeId> acceptors;  // no duplicates; stops growing once the slot is learned
     };
 
     void reset_timer(Tick t);
@@ -90,7 +90,7 @@ private:
     Ballot promised_;
     Role role_ = Role::follower;
     Ballot my_ballot_;
-    // Copied before a change if a promise, or this node's own candidacy, holds it too.
+    // Copy on write, because promises and `merged_` may share it.
     std::shared_ptr<Slots<AcceptedValue>> accepts_ = std::make_shared<Slots<AcceptedValue>>();
     Slots<Value> learned_;
 
@@ -99,9 +99,9 @@ private:
     Tick heartbeat_due_ = 0;
     std::set<NodeId> promises_;                      // of a candidate
     std::shared_ptr<Slots<AcceptedValue>> merged_;   // of a candidate
-    std::vector<Proposal> proposals_;                // of a leader, by slot; next_slot is their number
+    std::vector<Proposal> proposals_;                // of a leader, by slot; its size is next_slot
 
-    events::Witness witness_;
+    events::Observer observer_;
 };
 
 }  // namespace paxos

@@ -1,4 +1,4 @@
-// A map from slots, which are numbered from 0 and dense but for gaps.
+// A map from slot numbers to values. It uses a vector, because gaps are rare.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +19,7 @@ public:
     }
     bool contains(Slot slot) const { return find(slot) != nullptr; }
 
-    // Replaces the value that is there.
+    // Sets the slot's value, replacing any earlier one.
     void set(Slot slot, Value value) {
         if (slot >= values_.size()) {
             values_.resize(slot + 1);
@@ -37,7 +37,7 @@ public:
     std::size_t count() const { return count_; }
     // One more than the highest slot that has a value.
     Slot end() const { return values_.size(); }
-    // The lowest slot that has none.
+    // The lowest slot without a value.
     Slot first_gap() const { return first_gap_; }
 
     // Visits the slots that have a value, from `first` on, ascending.

@@ -30,8 +30,8 @@ public:
     Term term_at(std::size_t index) const { return index == 0 ? 0 : entries()[index - 1].term; }
     Term last_term() const { return term_at(size()); }
 
-    // Up to which index the two logs are the same. Logs that have the same term at an index agree in all
-    // entries up to it ("Invariants", 3), so the indexes at which the terms are the same come first.
+    // The length of the two logs' common prefix. Logs with the same term at an index agree up to
+    // that index ("Invariants", 3), so a binary search on the terms is enough.
     std::size_t common_size(const Log& other) const {
         const std::size_t overlap = std::min(size(), other.size());
         if (term_at(overlap) == other.term_at(overlap)) {

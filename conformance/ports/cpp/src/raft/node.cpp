@@ -37,9 +37,9 @@ void Node::on_tick(Tick t) {
 }
 
 void Node::propose(std::string payload, Tick t) {
-    if (witness_) {
-        witness_.tell(t, "injected",
-                      {{"term", current_term_}, {"index", log_.size() + 1}, {"payload", payload}});
+    if (observer_) {
+        observer_.emit(t, "injected",
+                       {{"term", current_term_}, {"index", log_.size() + 1}, {"payload", payload}});
     }
     log_.append({current_term_, std::move(payload)});
     replicate_to_all(t);
@@ -72,7 +72,7 @@ void Node::become_follower(Term term, Tick t) {
 }
 
 void Node::start_election(Tick t) {
-    witness_.timer(t, "election");
+    observer_.timer(t, "election");
     ++current_term_;
     voted_for_ = id_;
     role_ = Role::candidate;
@@ -95,8 +95,8 @@ void Node::become_leader(Tick t) {
         .tail_seen = false,
         .heartbeat_due = t + heartbeat_interval,
     };
-    if (witness_) {
-        witness_.tell(t, "elected", {{"term", current_term_}, {"votes", votes_.size()}});
+    if (observer_) {
+        observer_.emit(t, "elected", {{"term", current_term_}, {"votes", votes_.size()}});
     }
     replicate_to_all(t);
 }
@@ -133,14 +133,14 @@ void Node::replicate_to_all(Tick t) {
 }
 
 void Node::send_heartbeats(Tick t) {
-    witness_.timer(t, "heartbeat");
+    observer_.timer(t, "heartbeat");
     leading_.heartbeat_due = t + heartbeat_interval;
-    // A no-op, when nothing else of this term could commit an older term's tail, or cut off the tail of a
-    // follower.
+    // Append a no-op if the leader needs an entry of its own term, to commit older entries or to
+    // overwrite a follower's extra tail.
     if (log_.last_term() != current_term_ && (log_.size() > commit_index_ || leading_.tail_seen)) {
         log_.append({current_term_, {}});
-        if (witness_) {
-            witness_.tell(t, "no_op", {{"term", current_term_}, {"index", log_.size()}});
+        if (observer_) {
+            observer_.emit(t, "no_op", {{"term", current_term_}, {"index", log_.size()}});
         }
     }
     replicate_to_all(t);
@@ -158,8 +158,8 @@ void Node::handle(NodeId from, const AppendEntries& message, Tick t) {
         refuse_entries(from, t);
         return;
     }
-    // Both logs are the same up to prev_index. So if something new is carried, this log becomes the
-    // leader's, and keeps nothing else; if not, it stays as it is, with all that may follow.
+    // The logs agree up to prev_index. If the message has a new or conflicting entry, merging
+    // yields exactly the leader's log. Otherwise the log stays unchanged, including any extra tail.
     const std::size_t last_carried = message.log.size();
     if (log_.common_size(message.log) < last_carried) {
         log_ = message.log;
@@ -193,12 +193,13 @@ void Node::advance_commit() {
     if (commit_index_ == log_.size()) {
         return;  // the usual case: replies beyond the quorum
     }
-    // What a quorum holds is what the quorum-th of all nodes holds, in descending order.
+    // The highest index that a quorum holds is the quorum-th highest match index.
     std::vector<std::size_t> held = leading_.match_index;
     held[id_] = log_.size();
     const auto nth = held.begin() + static_cast<std::ptrdiff_t>(quorum_ - 1);
     std::ranges::nth_element(held, nth, std::greater{});
-    // The entries of the current term are the last ones: if this is none of them, none before it is.
+    // Terms never decrease along a log, so if this entry is from an older term, so are all before
+    // it.
     if (*nth > commit_index_ && log_.term_at(*nth) == current_term_) {
         commit_index_ = *nth;
     }

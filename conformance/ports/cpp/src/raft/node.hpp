@@ -22,8 +22,8 @@ using kernel::Tick;
 // The values are those of the canonical dump.
 enum class Role : std::uint8_t { follower = 0, candidate = 1, leader = 2 };
 
-// Every function that can send takes the current tick t. All sends go to the network at once, in the
-// order of the text.
+// Every function that can send takes the current tick t. Messages enter the network immediately,
+// and must be sent in the specification's order, which determines their seq.
 class Node {
 public:
     using Message = raft::Message;
@@ -43,11 +43,12 @@ public:
     }
     void append_dump(std::string& out) const;
 
-    void observe(events::Log& log) { witness_ = {log, id_}; }
+    void observe(events::Log& log) { observer_ = {log, id_}; }
     static events::Described describe(const Message& message);
 
 private:
-    // What only a leader knows. By node; the own place of next_index is not used.
+    // A leader's extra state. The vectors are indexed by node id; the leader's own entries are
+    // unused.
     struct Leading {
         std::vector<std::size_t> next_index;
         std::vector<std::size_t> match_index;
@@ -92,7 +93,7 @@ private:
     std::set<NodeId> votes_;
     Leading leading_;
 
-    events::Witness witness_;
+    events::Observer observer_;
 };
 
 }  // namespace raft

@@ -21,7 +21,7 @@ struct Freshness {
     auto operator<=>(const Freshness&) const = default;
 };
 
-// A vote, and the message that proclaims it. The order of the members is the order of votes.
+// A vote, and the message that announces it. Votes compare by these fields, in this order.
 struct LookForLeader {
     std::uint32_t epoch = 0;
     Zxid zxid;

@@ -12,7 +12,7 @@
 namespace zab {
 namespace {
 
-constexpr Tick election_timeout = 150;  // and up to as much again, at random
+constexpr Tick election_timeout = 150;  // plus a random 0 .. 149 ticks
 constexpr Tick heartbeat_interval = 50;
 
 bool is_successor(Zxid next, Zxid last) {
@@ -60,8 +60,8 @@ void Node::follow(NodeId leader, Tick t) {
 
 void Node::on_tick(Tick t) {
     if (t >= election_deadline_) {
-        witness_.timer(t, "election");
-        // A leader that a quorum still answers may go on.
+        observer_.timer(t, "election");
+        // A leader stays in office if it has heard from a quorum since the last timeout.
         if (role_ == Role::leading && leading_.heard.size() + 1 >= quorum_) {
             leading_.heard.clear();
             reset_timer(t);
@@ -70,7 +70,7 @@ void Node::on_tick(Tick t) {
         }
     }
     if (role_ == Role::leading && t >= heartbeat_due_) {
-        witness_.timer(t, "heartbeat");
+        observer_.timer(t, "heartbeat");
         heartbeat_due_ = t + heartbeat_interval;
         send_heartbeats(t);
     }
@@ -80,7 +80,7 @@ void Node::on_tick(Tick t) {
     }
 }
 
-// Each peer gets the message that its stage of the handshake waits for, so lost ones are made good.
+// Sends each peer the message for its stage of the handshake, which also retries lost messages.
 void Node::send_heartbeats(Tick t) {
     for (NodeId peer = 0; peer < nodes_; ++peer) {
         if (peer == id_) {
@@ -120,7 +120,7 @@ void Node::become_leader(Tick t) {
     accepted_from_ = id_;
     reset_timer(t);
     heartbeat_due_ = t + heartbeat_interval;
-    // Still with the old current_epoch: it becomes new_epoch only when a quorum has promised.
+    // This carries the old current_epoch, which becomes new_epoch only once a quorum has promised.
     broadcast(NewEpoch{new_epoch_, freshness()}, t);
     check_discovery(t);
 }
@@ -151,8 +151,8 @@ void Node::check_sync(Tick t) {
 }
 
 void Node::propose(std::string payload, Tick t) {
-    if (witness_) {
-        witness_.tell(t, "injected", {{"payload", payload}});
+    if (observer_) {
+        observer_.emit(t, "injected", {{"payload", payload}});
     }
     leading_.next_counter += 1;
     Transaction transaction{{new_epoch_, leading_.next_counter}, std::move(payload)};
@@ -251,7 +251,7 @@ void Node::handle(NodeId from, const NewEpoch& message, Tick t) {
     } else {
         follow(from, t);
     }
-    // Also to a leader that is behind: the answer tells it to step down.
+    // Reply even if the leader is behind, because the AckEpoch makes it step down.
     send(from, AckEpoch{message.epoch, freshness()}, t);
 }
 

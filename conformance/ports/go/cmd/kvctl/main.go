@@ -1,5 +1,4 @@
-// Command kvctl runs a scenario of the lab kv and prints its hash, a dump, the
-// digests or the events.
+// Command kvctl runs a kv scenario and prints its hash, dump, digests or events.
 package main
 
 import (

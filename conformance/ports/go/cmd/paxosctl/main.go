@@ -1,5 +1,5 @@
-// Command paxosctl runs a scenario of the lab paxos and prints its hash, a dump, the
-// digests or the events.
+// Command paxosctl runs a paxos scenario and prints its hash, dump, digests or
+// events.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Command raftctl runs a scenario of the lab raft and prints its hash, a dump, the
-// digests or the events.
+// Command raftctl runs a raft scenario and prints its hash, dump, digests or
+// events.
 package main
 
 import (

@@ -1,5 +1,4 @@
-// Command zabctl runs a scenario of the lab zab and prints its hash, a dump, the
-// digests or the events.
+// Command zabctl runs a zab scenario and prints its hash, dump, digests or events.
 package main
 
 import (

@@ -1,5 +1,5 @@
-// Package cluster is what the labs of replicated logs share: their flags, and
-// what happens in a tick.
+// Package cluster holds the code that zab, raft and paxos share: their flags and
+// the cluster loop.
 package cluster
 
 import (
@@ -14,50 +14,50 @@ import (
 // ID is the id of a node, 0 .. nodes-1.
 type ID = uint32
 
-// Node is a node as the cluster sees it. What it sends is sent at once, at the
-// current tick.
+// Node is the cluster's interface to a protocol. A node's messages enter the
+// network immediately, in the current tick.
 type Node[M any] interface {
-	// Leads tells whether the node takes commands now, and its rank as a leader:
-	// the cluster gives the commands to the highest.
+	// Leads reports whether the node accepts commands now, and its rank as a leader.
+	// Commands go to the leader with the highest rank.
 	Leads() (rank uint64, leads bool)
-	// Propose takes a client's command; the node must lead.
+	// Propose submits a client command. The node must be a leader.
 	Propose(payload string)
-	// Handle is the section "Handlers".
+	// Handle processes one message that arrives at tick t ("Handlers").
 	Handle(from ID, message M, t uint64)
-	// Tick is the section "on_tick(t)".
+	// Tick runs the node's timers for tick t ("on_tick").
 	Tick(t uint64)
-	// Observe sets who is told about events in the node. The members of an event
-	// follow the node's id.
-	Observe(tell Tell)
+	// Observe sets the observer of the node's events.
+	Observe(observer Observer)
 	// AppendDump appends the node's part of the "Canonical dump".
 	AppendDump(b []byte) []byte
 }
 
-// Tell takes an event. It is nil if nobody observes the run.
-type Tell func(kind string, members ...any)
+// Observer receives a node's events, with their fields as alternating names and
+// values. It is nil unless the run is observed.
+type Observer func(kind string, members ...any)
 
-// Timer reports that a timer has run out. It isn't inlined, so that ticks in which
-// none does stay cheap.
+// Timer emits the event for an expired timer. It isn't inlined, which keeps idle
+// ticks cheap.
 //
 //go:noinline
-func (tell Tell) Timer(name string) {
-	if tell != nil {
-		tell("timer", "timer", name)
+func (observer Observer) Timer(name string) {
+	if observer != nil {
+		observer("timer", "timer", name)
 	}
 }
 
-// Lab is what differs between the labs. N is the type of its nodes, M of their messages.
+// Lab describes one protocol. N is its node type, and M its message type.
 type Lab[N Node[M], M any] struct {
 	Program string
 	Links   kernel.Links
 	Magic   string
-	Command string // the client's command i is this text and i in decimal
+	Command string // payload prefix; the command's number follows in decimal
 	NewNode func(p Parameters, id ID, send func(to ID, m M)) N
-	// Describe returns the type of a message and its contents, as events have them.
+	// Describe returns a message's type and contents for the event log.
 	Describe func(m M) (name string, contents kernel.Object)
 }
 
-// Run is the lab's program. It returns the exit code.
+// Run runs the lab's command-line program, and returns the exit code.
 func (l Lab[N, M]) Run(args []string, stdout, stderr io.Writer) int {
 	return kernel.Run(l.Program, l.parse, args, stdout, stderr)
 }
@@ -77,14 +77,14 @@ type Cluster[N Node[M], M any] struct {
 	nodes        []N
 	network      *kernel.MessageQueue[M]
 	faults       map[Link][]fault
-	t            uint64           // the tick that runs, or runs next
-	nextProposal uint64           // how many of the evenly spread commands are scheduled
-	nextRequest  int              // how many of the requests are
+	t            uint64           // the current tick; between steps, the next one
+	nextProposal uint64           // number of --proposals commands scheduled so far
+	nextRequest  int              // number of --request commands scheduled so far
 	pending      []string         // payloads that wait for a leader
-	events       *kernel.EventLog // nil when nobody wants to know
+	events       *kernel.EventLog // nil unless the run is observed
 }
 
-// fault loses what arrives over a link at a tick t, from <= t < until.
+// fault drops a link's messages that arrive at a tick t with from <= t < until.
 type fault struct {
 	from, until uint64
 }
@@ -106,7 +106,7 @@ func NewCluster[N Node[M], M any](lab Lab[N, M], p Parameters) *Cluster[N, M] {
 	for id := range p.Nodes {
 		c.nodes = append(c.nodes, lab.NewNode(p, id, func(to ID, m M) {
 			if c.events != nil {
-				c.tellMessage("sent", c.network.Seq(), Link{id, to}, m)
+				c.emitMessage("sent", c.network.Seq(), Link{id, to}, m)
 			}
 			c.network.Send(c.t, id, to, m)
 		}))
@@ -124,22 +124,22 @@ func (c *Cluster[N, M]) Observe(log *kernel.EventLog) {
 	c.events = log
 	for id, n := range c.nodes {
 		n.Observe(func(kind string, members ...any) {
-			log.Tell(c.t, kind, append([]any{"node", id}, members...)...)
+			log.Emit(c.t, kind, append([]any{"node", id}, members...)...)
 		})
 	}
 }
 
-func (c *Cluster[N, M]) tellArrival(lost bool, seq uint32, link Link, m M) {
+func (c *Cluster[N, M]) emitArrival(lost bool, seq uint32, link Link, m M) {
 	kind := "delivered"
 	if lost {
 		kind = "lost"
 	}
-	c.tellMessage(kind, seq, link, m)
+	c.emitMessage(kind, seq, link, m)
 }
 
-func (c *Cluster[N, M]) tellMessage(kind string, seq uint32, link Link, m M) {
+func (c *Cluster[N, M]) emitMessage(kind string, seq uint32, link Link, m M) {
 	name, contents := c.lab.Describe(m)
-	c.events.Tell(c.t, kind,
+	c.events.Emit(c.t, kind,
 		"seq", seq, "from", link.Src, "to", link.Dst, "type", name, "contents", contents)
 }
 
@@ -150,7 +150,7 @@ func (c *Cluster[N, M]) Step() {
 	c.network.Deliver(c.t, func(seq, src, dst ID, m M) {
 		lost := c.loses(Link{src, dst})
 		if c.events != nil {
-			c.tellArrival(lost, seq, Link{src, dst}, m)
+			c.emitArrival(lost, seq, Link{src, dst}, m)
 		}
 		if !lost {
 			c.nodes[dst].Handle(src, m, c.t)
@@ -162,8 +162,8 @@ func (c *Cluster[N, M]) Step() {
 	c.t++
 }
 
-// schedule makes the payloads of this tick pending. Their ticks ascend with
-// their numbers, so it is enough to look at the next one.
+// schedule queues the commands that are due in this tick. Commands fall due in
+// order, so only the next one needs checking.
 func (c *Cluster[N, M]) schedule() {
 	rounds, proposals := uint64(c.parameters.Rounds), uint64(c.parameters.Proposals)
 	for c.nextProposal < proposals && (c.nextProposal+1)*rounds/(proposals+1) == c.t {
@@ -177,7 +177,8 @@ func (c *Cluster[N, M]) schedule() {
 	}
 }
 
-// appendPayload numbers a payload by how many were scheduled before it.
+// appendPayload queues the next command. Proposals and requests share one
+// numbering.
 func (c *Cluster[N, M]) appendPayload() {
 	number := c.nextProposal + uint64(c.nextRequest)
 	c.pending = append(c.pending, c.lab.Command+strconv.FormatUint(number, 10))
@@ -197,7 +198,8 @@ func (c *Cluster[N, M]) inject() {
 	c.pending = nil
 }
 
-// leader returns the highest leader; on a tie, the one with the lowest id.
+// leader returns the leader with the highest rank; on a tie, the one with the
+// lowest id.
 func (c *Cluster[N, M]) leader() (leader int, ok bool) {
 	var highest uint64
 	for id, n := range c.nodes {
@@ -228,7 +230,7 @@ func (c *Cluster[N, M]) AppendDump(b []byte) []byte {
 	return b
 }
 
-// AppendDigestInput appends the canonical dump, which is what digests are taken of.
+// AppendDigestInput appends the bytes that a digest hashes: the canonical dump.
 func (c *Cluster[N, M]) AppendDigestInput(b []byte) []byte {
 	return c.AppendDump(b)
 }

@@ -15,7 +15,7 @@ type Parameters struct {
 	Proposals uint32
 	Partition []Link
 	Outages   []Outage
-	Requests  []uint32 // the ticks in which one more command falls due, ascending
+	Requests  []uint32 // one extra command is due at each of these ticks, ascending
 }
 
 // Link is one direction between two nodes.
@@ -23,7 +23,7 @@ type Link struct {
 	Src, Dst ID
 }
 
-// Outage loses what would arrive over a link at a tick t, From <= t < Until.
+// Outage drops a link's messages that arrive at a tick t with From <= t < Until.
 type Outage struct {
 	From, Until uint32
 	Link        Link

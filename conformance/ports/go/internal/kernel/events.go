@@ -8,15 +8,15 @@ type EventLog struct {
 	lines []byte
 }
 
-// Tell adds the line of an event at tick t. The members follow its kind and the
-// tick, as in an Object.
-func (l *EventLog) Tell(t uint64, kind string, members ...any) {
+// Emit appends the line for an event at tick t. members are its other fields, as
+// alternating names and values.
+func (l *EventLog) Emit(t uint64, kind string, members ...any) {
 	line := append(Object{"kind", kind, "tick", t}, members...)
 	l.lines = append(line.appendTo(l.lines), '\n')
 }
 
-// Object is a JSON object: names and values in turn. A value is a string that
-// needs no escapes, an integer, a bool, nil or an Object.
+// Object is a JSON object, stored as alternating names and values. A value is an
+// integer, a bool, nil, an Object, or a string that needs no escaping.
 type Object []any
 
 func (o Object) appendTo(b []byte) []byte {

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// The flags that say what to print; every program has them.
+// The output flags, which every program supports.
 const (
 	dumpFlag      = "--dump"
 	dumpAfterFlag = "--dump-after"
@@ -20,11 +20,11 @@ const (
 	eventsUntilFlag = "--events-until"
 )
 
-// Flags is a parsed command line. The standard package flag is too
-// lenient for it: it takes "-seed", "--seed=7", 0x7 and repeated flags.
+// Flags is a parsed command line. The standard flag package is too lenient for the
+// contract: it accepts "-seed", "--seed=7", 0x7 and repeated flags.
 //
-// The first invalid value sets the error that Err returns. Reading then goes on, so
-// that a caller can read all its flags and check once.
+// The getters record the first invalid value and continue, so a caller can read all
+// its flags and then check Err once.
 type Flags struct {
 	values map[string]string
 	err    error
@@ -80,7 +80,7 @@ func (f *Flags) Refuse(name, expected string) {
 	}
 }
 
-// Has tells whether the flag was given.
+// Has reports whether the flag was given.
 func (f *Flags) Has(name string) bool {
 	_, ok := f.values[name]
 	return ok
@@ -101,7 +101,7 @@ func (f *Flags) Uint32(name string, low, high uint32) uint32 {
 	return uint32(f.number(name, uint64(low), uint64(high)))
 }
 
-// Uint32Or is Uint32 for a flag that may be left out.
+// Uint32Or is like Uint32, but returns fallback if the flag is absent.
 func (f *Flags) Uint32Or(name string, low, high, fallback uint32) uint32 {
 	if !f.Has(name) {
 		return fallback
@@ -120,8 +120,8 @@ func (f *Flags) number(name string, low, high uint64) uint64 {
 	return n
 }
 
-// Tuples returns the flag's value, a list of 32-bit numbers with commas between
-// them, cut into tuples of the given size; nil if it is missing or invalid.
+// Tuples parses the flag's value as comma-separated 32-bit numbers, and splits them
+// into tuples of the given size. It returns nil if the flag is absent or invalid.
 func (f *Flags) Tuples(name string, size int, expected string) [][]uint32 {
 	if !f.Has(name) {
 		return nil
@@ -152,14 +152,14 @@ const (
 	Events                // one line per event
 )
 
-// Output is what a program prints, and of which state.
+// Output says what to print, and how far to run.
 type Output struct {
 	Format Format
 	Steps  uint32 // how many ticks (operations) to run
-	From   uint32 // the first of them whose events are printed
+	From   uint32 // the first step whose events are printed
 }
 
-// Output reads the flags that say what to print of a run of so many steps.
+// Output parses the output flags. steps is the length of the whole run.
 func (f *Flags) Output(steps uint32) Output {
 	var given []string
 	for _, name := range slices.Sorted(maps.Keys(f.values)) {

@@ -1,31 +1,31 @@
 package kernel
 
-// Links is what differs between the kernels of the labs.
+// Links holds the network rules that differ between labs.
 type Links struct {
 	DelayKey DelayKey
-	FIFO     bool // a message waits for the one sent before it over the same link
+	FIFO     bool // a message never overtakes an earlier one on its link
 }
 
-// DelayKey is the last part of the key for a message's delay.
+// DelayKey selects the value that is hashed with the seed and the link to get a
+// message's delay.
 type DelayKey int
 
 const (
-	SeqKey  DelayKey = iota // the message's own number
+	SeqKey  DelayKey = iota // the message's sequence number
 	TickKey                 // the tick in which it is sent
 )
 
-// A message takes 1 to maxDelay ticks. The FIFO rule cannot delay it further:
-// the message that it waits for was sent no later, so it arrives no later than
-// maxDelay ticks from now either.
+// A message takes 1 to maxDelay ticks. The FIFO rule never exceeds this bound,
+// because the earlier message on the link also arrives within maxDelay ticks from
+// now.
 const maxDelay = 3
 
 // MessageQueue holds the messages in flight between the nodes of a cluster
 // ("Ticks and messages").
 //
-// Delays are so short that a timing wheel replaces a heap: one slot for
-// each tick that a message can arrive at, and in it one bucket for each source.
-// A bucket fills in the order of sending, so walking the buckets in order is
-// the required order (src, seq).
+// Delays are short, so it uses a timing wheel instead of a heap: one slot per
+// arrival tick, with one bucket per source. Buckets fill in sending order, so
+// walking them yields the required (src, seq) order.
 type MessageQueue[M any] struct {
 	seed   uint64
 	links  Links
@@ -36,7 +36,7 @@ type MessageQueue[M any] struct {
 
 type envelope[M any] struct {
 	dst     uint32
-	seq     uint32 // for who observes: no event has a higher one
+	seq     uint32 // only used in events; the low 32 bits of the sequence number
 	message M
 }
 
@@ -49,7 +49,7 @@ func NewMessageQueue[M any](seed uint64, nodes uint32, links Links) *MessageQueu
 	return q
 }
 
-// Seq returns the number of the message that is sent next.
+// Seq returns the sequence number of the next message to be sent.
 func (q *MessageQueue[M]) Seq() uint32 {
 	return uint32(q.seq)
 }
@@ -71,8 +71,8 @@ func (q *MessageQueue[M]) Send(t uint64, src, dst uint32, message M) {
 	*bucket = append(*bucket, envelope[M]{dst, uint32(seq), message})
 }
 
-// afterPrevious is the FIFO rule: at, or later if the link's previous message
-// arrives later.
+// afterPrevious applies the FIFO rule: it delays the arrival tick at until the
+// link's previous message has arrived.
 func (q *MessageQueue[M]) afterPrevious(src, dst uint32, at uint64) uint64 {
 	if q.lastAt[src] == nil {
 		q.lastAt[src] = make([]uint64, len(q.lastAt))
@@ -82,8 +82,8 @@ func (q *MessageQueue[M]) afterPrevious(src, dst uint32, at uint64) uint64 {
 	return at
 }
 
-// Deliver hands over every message that arrives at tick t, in (src, seq) order,
-// and forgets it. It must be called for every tick, in order; handle may Send.
+// Deliver removes the messages that arrive at tick t, and passes them to handle in
+// (src, seq) order. Call it for every tick, in order. handle may call Send.
 func (q *MessageQueue[M]) Deliver(t uint64, handle func(seq, src, dst uint32, message M)) {
 	slot := q.wheel[t%uint64(len(q.wheel))]
 	for src, bucket := range slot {

@@ -13,19 +13,19 @@ const (
 	exitRefused = 2
 )
 
-// Simulation is a run of a lab, from before its first tick (operation).
+// Simulation is one run of a lab. Each Step runs one tick, or one operation in kv.
 type Simulation interface {
 	Step()
 	// AppendDump appends what the program hashes or dumps.
 	AppendDump(b []byte) []byte
 	// Observe logs all events from now on.
 	Observe(log *EventLog)
-	// AppendDigestInput appends the bytes that the state's digest is taken of.
+	// AppendDigestInput appends the bytes that the current step's digest hashes.
 	AppendDigestInput(b []byte) []byte
 }
 
-// Run is a program under exam, whose name appears in its messages: it reads the flags, runs the
-// simulation they describe and prints what they ask for. It returns the exit code.
+// Run parses the flags, runs the simulation, prints the requested output and
+// returns the exit code. Error messages begin with name.
 func Run(
 	name string,
 	parse func(args []string) (Simulation, Output, error),

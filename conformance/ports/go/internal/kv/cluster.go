@@ -20,8 +20,8 @@ type Cluster struct {
 	replicas    [replicas]*Replica
 	partitioned [replicas]bool
 	nextLogIdx  uint64
-	op          uint32           // the operation that runs, or runs next
-	events      *kernel.EventLog // nil when nobody wants to know
+	op          uint32           // the current operation; between steps, the next one
+	events      *kernel.EventLog // nil unless the run is observed
 }
 
 // NewCluster returns the cluster before operation 0.
@@ -49,7 +49,7 @@ func (c *Cluster) Step() {
 	op := c.drawOp()
 	committed := c.propose(op)
 	if c.events != nil {
-		c.tellProposed(op, committed)
+		c.emitProposed(op, committed)
 	}
 	c.op++
 }
@@ -72,13 +72,13 @@ func (c *Cluster) partition(ids []uint32) {
 	}
 }
 
-// propose tells whether the operation was committed. When it was not it stays
-// in the logs as an uncommitted tail.
+// propose replicates an operation, and reports whether it was committed. If it
+// wasn't, it stays in the logs as an uncommitted tail.
 func (c *Cluster) propose(op Op) bool {
 	entry := &Entry{Term: term, Idx: c.nextLogIdx, Op: op}
 	c.nextLogIdx++
 	leader := c.replicas[leaderID]
-	leader.tryAppend(entry) // never a gap: it has every entry before
+	leader.tryAppend(entry) // can't fail: the leader has every earlier entry
 	if c.partitioned[leaderID] {
 		return false
 	}
@@ -103,8 +103,8 @@ func (c *Cluster) propose(op Op) bool {
 	return true
 }
 
-// heal ends the partition. The leader itself is never replayed: its log is the
-// one that the others are given.
+// heal ends the partition, and replays the leader's log on each follower that was
+// cut off.
 func (c *Cluster) heal() {
 	leader := c.replicas[leaderID]
 	healed := c.partitioned

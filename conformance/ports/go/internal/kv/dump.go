@@ -15,8 +15,8 @@ func (c *Cluster) AppendDump(b []byte) []byte {
 	return c.replicas[c.parameters.Replica].appendSnapshot(b)
 }
 
-// AppendDigestInput appends the snapshots of all replicas to b; the digest of an
-// operation is taken over them ("Mid-run state and digests").
+// AppendDigestInput appends the bytes that a digest hashes: the snapshots of all
+// replicas ("Mid-run state and digests").
 func (c *Cluster) AppendDigestInput(b []byte) []byte {
 	for _, r := range c.replicas {
 		b = r.appendSnapshot(b)
@@ -24,8 +24,8 @@ func (c *Cluster) AppendDigestInput(b []byte) []byte {
 	return b
 }
 
-// appendSnapshot is the section "Snapshot". Go orders strings as bytes, which
-// is the order of the keys.
+// appendSnapshot encodes the replica's state ("Snapshot"). Go compares strings
+// bytewise, which is the required key order.
 func (r *Replica) appendSnapshot(b []byte) []byte {
 	b = append(b, magic...)
 	b = le.AppendUint64(b, r.commitIndex)

@@ -1,5 +1,5 @@
-// Package kv is the lab kv: five replicas of a key/value store, a fixed leader
-// and a seeded workload.
+// Package kv implements the kv lab: five replicas of a key/value store, a fixed
+// leader and a seeded workload.
 //
 // To read it, begin with cluster.go (what an operation does), then replica.go.
 package kv
@@ -22,14 +22,14 @@ const (
 	Partition Scenario = "partition" // replicas are cut off for a while
 )
 
-// Stop says where a run ends. Without one, it has all its operations.
+// Stop selects where a run ends early. If it is empty, all operations run.
 type Stop string
 
 // AtHeal ends the run when heal has returned.
 const AtHeal Stop = "heal"
 
-// Parameters of a run ("Parameters"). Cut, CutFrom, CutUntil and Stop matter in
-// the scenario partition only.
+// Parameters of a run ("Parameters"). Cut, CutFrom, CutUntil and Stop apply only to
+// the partition scenario.
 type Parameters struct {
 	Seed     uint64
 	Ops      uint32

@@ -4,7 +4,7 @@ import "encoding/binary"
 
 var le = binary.LittleEndian
 
-// AppendDump appends the node's part of the section "Canonical dump".
+// AppendDump appends the node's part of the dump ("Canonical dump").
 func (n *Node) AppendDump(b []byte) []byte {
 	b = le.AppendUint32(b, n.id)
 	b = appendBallot(b, n.promised)

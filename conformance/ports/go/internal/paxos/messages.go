@@ -5,9 +5,9 @@ import "assay.example/ports/internal/cluster"
 // ID is the id of a node, 0 .. nodes-1.
 type ID = cluster.ID
 
-// Ballot is the pair (round, proposer). With the round in the upper half the
-// numbers compare as the pairs do, lexicographically, so <, min and max work. The
-// zero value is ZERO. (A dump writes the two halves one by one, the round first.)
+// Ballot packs (round, proposer) into one integer, with the round in the upper
+// half, so <, min and max compare ballots lexicographically. The zero value is
+// ZERO. A dump writes the halves separately, round first.
 type Ballot uint64
 
 // NewBallot returns the ballot (round, proposer).
@@ -21,13 +21,13 @@ func (b Ballot) Round() uint32 { return uint32(b >> 32) }
 // Proposer is the second half of the pair.
 func (b Ballot) Proposer() ID { return ID(b) }
 
-// AcceptedValue is the value of a slot, and under which ballot it was accepted.
+// AcceptedValue is a slot's value and the ballot in which it was accepted.
 type AcceptedValue struct {
 	Ballot Ballot
 	Value  string
 }
 
-// noOp fills a slot for which nobody knows a value.
+// noOp is proposed for a slot that has no value in any promise.
 const noOp = ""
 
 // Message is one of the types below; node.go has a handler for each
@@ -68,8 +68,8 @@ type Nack struct {
 	Ballot, Promised Ballot
 }
 
-// The messages by which nodes find out what they lack. FirstUnlearned is the
-// sender's.
+// The messages for catching up. FirstUnlearned is the sender's lowest unlearned
+// slot.
 type (
 	Heartbeat struct {
 		Ballot         Ballot

@@ -1,8 +1,8 @@
-// Package paxos is the lab paxos: a Multi-Paxos cluster that elects a leader
-// (phase 1) and decides values slot by slot (phase 2) under a fault plan.
+// Package paxos implements the paxos lab: a Multi-Paxos cluster that elects a
+// leader (phase 1) and decides values slot by slot (phase 2) under a fault plan.
 //
-// To read it, begin with the package cluster (what happens in a tick), then
-// node.go (the protocol) with messages.go beside it.
+// Read the cluster package first (the cluster loop), then node.go (the protocol)
+// and messages.go.
 package paxos
 
 import (
@@ -12,7 +12,7 @@ import (
 	"assay.example/ports/internal/kernel"
 )
 
-// Lab is the lab paxos. Its kernel differs in the links.
+// Lab describes the paxos lab. Unlike in kernel.md, its links aren't FIFO.
 var Lab = cluster.Lab[*Node, Message]{
 	Program: "paxosctl",
 	Links:   kernel.Links{DelayKey: kernel.SeqKey, FIFO: false},
@@ -37,15 +37,15 @@ const (
 	heartbeatInterval  = 50
 )
 
-// Node is one member of the cluster, proposer, acceptor and learner ("Node
-// state").
+// Node is one member of the cluster ("Node state"). It acts as proposer, acceptor
+// and learner.
 type Node struct {
-	id     ID
-	seed   uint64
-	nodes  uint32
-	quorum int
-	send   func(to ID, m Message) // at the current tick
-	tell   cluster.Tell           // nil when nobody wants to know
+	id       ID
+	seed     uint64
+	nodes    uint32
+	quorum   int
+	send     func(to ID, m Message) // sends in the current tick
+	observer cluster.Observer       // nil unless the run is observed
 
 	promised Ballot
 	role     Role
@@ -57,11 +57,11 @@ type Node struct {
 	heartbeatDue uint64
 	promises     map[ID]bool           // of a Candidate
 	merged       *Slots[AcceptedValue] // of a Candidate
-	proposals    []proposal            // of a Leader, by slot; next_slot is their number
+	proposals    []proposal            // of a Leader, by slot; its length is next_slot
 }
 
-// proposal is a value that a leader proposes, and who has accepted it. Nobody
-// is added once the slot is learned, so acceptors never outgrows a quorum.
+// proposal is a leader's value for a slot, and the nodes that have accepted it.
+// Counting stops once the slot is learned, so acceptors never exceeds a quorum.
 type proposal struct {
 	value     string
 	acceptors []ID
@@ -73,7 +73,7 @@ func newNode(p cluster.Parameters, id ID, send func(to ID, m Message)) *Node {
 	return n
 }
 
-// Leads tells whether the node is a leader, and under which ballot.
+// Leads returns the node's ballot, and whether it is a leader.
 func (n *Node) Leads() (ballot uint64, leads bool) {
 	return uint64(n.myBallot), n.role == Leader
 }
@@ -97,17 +97,17 @@ func (n *Node) learn(slot int, value string) {
 	}
 }
 
-// stepDown makes the node follow a higher ballot.
+// stepDown makes the node a follower, because it has seen the higher ballot by.
 func (n *Node) stepDown(by Ballot) {
-	if n.tell != nil && n.role != Follower {
-		n.tell("deposed", "round", by.Round(), "by", by.Proposer())
+	if n.observer != nil && n.role != Follower {
+		n.observer("deposed", "round", by.Round(), "by", by.Proposer())
 	}
 	n.role = Follower
 	n.promises, n.merged, n.proposals = nil, nil, nil
 }
 
-// obeys tells whether the node obeys the ballot. If it has promised a higher
-// one it does not, and says so.
+// obeys promises ballot b and returns true, unless the node has promised a higher
+// ballot. In that case it sends a Nack and returns false.
 func (n *Node) obeys(from ID, b Ballot, t uint64) bool {
 	if b < n.promised {
 		n.send(from, Nack{b, n.promised})
@@ -121,16 +121,16 @@ func (n *Node) obeys(from ID, b Ballot, t uint64) bool {
 	return true
 }
 
-// Tick is the section "on_tick(t)".
+// Tick runs the node's timers for tick t ("on_tick").
 func (n *Node) Tick(t uint64) {
 	switch {
 	case n.role != Leader:
 		if t >= n.deadline {
-			n.tell.Timer("election")
+			n.observer.Timer("election")
 			n.startElection(t)
 		}
 	case t >= n.heartbeatDue:
-		n.tell.Timer("heartbeat")
+		n.observer.Timer("heartbeat")
 		n.heartbeatDue = t + heartbeatInterval
 		n.broadcast(Heartbeat{n.myBallot, n.learned.FirstGap()})
 		n.repeatUndecided()
@@ -152,8 +152,8 @@ func (n *Node) startElection(t uint64) {
 	n.promises = map[ID]bool{n.id: true}
 	n.merged = n.accepts.Share()
 	n.resetTimer(t)
-	if n.tell != nil {
-		n.tell("campaigned", "round", n.myBallot.Round())
+	if n.observer != nil {
+		n.observer("campaigned", "round", n.myBallot.Round())
 	}
 	if len(n.promises) >= n.quorum {
 		n.win(t)
@@ -168,30 +168,30 @@ func (n *Node) win(t uint64) {
 	n.role = Leader
 	n.promises, n.merged, n.proposals = nil, nil, nil
 	n.heartbeatDue = t + heartbeatInterval
-	if n.tell != nil {
-		n.tell("elected", "round", n.myBallot.Round(), "next_slot", merged.End())
+	if n.observer != nil {
+		n.observer("elected", "round", n.myBallot.Round(), "next_slot", merged.End())
 	}
 	for slot := range merged.End() {
 		value := noOp
 		if accepted, ok := merged.Get(slot); ok {
 			value = accepted.Value
-		} else if n.tell != nil {
-			n.tell("filled", "slot", slot)
+		} else if n.observer != nil {
+			n.observer("filled", "slot", slot)
 		}
 		n.propose(value)
 	}
 	n.broadcast(Heartbeat{n.myBallot, n.learned.FirstGap()})
 }
 
-// Propose takes a command of a client; the node must be a leader.
+// Propose submits a client command. The node must be a leader.
 func (n *Node) Propose(value string) {
-	if n.tell != nil {
-		n.tell("injected", "slot", len(n.proposals), "value", value)
+	if n.observer != nil {
+		n.observer("injected", "slot", len(n.proposals), "value", value)
 	}
 	n.propose(value)
 }
 
-// propose takes a value for the next slot.
+// propose starts phase 2 for value in the next free slot.
 func (n *Node) propose(value string) {
 	slot := len(n.proposals)
 	n.accepts.Set(slot, AcceptedValue{n.myBallot, value})
@@ -206,13 +206,13 @@ func (n *Node) tryDecide(slot int) {
 		return
 	}
 	n.learn(slot, p.value)
-	if n.tell != nil {
-		n.tell("decided", "slot", slot, "value", p.value)
+	if n.observer != nil {
+		n.observer("decided", "slot", slot, "value", p.value)
 	}
 	n.broadcast(Decided{slot, p.value})
 }
 
-// Handle is the section "Handlers".
+// Handle processes one message that arrives at tick t ("Handlers").
 func (n *Node) Handle(from ID, message Message, t uint64) {
 	switch m := message.(type) {
 	case Prepare:
@@ -254,8 +254,8 @@ func (n *Node) onPromise(from ID, m Promise, t uint64) {
 		}
 	}
 	n.promises[from] = true
-	if n.tell != nil {
-		n.tell("promised", "by", from, "promises", len(n.promises))
+	if n.observer != nil {
+		n.observer("promised", "by", from, "promises", len(n.promises))
 	}
 	if len(n.promises) >= n.quorum {
 		n.win(t)

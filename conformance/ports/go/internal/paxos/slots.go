@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// Slots maps slots to values. It has few gaps.
+// Slots maps slots to values. It uses slices, because gaps are rare.
 //
-// Only its owner changes it. Share gives others its current state.
+// Use Share to get a copy-on-write snapshot.
 type Slots[V any] struct {
 	values   []V
 	has      []bool
 	count    int
 	firstGap int
-	shared   bool // the slices are somebody else's too, and must not be changed
+	shared   bool // a snapshot uses the same slices, so copy them before writing
 }
 
 // Len is the number of slots that have a value.
@@ -25,7 +25,7 @@ func (s *Slots[V]) End() int { return len(s.values) }
 // FirstGap is the lowest slot that has no value.
 func (s *Slots[V]) FirstGap() int { return s.firstGap }
 
-// Has tells whether the slot has a value.
+// Has reports whether the slot has a value.
 func (s *Slots[V]) Has(slot int) bool {
 	return slot < len(s.has) && s.has[slot]
 }
@@ -61,15 +61,15 @@ func (s *Slots[V]) Set(slot int, value V) {
 	}
 }
 
-// Share returns the slots as they are now: neither side sees what the other
-// changes. They are copied only when one side changes.
+// Share returns a snapshot. It and the original are independent, but their slices
+// are copied only when one of them is modified.
 func (s *Slots[V]) Share() *Slots[V] {
 	s.shared = true
 	snapshot := *s
 	return &snapshot
 }
 
-// From returns the slots from first on that have a value, ascending.
+// From iterates in ascending order over the filled slots, starting at first.
 func (s *Slots[V]) From(first int) iter.Seq2[int, V] {
 	return func(yield func(int, V) bool) {
 		for slot := first; slot < len(s.values); slot++ {

@@ -5,12 +5,12 @@ import (
 	"assay.example/ports/internal/kernel"
 )
 
-// Observe sets who is told about events in the node.
-func (n *Node) Observe(tell cluster.Tell) {
-	n.tell = tell
+// Observe sets the observer of the node's events.
+func (n *Node) Observe(observer cluster.Observer) {
+	n.observer = observer
 }
 
-// describe returns the type of a message and its contents, as events have them.
+// describe returns a message's type and contents for the event log.
 func describe(message Message) (name string, contents kernel.Object) {
 	switch m := message.(type) {
 	case RequestVote:

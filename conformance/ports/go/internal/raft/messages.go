@@ -17,8 +17,8 @@ type Entry struct {
 
 // Log holds the entries 1, 2, ...; its length is also the last index.
 //
-// Messages carry parts of logs without copying them. So an entry that stands in
-// a log is never overwritten: see Take.
+// Messages refer to slices of a log instead of copying them, so an entry must never
+// be overwritten in place. See Take.
 type Log []Entry
 
 // TermAt returns the term of the entry at an index, 0 for the index 0.
@@ -34,14 +34,14 @@ func (l Log) LastTerm() uint64 {
 	return l.TermAt(len(l))
 }
 
-// After returns the entries after an index. It does not see what is appended later.
+// After returns the entries after index. Later appends don't affect the result.
 func (l Log) After(index int) []Entry {
 	return l[index:len(l):len(l)]
 }
 
-// Take returns the log after it has been given entries that follow the index
-// prev: from the first on that conflicts with an own one they replace what is
-// there, and into a new array then.
+// Take merges entries, which follow index prev, into the log and returns the
+// result. A conflict replaces the log's tail. The result then uses a new array,
+// because messages in flight may refer to the old one.
 func (l Log) Take(prev int, entries []Entry) Log {
 	own := l[prev:]
 	same := agreement(own, entries)
@@ -56,9 +56,9 @@ func (l Log) Take(prev int, entries []Entry) Log {
 	}
 }
 
-// agreement returns how many entries are the same from the start. Logs that
-// have the same term at an index agree in all entries up to it (invariant 3), so
-// the last place at which the terms are the same tells.
+// agreement returns the length of the common prefix of a and b. Logs with the same
+// term at an index agree up to that index (invariant 3), so a binary search on the
+// terms is enough.
 func agreement(a, b []Entry) int {
 	overlap := min(len(a), len(b))
 	if overlap == 0 || a[overlap-1].Term == b[overlap-1].Term {
@@ -79,7 +79,7 @@ type Term uint64
 func (t Term) term() uint64 { return uint64(t) }
 
 type (
-	// RequestVote tells how far its sender's log reaches.
+	// RequestVote carries the index and term of the candidate's last entry.
 	RequestVote struct {
 		Term
 		LastIndex int
@@ -97,7 +97,8 @@ type (
 		Entries   []Entry
 		Commit    int
 	}
-	// AppendReply tells how far the log agrees with the leader's, and how long it is.
+	// AppendReply carries the last index known to match the leader's log, and the
+	// length of the follower's log.
 	AppendReply struct {
 		Term
 		OK     bool

@@ -1,8 +1,8 @@
-// Package raft is the lab raft: a Raft cluster that elects a leader and
+// Package raft implements the raft lab: a Raft cluster that elects a leader and
 // replicates its log under a fault plan.
 //
-// To read it, begin with the package cluster (what happens in a tick), then
-// node.go (the protocol) with messages.go beside it.
+// Read the cluster package first (the cluster loop), then node.go (the protocol)
+// and messages.go.
 package raft
 
 import (
@@ -14,7 +14,8 @@ import (
 	"assay.example/ports/internal/kernel"
 )
 
-// Lab is the lab raft. Its kernel differs in the delay key and in the links.
+// Lab describes the raft lab. Unlike in kernel.md, a delay depends on the tick
+// instead of seq, and links aren't FIFO.
 var Lab = cluster.Lab[*Node, Message]{
 	Program: "raftctl",
 	Links:   kernel.Links{DelayKey: kernel.TickKey, FIFO: false},
@@ -44,12 +45,12 @@ const nobody ID = math.MaxUint32
 
 // Node is one member of the cluster ("Node state").
 type Node struct {
-	id     ID
-	seed   uint64
-	nodes  uint32
-	quorum int
-	send   func(to ID, m Message) // at the current tick
-	tell   cluster.Tell           // nil when nobody wants to know
+	id       ID
+	seed     uint64
+	nodes    uint32
+	quorum   int
+	send     func(to ID, m Message) // sends in the current tick
+	observer cluster.Observer       // nil unless the run is observed
 
 	currentTerm uint64
 	votedFor    ID
@@ -59,11 +60,11 @@ type Node struct {
 
 	electionDeadline uint64
 	votes            map[ID]bool // of a Candidate
-	lead             *leadership // not nil just when Leader
+	lead             *leadership // nil unless Leader
 }
 
-// leadership is what only a leader knows. The slices go by node; the leader's
-// own place in nextIndex is not used.
+// leadership holds a leader's extra state. nextIndex and matchIndex are indexed by
+// node id; the leader's own nextIndex is unused.
 type leadership struct {
 	heartbeatDue uint64
 	nextIndex    []int
@@ -85,7 +86,7 @@ func newNode(p cluster.Parameters, id ID, send func(to ID, m Message)) *Node {
 	return n
 }
 
-// Leads tells whether the node is a leader, and of which term.
+// Leads returns the node's term, and whether it is a leader.
 func (n *Node) Leads() (term uint64, leads bool) {
 	return n.currentTerm, n.role == Leader
 }
@@ -140,8 +141,8 @@ func (n *Node) becomeLeader(t uint64) {
 		matchIndex:   make([]int, n.nodes),
 		ranked:       make([]int, n.nodes),
 	}
-	if n.tell != nil {
-		n.tell("elected", "term", n.currentTerm, "votes", len(n.votes))
+	if n.observer != nil {
+		n.observer("elected", "term", n.currentTerm, "votes", len(n.votes))
 	}
 	n.replicateToAll()
 }
@@ -157,20 +158,20 @@ func (n *Node) replicate(to ID) {
 	n.send(to, AppendEntries{n.term(), prev, n.log.TermAt(prev), n.log.After(prev), n.commitIndex})
 }
 
-// Propose takes a command of a client; the node must be a leader.
+// Propose submits a client command. The node must be a leader.
 func (n *Node) Propose(payload string) {
-	if n.tell != nil {
-		n.tell("injected", "term", n.currentTerm, "index", len(n.log)+1, "payload", payload)
+	if n.observer != nil {
+		n.observer("injected", "term", n.currentTerm, "index", len(n.log)+1, "payload", payload)
 	}
 	n.log = append(n.log, Entry{n.currentTerm, payload})
 	n.replicateToAll()
 	n.advanceCommit()
 }
 
-// advanceCommit need not try the indexes one by one. When all nodes are ranked
-// by what they hold, a quorum holds N just when the quorum-th of them has reached
-// N; and the entries of the current term are the last ones, so that when entry N is
-// none of them, none before it is.
+// advanceCommit commits the highest index that a quorum holds, if that entry is
+// from the current term. Instead of trying each index, it sorts the match indexes
+// and takes the quorum-th highest. Terms never decrease along a log, so if that
+// entry is from an older term, so are all before it.
 func (n *Node) advanceCommit() {
 	if n.commitIndex == len(n.log) {
 		return
@@ -185,34 +186,35 @@ func (n *Node) advanceCommit() {
 	}
 }
 
-// Tick is the section "on_tick(t)".
+// Tick runs the node's timers for tick t ("on_tick").
 func (n *Node) Tick(t uint64) {
 	switch {
 	case n.role == Leader:
 		if t >= n.lead.heartbeatDue {
-			n.tell.Timer("heartbeat")
+			n.observer.Timer("heartbeat")
 			n.lead.heartbeatDue = t + heartbeatInterval
 			n.heartbeat()
 		}
 	case t >= n.electionDeadline:
-		n.tell.Timer("election")
+		n.observer.Timer("election")
 		n.startElection(t)
 	}
 }
 
-// heartbeat appends a no-op first if the leader needs an entry of its own term:
-// to commit what is older, or to cut off the tail that a follower has.
+// heartbeat replicates to all peers. It first appends a no-op if the leader needs
+// an entry of its own term, to commit older entries or to overwrite a follower's
+// extra tail.
 func (n *Node) heartbeat() {
 	if n.log.LastTerm() != n.currentTerm && (len(n.log) > n.commitIndex || n.lead.tailSeen) {
 		n.log = append(n.log, Entry{Term: n.currentTerm})
-		if n.tell != nil {
-			n.tell("no_op", "term", n.currentTerm, "index", len(n.log))
+		if n.observer != nil {
+			n.observer("no_op", "term", n.currentTerm, "index", len(n.log))
 		}
 	}
 	n.replicateToAll()
 }
 
-// Handle is the section "Handlers".
+// Handle processes one message that arrives at tick t ("Handlers").
 func (n *Node) Handle(from ID, message Message, t uint64) {
 	if term := message.term(); term > n.currentTerm {
 		n.becomeFollower(term, t)

@@ -10,10 +10,9 @@ import (
 // ID is the id of a node, 0 .. nodes-1.
 type ID = cluster.ID
 
-// Zxid is the id of a transaction, the pair (epoch, counter). With the epoch in
-// the upper half the numbers compare as the pairs do, lexicographically, so <,
-// min and max work. The zero value is ZERO. (A dump writes the two halves one by
-// one, the epoch first.)
+// Zxid identifies a transaction. It packs (epoch, counter) into one integer, with
+// the epoch in the upper half, so <, min and max compare zxids lexicographically.
+// The zero value is ZERO. A dump writes the halves separately, epoch first.
 type Zxid uint64
 
 // NewZxid returns the zxid (epoch, counter).
@@ -27,7 +26,7 @@ func (z Zxid) Epoch() uint32 { return uint32(z >> 32) }
 // Counter is the second half of the pair.
 func (z Zxid) Counter() uint32 { return uint32(z) }
 
-// precedes tells whether next may follow z in a history without a gap.
+// precedes reports whether next can directly follow z in a history.
 func (z Zxid) precedes(next Zxid) bool {
 	if next.Epoch() == z.Epoch() {
 		return next.Counter() == z.Counter()+1
@@ -41,10 +40,9 @@ type Transaction struct {
 	Payload string
 }
 
-// History is an immutable sequence of transactions, in ascending order: the
-// first length entries of a log that many histories may share. So a NewLeader
-// message carries a whole history for the price of two words, and does not see
-// what is appended later.
+// History is an immutable, ascending sequence of transactions. It is a prefix of a
+// log that many histories may share, so a NewLeader message can carry a whole
+// history without copying it, and later appends don't affect the message.
 type History struct {
 	log    *[]Transaction
 	length int
@@ -68,9 +66,8 @@ func (h History) LastZxid() Zxid {
 	return (*h.log)[h.length-1].Zxid
 }
 
-// Append returns h and x after it. A log is only ever extended, and is copied
-// just when its next entry is already another one, that is when two histories
-// part. Replicas that agree share one log between them.
+// Append returns h followed by x. The shared log is copied only if it already has a
+// different transaction at that position, so nodes that agree keep sharing one log.
 func (h History) Append(x Transaction) History {
 	switch {
 	case h.length == len(*h.log):
@@ -90,7 +87,7 @@ func (h History) Floor(z Zxid) Zxid {
 	return History{h.log, above}.LastZxid()
 }
 
-// Freshness is the pair by which nodes tell who knows more ("Node state").
+// Freshness orders nodes by how up to date they are ("Node state").
 type Freshness struct {
 	CurrentEpoch uint32
 	LastZxid     Zxid
@@ -127,7 +124,7 @@ func (a LookForLeader) betterThan(b LookForLeader) bool {
 	return a.Candidate > b.Candidate
 }
 
-// The messages of Discovery and Synchronization. Freshness is the sender's.
+// The messages of Discovery and Synchronization. Freshness describes the sender.
 type (
 	NewEpoch struct {
 		Epoch uint32

@@ -1,8 +1,8 @@
-// Package zab is the lab zab: a ZAB cluster that runs FastLeaderElection,
+// Package zab implements the zab lab: a ZAB cluster that runs FastLeaderElection,
 // Discovery, Synchronization and Broadcast under a fault plan.
 //
-// To read it, begin with the package cluster (what happens in a tick), then
-// node.go (the protocol) with messages.go beside it.
+// Read the cluster package first (the cluster loop), then node.go (the protocol)
+// and messages.go.
 package zab
 
 import (
@@ -14,7 +14,7 @@ import (
 	"assay.example/ports/internal/kernel"
 )
 
-// Lab is the lab zab. Its kernel is the one of the specification's kernel.md.
+// Lab describes the zab lab. Its network follows kernel.md exactly.
 var Lab = cluster.Lab[*Node, Message]{
 	Program: "zabctl",
 	Links:   kernel.Links{DelayKey: kernel.SeqKey, FIFO: true},
@@ -44,12 +44,12 @@ const nobody ID = math.MaxUint32
 
 // Node is one member of the cluster ("Node state").
 type Node struct {
-	id     ID
-	seed   uint64
-	nodes  uint32
-	quorum uint32
-	send   func(to ID, m Message) // at the current tick
-	tell   cluster.Tell           // nil when nobody wants to know
+	id       ID
+	seed     uint64
+	nodes    uint32
+	quorum   uint32
+	send     func(to ID, m Message) // sends in the current tick
+	observer cluster.Observer       // nil unless the run is observed
 
 	role          Role
 	currentEpoch  uint32
@@ -64,12 +64,12 @@ type Node struct {
 	leader           ID
 	synced           bool
 	electionDeadline uint64
-	lead             *leadership // not nil just when Leading
+	lead             *leadership // nil unless Leading
 }
 
-// leadership is what only a leader knows. The specification lets new_epoch and
-// heartbeat_due outlive clear_leading; only a leader ever reads them, so here
-// clear_leading is to drop the whole.
+// leadership holds a leader's extra state, so dropping it implements clear_leading.
+// The specification keeps new_epoch and heartbeat_due, but only a leader reads
+// them, so they can be dropped too.
 type leadership struct {
 	newEpoch     uint32
 	heartbeatDue uint64
@@ -145,12 +145,12 @@ func (n *Node) follow(leader ID, t uint64) {
 	n.resetTimer(t)
 }
 
-// Tick is the section "on_tick(t)".
+// Tick runs the node's timers for tick t ("on_tick").
 func (n *Node) Tick(t uint64) {
 	switch n.role {
 	case Looking, Following:
 		if t >= n.electionDeadline {
-			n.tell.Timer("election")
+			n.observer.Timer("election")
 			n.startElection(t)
 		}
 	case Leading:
@@ -165,7 +165,7 @@ func (n *Node) Tick(t uint64) {
 func (n *Node) tickLeading(t uint64) {
 	l := n.lead
 	if t >= n.electionDeadline {
-		n.tell.Timer("election")
+		n.observer.Timer("election")
 		if l.heard.size+1 < n.quorum {
 			n.startElection(t)
 			return
@@ -176,7 +176,7 @@ func (n *Node) tickLeading(t uint64) {
 	if t < l.heartbeatDue {
 		return
 	}
-	n.tell.Timer("heartbeat")
+	n.observer.Timer("heartbeat")
 	l.heartbeatDue = t + heartbeatInterval
 	for p := range n.peers() {
 		switch {
@@ -249,15 +249,15 @@ func (n *Node) checkSync() {
 	}
 }
 
-// Leads tells whether the node is an established leader, and of which epoch.
+// Leads returns the node's epoch, and whether it is an established leader.
 func (n *Node) Leads() (epoch uint64, leads bool) {
 	return uint64(n.currentEpoch), n.role == Leading && n.lead.established
 }
 
-// Propose takes a command of a client; the node must be an established leader.
+// Propose submits a client command. The node must be an established leader.
 func (n *Node) Propose(payload string) {
-	if n.tell != nil {
-		n.tell("injected", "payload", payload)
+	if n.observer != nil {
+		n.observer("injected", "payload", payload)
 	}
 	n.lead.nextCounter++
 	x := Transaction{NewZxid(n.lead.newEpoch, n.lead.nextCounter), payload}
@@ -266,9 +266,9 @@ func (n *Node) Propose(payload string) {
 	n.tryCommit()
 }
 
-// tryCommit need not try the transactions one by one: when all nodes are ranked
-// by what they have acknowledged, the leader by what it has, a quorum holds z
-// just when the quorum-th of them has reached z.
+// tryCommit commits the highest zxid that a quorum holds. Instead of trying each
+// transaction, it sorts the acknowledged zxids, including the leader's last_zxid,
+// and takes the quorum-th highest.
 func (n *Node) tryCommit() {
 	l := n.lead
 	l.acked[n.id] = n.lastZxid()
@@ -288,24 +288,25 @@ func (n *Node) advanceCommit(z Zxid) {
 	n.lastCommitted = max(n.lastCommitted, min(z, n.lastZxid()))
 }
 
-// leads tells whether the node leads the epoch.
+// leads reports whether the node is the leader of the epoch.
 func (n *Node) leads(epoch uint32) bool {
 	return n.role == Leading && n.lead.newEpoch == epoch
 }
 
-// follows tells whether the node is up to date with the leader of the epoch.
+// follows reports whether the node is a synced follower of this leader in this
+// epoch.
 func (n *Node) follows(leader ID, epoch uint32) bool {
 	return n.role == Following && n.synced && n.leader == leader && n.currentEpoch == epoch
 }
 
-// requestHistory tells the leader that transactions are missing here. It
-// answers an AckEpoch with its whole history.
+// requestHistory asks for the leader's whole history after a missed transaction.
+// The leader responds to an AckEpoch with NewLeader.
 func (n *Node) requestHistory(leader ID) {
 	n.synced = false
 	n.send(leader, AckEpoch{n.acceptedEpoch, n.freshness()})
 }
 
-// Handle is the section "Handlers".
+// Handle processes one message that arrives at tick t ("Handlers").
 func (n *Node) Handle(from ID, message Message, t uint64) {
 	switch m := message.(type) {
 	case LookForLeader:
@@ -493,7 +494,7 @@ func (n *Node) onHeartbeatAck(from ID, m HeartbeatAck) {
 	}
 }
 
-// hear notes that the peer is there, and has acknowledged everything up to z.
+// hear records that the peer is alive, and has acknowledged everything up to z.
 func (l *leadership) hear(from ID, z Zxid) {
 	l.heard.add(from)
 	l.acked[from] = max(l.acked[from], z)

@@ -1,4 +1,4 @@
-//! The events that the cluster labs have in common ("Events" of the contract).
+//! The events that the cluster labs share ("Events" in the contract).
 
 use crate::events::{Listed, Object};
 

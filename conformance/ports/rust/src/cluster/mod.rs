@@ -1,5 +1,5 @@
-//! What the labs of replicated logs (`zab`, `raft`, `paxos`) share: the nodes, the links and the
-//! clock ("Cluster loop" of each).
+//! The cluster loop that `zab`, `raft` and `paxos` share: the nodes, the links and the clock
+//! ("Cluster loop").
 
 pub mod events;
 pub mod parameters;
@@ -15,7 +15,8 @@ use crate::events::{Listed, Observer, Unobserved};
 use crate::little_endian::put_u32;
 use crate::message_queue::{Links, MessageQueue, NodeId, Tick};
 
-/// A node, as the cluster sees it. What it sends is sent at once, at the current tick.
+/// The cluster's interface to a protocol. A node's messages enter the network immediately, in the
+/// current tick.
 pub trait Member {
     type Message: Clone + Listed;
     /// The cluster gives commands to the node with the highest rank.
@@ -23,15 +24,15 @@ pub trait Member {
 
     const LINKS: Links;
     const MAGIC: &'static [u8; 8];
-    /// The client's command i is this text and i in decimal.
+    /// The prefix of each payload. The command's number follows in decimal.
     const COMMAND: &'static str;
 
     fn new(id: NodeId, parameters: &Parameters) -> Self;
 
-    /// None if the node takes no commands now.
+    /// The node's rank as a leader, or None if it doesn't accept commands now.
     fn leads_as(&self) -> Option<Self::Rank>;
 
-    /// Takes a client's command; only for a leader.
+    /// Submits a client command. The node must be a leader.
     fn propose(&mut self, payload: Rc<str>, out: &mut Outbox<Self::Message, impl Observer>);
 
     fn on_message(
@@ -69,12 +70,13 @@ impl<M: Clone + Listed, O: Observer> Outbox<'_, M, O> {
         }
     }
 
-    /// Tells the observer.
-    pub fn tell(&mut self, event: impl Listed) {
+    /// Passes one of this node's events to the observer.
+    pub fn emit(&mut self, event: impl Listed) {
         self.queue.observer.event(self.now, self.src, &event);
     }
 
-    /// In ascending order, which decides seq and so the delays.
+    /// The other nodes by ascending id. The order matters, because it determines each message's
+    /// seq.
     pub fn peers(&self) -> impl Iterator<Item = NodeId> {
         let src = self.src;
         (0..self.nodes).filter(move |&peer| peer != src)
@@ -204,7 +206,7 @@ fn down(parameters: &Parameters) -> BTreeMap<Link, Vec<Range<Tick>>> {
     down
 }
 
-/// The client's commands. They are due in order, so it is enough to look at the next one.
+/// The client's commands. They fall due in order, so only the next one needs checking.
 #[derive(Debug)]
 struct Schedule {
     rounds: u64,

@@ -1,4 +1,4 @@
-//! "Parameters" of zab.md, which raft.md and paxos.md share, and errors in them.
+//! Parses and validates the parameters of `zab`, `raft` and `paxos` ("Parameters" in zab.md).
 
 use crate::flags::{Flags, Refusal};
 use crate::message_queue::NodeId;
@@ -21,7 +21,7 @@ pub struct Parameters {
     pub proposals: u32,
     pub partition: Vec<Link>,
     pub outages: Vec<Outage>,
-    /// The ticks in which one more command falls due, in any order.
+    /// One extra command is due at each of these ticks. They may be in any order.
     pub requests: Vec<u32>,
 }
 

@@ -1,4 +1,4 @@
-//! What the program of a cluster lab does with its command line.
+//! The program of a cluster lab: parses the flags, runs the scenario and prints the result.
 
 use std::io::Write;
 

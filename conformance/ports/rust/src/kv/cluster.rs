@@ -15,7 +15,7 @@ const QUORUM: u32 = REPLICAS / 2 + 1;
 
 #[derive(Debug, Default)]
 pub struct Cluster {
-    /// The leader is the first.
+    /// Replica 0 is the leader.
     pub replicas: [Replica; REPLICAS as usize],
     partitioned: BTreeSet<ReplicaId>,
 }
@@ -25,8 +25,8 @@ impl Cluster {
         self.partitioned = ids;
     }
 
-    /// Whether the operation was committed. One that was not stays in the logs of those that it
-    /// reached, as an uncommitted tail.
+    /// Replicates an operation, and returns whether it was committed. If it wasn't, it stays in the
+    /// logs that it reached, as an uncommitted tail.
     pub fn propose(&mut self, op: Op) -> bool {
         let [leader, followers @ ..] = &mut self.replicas;
         // The leader appends every entry, so its log says which index is next.
@@ -112,9 +112,9 @@ impl Workload {
             }
         }
         let op = self.draw();
-        let told = self.events.is_some().then(|| op.clone());
+        let observed_op = self.events.is_some().then(|| op.clone());
         let committed = self.cluster.propose(op);
-        if let (Some(log), Some(op)) = (&mut self.events, told) {
+        if let (Some(log), Some(op)) = (&mut self.events, observed_op) {
             let i = self.next_op.into();
             log.event(i, LEADER, &Proposed { op, committed });
         }

@@ -12,7 +12,7 @@ pub fn snapshot(replica: &Replica) -> Vec<u8> {
     out
 }
 
-/// Replica 0 to 4, one after the other: what a digest is taken of.
+/// Concatenates the snapshots of replicas 0 to 4. A digest hashes these bytes.
 pub fn all_snapshots(cluster: &Cluster) -> Vec<u8> {
     let mut out = Vec::new();
     for replica in &cluster.replicas {

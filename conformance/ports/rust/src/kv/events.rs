@@ -1,4 +1,4 @@
-//! "Events of kv" of the contract.
+//! Writes `kv`'s events to the event log ("`kv` events" in the contract).
 
 use super::replica::Op;
 use crate::events::{Listed, Object};

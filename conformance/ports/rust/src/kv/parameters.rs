@@ -1,4 +1,4 @@
-//! "Parameters" of kv.md, and errors in them.
+//! Parses and validates the parameters of `kv` ("Parameters" in kv.md).
 
 use std::collections::BTreeSet;
 
@@ -28,8 +28,8 @@ pub struct Parameters {
     pub replica: ReplicaId,
 }
 
-/// Which replicas scenario `partition` cuts off, from which operation, and before which one they
-/// heal.
+/// The `partition` scenario: `replicas` are cut off before operation `from`, and healed before
+/// operation `until`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cut {
     pub replicas: BTreeSet<ReplicaId>,
@@ -72,12 +72,12 @@ fn cut(flags: &Flags, ops: u32) -> Result<Option<Cut>, Refusal> {
         }
         _ => return Err(flags.refusal("--scenario", "default or partition")),
     }
-    // In 64 bits: three times a u32 does not fit.
+    // Multiply in 64 bits, because `ops * 3` can overflow a u32.
     let three_quarters = (u64::from(ops) * 3 / 4) as u32;
     let until = flags.number_or("--cut-until", 0..=u32::MAX, three_quarters)?;
     let from = flags.number_or("--cut-from", 0..=u32::MAX, ops / 4)?;
     if from > until {
-        // The defaults are in order, so one of the two was given.
+        // The defaults satisfy from <= until, so at least one of the two flags was given.
         return Err(match flags.value("--cut-from") {
             Some(_) => flags.refusal("--cut-from", format_args!("at most --cut-until ({until})")),
             None => flags.refusal("--cut-until", format_args!("at least --cut-from ({from})")),

@@ -9,7 +9,7 @@ pub type ReplicaId = u32;
 pub const REPLICAS: u32 = 5;
 pub const LEADER: ReplicaId = 0;
 
-/// The specification has a NoOp too, which no workload proposes.
+/// An operation. The specification's NoOp is omitted, because no workload proposes it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Op {
     Put(Rc<str>, [u8; 8]),
@@ -38,7 +38,7 @@ impl Replica {
         self.log.len() as u64
     }
 
-    /// False when there would be a gap before the entry.
+    /// Appends the entry, or returns false if that would leave a gap.
     pub fn try_append(&mut self, entry: &Rc<Entry>) -> bool {
         let fits = entry.idx == self.last_idx() + 1;
         if fits {

@@ -1,4 +1,4 @@
-//! "Events of paxos" of the contract.
+//! Writes Paxos messages and events to the event log ("`paxos` events" in the contract).
 
 use super::messages::{Ballot, Message};
 use crate::events::{Listed, Object};
@@ -23,9 +23,9 @@ impl Listed for Message {
             Self::Prepare { ballot } => put_ballot(contents, "ballot", *ballot),
             Self::Promise { ballot, accepts } => {
                 put_ballot(contents, "ballot", *ballot);
-                contents.object("accepts", |told| {
-                    told.plain("accepts_len", accepts.len());
-                    told.plain("end_slot", accepts.end());
+                contents.object("accepts", |object| {
+                    object.plain("accepts_len", accepts.len());
+                    object.plain("end_slot", accepts.end());
                 });
             }
             Self::Accept {
@@ -73,7 +73,7 @@ fn put_ballot(object: &mut Object, name: &str, Ballot { round, proposer }: Ballo
     });
 }
 
-/// The events in a node.
+/// A node's events, other than messages and timers.
 pub enum Event<'a> {
     Campaigned {
         round: u32,
@@ -86,7 +86,7 @@ pub enum Event<'a> {
         round: u32,
         next_slot: usize,
     },
-    /// Because of this ballot.
+    /// The node stepped down because it saw this ballot.
     Deposed(Ballot),
     /// A no-op is about to be proposed in the slot.
     Filled {

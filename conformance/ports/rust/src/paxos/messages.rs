@@ -1,4 +1,4 @@
-//! What nodes agree on (ballots, values in slots), and what they say to each other.
+//! Ballots, values and the messages of Paxos.
 
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ impl Ballot {
     };
 }
 
-/// The no-op is the empty one.
+/// A no-op is the empty string.
 pub type Value = Rc<str>;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -28,12 +28,11 @@ pub struct Accept {
     pub value: Value,
 }
 
-/// What a node has accepted. A promise carries it whole: it is shared, and copied only if it changes
-/// while somebody else still holds it.
+/// All values that a node has accepted. Promises share them, so they are copied on write.
 pub type Accepts = Rc<Slots<Accept>>;
 
-/// "Handlers" of paxos.md lists them in this order. The values are as they were when the message was
-/// sent.
+/// The messages, in the order of "Handlers" in paxos.md. Fields hold the sender's values at the
+/// time of sending.
 #[derive(Debug, Clone)]
 pub enum Message {
     Prepare {
@@ -58,7 +57,7 @@ pub enum Message {
     },
     Heartbeat {
         ballot: Ballot,
-        /// The sender's.
+        /// The sender's lowest unlearned slot.
         first_unlearned: usize,
     },
     CatchUp {

@@ -34,7 +34,7 @@ pub struct Node {
     quorum: usize,
 }
 
-/// What a node only knows while it has this role.
+/// A node's role, with the state that exists only in that role.
 #[derive(Debug)]
 pub enum Role {
     Follower,
@@ -52,7 +52,7 @@ pub struct Candidacy {
 #[derive(Debug)]
 pub struct Leadership {
     heartbeat_due: Tick,
-    /// By slot, without a gap: the next slot is the number of them.
+    /// Indexed by slot, so its length is next_slot.
     pub proposals: Vec<Proposal>,
 }
 
@@ -97,7 +97,7 @@ impl Member for Node {
     fn propose(&mut self, value: Value, out: &mut Outbox<impl Observer>) {
         if let Role::Leader(leadership) = &self.role {
             let slot = leadership.proposals.len();
-            out.tell(Event::Injected {
+            out.emit(Event::Injected {
                 slot,
                 value: &value,
             });
@@ -108,7 +108,7 @@ impl Member for Node {
     fn on_tick(&mut self, out: &mut Outbox<impl Observer>) {
         match &mut self.role {
             Role::Leader(leadership) if out.now >= leadership.heartbeat_due => {
-                out.tell(Timer::Heartbeat);
+                out.emit(Timer::Heartbeat);
                 leadership.heartbeat_due = out.now + HEARTBEAT_INTERVAL;
                 self.send_heartbeat(out);
                 self.repeat_undecided(out);
@@ -116,7 +116,7 @@ impl Member for Node {
             Role::Leader(_) => {}
             Role::Follower | Role::Candidate(_) => {
                 if out.now >= self.deadline {
-                    out.tell(Timer::Election);
+                    out.emit(Timer::Election);
                     self.start_election(out);
                 }
             }
@@ -153,7 +153,7 @@ impl Member for Node {
     }
 }
 
-/// For all roles.
+/// Procedures that all roles share.
 impl Node {
     fn reset_timer(&mut self, now: Tick) {
         let jitter = splitmix64(self.seed ^ u64::from(self.id) ^ now) % ELECTION_TIMEOUT;
@@ -170,7 +170,8 @@ impl Node {
         Rc::make_mut(&mut self.accepts).insert(slot, Accept { ballot, value });
     }
 
-    /// Obeys a ballot unless a higher one was promised, which is told the sender then.
+    /// Promises the ballot and returns true, unless the node has promised a higher one. In that
+    /// case it sends a Nack and returns false.
     fn obeys(&mut self, from: NodeId, ballot: Ballot, out: &mut Outbox<impl Observer>) -> bool {
         if ballot < self.promised {
             let promised = self.promised;
@@ -179,7 +180,7 @@ impl Node {
         }
         self.promised = ballot;
         if ballot != self.my_ballot {
-            self.tell_deposed(ballot, out);
+            self.emit_deposed(ballot, out);
             self.role = Role::Follower;
         }
         self.reset_timer(out.now);
@@ -225,16 +226,16 @@ impl Node {
     fn on_nack(&mut self, ballot: Ballot, promised: Ballot, out: &mut Outbox<impl Observer>) {
         if ballot == self.my_ballot && !matches!(self.role, Role::Follower) {
             self.promised = promised.max(self.promised);
-            self.tell_deposed(promised, out);
+            self.emit_deposed(promised, out);
             self.role = Role::Follower;
             self.reset_timer(out.now);
         }
     }
 
-    /// Call this before the node becomes a follower.
-    fn tell_deposed(&self, by: Ballot, out: &mut Outbox<impl Observer>) {
+    /// Emits `deposed` for a candidate or leader. Call this before changing the role.
+    fn emit_deposed(&self, by: Ballot, out: &mut Outbox<impl Observer>) {
         if !matches!(self.role, Role::Follower) {
-            out.tell(Event::Deposed(by));
+            out.emit(Event::Deposed(by));
         }
     }
 }
@@ -253,7 +254,7 @@ impl Node {
         });
         self.reset_timer(out.now);
         let round = self.my_ballot.round;
-        out.tell(Event::Campaigned { round });
+        out.emit(Event::Campaigned { round });
         if !self.wins(out) {
             let ballot = self.my_ballot;
             out.broadcast(&Message::Prepare { ballot });
@@ -273,7 +274,7 @@ impl Node {
         if let Role::Candidate(candidacy) = &mut self.role {
             candidacy.merge(accepts);
             candidacy.promises.insert(from);
-            out.tell(Event::Promised {
+            out.emit(Event::Promised {
                 by: from,
                 promises: candidacy.promises.len(),
             });
@@ -281,8 +282,8 @@ impl Node {
         }
     }
 
-    /// Whether a quorum has promised: then the candidate leads, and proposes again what it was told
-    /// of; what nobody has told of is filled with no-ops.
+    /// Makes the candidate a leader if a quorum has promised, and returns whether it did. The new
+    /// leader proposes the values from the promises again, and fills the gaps with no-ops.
     fn wins(&mut self, out: &mut Outbox<impl Observer>) -> bool {
         let candidacy = match &mut self.role {
             Role::Candidate(candidacy) => candidacy,
@@ -296,7 +297,7 @@ impl Node {
             heartbeat_due: out.now + HEARTBEAT_INTERVAL,
             proposals: Vec::new(),
         });
-        out.tell(Event::Elected {
+        out.emit(Event::Elected {
             round: self.my_ballot.round,
             next_slot: merged.end(),
         });
@@ -304,7 +305,7 @@ impl Node {
             let value = match merged.get(slot) {
                 Some(accept) => accept.value.clone(),
                 None => {
-                    out.tell(Event::Filled { slot });
+                    out.emit(Event::Filled { slot });
                     NO_OP.into()
                 }
             };
@@ -316,7 +317,7 @@ impl Node {
 }
 
 impl Candidacy {
-    /// The value of the highest ballot counts.
+    /// For each slot, keeps the value with the highest ballot.
     fn merge(&mut self, accepts: &Accepts) {
         for (slot, accept) in accepts.iter() {
             let known = self.merged.get(slot);
@@ -358,7 +359,7 @@ impl Node {
         if acceptors.len() >= self.quorum && !self.learned.contains(slot) {
             let value = value.clone();
             self.learn(slot, value.clone());
-            out.tell(Event::Decided {
+            out.emit(Event::Decided {
                 slot,
                 value: &value,
             });
@@ -374,7 +375,7 @@ impl Node {
         out: &mut Outbox<impl Observer>,
     ) {
         if ballot != self.my_ballot || self.learned.contains(slot) {
-            return; // What is learned has been decided: nobody counts any more.
+            return; // The slot is decided, so stop counting acceptors.
         }
         if let Role::Leader(leadership) = &mut self.role {
             let acceptors = &mut leadership.proposals[slot].acceptors;

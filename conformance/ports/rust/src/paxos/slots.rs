@@ -1,6 +1,6 @@
-//! A map from slots, which are numbered from 0.
+//! A map from slot numbers, starting at 0, to values.
 
-/// Ascending, and dense but for gaps.
+/// Stores the values in a vector, because gaps are rare.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Slots<T> {
     values: Vec<Option<T>>,
@@ -28,7 +28,7 @@ impl<T> Slots<T> {
         self.get(slot).is_some()
     }
 
-    /// Replaces what is there.
+    /// Sets the slot's value, replacing any earlier one.
     pub fn insert(&mut self, slot: usize, value: T) {
         if self.values.len() <= slot {
             self.values.resize_with(slot + 1, || None);

@@ -1,4 +1,4 @@
-//! "Events of raft" of the contract.
+//! Writes Raft messages and events to the event log ("`raft` events" in the contract).
 
 use super::messages::{Body, Message, Term};
 use crate::events::{Listed, Object};
@@ -46,13 +46,13 @@ impl Listed for Message {
     }
 }
 
-/// The events in a node.
+/// A node's events, other than messages and timers.
 pub enum Event<'a> {
     Elected {
         term: Term,
         votes: usize,
     },
-    /// The payload is about to get the index.
+    /// The leader is about to append `payload` at `index`.
     Injected {
         term: Term,
         index: usize,

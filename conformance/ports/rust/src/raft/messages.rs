@@ -1,4 +1,4 @@
-//! What nodes replicate, and what they say to each other.
+//! The log and the messages of Raft.
 
 use std::rc::Rc;
 
@@ -30,14 +30,14 @@ impl Log {
         self.term_at(self.len())
     }
 
-    /// Up to which index the two logs are the same. Where two logs have an entry of the same index
-    /// and term they agree in everything up to it (invariant 3), so this is a binary search.
+    /// The length of the two logs' common prefix. Logs with the same term at an index agree up to
+    /// that index (invariant 3), so a binary search on the terms is enough.
     pub fn common_len(&self, other: &Self) -> usize {
         self.with(|own| {
             other.with(|others| {
                 let len = own.len().min(others.len());
                 if len == 0 || own[len - 1].term == others[len - 1].term {
-                    return len; // As a rule, one has only what the other has not yet.
+                    return len; // The usual case: one log is a prefix of the other.
                 }
                 let (mut same, mut different) = (0, len);
                 while different - same > 1 {
@@ -54,14 +54,14 @@ impl Log {
     }
 }
 
-/// The values are as they were when the message was sent; `term` is the sender's current_term.
+/// Fields hold the sender's values at the time of sending. `term` is its current_term.
 #[derive(Debug, Clone)]
 pub struct Message {
     pub term: Term,
     pub body: Body,
 }
 
-/// "Handlers" of raft.md lists them in this order.
+/// The message types, in the order of "Handlers" in raft.md.
 #[derive(Debug, Clone)]
 pub enum Body {
     RequestVote {
@@ -73,7 +73,7 @@ pub enum Body {
     },
     AppendEntries {
         prev_index: usize,
-        /// The sender's whole log: it carries the entries after `prev_index`, and tells prev_term.
+        /// The sender's whole log, which supplies prev_term and the entries after `prev_index`.
         log: Log,
         commit: usize,
     },

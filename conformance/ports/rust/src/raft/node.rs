@@ -33,7 +33,7 @@ pub struct Node {
     quorum: usize,
 }
 
-/// What a node only knows while it has this role.
+/// A node's role, with the state that exists only in that role.
 #[derive(Debug)]
 pub enum Role {
     Follower,
@@ -44,10 +44,10 @@ pub enum Role {
 #[derive(Debug)]
 pub struct Leadership {
     heartbeat_due: Tick,
-    /// Whether a follower has entries that this leader lacked when it sent what was answered.
+    /// Whether a follower has reported entries beyond those that this leader sent.
     tail_seen: bool,
-    /// How many of the leader's entries it takes each node to have, and how many it knows it to
-    /// have. By id; the leader's own places are not used.
+    /// By node id: how many of the leader's entries the node probably has (`next_index`), and how
+    /// many it certainly has (`match_index`). The leader's own elements are unused.
     next_index: Vec<usize>,
     match_index: Vec<usize>,
 }
@@ -85,7 +85,7 @@ impl Member for Node {
     }
 
     fn propose(&mut self, payload: Rc<str>, out: &mut Outbox<impl Observer>) {
-        out.tell(Event::Injected {
+        out.emit(Event::Injected {
             term: self.current_term,
             index: self.log.len() + 1,
             payload: &payload,
@@ -98,13 +98,13 @@ impl Member for Node {
     fn on_tick(&mut self, out: &mut Outbox<impl Observer>) {
         if let Role::Leader(leadership) = &mut self.role {
             if out.now >= leadership.heartbeat_due {
-                out.tell(Timer::Heartbeat);
+                out.emit(Timer::Heartbeat);
                 leadership.heartbeat_due = out.now + HEARTBEAT_INTERVAL;
                 let tail_seen = leadership.tail_seen;
                 self.send_heartbeats(tail_seen, out);
             }
         } else if out.now >= self.election_deadline {
-            out.tell(Timer::Election);
+            out.emit(Timer::Election);
             self.start_election(out);
         }
     }
@@ -221,7 +221,7 @@ impl Node {
             next_index: vec![self.log.len(); self.nodes],
             match_index: vec![0; self.nodes],
         });
-        out.tell(Event::Elected {
+        out.emit(Event::Elected {
             term: self.current_term,
             votes,
         });
@@ -242,7 +242,7 @@ impl Node {
         out.send(to, self.message(body));
     }
 
-    /// A leader's own entry.
+    /// Appends an entry with the current term. Only for a leader.
     fn append(&mut self, payload: Rc<str>) {
         let term = self.current_term;
         self.log.append(Entry { term, payload });
@@ -265,13 +265,13 @@ impl Node {
         }
     }
 
-    /// Only an entry of its own term lets a leader commit what is older, and cuts off the stray tail
-    /// of a follower.
+    /// Replicates to all peers. First appends a no-op if the leader needs an entry of its own term,
+    /// to commit older entries or to overwrite a follower's extra tail.
     fn send_heartbeats(&mut self, tail_seen: bool, out: &mut Outbox<impl Observer>) {
         let has_uncommitted = self.log.len() > self.commit_index;
         if self.log.last_term() != self.current_term && (has_uncommitted || tail_seen) {
             self.append("".into());
-            out.tell(Event::NoOp {
+            out.emit(Event::NoOp {
                 term: self.current_term,
                 index: self.log.len(),
             });
@@ -293,9 +293,8 @@ impl Node {
             self.refuse_entries(from, out);
             return;
         }
-        // Both logs have the same entry at prev_index, so they are the same up to there, and what
-        // this node is to hold after step 4 is its own log if nothing new is carried, and else
-        // exactly the leader's.
+        // The logs agree up to prev_index. If the message has a new or conflicting entry, merging
+        // yields exactly the leader's log. Otherwise the log stays unchanged.
         let last_carried = log.len();
         if self.log.common_len(&log) < last_carried {
             self.log = log;
@@ -351,15 +350,15 @@ impl Node {
             _ => return,
         };
         if len == self.commit_index {
-            return; // Most replies: spares them the count.
+            return; // The usual case: everything is already committed.
         }
-        // What a quorum holds is the quorum-th highest of what each node holds.
+        // The highest index that a quorum holds is the quorum-th highest match index.
         let mut held = leadership.match_index.clone();
         held[self.id as usize] = len;
         let rank = held.len() - self.quorum;
         let (_, &mut held_by_quorum, _) = held.select_nth_unstable(rank);
-        // The entries of the current term are the last ones: if this is none of them, neither is
-        // one before it.
+        // Terms never decrease along a log, so if this entry is from an older term, so are all
+        // before it.
         if held_by_quorum > self.commit_index
             && self.log.term_at(held_by_quorum) == self.current_term
         {

@@ -1,4 +1,4 @@
-//! "Events of zab" of the contract.
+//! Writes ZAB messages and events to the event log ("`zab` events" in the contract).
 
 use super::messages::{Freshness, Message, Zxid};
 use crate::events::{Listed, Object};
@@ -45,9 +45,9 @@ impl Listed for Message {
             }
             Self::NewLeader { epoch, history } => {
                 contents.plain("epoch", epoch);
-                contents.object("history", |told| {
-                    told.plain("history_len", history.len());
-                    put_zxid(told, "last_zxid", history.last_zxid());
+                contents.object("history", |object| {
+                    object.plain("history_len", history.len());
+                    put_zxid(object, "last_zxid", history.last_zxid());
                 });
             }
             Self::AckLeader { epoch, last_zxid } | Self::HeartbeatAck { epoch, last_zxid } => {
@@ -55,9 +55,9 @@ impl Listed for Message {
                 put_zxid(contents, "last_zxid", *last_zxid);
             }
             Self::Propose(transaction) => {
-                contents.object("transaction", |told| {
-                    put_zxid(told, "zxid", transaction.zxid);
-                    told.text("payload", &transaction.payload);
+                contents.object("transaction", |object| {
+                    put_zxid(object, "zxid", transaction.zxid);
+                    object.text("payload", &transaction.payload);
                 });
             }
             Self::Ack(zxid) => put_zxid(contents, "zxid", *zxid),
@@ -84,7 +84,7 @@ fn put_zxid(object: &mut Object, name: &str, Zxid { epoch, counter }: Zxid) {
     });
 }
 
-/// The leader is about to propose it.
+/// A client command that the leader is about to propose.
 pub struct Injected<'a> {
     pub payload: &'a str,
 }

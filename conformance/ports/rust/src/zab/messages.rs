@@ -1,11 +1,11 @@
-//! What nodes agree on (zxids, transactions, histories), and what they say to each other.
+//! Zxids, transactions, histories and the messages of ZAB.
 
 use std::rc::Rc;
 
 use crate::message_queue::NodeId;
 use crate::shared_log::SharedLog;
 
-/// The name of a transaction. The derived order is lexicographic: epoch first, then counter.
+/// Identifies a transaction. The derived order is lexicographic: epoch first, then counter.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Zxid {
     pub epoch: u32,
@@ -66,15 +66,15 @@ pub struct Vote {
     pub candidate: NodeId,
 }
 
-/// How much a node knows: the derived order compares current_epoch first.
+/// How up to date a node is. The derived order compares current_epoch first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Freshness {
     pub current_epoch: u32,
     pub last_zxid: Zxid,
 }
 
-/// "Handlers" of zab.md lists them in this order. `epoch` is the one that the message is about; all
-/// values are as they were when the message was sent.
+/// The messages, in the order of "Handlers" in zab.md. `epoch` is the epoch that the message refers
+/// to. Fields hold the sender's values at the time of sending.
 #[derive(Debug, Clone)]
 pub enum Message {
     // Election

@@ -35,8 +35,8 @@ pub struct Node {
     quorum: usize,
 }
 
-/// What a node knows only while it has a role. A node that leaves one drops this, so nothing is
-/// left to be cleared: the specification's `clear_leading` is the end of a [`Leadership`].
+/// A node's role, with the state that exists only in that role. Dropping a [`Leadership`]
+/// implements the specification's `clear_leading`.
 #[derive(Debug)]
 pub enum Role {
     Looking(Election),
@@ -62,7 +62,7 @@ pub struct Leadership {
     /// Who promised to follow in new_epoch, and who holds the leader's history.
     epoch_acks: BTreeSet<NodeId>,
     leader_acks: BTreeSet<NodeId>,
-    /// How far each peer holds the history; it is kept when a peer leaves leader_acks.
+    /// The highest zxid that each peer has acknowledged. It is kept when a peer leaves leader_acks.
     acked: BTreeMap<NodeId, Zxid>,
     /// The peers that have answered since the leader's own timer was last reset.
     heard: BTreeSet<NodeId>,
@@ -108,7 +108,7 @@ impl Member for Node {
     type Message = Message;
     type Rank = u32;
 
-    /// The kernel as kernel.md has it.
+    /// The network follows kernel.md exactly.
     const LINKS: Links = Links {
         delay_key: DelayKey::Seq,
         are_fifo: true,
@@ -145,7 +145,7 @@ impl Member for Node {
 
     fn on_tick(&mut self, out: &mut Outbox<impl Observer>) {
         if out.now >= self.election_deadline {
-            out.tell(Timer::Election);
+            out.emit(Timer::Election);
             match &mut self.role {
                 Role::Leading(leadership) if leadership.heard.len() + 1 >= self.quorum => {
                     leadership.heard.clear();
@@ -179,7 +179,7 @@ impl Member for Node {
                 self.on_ack_leader(from, epoch, last_zxid, out)
             }
             Message::Propose(transaction) => self.on_propose(from, transaction, out),
-            // Both say how far a follower holds the history.
+            // Ack and HeartbeatAck both acknowledge the history up to a zxid.
             Message::Ack(zxid) => self.on_acked(from, zxid.epoch, zxid, out),
             Message::HeartbeatAck { epoch, last_zxid } => {
                 self.on_acked(from, epoch, last_zxid, out)
@@ -194,7 +194,7 @@ impl Member for Node {
     }
 
     fn propose(&mut self, payload: Rc<str>, out: &mut Outbox<impl Observer>) {
-        out.tell(Injected { payload: &payload });
+        out.emit(Injected { payload: &payload });
         let leadership = match self.role.leading() {
             Some(leadership) => leadership,
             None => return,
@@ -505,7 +505,7 @@ impl Node {
         self.try_commit(out);
     }
 
-    /// Asks for the leader's whole history, after something of it was lost.
+    /// Asks for the leader's whole history, after a missed message.
     fn resync(&mut self, leader: NodeId, out: &mut Outbox<impl Observer>) {
         self.follow(leader, false, out.now);
         self.ack_epoch(leader, out);
@@ -534,11 +534,11 @@ impl Node {
         if held.len() < self.quorum {
             return;
         }
-        // What a quorum holds is the quorum-th highest of what each node holds.
+        // The highest zxid that a quorum holds is the quorum-th highest acknowledgement.
         let rank = held.len() - self.quorum;
         let (_, &mut held_by_quorum, _) = held.select_nth_unstable(rank);
         if held_by_quorum <= self.last_committed {
-            return; // Most acks: spares them the search.
+            return; // The usual case: nothing new to commit.
         }
         let zxid = self.history.floor(held_by_quorum);
         if zxid > self.last_committed {
@@ -591,15 +591,15 @@ impl Node {
         }
     }
 
-    /// What a leader sends depends on how far each peer has come; a peer that has lost a message of
-    /// discovery or synchronization gets it again.
+    /// Sends each peer the message for its stage of the handshake, which also retries lost
+    /// discovery and synchronization messages.
     fn send_heartbeats(&mut self, out: &mut Outbox<impl Observer>) {
         let leading = self.role.leading();
         let leadership = match leading.filter(|own| out.now >= own.heartbeat_due) {
             Some(leadership) => leadership,
             None => return,
         };
-        out.tell(Timer::Heartbeat);
+        out.emit(Timer::Heartbeat);
         leadership.heartbeat_due = out.now + HEARTBEAT_INTERVAL;
         let epoch = leadership.new_epoch;
         let last_zxid = self.history.last_zxid();
