@@ -1,4 +1,4 @@
-// A port of depot.rs with five mistakes. The recorded cases don't show them; random flags do:
+// A port of depot.rs with five bugs. The recorded cases miss them, but random flags find them:
 //   g++ -O2 -o /tmp/depot-cpp depot.cpp
 //   assay exam --lab . --program /tmp/depot-cpp
 //   assay random --lab . --reference /tmp/depot-rust --program /tmp/depot-cpp
@@ -25,7 +25,7 @@ static void int64(int64_t value) {
   for (int shift = 0; shift < 64; shift += 8) std::putchar(static_cast<int>(value >> shift & 255));
 }
 
-/// Mistake: a length in characters. Only the first byte of a character in UTF-8 doesn't look like 10xxxxxx.
+/// Bug: counts characters instead of bytes, by skipping UTF-8 continuation bytes (10xxxxxx).
 static size_t length(const std::string& text) {
   return std::count_if(text.begin(), text.end(), [](char byte) { return (byte & 0xc0) != 0x80; });
 }
@@ -37,12 +37,12 @@ int main(int argc, char** argv) {
     return flags.count(name) ? std::atoll(flags[name].c_str()) : usual;
   };
   const int64_t crates = number("--crates", 1), owners = number("--owners", 1);
-  // Mistake: 32 bits are too few for large prices.
+  // Bug: large prices overflow 32 bits.
   const uint32_t price = static_cast<uint32_t>(number("--price", 1));
   uint32_t random = static_cast<uint32_t>(number("--seed", 0)), sum = 0;
 
   std::vector<Crate> stored;
-  // Mistake: this map has an order of its own.
+  // Bug: an unordered_map doesn't iterate in key order.
   std::unordered_map<std::string, uint64_t> owned;
   for (int64_t id = 0; id < crates; id++) {
     random = random * 1664525u + 1013904223u;
@@ -52,7 +52,7 @@ int main(int argc, char** argv) {
     owned["owner-" + std::to_string((random >> 20) % owners)]++;
   }
   const int64_t balance = static_cast<int32_t>(sum);
-  // Mistake: std::sort may exchange crates of the same weight.
+  // Bug: std::sort isn't stable, so it may reorder crates of the same weight.
   std::sort(stored.begin(), stored.end(),
             [](const Crate& one, const Crate& other) { return one.weight < other.weight; });
 
@@ -61,7 +61,7 @@ int main(int argc, char** argv) {
   varint(length(label));
   std::fputs(label.c_str(), stdout);
   int64(balance);
-  // Mistake: C++ rounds towards zero.
+  // Bug: C++ division rounds towards zero, but depot.rs rounds down.
   int64(balance / std::max<int64_t>(crates, 1));
   std::putchar(static_cast<int>(owned.size()));
   for (const auto& [name, count] : owned) {

@@ -1,9 +1,9 @@
-// The right program: books crates into a depot, and writes its books.
+// The reference program: adds crates to a depot, and dumps its inventory.
 //   rustc -O -o /tmp/depot-rust depot.rs && /tmp/depot-rust --crates 3 --price 10 --dump
 use std::collections::{BTreeMap, HashMap};
 use std::io::Write;
 
-/// Seven bits a byte, the lowest first. All bytes but the last have the highest bit.
+/// Writes seven bits per byte, lowest first. The high bit is set in every byte but the last.
 fn varint(out: &mut Vec<u8>, mut value: u64) {
     while value > 127 {
         out.push(value as u8 | 128);
@@ -42,7 +42,7 @@ fn main() {
     varint(&mut out, label.len() as u64);
     out.extend(label.bytes());
     out.extend(balance.to_le_bytes());
-    // Rounded down, also below zero.
+    // Round down, even if the balance is negative.
     out.extend(balance.div_euclid(crates.max(1)).to_le_bytes());
     out.push(owned.len() as u8);
     for (name, count) in owned {

@@ -1,4 +1,5 @@
-// The Game of Life on a board whose edges meet. `assay record` keeps its dumps in golden/ as the right ones.
+// The Game of Life on a board that wraps around. `assay record` stores its dumps in golden/ as the
+// expected output.
 import { parseArgs } from "node:util";
 
 const [word, flag] = [{ type: "string" }, { type: "boolean" }];
@@ -33,7 +34,7 @@ function neighbours(x, y) {
   return board[y][x] ? alive - 1 : alive;
 }
 
-// Any text works that changes with the board.
+// A digest can be any string that changes when the board does.
 function digest() {
   return board.flat().reduce((sum, isAlive, i) => (isAlive ? (sum * 31 + i) % 1000003 : sum), 0);
 }

@@ -43,7 +43,7 @@ int main() {
 
   const auto reply = nlohmann::json::parse(body, nullptr, false);
   if (!reply.is_object()) return fail(body);
-  // A refused request has no answer, but a detail.
+  // An error response has a `detail` field instead of `answer`.
   if (reply.value("verdict", "") != "match") return fail(reply.value("answer", reply.value("detail", body)));
   std::cout << "scenario A passed\n";
 }

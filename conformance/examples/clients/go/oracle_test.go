@@ -26,7 +26,7 @@ func TestScenarioA(t *testing.T) {
 		t.Fatal(response.Status, err)
 	}
 	if reply.Verdict != "match" {
-		// A refused request has no answer, but a detail.
+		// An error response has a `detail` field instead of `answer`.
 		t.Fatal(cmp.Or(reply.Answer, reply.Detail, response.Status))
 	}
 }

@@ -11,7 +11,7 @@ fn scenario_a() -> Result<(), Box<dyn Error>> {
         .content_type("application/octet-stream")
         .send(&dump)?;
     let reply: serde_json::Value = serde_json::from_reader(response.body_mut().as_reader())?;
-    // A refused request has no answer, but a detail.
+    // An error response has a `detail` field instead of `answer`.
     let answer = reply["answer"].as_str().or(reply["detail"].as_str());
     assert!(
         reply["verdict"] == "match",
