@@ -66,9 +66,11 @@ function runExample(command: string, origin: string, shell: Shell): Promise<stri
     timeout: TIMEOUT_MILLISECONDS,
     env: { ...process.env, PATH: shell.searchPath },
   };
-  return new Promise((resolve) => {
-    const child = exec(`exec 2>&1; ${localCommand}`, options, (_, printed) => {
-      resolve(sameOnEveryMachine(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
+  return new Promise((resolve, reject) => {
+    const child = exec(`exec 2>&1; ${localCommand}`, options, (error, printed) => {
+      // Many examples exit with an error on purpose, but a killed one has incomplete output.
+      if (error?.killed) reject(new Error(`this example didn't finish in time: ${command}`));
+      else resolve(sameOnEveryMachine(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
     });
     child.stdin?.end();
   });
