@@ -100,7 +100,7 @@ export const kv = defineLab({
   course: { fixes: "published-flags", may_break: [] },
   not_pinned: [
     "Which replicas are cut off, and when. The course says only that heal() runs at ops*3/4; Assay chose cut and cut_from.",
-    "That heal() replays the followers. Otherwise the next proposal repairs them, so only --stop heal shows the difference.",
+    "That heal() replays the followers. If it doesn't, the next proposal repairs them, so only --stop heal shows the difference.",
     "The followers' snapshots. Both published hashes cover only replica 0.",
   ],
 });
