@@ -24,8 +24,10 @@ apt_install() {
   if [ "$(id -u)" = 0 ]; then
     line=$(apt_command '' "$@")
   elif [[ ! ${CI:-} =~ ^(0|false)?$ ]] && has sudo; then
-    # Pass the variable through env, because sudo clears the environment.
-    line=$(apt_command 'sudo -n env DEBIAN_FRONTEND=noninteractive ' "$@")
+    # sudo clears the environment, so pass the variable through env, unless sudoers allows only apt-get.
+    local prefix='sudo -n '
+    if sudo -n env true >/dev/null 2>&1; then prefix+='env DEBIAN_FRONTEND=noninteractive '; fi
+    line=$(apt_command "$prefix" "$@")
   fi
   if [ -n "$line" ] && has apt-get; then
     echo "installing: $line"

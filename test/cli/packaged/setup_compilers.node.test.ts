@@ -9,7 +9,8 @@ import { ROOT, run, temporaryFolder, write } from "../support.ts";
  */
 
 const APT = { "apt-get": 'echo "apt-get $*" >>"$HOME/calls"' };
-const SUDO = { sudo: 'echo "sudo $*" >>"$HOME/calls"' };
+const SUDO = { sudo: 'case $* in *apt-get*) echo "sudo $*" >>"$HOME/calls" ;; esac' };
+const APT_ONLY_SUDO = { sudo: `[ "$2" = apt-get ] || exit 1; ${SUDO.sudo}` };
 const COMPILERS = { cargo: "", "g++": "", make: "", cmake: "" };
 const TOOLCHAIN = "golang.org/toolchain@v0.0.1-go1.24.9.plan9-arm";
 
@@ -56,6 +57,7 @@ const INSTALL = "apt-get install -y -qq --no-install-recommends cargo golang-go 
 test.each([
   ["root", { id: "echo 0" }, [], ""],
   ["a user in CI", {}, ["CI=true"], "sudo -n env DEBIAN_FRONTEND=noninteractive "],
+  ["a user in CI who may sudo only apt-get", APT_ONLY_SUDO, ["CI=true"], "sudo -n "],
 ])("%s gets the missing compilers from one apt call", async (_, fakes, settings, prefix) => {
   const calls = [`${prefix}apt-get update -qq`, prefix + INSTALL];
   expect(await setUp({ ...APT, ...SUDO, "g++": "", ...fakes }, settings)).toMatchObject({
