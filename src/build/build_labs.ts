@@ -16,6 +16,7 @@ import {
   indexText,
   LAB_ID,
   LAB_INDEX,
+  LabFileError,
   labAsset,
   type ServedLab,
 } from "../recorded/lab_files.ts";
@@ -51,6 +52,8 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
   const served: ServedLab[] = [];
   try {
     const { ids, warnings } = findLabs(labs);
+    // Create the folder here, so that a read-only clone isn't reported as an invalid lab.
+    if (ids.length > 0) mkdirSync(fresh, { recursive: true });
     let assets = ids.length === 0 ? 0 : countFiles(page) - countFiles(built) + 1;
     for (const id of ids) {
       const folder = join(labs, id);
@@ -131,7 +134,7 @@ export function checkAssetCount(folder: string, labFileCount: number, total: num
 async function copyLab(folder: string, target: string, check?: Check): Promise<RecordedLab> {
   const id = basename(folder);
   const refuse = (message: string): never => {
-    throw new Error(`${folder}: ${message}`);
+    throw new LabFileError(`${folder}: ${message}`);
   };
   if (!LAB_ID.test(id)) refuse("the name appears in URLs, so use only letters, digits, _ . and -");
   if (LABS.some((lab) => lab.id === id)) refuse("a built-in lab already has this name");

@@ -4,6 +4,7 @@ import { buildApart } from "../../build/build_apart.ts";
 import { buildLabs } from "../../build/build_labs.ts";
 import { buildPage, WEB_UI_FOLDER } from "../../build/build_page.ts";
 import { buildWorker } from "../../build/build_worker.ts";
+import { LabFileError } from "../../recorded/lab_files.ts";
 import { UsageError } from "../usage.ts";
 import {
   type Compatibility,
@@ -29,6 +30,7 @@ export async function bundle(main: string, warn?: Warn): Promise<string> {
     for (const warning of warnings) warn?.(warning);
     return await buildWorker(main);
   } catch (error) {
+    if (error instanceof LabFileError) throw new UsageError(error.message);
     const { code = "" } = error as NodeJS.ErrnoException;
     if (!["EACCES", "EPERM", "EROFS"].includes(code)) throw error;
     throw new UsageError(

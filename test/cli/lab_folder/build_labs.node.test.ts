@@ -1,4 +1,5 @@
 import {
+  chmodSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -11,10 +12,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildLabs } from "../../../src/build/build_labs.ts";
 import { filesOfCases } from "../../../src/recorded/input_cases.ts";
-import { labAsset } from "../../../src/recorded/lab_files.ts";
+import { LabFileError, labAsset } from "../../../src/recorded/lab_files.ts";
 import { openRecordedLab, readListedFile } from "../../../src/recorded/recorded_lab.ts";
 import { orchardFiles, writeOrchard } from "../../support/orchard.ts";
-import { temporaryFolder } from "../support.ts";
+import { ROOT, run, temporaryFolder } from "../support.ts";
 import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
 
 /** Tests how a fork's custom labs are deployed with the web UI. */
@@ -102,8 +103,21 @@ test("an error names a file that can't be served", async () => {
     `${labs}/orchard: golden/spring.bin has 26214401 bytes; expected at most 26214400`,
   );
   writeOrchard(join(labs, "zab"));
-  await expect(buildLabs(labs, page)).rejects.toThrow();
+  await expect(buildLabs(labs, page)).rejects.toThrow(LabFileError);
   expect(readdirSync(page)).toEqual([]);
+});
+
+test("a read-only build folder fails with the system's error code, which serve explains", async () => {
+  const [labs, build] = [temporaryFolder(), temporaryFolder()];
+  writeOrchard(join(labs, "orchard"));
+  chmodSync(labs, 0o755);
+  chmodSync(build, 0o555);
+  // Root may write anywhere, so use a child process that can become another user.
+  const script = `import { buildLabs } from "./src/build/build_labs.ts";
+    if (process.geteuid() === 0) process.seteuid(65534);
+    await buildLabs(...process.argv.slice(1)).catch(({ code }) => console.log(code));`;
+  const args = ["--input-type=module", "-e", script, labs, join(build, "web")];
+  expect(await run(process.execPath, args, { cwd: ROOT })).toMatchObject({ stdout: "EACCES\n" });
 });
 
 test("a lab with inputs opens from its deployed files, which are only those of its cases", async () => {
