@@ -1,8 +1,9 @@
 /**
  * `node scripts/measure/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the
  * mutations that all suites miss, and known bugs marked as unobservable. It stops after SECONDS of
- * CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run generate` then adds them to the
- * `thorough` suite and to the tables. The same seed gives the same scenarios.
+ * CPU, and prints lines for fixtures/<lab>/rare.tsv, which `npm run generate` adds to the
+ * `thorough` suite. Released suites never grow, so for a released lab, put the scenarios in a new
+ * suite instead. The same seed gives the same scenarios.
  *   --staggered: in a cluster lab, tries only runs that cut the leader's links a tick or two apart.
  *      It prints lines for fixtures/<lab>/fixed.tsv, the fixed cases of `auto`. Those compare only
  *      the final state, so each run ends while the state is still wrong.

@@ -34,7 +34,7 @@ export function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scena
   return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
 }
 
-/** The fixed cases of the `auto` suite. Their ids are line numbers, so only append to fixed.tsv. */
+/** The fixed cases of the `auto` suite. Their ids are their line numbers in fixed.tsv. */
 export function fixedScenarios(lab: Lab): Scenario[] {
   return scenariosIn(lab, "fixed.tsv", 0);
 }
