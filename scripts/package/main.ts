@@ -1,7 +1,7 @@
 /**
  * `npm run package` builds dist/, the contents of the package; `npm pack` calls it. The folder has
  * the command line, the library and `assay/miniflare` as plain JavaScript that imports only
- * Miniflare, the web UI, the Worker, and the type declarations.
+ * Miniflare, the web UI with the custom labs in labs/, the Worker, and the type declarations.
  *
  * When npm installs Assay from git, it runs this through the script `postprepare` in package.json,
  * because only npm's preparation from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would
@@ -20,13 +20,14 @@ import {
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
-import { buildPage, WEB_UI_FOLDER } from "../../src/build/build_page.ts";
+import { WEB_UI_FOLDER } from "../../src/build/build_page.ts";
 import { LICENSES_FILE, licensePlugins } from "../../src/build/licenses.ts";
 import { PROTO_PARSER_ONLY } from "../../src/build/proto_parser_only.ts";
 import { bundle, compatibility, PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { COMMAND_CHUNKS } from "../support/command_chunks.js";
+import { describePackagedLabs } from "./packaged_labs.ts";
 import { declarationsOf } from "./schema_types.ts";
 
 const DIST = join(PROJECT_ROOT, "dist");
@@ -48,15 +49,18 @@ const replaceModules: Plugin = {
   },
 };
 
-await buildPage();
+// Do this before copying the web UI, because it also refreshes the custom labs in that folder.
+const worker = await bundle("src/api/worker.ts", (warning) => console.error(`warning: ${warning}`));
 rmSync(DIST, { recursive: true, force: true });
 await buildCommands();
 cpSync(WEB_UI_FOLDER, join(DIST, PAGE), { recursive: true });
 addOptionalAssetFiles();
-await buildWorker();
+copyWorker(dirname(worker));
 shareTables();
 writeDeclarations();
 writeMiniflareDeclarations();
+// Use stderr, because scripts read the tarball's name from the stdout of `npm pack`.
+console.error(describePackagedLabs(globSync("dist/**", { cwd: PROJECT_ROOT })));
 
 async function buildCommands(): Promise<void> {
   await build({
@@ -99,8 +103,7 @@ function addOptionalAssetFiles(): void {
   for (const name of [".assetsignore", "_redirects"]) writeFileSync(join(DIST, PAGE, name), "");
 }
 
-async function buildWorker(): Promise<void> {
-  const folder = dirname(await bundle("src/api/worker.ts"));
+function copyWorker(folder: string): void {
   const into = dirname(join(DIST, WORKER));
   for (const module of globSync("**/*.js", { cwd: folder })) {
     // Leave out the source map: it is larger than everything else together.

@@ -1,16 +1,19 @@
 import { execFileSync } from "node:child_process";
 import {
   existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { describePackagedLabs } from "./packaged_labs.ts";
 
 const QUIET = ["--silent", "--no-audit", "--no-fund"];
 
@@ -26,15 +29,26 @@ export function checkoutFiles(): string[] {
   return paths.filter((path) => path !== "" && existsSync(join(PROJECT_ROOT, path)));
 }
 
+/** The files in labs/, which are packaged even if git ignores them. */
+function customLabFiles(): string[] {
+  return globSync("labs/**", { cwd: PROJECT_ROOT })
+    .filter((path) => statSync(join(PROJECT_ROOT, path), { throwIfNoEntry: false })?.isFile())
+    .sort();
+}
+
 /**
- * Packs the package for publishing, unless no file has changed since the last time. Returns the
- * tarball's path.
+ * Packs the package for publishing, unless no file has changed since the last time. Either way,
+ * prints which custom labs it includes. Returns the tarball's path.
  */
 export function pack(): string {
   const folder = join(PROJECT_ROOT, "build/tarball");
   const tarball = join(folder, "assay.tgz");
-  const stamp = new BuildStamp(tarball, checkoutFiles());
-  if (stamp.isCurrent) return tarball;
+  const stamp = new BuildStamp(tarball, [...checkoutFiles(), ...customLabFiles()]);
+  if (stamp.isCurrent) {
+    const paths = execFileSync("tar", ["-tzf", tarball], { encoding: "utf8", maxBuffer: 1 << 26 });
+    console.error(describePackagedLabs(paths.split("\n")));
+    return tarball;
+  }
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
   execFileSync("npm", ["pack", "--silent", "--pack-destination", folder], {
