@@ -23,6 +23,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },
   { command: "npm run planted -- dumps kv/go/commit-index-big-endian", prints: /^all +1 +[1-9]/m },
   { command: "npm run planted -- course last-entry-not-committed", prints: /^dump /m },
+  { command: "npm run planted -- mechanical every 50", prints: /^both( +\d+){4} +[1-9]/m },
   { command: "node scripts/measure/several.ts 1 kv", prints: /^\| kv \|/m },
   { command: "node scripts/measure/held_out.ts kv --count 20", prints: /basic catches [1-9]/ },
   { command: "node scripts/mutants/main.ts scores", prints: /kv/, isWriting: true },

@@ -14,18 +14,23 @@ export async function buildEdited(
   file: string,
   edits: Readonly<Record<string, string>>,
 ): Promise<string> {
-  const before = readFileSync(
-    join(PROJECT_ROOT, "conformance/ports", port, file),
-    "utf8",
-  ).trimEnd();
+  const before = readFileSync(join(PROJECT_ROOT, "conformance/ports", port, file), "utf8");
   let after = before;
   for (const [text, replacement] of Object.entries(edits)) {
     if (!after.includes(text)) throw new Error(`${port}/${file} doesn't contain ${text}`);
     after = after.replace(text, replacement);
   }
-  const removed = before.split("\n").map((line) => `-${line}`);
-  const added = after.split("\n").map((line) => `+${line}`);
+  return (await buildPlanted({ port, diff: diffWholeFile(file, before, after) }, lab)).program;
+}
+
+/** A unified diff that replaces every line of a file. */
+export function diffWholeFile(file: string, before: string, after: string): string {
+  const mark = (sign: string, text: string): string[] =>
+    text
+      .trimEnd()
+      .split("\n")
+      .map((line) => sign + line);
+  const [removed, added] = [mark("-", before), mark("+", after)];
   const range = `@@ -1,${removed.length} +1,${added.length} @@`;
-  const diff = [`--- a/${file}`, `+++ b/${file}`, range, ...removed, ...added, ""].join("\n");
-  return (await buildPlanted({ port, diff }, lab)).program;
+  return [`--- a/${file}`, `+++ b/${file}`, range, ...removed, ...added, ""].join("\n");
 }

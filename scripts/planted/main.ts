@@ -11,6 +11,8 @@
  *      with and without --dump. Fails if a log suggests a command that doesn't reveal the bug.
  *   -- dumps: posts up to three wrong dumps per bug from each of the published and basic suites,
  *      one at a time. Counts how often the first cause is right, for each label.
+ *   -- mechanical: instead of the patches, runs the default exam on seeded mutants of two Go
+ *      ports, and scores each log's first lead. Its only option is `every`.
  *   -- every N: only every Nth bug.
  *   -- seek N: for each undetected bug, finds the first of N random scenarios whose digests
  *      reveal it.
@@ -31,7 +33,12 @@ import { CachedEngine } from "./planted_claims.ts";
 import { findMisleadingCommands, withOtherRules } from "./planted_course.ts";
 import { plantedDumpsText, postPlantedDumps } from "./planted_dumps.ts";
 import { examine, type PlantedResult, planScenarios, type ScenarioPlan } from "./planted_exam.ts";
-import { plantedJobsText, runPlantedJobs, savePlantedLogs } from "./planted_jobs.ts";
+import {
+  plantedJobsText,
+  runPlantedJobs,
+  savePlantedLogs,
+  startUnlimitedOracle,
+} from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, pairsOf, readPlantedBugs } from "./planted_patches.ts";
 import { ExpectedHashes, outputHashes } from "./planted_runs.ts";
 import { plantedText } from "./planted_text.ts";
@@ -49,6 +56,19 @@ function takeNumber(option: string): number {
 }
 
 const [seekCount, stride] = [takeNumber("seek"), takeNumber("every") || 1];
+await buildMutants();
+
+if (words.includes("mechanical")) {
+  if (words.length > 1 || seekCount > 0) {
+    console.error("usage: npm run planted -- mechanical [every N]");
+    process.exit(2);
+  }
+  // Import this only now, because it needs a module that buildMutants generates.
+  const { measureMechanical } = await import("./planted_mechanical.ts");
+  console.log(await measureMechanical(stride));
+  process.exit();
+}
+
 const MODES = ["jobs", "pairs", "published", "course", "dumps"];
 const patterns = words.filter((word) => !MODES.includes(word));
 const isDumps = words.includes("dumps");
@@ -64,7 +84,6 @@ const selected = plants.filter(
 const wanted = (words.includes("pairs") ? pairsOf(selected) : selected).filter(
   (_, i) => i % stride === 0,
 );
-await buildMutants();
 const expectedHashes = new ExpectedHashes();
 const engine = new CachedEngine();
 /**
@@ -133,9 +152,7 @@ for (const { id } of wanted.filter((plant) => !programs.has(plant))) {
 async function scoreDumps(): Promise<void> {
   const built = new Map<PlantedBug, BuiltProgram>();
   for (const plant of wanted) if (programs.has(plant)) built.set(plant, await programOf(plant));
-  // Disable the rate limit, which would reject this many requests from one client.
-  const { bindings, platform } = deployedSettings();
-  const oracle = await startOracle({ bindings, platform: { ...platform, ratelimits: {} } });
+  const oracle = await startUnlimitedOracle();
   const outcomes = await postPlantedDumps(oracle.url, built, expectedHashes).finally(() =>
     oracle.stop(),
   );

@@ -36,7 +36,8 @@ const BUILDS: Readonly<Record<string, BuildRecipe>> = {
     sources: /^(src\/|Cargo\.)/,
   },
   go: {
-    command: (program) => `go build -buildvcs=false -o build/ ./cmd/${program}`,
+    command: (program) =>
+      `GOGC=400 go build -buildvcs=false -ldflags=-w -o build/ ./cmd/${program}`,
     programs: "build",
     sources: /^((cmd|internal)\/.*\.go|go\.mod)$/,
   },
@@ -125,18 +126,12 @@ export async function buildPlanted(
   lab: Lab,
 ): Promise<BuiltProgram> {
   const build = BUILDS[plant.port] as BuildRecipe;
-  const origin = join(PROJECT_ROOT, "conformance/ports", plant.port);
-  const sources = sourcesIn(origin, build.sources);
-  const key = cacheKey([lab.program, plant.diff, ...[...sources].flat()]);
+  const key = cacheKey([lab.program, plant.diff, ...[...readPort(plant.port)].flat()]);
   const program = join(CACHE_FOLDER, "programs", key, lab.program);
   if (existsSync(program)) return { program, key };
 
-  const work = join(CACHE_FOLDER, "work", plant.port);
-  restore(work, sources);
-  const applied = ["apply", `--directory=${relative(PROJECT_ROOT, work)}`, "-"];
-  execFileSync("git", applied, { cwd: PROJECT_ROOT, input: plant.diff });
-  const patched = sourcesIn(work, build.sources);
-  await run("sh", ["-c", build.command(lab.program, patched)], {
+  const work = workFolderOf(plant.port);
+  await run("sh", ["-c", build.command(lab.program, patchPort(plant))], {
     cwd: work,
     env: BUILD_ENVIRONMENT,
     maxBuffer: 1 << 26,
@@ -146,6 +141,23 @@ export async function buildPlanted(
   copyFileSync(join(work, build.programs, lab.program), `${program}.part`);
   renameSync(`${program}.part`, program);
   return { program, key };
+}
+
+/** Applies a diff, which may be empty, to a fresh copy of the port. Returns the copy's sources. */
+export function patchPort({ port, diff }: Pick<PlantedBug, "port" | "diff">): Map<string, string> {
+  const work = workFolderOf(port);
+  restore(work, readPort(port));
+  const apply = ["apply", `--directory=${relative(PROJECT_ROOT, work)}`, "-"];
+  if (diff !== "") execFileSync("git", apply, { cwd: PROJECT_ROOT, input: diff });
+  return readPort(port, work);
+}
+
+function workFolderOf(port: string): string {
+  return join(CACHE_FOLDER, "work", port);
+}
+
+function readPort(port: string, folder = join(PROJECT_ROOT, "conformance/ports", port)) {
+  return sourcesIn(folder, (BUILDS[port] as BuildRecipe).sources);
 }
 
 function sourcesIn(folder: string, wanted: RegExp): Map<string, string> {

@@ -13,7 +13,7 @@ import { PLANTED, type PlantedBug } from "./planted_patches.ts";
  */
 
 const [LAB, PORT] = ["zab", "go"];
-const OTHER_RULES = readFileSync(join(PLANTED, "other_rules.diff"), "utf8");
+export const OTHER_RULES = readFileSync(join(PLANTED, "other_rules.diff"), "utf8");
 
 /** Matches the job's progress lines, which on a slow machine include the running command. */
 const PROGRESS = /^post_dumps\.sh: .*/gm;

@@ -2,11 +2,16 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { inParallel } from "../../src/cli/in_parallel.ts";
-import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import {
+  type MiniflareOracle,
+  PROJECT_ROOT,
+  startOracle,
+} from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { columnLines } from "../../src/report/text_parts/labelled.ts";
 import { runJob } from "../exam/curl_job.ts";
 import { asKind, type ProgramKind } from "../exam/program_kinds.ts";
+import { deployedSettings } from "../support/deployment.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
 /**
@@ -39,6 +44,12 @@ export interface JobOutcome extends PlantedLog {
   readonly result: (typeof RESULTS)[number];
 }
 
+/** Starts the deployed oracle without its rate limit, which one busy client would exceed. */
+export function startUnlimitedOracle(): Promise<MiniflareOracle> {
+  const { bindings, platform } = deployedSettings();
+  return startOracle({ bindings, platform: { ...platform, ratelimits: {} } });
+}
+
 export function runPlantedJobs(
   origin: string,
   programs: ReadonlyMap<PlantedBug, string>,
@@ -49,19 +60,23 @@ export function runPlantedJobs(
     kinds.map((kind) => ({ plant, program, kind })),
   );
   return inParallel(jobs, availableParallelism(), async ({ plant, program, kind }) => {
-    const lab = findLab(plant.lab);
-    const { code, log } = await runJob(
-      origin,
-      lab,
-      PROJECT_ROOT,
-      asKind(lab, program, kind),
-      suite,
-      TIMEOUT_MILLISECONDS,
-    );
-    if (!/^\d+ passed/m.test(log))
-      throw new Error(`the job for ${plant.id} has no report:\n${log}`);
+    const command = asKind(findLab(plant.lab), program, kind);
+    const { code, log } = await runPlantedJob(origin, plant, command, suite);
     return { plant, kind, log, result: code === 0 ? "passes" : classifyLog(plant, log) };
   });
+}
+
+/** Runs the curl job on one program. Throws if the job ends without a report. */
+export async function runPlantedJob(
+  origin: string,
+  { id, lab }: Pick<PlantedBug, "id" | "lab">,
+  command: string,
+  suite: string,
+) {
+  const job = await runJob(origin, { id: lab }, PROJECT_ROOT, command, suite, TIMEOUT_MILLISECONDS);
+  if (!/^\d+ passed/m.test(job.log))
+    throw new Error(`the job for ${id} has no report:\n${job.log}`);
+  return job;
 }
 
 /**
@@ -73,15 +88,22 @@ export function classifyLog(
   { rules, is }: Pick<PlantedBug, "rules" | "is">,
   log: string,
 ): JobOutcome["result"] {
-  const textOf = (labels: string): string =>
-    log.match(new RegExp(`^ {0,2}(${labels}) +(?! |not found).*(\\n {10}.*)*`, "gm"))?.join("\n") ??
-    "";
+  const textOf = (labels: string): string => findLabelled(log, labels).join("\n");
   const isNamedIn = (labels: string): boolean =>
     [...rules, ...is].some((name) => textOf(labels).includes(name));
   if (textOf("cause|rule|check") !== "")
     return isNamedIn("cause|rule|or|if so|check|fix|to match") ? "named" : "names another";
   if (isNamedIn("shows in")) return "shows there";
   return isNamedIn("or|suspect|wrong|events") ? "among leads" : "no lead";
+}
+
+/**
+ * Finds a log's blocks with one of `labels`, which is a pattern. Skips a cause that is `not found`
+ * or `ambiguous`, since it points to no single place.
+ */
+export function findLabelled(log: string, labels: string): string[] {
+  const block = `^ {0,2}(${labels}) +(?! |not found|ambiguous).*(\\n {10}.*)*`;
+  return log.match(new RegExp(block, "gm")) ?? [];
 }
 
 /**

@@ -27,6 +27,7 @@ export const RUN_FAILED = "trouble";
 
 const TIMEOUT_MILLISECONDS = 20_000;
 const MAX_BYTES = 1 << 28;
+const MAX_MEMORY_BYTES = 1 << 30;
 
 const run = promisify(execFile);
 
@@ -66,11 +67,13 @@ export async function outputHashes(
   built: BuiltProgram,
   scenarios: readonly Scenario[],
   what: keyof typeof MODES,
+  cpuSeconds = TIMEOUT_MILLISECONDS / 1000,
 ): Promise<readonly string[]> {
   const cache = new FileCache<string>(`runs/${built.key}-${what}.json`);
   const all = [...new Set(scenarios.map(({ flags }) => flags))];
   const left = all.filter((flags) => !cache.has(flags));
-  const printed = left.length === 0 ? [] : await hashesOf(built.program, left, MODES[what]);
+  const printed =
+    left.length === 0 ? [] : await hashesOf(built.program, left, MODES[what], cpuSeconds);
   const newHashes = new Map(left.map((flags, i) => [flags, printed[i] as string]));
   const hashes: string[] = [];
   for (const { flags } of scenarios) {
@@ -82,11 +85,11 @@ export async function outputHashes(
 
 /**
  * A bash script that runs the program once per input line, writes its output to a numbered file,
- * and prints its exit code. CPU and file size limits stop a runaway program. Unlike a timeout, they
- * need no extra process and don't depend on the machine's load.
+ * and prints its exit code. CPU, memory and file size limits stop a runaway program. Unlike a
+ * timeout, they need no extra process and don't depend on the machine's load.
  */
 const RUN_ALL = `
-ulimit -c 0 -t ${TIMEOUT_MILLISECONDS / 1000} -f ${MAX_BYTES / 1024}
+ulimit -c 0 -t "$4" -d ${MAX_MEMORY_BYTES / 1024} -f ${MAX_BYTES / 1024}
 i=0
 while read -r flags; do
   "$1" $flags $2 >"$3/$i"
@@ -102,12 +105,14 @@ async function hashesOf(
   program: string,
   all: readonly string[],
   mode: string | null,
+  cpuSeconds: number,
 ): Promise<string[]> {
   const folder = mkdtempSync(join(tmpdir(), "assay-planted-"));
   try {
     // A Go program starts faster with one thread.
     const env = { ...process.env, GOMAXPROCS: "1" };
-    const shell = run("bash", ["-c", RUN_ALL, "bash", program, mode ?? "", folder], { env });
+    const args = [program, mode ?? "", folder, String(cpuSeconds)];
+    const shell = run("bash", ["-c", RUN_ALL, "bash", ...args], { env });
     shell.child.stdin?.end(all.map((flags) => `${flags}\n`).join(""));
     const codes = (await shell).stdout.trimEnd().split("\n");
     if (codes.length !== all.length) {
