@@ -56,7 +56,7 @@ export function listMutants(file: string, source: string): GoMutant[] {
   });
 }
 
-/** Returns the lines with comments blanked and strings filled, so that the code keeps its columns. */
+/** Returns the lines with comments blanked and strings filled. The code keeps its columns. */
 function maskCommentsAndStrings(source: string): string[] {
   const mask = (text: string) => text.replace(/./g, text.startsWith("/") ? " " : '"');
   return source

@@ -31,13 +31,13 @@ import type { PlantedBug } from "./planted_patches.ts";
 import { outputHashes, RUN_FAILED } from "./planted_runs.ts";
 
 /**
- * Measures the diagnosis on bugs that nobody chose: a seeded sample of mutants of two Go ports. Each
- * takes the default exam in the curl job, with only the published flags and --dump.
+ * Measures the diagnosis on bugs that nobody chose: a seeded sample of mutants of two Go ports.
+ * Each takes the default exam in the curl job, with only the published flags and --dump.
  */
 
 const PORT = "go";
 const SEED = "1";
-/** About 100 mutants of both labs fail the exam. kv has fewer mutants than this, so all are tried. */
+/** Enough for about 100 wrong dumps in total. kv has fewer mutants, so all of them are tried. */
 const MUTANTS_PER_LAB = 130;
 /** A run that takes more CPU time counts as hung. A correct one takes milliseconds. */
 const CPU_SECONDS = 2;
@@ -59,7 +59,7 @@ interface MutantOutcome extends PlantedLog {
   readonly result: (typeof WITHOUT_LOG | typeof SCORES)[number];
 }
 
-/** Tries every `stride`th mutant of the sample, saves the logs, and returns the table of results. */
+/** Tries every `stride`th mutant of the sample, saves the logs, and returns a table. */
 export async function measureMechanical(stride: number): Promise<string> {
   const plants: PlantedBug[] = [];
   for (const target of TARGETS) {
