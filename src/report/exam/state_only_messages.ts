@@ -2,7 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { Deadline } from "../../diagnose/events/timer_cause.ts";
 import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
-import { findRule, ruleStepsOf, stepOf } from "../../diagnose/rules/rule_table.ts";
+import { findRule, ruleStepsOf } from "../../diagnose/rules/rule_table.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
@@ -82,7 +82,7 @@ export function describeStateOnly(
   ].filter((suspect) => suspect != null);
   const [suspected_rule] = suspects.flatMap(({ section = "" }) => ruleOfSection(section) ?? []);
   return {
-    place: rule ? quoted.place + describeCalls(path) : null,
+    place: rule ? quoted.place : null,
     link: rule ? linkToRule(rule.id, origin, rule.section) : null,
     suspects: suspects.map(({ text }) => text),
     ...(suspected_rule && { suspected_rule }),
@@ -99,11 +99,6 @@ export function sectionOfProcedure(lab: Lab, { name }: SilentProcedure): string 
 function describeProcedure(lab: Lab, procedure: SilentProcedure): Suspect {
   const names = namesOfRules(ruleStepsOf(lab).events?.[procedure.name] ?? []);
   return citing(joinList(names, "or"), sectionOfProcedure(lab, procedure));
-}
-
-function describeCalls({ rules, steps }: RulePath): string {
-  const called = steps.flatMap((id) => stepOf(id)?.calls ?? []).filter((id) => !rules.includes(id));
-  return called.length === 0 ? "" : `, which calls ${joinList(namesOfRules(called))}`;
 }
 
 /** Lists the node's inputs as suspects: messages, commands or random draws. */
