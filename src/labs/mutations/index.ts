@@ -231,7 +231,6 @@ export class Mutations {
 }
 
 function readMutation(number: number, id: string, text: (column: TextColumn) => string): Mutation {
-  const [wrong, correct] = text("values").split(" ");
   return {
     number,
     id,
@@ -245,7 +244,6 @@ function readMutation(number: number, id: string, text: (column: TextColumn) => 
       breaks: text("breaks"),
       place: text("place") || null,
       is_spoken: text("is_spoken") === "1",
-      values: wrong === undefined || correct === undefined ? null : [wrong, correct],
     },
   };
 }

@@ -28,13 +28,10 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
   if (place === undefined && rule.is_spoken) {
     return { title, sentence, detail: withoutFullStop(sentence), fix: fixOf(change, where) };
   }
-  const about = describeAffectedPart(lab, change);
-  const [actual, expected] = rule.values ?? [];
-  const wrongValue = actual === undefined ? null : `a value is ${actual} instead of ${expected}`;
   return {
     title,
-    sentence: `The cause is in ${about}${wrongValue === null ? "" : `: ${wrongValue}`}.`,
-    detail: wrongValue && `in ${about}, ${wrongValue}`,
+    sentence: `The cause is in ${describeAffectedPart(lab, change)}.`,
+    detail: null,
     fix: fixOf(change, change.word),
   };
 }
