@@ -41,7 +41,7 @@ export interface FoundSet {
 /** The set that reproduces the most evidence, if no set reproduces all of it. */
 export interface ClosestSet {
   readonly members: Candidate;
-  /** A scenario that the set doesn't reproduce. */
+  /** A failing scenario that the set doesn't reproduce. */
   readonly scenario: Scenario;
   /** How far the set matches in that scenario. */
   readonly agreement: Agreement;
@@ -54,7 +54,10 @@ export interface ClosestSet {
 export interface SetSearchResult {
   /** The smallest sets, all of one size, the likeliest first. */
   readonly sets: readonly FoundSet[];
-  /** Null if a set was found, or if the best one reproduces no failing scenario. */
+  /**
+   * Null if a set was found, or if the best one reproduces no failing scenario or fails one that the
+   * program passes.
+   */
   readonly closest: ClosestSet | null;
   readonly tried: {
     /** The number of sets that were run, including single changes. */
@@ -445,15 +448,16 @@ class SetSearch {
       return agreement === undefined ? [] : [{ matcher, agreement }];
     });
     const unexplained = compared.find(({ agreement }) => agreement.step !== null);
-    const scenario = unexplained?.matcher.scenario ?? best.unexplainedCase?.scenario;
-    if (scenario === undefined) return null;
+    const counterexample = unexplained?.matcher ?? best.unexplainedCase;
+    // If the program passes this scenario, the set is wrong rather than incomplete.
+    if (!counterexample?.isWrong) return null;
     const { agreeing = 0, total = 0, step = null } = unexplained?.agreement ?? {};
     const reproducedCount = compared.filter(({ agreement }) => agreement.step === null).length;
     // Require one fully reproduced scenario, because a partial match may be chance.
     if (reproducedCount === 0) return null;
     return {
       members: best.members,
-      scenario,
+      scenario: counterexample.scenario,
       agreement: { agreeing, total, step },
       reproducedCount,
       of: compared.length,

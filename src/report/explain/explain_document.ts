@@ -208,12 +208,12 @@ function closestDocument(
   const name = scenario.listed === null ? scenario.flags : `scenario ${scenario.listed.id}`;
   const { step, agreeing, total } = agreement;
   const there =
-    step === null || total < 2
-      ? `${name} still fails`
-      : `${name} is explained up to ${step_name} ${step - 1} (${agreeing} of ${total} states)`;
+    step === null || step === 0 || total < 2
+      ? `but not ${name}`
+      : `and ${name} up to ${step_name} ${step - 1} (${agreeing} of ${total} states)`;
   return {
     changes: members.map((hypothesis) => explainedChange(analysis, hypothesis)),
-    sentence: `Explains ${reproducedCount} of ${plural(of, "failing scenario")}; ${there}.`,
+    sentence: `Explains ${reproducedCount} of the ${plural(of, "failing scenario")} that it was tried on, ${there}.`,
     has_other_events: false,
   };
 }
