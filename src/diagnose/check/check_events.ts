@@ -100,7 +100,12 @@ async function checkAndBuffer(
   const foundation = difference === null ? null : (watch?.defect() ?? null);
   const isWhole = events.count === comparison.lines;
   const isMismatch = comparison.verdict === "mismatch";
-  const observedEvents = difference && { events, from: range.from, wrong: difference.tick };
+  const observedEvents = difference && {
+    events,
+    from: range.from,
+    wrong: difference.tick,
+    printed: Number(difference.actual?.["tick"] ?? difference.tick),
+  };
   const wrong = difference && wrongTimer(difference);
   const examined = wrong && (await runInSlices(examineTimer(scenario, wrong), options.runContext));
   const { cause = null, deadline = null, setting = null } = examined ?? {};

@@ -17,7 +17,7 @@ import type { FittedTimers } from "./fit_timers.ts";
 
 /**
  * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line,
- * returns those that match the furthest beyond the first wrong step. The fitted `timers` are
+ * returns those that match the furthest beyond the first wrong line. The fitted `timers` are
  * already simulated, and are ranked with the other causes.
  */
 export async function diagnoseEvents(
@@ -64,7 +64,7 @@ export async function diagnoseEvents(
     }
     return divergentSteps;
   }
-  let [bestHypotheses, best]: [Hypothesis[], number] = [[], observedEvents.wrong + 1];
+  let [bestHypotheses, best]: [Hypothesis[], number] = [[], observedEvents.printed + 1];
   for (const hypothesis of [...bugs, ...changes]) {
     if (work < 0) break;
     if (isEncodingChange(hypothesis.part) || hypothesis.isMemoryOnly) continue;
@@ -94,8 +94,10 @@ export async function diagnoseEvents(
   const classes = groupHypotheses(bestHypotheses);
   const until = Number.isFinite(best) ? best : null;
   const certainty = until === null ? "reproduces" : "consistent";
+  const support = { kind: "listing", until } as const;
+  const observedIds = new Set(scenario.listed ? [scenario.listed.id] : []);
   return {
-    findings: await findingsOfClasses(scenario.lab, classes, certainty, { kind: "listing", until }),
+    findings: await findingsOfClasses(scenario.lab, classes, certainty, support, observedIds),
     shared: countCauses(until === null ? classes : []),
     told_apart_by: [],
     foretold: null,

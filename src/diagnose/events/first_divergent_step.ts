@@ -9,9 +9,11 @@ import { observeAll, UNITS_PER_EVENT } from "./events_of_run.ts";
 /** A program's event log. */
 export interface ObservedEvents {
   readonly events: BufferedEvents;
-  /** The first step that the event log covers, and the step of its first wrong line. */
+  /** The first step that the event log covers, and the first that is wrong. */
   readonly from: number;
   readonly wrong: number;
+  /** The step of the first wrong line. It is after `wrong` if that step only lacks events. */
+  readonly printed: number;
 }
 
 /** Calls `work`, and returns null if the mutated run crashes or exceeds a limit. */
@@ -26,7 +28,8 @@ export function tryMutationRun<T>(work: () => T): T | null {
 
 /**
  * The first step, starting at `from`, in which a run differs from the event log; infinite if it
- * reproduces every line.
+ * reproduces every line. A mutated run may skip steps, so a logged event that it doesn't print
+ * counts at its own step.
  */
 export function* findDivergentStep(
   { lab }: Scenario,
@@ -36,12 +39,15 @@ export function* findDivergentStep(
   counter: YieldCounter,
 ): Work<number> {
   let at = events.firstFrom(from);
-  let isSame = true;
+  let [isSame, isObserved] = [true, false];
   while (run.step_index < run.steps && at < events.count) {
     const [step, spent, compared] = [run.step_index, workOf(run), at];
-    if (step === from) {
+    if (step >= from && !isObserved) {
+      isObserved = true;
       observeAll(run, (event) => {
-        isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
+        if (!isSame || at === events.count) return;
+        isSame = events.isAt(at, eventRecord(lab, event));
+        if (isSame) at++;
       });
     }
     const didStep = tryMutationRun(() => run.step() ?? true) !== null;
@@ -52,7 +58,7 @@ export function* findDivergentStep(
       )
     )
       yield;
-    if (!didStep || !isSame || isMissing) return step;
+    if (!didStep || !isSame || isMissing) return Math.min(step, events.stepAt(at));
   }
-  return at < events.count ? run.step_index : Number.POSITIVE_INFINITY;
+  return at < events.count ? Math.min(run.step_index, events.stepAt(at)) : Number.POSITIVE_INFINITY;
 }
