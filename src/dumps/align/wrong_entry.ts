@@ -151,7 +151,7 @@ class EntrySearch {
       ...change,
       id,
       list: path,
-      noun: type.noun,
+      noun: change.noun ?? type.noun,
       is_first: countOffset <= this.first.offset,
     };
   }

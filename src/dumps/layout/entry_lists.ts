@@ -15,6 +15,8 @@ interface ListType extends EntryNaming {
   readonly walk: WalkProgram;
   /** The fields that identify an entry; empty if entries are identified by index. */
   readonly idLeaves: readonly Leaf[];
+  /** The text field that holds an entry's command; null if the list isn't a log of commands. */
+  readonly commandLeaf: Leaf | null;
 }
 
 export interface EntryList {
@@ -38,6 +40,8 @@ export interface ListEntry {
    * won't do, because a missing entry shifts all later ones.
    */
   readonly identity: string;
+  /** The entry's command, as reports show it; empty if the list has none. */
+  readonly command: string;
 }
 
 /** The named lists of a dump, in order; null if it doesn't fit the layout. */
@@ -77,7 +81,7 @@ export function* readLists(
 
 /** Reads as many whole entries as the list's bytes hold, ignoring its count. */
 export function* readEntries(
-  { type: { walk, idLeaves }, start, end }: EntryList,
+  { type: { walk, idLeaves, commandLeaf }, start, end }: EntryList,
   dump: Uint8Array,
   counter: YieldCounter,
 ): Work<ListEntry[]> {
@@ -88,10 +92,12 @@ export function* readEntries(
     while (cursor.offset + cursor.size < bytes.length) {
       if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
       const idParts: string[] = [];
+      let command = "";
       const fields = walk.leaves.map((leaf) => {
         cursor.next();
         const field = bytes.subarray(cursor.offset, cursor.offset + cursor.size);
         if (idLeaves.includes(leaf)) idParts.push(showField(leaf, field));
+        if (leaf === commandLeaf) command = showField(leaf, field);
         return hex(field);
       });
       const id = idParts.join(".");
@@ -100,6 +106,7 @@ export function* readEntries(
         fields,
         id: id || String(entries.length + 1),
         identity: id || fields.join(),
+        command,
       });
     }
   } catch (error) {
@@ -137,7 +144,10 @@ function listTypes(whole: WalkProgram): Map<Leaf, ListType> {
       ...body,
       { op: "next", depth, body: 1 } as const,
     ];
-    types.set(count.leaf, { ...naming, kind, idLeaves, walk: { ...whole, leaves, program } });
+    const commandLeaf =
+      leaves.find((leaf) => isTextType(leaf.type) && !idLeaves.includes(leaf)) ?? null;
+    const walk = { ...whole, leaves, program };
+    types.set(count.leaf, { ...naming, kind, idLeaves, commandLeaf, walk });
   }
   return types;
 }
