@@ -1,10 +1,11 @@
 import type { Work } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
-import type { Scenario } from "../../labs/lab.ts";
+import type { NodeValues, Scenario } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { CauseTracker } from "./event_cause.ts";
 import { type EventRecord, eventRecord } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
+import { readNodeValues } from "./reactions.ts";
 
 /** An event that a node handles or initiates, and its specification section. */
 export interface StepAction {
@@ -18,6 +19,8 @@ export interface ObservedStep {
   /** The procedures that run before the actions, and have no event. */
   readonly procedures: readonly SilentProcedure[];
   readonly actions: readonly StepAction[];
+  /** The nodes' traced columns before the step. */
+  readonly nodes: readonly NodeValues[];
   readonly before: Uint8Array;
   readonly after: Uint8Array;
   /** The dumps of the next steps. */
@@ -37,6 +40,7 @@ export function* observeStep(scenario: Scenario, length: number): Work<ObservedS
   try {
     yield* advance(run, length - 1);
     const before = run.dump().slice();
+    const nodes = readNodeValues(run, lab, false);
     const tracker = new CauseTracker(lab);
     const actions: StepAction[] = [];
     let isObserved = true;
@@ -61,7 +65,7 @@ export function* observeStep(scenario: Scenario, length: number): Work<ObservedS
       later.push(run.dump().slice());
     }
     const procedures = lab.event_rules.silentProcedures?.(scenario.values, length - 1) ?? [];
-    return { procedures, actions, before, after, later };
+    return { procedures, actions, nodes, before, after, later };
   } finally {
     run.release?.();
   }

@@ -3,6 +3,7 @@ import { bugOf } from "../diagnosis/findings.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
+import { hasMalformedHash } from "../exam/summary.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
 import {
   EMPTY_SUMMARY,
@@ -14,6 +15,7 @@ import {
 } from "../report_summary.ts";
 import type { LeadFacts } from "./leads.ts";
 import { findPatterns } from "./pattern.ts";
+import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The evidence about a program's bug, gathered from all of an exam's cases. */
 export interface ExamFindings extends LeadFacts {
@@ -50,10 +52,12 @@ function summarizeExam(
     return { summary: (differing_runs && dumpCause) ?? EMPTY_SUMMARY, doubtful: EMPTY_SUMMARY };
   const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;
   const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
-  // Two kinds of divergence are doubtful. In a published exam, the program may follow the course,
-  // so its shorter runs needn't match Assay's. And a mere difference from Assay's rules must not
-  // hide a hash that doesn't match the program's own dump, which is always a bug.
-  const isDoubtful = first_fault?.shorter_runs ? is_published_exam : hasOtherHash && beyond_course;
+  // Two kinds of divergence are doubtful. The program may follow the course, so its shorter runs
+  // needn't match Assay's. And a mere difference from Assay's rules must not hide a hash that doesn't
+  // match the program's own dump, which is always a bug.
+  const isDoubtful = first_fault?.shorter_runs
+    ? is_published_exam || isElectionBesidePublished(conclusion, exam)
+    : hasOtherHash && beyond_course;
   const doubtfulFault = (isDoubtful && first_fault) || null;
   // Shorter runs are compared by hash, so they prove nothing if the program hashes incorrectly.
   const trusted =
@@ -66,6 +70,19 @@ function summarizeExam(
     summary: causes.length > 0 ? { ...summary, searchTarget: null } : summary,
     doubtful: { ...EMPTY_SUMMARY, causes, divergence: doubtfulFault },
   };
+}
+
+/**
+ * Whether a published case fails without a cause, and the divergence is one that every port of the
+ * course shows, with or without that bug.
+ */
+function isElectionBesidePublished(conclusion: Conclusion, { cases }: Exam): boolean {
+  const { may_have_other_rules, has_published_hashes, first_fault, diagnosis } = conclusion;
+  if (!may_have_other_rules || !first_fault?.shorter_runs?.is_first_election) return false;
+  const hasCause = hasOneCause(conclusion) || diagnosis?.findings[0]?.gives_published === "all";
+  // A malformed hash has no report to say whether its scenario is published.
+  const isMalformed = !has_published_hashes && cases.some(hasMalformedHash);
+  return !hasCause && (isMalformed || cases.some(hasWrongPublishedHash));
 }
 
 /** Finds a cause that is visible in a dump; null if there is none, or the exam has a better one. */

@@ -1,5 +1,6 @@
 import { nextBlocks } from "../blocks.ts";
-import { describeNextExams } from "../course/next_steps.ts";
+import { IF_COURSE, IF_SPECIFICATION } from "../course/course_messages.ts";
+import { crossCommand, describeNextExams } from "../course/next_steps.ts";
 import {
   ADD_DUMP,
   lacksDump,
@@ -78,6 +79,8 @@ function suggestAfterFailure(
   const addDumpStep = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
   if (addDumpStep && failure && hasWrongPublishedHash(failure)) return nextBlocks(addDumpStep);
   if (courseSteps !== null) return courseSteps;
+  if (conclusion?.may_have_other_rules && failure && hasWrongPublishedHash(failure))
+    return [suggestForBothRules(exam, { ...lead, divergence: conclusion.first_fault ?? null })];
   const addOutputStep = suggestNextOutput(lead, addDumpStep !== null, without);
   if (addOutputStep !== null || failure === undefined) return toBlocks(addOutputStep);
   if (addDumpStep !== null || program === "" || exam.suite === EXPLANATION)
@@ -85,6 +88,17 @@ function suggestAfterFailure(
   // A scenario outside the suites has no id, so pass its parameters.
   const { report } = failure;
   return nextBlocks(suggestExplain(exam, report?.scenario === null ? givenParameters(report) : []));
+}
+
+/**
+ * Suggests the steps that follow a published exam. If the auto suite has already run, event logs
+ * take its place.
+ */
+function suggestForBothRules(exam: Exam, lead: ReportSummary): Block {
+  if (exam.auto === undefined) return block("next", ...describeNextExams(exam));
+  const events = suggestNextOutput(lead, false, exam.without);
+  const ifSpecification = events && `${IF_SPECIFICATION}: ${events.text}`;
+  return block("next", `${IF_COURSE}: ${crossCommand(exam)}`, ifSpecification, events?.command);
 }
 
 /** Adapts the diagnosis's suggested step to the flags that the program supports. */

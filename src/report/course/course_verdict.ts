@@ -24,6 +24,7 @@ export interface CourseFacts extends CourseMarks {
   readonly divergences?: readonly (RunDivergence | undefined)[];
   readonly failures?: number | undefined;
   readonly hasCrashed?: boolean;
+  readonly hasMalformedHash?: boolean;
   /** Whether the printed hash differs from the hash of the program's dump. */
   readonly hasOtherHash?: boolean;
   /** Whether a finding is wrong under any rules, such as nondeterminism (answer/leads.ts). */
@@ -50,7 +51,8 @@ export function mayFollowCourse(facts: CourseFacts, causes: readonly Cause[]): b
 
 function isWrongByAnyRules(facts: CourseFacts): boolean {
   const { reports = [], divergences = [] } = facts;
-  if (facts.hasCrashed || facts.hasOtherHash || facts.hasInexcusableFinding) return true;
+  if (facts.hasCrashed || facts.hasMalformedHash || facts.hasOtherHash) return true;
+  if (facts.hasInexcusableFinding) return true;
   const isImpossible = divergences.some(
     (divergence) => divergence?.broken || divergence?.is_digest,
   );
