@@ -32,17 +32,25 @@ const LISTED_NAMES = 6;
 
 /**
  * Renders each program's answer, which is empty if there is nothing to explain. The `course` line
- * is printed once, after the last program that it applies to.
+ * is printed once. It follows any cause, but precedes mere debugging advice, which a correct program
+ * doesn't need.
  */
 export function renderAnswers(
   answers: readonly Answer[],
   renderOptions: RenderOptions = {},
 ): string[][] {
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
+  const isCourseFirst = excused.every(({ lead }) => lead.causes.length === 0);
   return answers.map((answer) => {
     if (isSingleReport(answer.exam)) return [];
-    const course = answer === excused.at(-1) ? [courseBlock(excused, answers)] : [];
-    const ending = [aloneBlock(answer), ...course, ...(hasFailed(answer) ? answer.next : [])];
+    const course =
+      answer === excused.at(isCourseFirst ? 0 : -1) ? [courseBlock(excused, answers)] : [];
+    const opening = renderBlocks(isCourseFirst ? course : [], renderOptions);
+    const ending = [
+      aloneBlock(answer),
+      ...(isCourseFirst ? [] : course),
+      ...(hasFailed(answer) ? answer.next : []),
+    ];
     const { cross, trouble } = answer;
     const findings = cross
       ? renderCrossFindings(answer, cross, renderOptions)
@@ -51,7 +59,7 @@ export function renderAnswers(
     // No blank line after the count, so that the answer starts on the second line.
     return [
       ...countLine(answer),
-      ...joinParagraphs([...findings, troubleLines, renderBlocks(ending, renderOptions)]),
+      ...joinParagraphs([opening, ...findings, troubleLines, renderBlocks(ending, renderOptions)]),
     ];
   });
 }
