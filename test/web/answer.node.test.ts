@@ -86,7 +86,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
   await page.getByText("Assuming scenario K02.").waitFor();
-  await page.getByText(/^With this change, scenario K02 diverges in tick 1275/).waitFor();
+  await page.getByText(/^With this bug, scenario K02 diverges in tick 1275/).waitFor();
   await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page

@@ -27,11 +27,7 @@ export class ProofProgress implements ProofListener {
 
   onCause(diagnosis: Diagnosis): void {
     this.isProving = true;
-    const summary = summarizeDiagnosis(
-      diagnosisDocument(this.lab, diagnosis, this.course),
-      "the suite",
-      true,
-    );
+    const summary = summarizeDiagnosis(diagnosisDocument(this.lab, diagnosis), "the suite", true);
     // Omit the `course` line, which needs the final report.
     const lines = renderBlocks(findingBlocks(withCourseVerdict(summary, this.course)));
     const heading = `testing a possible cause with more runs${suggestInterrupt("skip them")}`;

@@ -11,7 +11,7 @@ import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.t
 import { fixOf } from "../../diagnose/transport/corruption_bugs.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { type CourseMarks, courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
+import { courseMarkOfInvariant, differenceOf } from "../../labs/parts/course.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
 import { describeNeededFlags, findNeededFlags, type NeededFlags } from "../course/needed_flags.ts";
 import { describeBugDivergence, describeHarm } from "../runs/effect_messages.ts";
@@ -22,20 +22,15 @@ import { stallDocument } from "./stall_messages.ts";
 import { describeSteps } from "./step_messages.ts";
 import { describeFailures } from "./tried_messages.ts";
 
-/** Facts about a program that affect the wording of its diagnosis. */
-export interface DiagnosedProgram extends CourseMarks {
-  /** The command line that wrote the submission. */
-  readonly program?: string;
-}
-
+/** `program` is the command line that wrote the submission. */
 export function diagnosisDocument(
   lab: Lab,
   diagnosis: Diagnosis,
-  diagnosed: DiagnosedProgram = {},
+  program?: string,
 ): DiagnosisDocument {
   const { findings, shared, told_apart_by, foretold, next, tried, left_out } = diagnosis;
   return {
-    findings: findings.map((finding) => findingDocument(lab, finding, diagnosed)),
+    findings: findings.map((finding) => findingDocument(lab, finding, program)),
     shared: { ...shared },
     ...(diagnosis.stall && { stall: stallDocument(lab, diagnosis.stall, findings) }),
     told_apart_by: [...told_apart_by],
@@ -58,11 +53,7 @@ export function diagnosisDocument(
 export const SIMILAR_BUG_EVIDENCE =
   "reproduces your program's states but not its messages, so the real cause is only similar";
 
-export function findingDocument(
-  lab: Lab,
-  finding: Finding,
-  { program, ...marks }: DiagnosedProgram = {},
-): FindingDocument {
+export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
   const { certainty, bugs, changes, changes_total, support, confirm } = finding;
   const memberIds = finding.members?.map(({ bugs, changes }) => (bugs[0] ?? changes[0])?.id);
   const broken = bugs.length < 2 ? (memberIds?.join("+") ?? brokenId(lab, changes)) : null;
@@ -90,7 +81,7 @@ export function findingDocument(
     changes: changes.map(changeDocument),
     changes_total,
     confirm: [...confirm],
-    ...(finding.effects && effectsDocument(lab, finding.effects, bugs, marks)),
+    ...(finding.effects && effectsDocument(lab, finding.effects, bugs)),
   };
 }
 
@@ -98,11 +89,10 @@ export function effectsDocument(
   lab: Lab,
   { scenario, departure, harm }: NonNullable<Finding["effects"]>,
   bugs: readonly Bug[],
-  { beyond_course }: CourseMarks,
 ): Pick<FindingDocument, "departure" | "harm"> {
   const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
-  // Say "change", not "bug", for a mutation or if the course's rules may allow the output.
-  const noun = bugs.length === 0 || beyond_course || differenceOf(lab, ...bugs) ? "change" : "bug";
+  // Say "change", not "bug", for a mutation or for a rule that the course allows.
+  const noun = bugs.length === 0 || differenceOf(lab, ...bugs) ? "change" : "bug";
   const sentences = describeBugDivergence(lab, departure, scenario, noun);
   return {
     departure: {

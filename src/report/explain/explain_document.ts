@@ -144,8 +144,7 @@ function explanationsOf(analysis: ProgramExplanation): ExplanationDocument[] {
             certainty: finding.certainty === "proven" ? finding.certainty : ("reproduces" as const),
             foretold: index === 0 && predicted !== null ? { ...predicted } : { runs: 0, wrong: 0 },
             changes: [explainedChange(analysis, finding)],
-            ...(finding.effects &&
-              effectsDocument(analysis.lab, finding.effects, finding.bugs, analysis.course)),
+            ...(finding.effects && effectsDocument(analysis.lab, finding.effects, finding.bugs)),
           },
         ]
       : [],

@@ -143,7 +143,7 @@ export function bisectResponse(
         is_first: divergence.is_first,
       },
     account: divergent && stepSummaryDocument(divergent.account),
-    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
+    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
     versions,
     reproduce: {
       ...(origin !== null && { origin }),

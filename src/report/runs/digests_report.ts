@@ -147,7 +147,7 @@ export function digestsReport(
       shift: divergence.shift && { ...divergence.shift, from: divergence.step },
     },
     account: account && stepSummaryDocument(account),
-    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis, marks),
+    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
     versions,
     reproduce: {
       ...(origin !== null && { origin }),
