@@ -81,13 +81,10 @@ async function describeStep(
   // Diagnose only reordered keys. Other causes could fit one short dump by chance.
   const diagnosis = reordered && diagnoseOrder(wrong, step.after, reordered);
   const event_rule = steps === 0 ? null : findFirstRule(lab, step, node);
-  const field = report?.first_divergence?.field;
-  const mayBeRole = field === undefined || field.endsWith(`.${lab.scope.state}`);
   const isOfElection =
     steps > 0 &&
     described.stateOnly &&
-    mayBeRole &&
-    lab.course?.isInFirstElection?.(step.nodes, node);
+    lab.course?.isInFirstElection?.(step.nodes, report?.first_divergence ?? null);
   const shorter_runs = {
     step: steps === 0 ? null : steps - 1,
     step_name: lab.step_name,
