@@ -119,10 +119,10 @@ async function collectAndCompare(
   const known = listed ?? scenario.listed;
   // The first report contains the expected hash, so later hashes need no request.
   let first: Report | undefined;
-  const isCorrect = async (sha256: string): Promise<boolean> => {
+  const findExpected = async (sha256: string): Promise<string> => {
     if (sha256 === known?.sha256) first ??= await checker.onKnownHash?.(scenario, known);
     first ??= await checker.onHash(scenario, sha256, "place");
-    return sha256 === first.expected.sha256;
+    return first.expected.sha256;
   };
   try {
     const { outputs, dump: bytes } = await collectScenario(exam, scenario, {
@@ -132,7 +132,7 @@ async function collectAndCompare(
       ),
       isLarge: is_large,
       collector,
-      isCorrect,
+      findExpected,
       digestChecker,
     });
     let { hash, dump } = outputs;

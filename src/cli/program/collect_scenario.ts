@@ -9,7 +9,11 @@ import {
   type Output,
 } from "../../engine/verdict/outputs.ts";
 import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
-import { readHash, readOptionalDump } from "../../engine/verdict/read_outputs.ts";
+import {
+  type ExpectedHashLookup,
+  readHash,
+  readOptionalDump,
+} from "../../engine/verdict/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Effort } from "../effort.ts";
@@ -34,8 +38,8 @@ interface CollectOptions
   extends Partial<Pick<PlannedCase, "outputs" | "isLarge" | "isProbe" | "dumpsIfWrong">> {
   /** Share this between a program's cases to avoid repeating executions. */
   readonly collector?: OutputCollector;
-  /** Checks a final state's hash. Without this, outputs can only be compared with each other. */
-  readonly isCorrect?: (sha256: string) => Promise<boolean>;
+  /** Without this, outputs can only be compared with each other. */
+  readonly findExpected?: ExpectedHashLookup;
   /** If set, digests are compared as they stream in, and aren't kept. */
   readonly digestChecker?: DigestChecker | undefined;
 }
@@ -45,7 +49,7 @@ export async function collectScenario(
   scenario: Scenario,
   options: CollectOptions = {},
 ): Promise<Collected> {
-  const { collector = new OutputCollector(timed), isCorrect, digestChecker, ...plan } = options;
+  const { collector = new OutputCollector(timed), findExpected, digestChecker, ...plan } = options;
   const { flags, steps } = scenario;
   const fits = digestChecker !== undefined || steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes;
   const hasDigests = steps > 0 && fits && !plan.isLarge;
@@ -67,9 +71,10 @@ export async function collectScenario(
     if (name === null) return { execution };
     const output = await (name === "dump"
       ? readOptionalDump(execution)
-      : readHash(execution, scenario, isCorrect));
-    if (output.kind !== "given" || isCorrect === undefined) return { execution, output };
-    return { execution, output: { ...output, isExpected: await isCorrect(output.sha256) } };
+      : readHash(execution, scenario, findExpected));
+    if (output.kind !== "given" || findExpected === undefined) return { execution, output };
+    const isExpected = (await findExpected(output.sha256)) === output.sha256;
+    return { execution, output: { ...output, isExpected } };
   };
   const plannedCase = { ...plan, flags, scenario, required: "hash", outputs: wanted } as const;
   const { outputs, executions } = await collector.collect(plannedCase, run);

@@ -98,8 +98,13 @@ async function checkHash(runner: ContractRunner): Promise<HashOutput | null> {
     return null;
   }
   const hash = await readPrintedHash(scenario, plain.stdout);
-  runner.addCheck("hash", promise, flags, hash.kind === "hash" ? PASSED : broken(hash.message));
-  return { plain: plain.stdout, sha256: hash.kind === "hash" ? hash.sha256 : digitsOf(hash) };
+  if (hash.kind === "hash") {
+    runner.addCheck("hash", promise, flags, PASSED);
+    return { plain: plain.stdout, sha256: hash.sha256 };
+  }
+  const expected = hash.printed && scenario.published ? `: ${scenario.published.sha256}` : "";
+  runner.addCheck("hash", promise, flags, broken(hash.message + expected));
+  return { plain: plain.stdout, sha256: digitsOf(hash) };
 }
 
 /** Checks that repeated runs print the same output. A failure goes first in the report. */

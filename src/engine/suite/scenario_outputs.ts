@@ -176,14 +176,14 @@ export class ScenarioReader {
 
   private async readHash(testCase: ScenarioCase, request: ExecutionRequest, execution: Execution) {
     const { posted } = this;
-    const isCorrect = async (sha256: string) => sha256 === testCase.listed.sha256;
+    const findExpected = async () => testCase.listed.sha256;
     if (execution.kind === "trouble" || !isCut(execution))
-      return readHash(execution, testCase.scenario, isCorrect);
+      return readHash(execution, testCase.scenario, findExpected);
     if (execution.sha256 === testCase.listed.sha256)
       return failedOutput(badOutput("the program prints its dump instead of the hash"), true);
     return posted.compareOnce(request, () =>
       posted.withBytes(request, (stdout) =>
-        readHash({ ...execution, stdout }, testCase.scenario, isCorrect),
+        readHash({ ...execution, stdout }, testCase.scenario, findExpected),
       ),
     );
   }

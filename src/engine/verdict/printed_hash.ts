@@ -1,5 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
+import { plural } from "../../base/text/plural.ts";
 import { dumpParseError } from "../../dumps/layout/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
@@ -14,6 +15,8 @@ export type PrintedHash =
        * alone".
        */
       readonly requirement?: string;
+      /** Set if no hash can be read from the output: its start, escaped for printing. */
+      readonly printed?: string;
       /**
        * The hash that the program meant, so that it can still be checked: the digits in the output,
        * or the hash of a printed dump. null if there is neither.
@@ -22,6 +25,7 @@ export type PrintedHash =
     };
 
 const EXPECTED = "expected exactly 64 lower-case hex digits";
+const SHOWN_LENGTH = 80;
 const LINE_ENDS: Readonly<Record<string, string>> = {
   "\n": "newline",
   "\r\n": "CR LF",
@@ -50,16 +54,16 @@ export async function readPrintedHash(
     const message = `the program printed nothing to stdout; ${EXPECTED}`;
     return { kind: "bad-output", message, intended: null };
   }
-  const shown = JSON.stringify(text.slice(0, 80));
-  const printed = `the program printed ${stdout.length} bytes`;
+  const shown = JSON.stringify(text.slice(0, SHOWN_LENGTH));
+  const size = `the program printed ${plural(stdout.length, "byte")}`;
   const intended = { sha256: await sha256Hex(stdout), as: "dump" } as const;
   if (scenario !== null && isDump(scenario, stdout)) {
-    const message = `${printed} that look like a dump; without --dump, it must print the dump's SHA-256`;
+    const message = `${size} that look like a dump; without --dump, it must print the dump's SHA-256`;
     return { kind: "bad-output", message, intended };
   }
   const [hashLine, secondHashLine] = text.match(/^[0-9a-f]{64}$/gm) ?? [];
   if (hashLine !== undefined && secondHashLine === undefined && hashLine !== text.trim()) {
-    const debugText = JSON.stringify(text.replace(hashLine, "").trim().slice(0, 80));
+    const debugText = JSON.stringify(text.replace(hashLine, "").trim().slice(0, SHOWN_LENGTH));
     return misprintedHash(
       hashLine,
       `must be printed alone; send debug text (${debugText}) to stderr`,
@@ -67,7 +71,8 @@ export async function readPrintedHash(
   }
   return {
     kind: "bad-output",
-    message: `${printed} beginning with ${shown}; ${EXPECTED}`,
+    message: `${size}${text.length > SHOWN_LENGTH ? " beginning with" : ":"} ${shown}; ${EXPECTED}`,
+    printed: shown.slice(1, -1),
     intended: null,
   };
 }

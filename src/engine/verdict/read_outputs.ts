@@ -45,25 +45,29 @@ export function readFailedExecution(execution: FailedExecution, flag?: string): 
   return { ...output, failure, endingWithFlag: trouble.message };
 }
 
+/** Looks up a case's correct hash. An oracle reveals it by checking `actual`. */
+export type ExpectedHashLookup = (actual: string) => Promise<string>;
+
 /**
- * Parses a printed hash. For malformed output, `isCorrect` checks the intended hash, so that the
- * message can say whether only the format is wrong.
+ * Parses a printed hash. For malformed output, `findExpected` lets the report say whether only the
+ * format is wrong, or else show the correct hash.
  */
 export async function readHash(
   execution: Execution,
   scenario: Scenario | null,
-  isCorrect?: (sha256: string) => Promise<boolean>,
+  findExpected?: ExpectedHashLookup,
 ): Promise<GivenOutput | FailedOutput> {
   if (execution.kind === "trouble") return readFailedExecution(execution);
   const read = await readPrintedHash(scenario, execution.stdout);
   if (read.kind === "hash")
     return { kind: "given", sha256: read.sha256, isExpected: null, text: read.sha256 };
-  const { intended, requirement } = read;
+  const { intended, requirement, printed } = read;
   let { message } = read;
-  if (intended !== null && isCorrect !== undefined) {
-    const [verdict, link] = (await isCorrect(intended.sha256))
-      ? ["correct", "but"]
-      : ["wrong", "and"];
+  if (intended !== null && findExpected !== undefined) {
+    const [verdict, link] =
+      (await findExpected(intended.sha256)) === intended.sha256
+        ? ["correct", "but"]
+        : ["wrong", "and"];
     message =
       requirement === undefined
         ? `${message} (the dump is ${verdict})`
@@ -71,7 +75,11 @@ export async function readHash(
   }
   const isOther =
     intended?.as === "dump" || (!isBinary(execution) && isProse(latin1Text(execution.stdout)));
-  return failedOutput(badOutput(message, execution.stderr), isOther);
+  const failure = badOutput(message, execution.stderr);
+  if (isOther || printed === undefined || findExpected === undefined)
+    return failedOutput(failure, isOther);
+  const expected = await findExpected(await sha256Hex(execution.stdout));
+  return failedOutput({ ...failure, hashes: { expected, printed } });
 }
 
 export async function readDumpOutput(execution: Execution): Promise<GivenOutput | FailedOutput> {

@@ -434,7 +434,7 @@ describe("assay exam", () => {
     [
       "prints no hash",
       "echo hello",
-      'bad-output: the program printed 6 bytes beginning with "hello\\n"; expected exactly 64',
+      'bad-output: the program printed 6 bytes: "hello\\n"; expected exactly 64',
     ],
     [
       "prints a newline after the hash",

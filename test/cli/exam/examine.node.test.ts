@@ -83,11 +83,7 @@ describe("a program that prints", () => {
       `head -c 99 ${DUMP_OF_A}`,
       "it must print the dump's SHA-256 (the dump is wrong)",
     ],
-    [
-      "two newlines after the hash",
-      `printf '${HASH_OF_A}\\n\\n'`,
-      "printed 66 bytes beginning with",
-    ],
+    ["two newlines after the hash", `printf '${HASH_OF_A}\\n\\n'`, "printed 66 bytes: "],
     [
       "the hash in upper case",
       `printf ${HASH_OF_A.toUpperCase()}`,
@@ -101,7 +97,7 @@ describe("a program that prints", () => {
       `printf 'x\\n${HASH_OF_A}'`,
       'must be printed alone; send debug text ("x") to stderr',
     ],
-    ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
+    ["random bytes", "printf '\\0\\377'", 'printed 2 bytes: "\\u0000ÿ"'],
   ])("%s is an error", async (_, body, message) => {
     const result = await outcomeOf(script(temporaryFolder(), "p.sh", `${body}; echo log >&2`));
     expect(result).toMatchObject({ outcome: "trouble", report: null });
