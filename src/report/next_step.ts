@@ -178,6 +178,9 @@ export function summarizeRunLog(
   const summary = withCourseVerdict(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
     beyond_course,
   });
+  // The report already shows the first wrong step, so don't suggest looking for it.
+  if (diagnosis?.next?.ask === "listing" && !summary.next?.scenario)
+    return { ...summary, next: null };
   if (diagnosis === null || isExplained(summary)) return summary;
   if (summary.causes.length > 0) {
     // Hint at a second cause only after a complete search; an untried bug may explain everything.

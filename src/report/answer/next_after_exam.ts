@@ -71,7 +71,7 @@ function suggestAfterFailure(
     ? [block("next", ...describeNextExams(exam))]
     : null;
   if (hasOneCause(conclusion)) {
-    const step = suggestMoreEvidence(exam, lead.next);
+    const step = suggestMoreEvidence(exam, lead, failure);
     return step && (courseSteps ?? nextBlocks(step));
   }
   if (conclusion?.in_common.length || findDumpCause(exam)) return null;
@@ -101,13 +101,19 @@ function suggestForBothRules(exam: Exam, lead: ReportSummary): Block {
   return block("next", `${IF_COURSE}: ${crossCommand(exam)}`, ifSpecification, events?.command);
 }
 
-/** Adapts the diagnosis's suggested step to the flags that the program supports. */
-function suggestMoreEvidence(exam: Exam, step: SuggestedStep | null): SuggestedStep | null {
+/** Adapts the diagnosis's suggested step to the program's flags, and to what the log shows. */
+function suggestMoreEvidence(
+  exam: Exam,
+  { next: step, divergence }: ReportSummary,
+  failure: Case | undefined,
+): SuggestedStep | null {
   if (step === null || exam.cases.length === 0) return step;
   const ask = exam.conclusion?.diagnosis?.next?.ask;
   if (!step.scenario && ask === "events" && exam.without?.includes("--events")) return null;
   if (ask === "fresh" && exam.suite === EXPLANATION) return null;
-  return step.scenario || ask === "suite" || exam.lacks.length > 0 ? suggestMoreOutput(exam) : step;
+  const isStepKnown = (divergence && !divergence.is_final) || failure?.listing?.first_step != null;
+  const needsMoreRuns = step.scenario || ask === "suite" || (ask === "listing" && isStepKnown);
+  return needsMoreRuns || exam.lacks.length > 0 ? suggestMoreOutput(exam) : step;
 }
 
 function suggestAfterPass(exam: Exam): Block[] {
