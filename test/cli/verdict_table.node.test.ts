@@ -292,7 +292,7 @@ test.each(Object.keys(COMMANDS.recorded))(
   "%s reports that all cases gave the same output",
   async (command) => {
     const { stdout } = await runCommand("recorded", command, "echo usage; exit");
-    expect(stdout).toContain('all 2 cases gave the same output, which begins "usage\\n"');
+    expect(stdout).toContain('both cases gave the same output, which begins "usage\\n"');
   },
 );
 

@@ -103,7 +103,7 @@ testRows(1, [
     const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
     expect(causesOf(diagnosis).length).toBeGreaterThan(1);
     expect(summarizeReport(both.report).causes.map(({ id }) => id)).toEqual([bug]);
-    expect(both.dumpSetNote).toContain("all 2 dumps, and diagnosed them together");
+    expect(both.dumpSetNote).toContain("both dumps, and diagnosed them together");
   },
 );
 
@@ -119,7 +119,7 @@ test("no cause is certain if another dump in the set contradicts it", async () =
   expect(await labelWith("A,X9")).toEqual(["found", null]);
   expect(await labelWith(`B:${"0".repeat(64)}`)).toEqual([
     "likely",
-    "Assay found no single bug that reproduces all 2 dumps, so it diagnosed this dump separately.",
+    "Assay found no single bug that reproduces both dumps, so it diagnosed this dump separately.",
   ]);
 });
 

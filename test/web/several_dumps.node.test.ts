@@ -118,7 +118,7 @@ test("correct dumps get no match if the events that came with them are wrong", {
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C", true) });
   await page.getByRole("heading", { name: /Your event log, line/ }).waitFor();
   expect(await page.locator(".dump-set").textContent()).toMatch(
-    /All 2 dumps are correct.*unreadable event logs:C$/,
+    /Both dumps are correct.*unreadable event logs:C$/,
   );
   expect((await results()).filter((text) => text.startsWith("MATCH"))).toEqual([]);
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C") });
@@ -165,7 +165,7 @@ test("files with any names are recognised, but two dumps of one run are compared
 }, async () => {
   const page = await open();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("B") });
-  await page.getByText("All 2 dumps are correct; recognised scenarios: A, B.").waitFor();
+  await page.getByText("Both dumps are correct; recognised scenarios: A, B.").waitFor();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("A", "heartbeat-no-commit") });
   await page.waitForURL(/#compare/);
 });

@@ -1,3 +1,4 @@
+import { allOf } from "../../base/text/plural.ts";
 import { knownScenario } from "../../diagnose/served/case_parameters.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -20,7 +21,9 @@ export function notesOnPublishedHashes(
   const other = compared.filter(({ published, recording }) => recording.sha256 !== published);
   if (other.length === 0) {
     const isComplete = total > 0 && compared.length === total;
-    return isComplete ? [`the program matches all ${total} published hashes of ${lab.id}`] : [];
+    return isComplete
+      ? [`the program matches ${allOf(total, "published hashes")} of ${lab.id}`]
+      : [];
   }
   const isStored = other.some(({ recording }) => recording.kind !== "changed");
   return [

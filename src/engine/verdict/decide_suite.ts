@@ -1,4 +1,5 @@
 import { errorSummary } from "../../base/text/error_output.ts";
+import { allOf } from "../../base/text/plural.ts";
 import { OUTPUT_ADVICE } from "../../recorded/case_output.ts";
 import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
 import { countBadCases, decideExamStatus } from "../../report/exam/exam_status.ts";
@@ -152,8 +153,8 @@ export function summarizeTally(
 function noteOnSameOutput({ states, onlyState, compared: { cases } }: SuiteTally): string | null {
   if (states < 2 || onlyState === null) return null;
   const { text, sha256 } = onlyState;
-  const which = states === cases ? `all ${cases}` : `${states} of ${cases}`;
-  const same = `${which} cases gave the same output`;
+  const which = states === cases ? allOf(cases, "cases") : `${states} of ${cases} cases`;
+  const same = `${which} gave the same output`;
   if (text === undefined) return `${same}, with the SHA-256 ${sha256}`;
   return text === "" ? `${same}, which is empty` : `${same}, which begins ${JSON.stringify(text)}`;
 }

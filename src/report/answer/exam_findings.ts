@@ -1,3 +1,4 @@
+import { allOf } from "../../base/text/plural.ts";
 import { fromOneScenario } from "../cause.ts";
 import { bugOf } from "../diagnosis/findings.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
@@ -136,5 +137,5 @@ function countScenarios({ totals, score }: Exam): number {
 /** Describes what a cause must explain, such as `all 5 failures and the passes`. */
 function describeEvidence({ failures }: Conclusion, exam: Exam): string {
   const passes = countScenarios(exam) > failures ? " and the passes" : "";
-  return `${failures === 1 ? "the failure" : `all ${failures} failures`}${passes}`;
+  return `${failures === 1 ? "the failure" : allOf(failures, "failures")}${passes}`;
 }

@@ -1,5 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
-import { plural } from "../../base/text/plural.ts";
+import { allOf, plural } from "../../base/text/plural.ts";
 import type { Exam } from "../exam/exam.ts";
 import { buildExam } from "../exam/exam_of.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
@@ -80,8 +80,8 @@ function describeStatus(
   const knownFailureCount = rows.filter(({ outcome }) => outcome === "known-failing").length;
   if (knownFailureCount > 0)
     return `passed, except for ${plural(knownFailureCount, "known failure")}`;
-  if (answers.length > 1) return `all ${answers.length} programs passed`;
-  return rows.length === 1 ? "the case passed" : `all ${rows.length} cases passed`;
+  if (answers.length > 1) return `${allOf(answers.length, "programs")} passed`;
+  return rows.length === 1 ? "the case passed" : `${allOf(rows.length, "cases")} passed`;
 }
 
 const FAILURE_HEADINGS: Readonly<Record<ExamFailure["kind"], string>> = {

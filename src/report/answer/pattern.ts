@@ -1,4 +1,5 @@
-import { plural } from "../../base/text/plural.ts";
+import { allOf, plural } from "../../base/text/plural.ts";
+import { capitalise } from "../../base/text/sentences.ts";
 import type { CatchUpFinding, Exam, SharedProperty } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
@@ -93,7 +94,7 @@ function describeCatchUp({ kind, message, ...finding }: CatchUpFinding): Pattern
 
 function describeProperty(property: SharedProperty): Pick<Pattern, "sentences" | "fix"> {
   const { kind, flag, bits, failing, lacking } = property;
-  const [all, others] = [`All ${failing} failing cases`, plural(lacking, "case")];
+  const [all, others] = [capitalise(allOf(failing, "failing cases")), plural(lacking, "case")];
   if (kind === "large-number") {
     return {
       sentences: [

@@ -1,3 +1,4 @@
+import { allOf } from "../../base/text/plural.ts";
 import type { Report } from "../schema.ts";
 
 /** Describes a wrong list entry in a lab's dump by its key, zxid, slot or index. */
@@ -24,7 +25,7 @@ export function describeEntry(entry: WrongEntry, isReversed = false): string {
     case "changed": {
       const differs = `the ${field} of ${id.startsWith('"') ? id : name} differs`;
       if (count === 1 || isReversed) return differs;
-      return `${differs}, and ${count === 2 ? "both" : `all ${count}`} entries have the same ${field}`;
+      return `${differs}, and ${allOf(count, "entries")} have the same ${field}`;
     }
   }
 }

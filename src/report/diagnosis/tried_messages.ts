@@ -43,7 +43,8 @@ export function describePredictions({ runs, wrong }: PredictionsDocument): strin
 /** Says how many of `total` scenarios or runs fail: `including 5 that fail`. */
 export function describeFailures(failing: number, total: number): string {
   if (failing === 0) return "with no failures";
-  if (failing === total) return total === 1 ? "which fails" : "all of which fail";
+  if (failing === total)
+    return total === 1 ? "which fails" : `${total === 2 ? "both" : "all"} of which fail`;
   return `including ${plural(failing, "that fails", "that fail")}`;
 }
 

@@ -1,4 +1,5 @@
 import { countDifferences } from "../../base/bytes.ts";
+import { allOf } from "../../base/text/plural.ts";
 import type { CheckStage, Findings } from "../../diagnose/check/check_submission.ts";
 import { expected as expectedDump } from "../../engine/expected.ts";
 import { type Expected, runScenarioSync } from "../../labs/expected.ts";
@@ -118,13 +119,13 @@ export const HANDLERS = {
       exam?.diagnosis ? "alignment" : "diagnosis",
     );
     if (exam?.diagnosis) {
-      const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and diagnosed them together.`;
+      const dumpSetNote = `Assay assumes that one program wrote ${allOf(exam.dumps, "dumps")}, and diagnosed them together.`;
       return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
     }
     const { findOtherMatches } = await import("./other_matches.ts");
     const otherMatches = await findOtherMatches(findings, input.submission.dump);
     if (exam === null) return { report, otherMatches, dumpSetNote: null };
-    const dumpSetNote = `Assay found no single bug that reproduces all ${exam.dumps} dumps, so it diagnosed this dump separately.`;
+    const dumpSetNote = `Assay found no single bug that reproduces ${allOf(exam.dumps, "dumps")}, so it diagnosed this dump separately.`;
     return { report: withoutSureCause(report), otherMatches, dumpSetNote };
   },
 

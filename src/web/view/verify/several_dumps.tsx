@@ -1,4 +1,5 @@
-import { plural } from "../../../base/text/plural.ts";
+import { allOf, plural } from "../../../base/text/plural.ts";
+import { capitalise } from "../../../base/text/sentences.ts";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
@@ -44,8 +45,10 @@ export function DumpSet({
     <>
       <p class="actions dump-set">
         <b>
-          {correctCount === all.length ? `All ${correctCount}` : `${correctCount} of ${all.length}`}{" "}
-          dumps {correctCount === 1 ? "is" : "are"} correct
+          {correctCount === all.length
+            ? capitalise(allOf(correctCount, "dumps"))
+            : `${correctCount} of ${all.length} dumps`}{" "}
+          {correctCount === 1 ? "is" : "are"} correct
           {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
         </b>
         {others.length > 0 && label}
