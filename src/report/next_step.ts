@@ -162,6 +162,15 @@ export function summarizeDiagnosis(
     : summary;
 }
 
+/** Drops the advice to look for the first wrong step, for a report that already shows it. */
+export function withoutStepSearch(
+  summary: ReportSummary,
+  diagnosis: DiagnosisDocument | null,
+): ReportSummary {
+  const isSearch = diagnosis?.next?.ask === "listing" && summary.next?.scenario === undefined;
+  return isSearch ? { ...summary, next: null } : summary;
+}
+
 interface RunLogReport extends CourseMarks {
   readonly lab: string;
   readonly diagnosis: DiagnosisDocument | null;
@@ -178,10 +187,7 @@ export function summarizeRunLog(
   const summary = withCourseVerdict(summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay), {
     beyond_course,
   });
-  // The report already shows the first wrong step, so don't suggest looking for it.
-  if (diagnosis?.next?.ask === "listing" && !summary.next?.scenario)
-    return { ...summary, next: null };
-  if (diagnosis === null || isExplained(summary)) return summary;
+  if (diagnosis === null || isExplained(summary)) return withoutStepSearch(summary, diagnosis);
   if (summary.causes.length > 0) {
     // Hint at a second cause only after a complete search; an untried bug may explain everything.
     const more = summary.untried === undefined ? " That may reveal another cause." : "";

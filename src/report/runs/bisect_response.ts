@@ -12,7 +12,7 @@ import { formatScenarioQuery } from "../build.ts";
 import { withCourseVerdict } from "../course/course_verdict.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_messages.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
-import { summarizeDiagnosis } from "../next_step.ts";
+import { summarizeDiagnosis, withoutStepSearch } from "../next_step.ts";
 import { isExplained } from "../report_summary.ts";
 import {
   beyondCourseSchema,
@@ -202,7 +202,11 @@ export function renderBisectResponse(
   const { status, message, known, next, diagnosis, account, reproduce } = response;
   const { first_divergence: first, versions } = response;
   const right = known.filter(({ agrees }) => agrees).length;
-  const summary = withCourseVerdict(summarizeDiagnosis(diagnosis, "these states", false), response);
+  const diagnosed = withCourseVerdict(
+    summarizeDiagnosis(diagnosis, "these states", false),
+    response,
+  );
+  const summary = first?.is_first ? withoutStepSearch(diagnosed, diagnosis) : diagnosed;
   const step = account === null ? [] : stepSummaryLines(lab, account as StepSummary);
   const groups = [
     [
