@@ -1,5 +1,7 @@
+import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
+import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
 import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
@@ -26,12 +28,38 @@ export function renderFindings(answer: Answer, renderOptions: RenderOptions): st
   const details = renderOptions.isDetailed ? detailParagraphs(answer, renderOptions) : [];
   // Without a lead, these blocks say what was and wasn't tried.
   if (leadKind === null)
-    return [run, renderBlocks(causeListBlocks(lead), renderOptions), ...details];
+    return [
+      run,
+      renderBlocks(
+        [...causeListBlocks(lead), digestRuleBlock(answer, renderOptions)],
+        renderOptions,
+      ),
+      ...details,
+    ];
   const parts = buildLeadParts(answer, renderOptions);
   const first = layout.first.flatMap((part) => parts[part]);
   const later = layout.later.flatMap((part) => parts[part]);
   if (!isPublished) return [renderBlocks([...first, ...later], renderOptions), run, ...details];
   return [renderBlocks(first, renderOptions), run, renderBlocks(later, renderOptions), ...details];
+}
+
+/**
+ * Cites the definition of a digest if every final dump is correct, but no digest of the shown case
+ * is. The program then probably hashes the wrong bytes.
+ */
+function digestRuleBlock(
+  { exam, failure, isOnlyDigests }: Answer,
+  { origin }: RenderOptions,
+): Block {
+  const { first_step, agrees_again } = failure?.listing ?? {};
+  const isFromStart = isOnlyDigests && first_step === 0 && agrees_again === null;
+  if (!isFromStart || failure?.report?.files) return block("check");
+  const section = `${exam.lab}.md, "Mid-run state and digests"`;
+  return block(
+    "check",
+    `The digests are wrong from the first one on. Check what a digest covers: ${section}.`,
+    linkToRule(ruleOfSection(section) as RuleId, origin, section),
+  );
 }
 
 function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<LeadPart, Block[]> {
@@ -48,7 +76,10 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
   return {
     observation: observationBlocks(answer),
     causes,
-    pattern: patternBlocks(pattern),
+    pattern: [
+      ...patternBlocks(pattern),
+      ...(leadKind === "hash" ? [digestRuleBlock(answer, renderOptions)] : []),
+    ],
     divergence: divergenceBlocks(lead, answer, hasCommands),
     broken: [brokenBlock(answer, causes)],
     also: isPublished && isFromOtherRun ? [otherRunBlock(lead)] : [],
