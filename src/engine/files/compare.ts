@@ -237,7 +237,9 @@ export class Comparer {
         context.assay,
       );
       const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
-      const byteComparison = await compareInMemory(files, runContext).catch(rethrowAsOptionError);
+      const byteComparison = await compareInMemory(files, runContext).catch((error) =>
+        this.rethrowAsOptionError(error, names),
+      );
       await this.only.take(
         byteComparison.report,
         [a],
@@ -300,7 +302,7 @@ export class Comparer {
     const { compareLong, readBlocks } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
     const report = await compareLong([a, b], this.settings(this.options, true), command).catch(
-      rethrowAsOptionError,
+      (error) => this.rethrowAsOptionError(error, [a.name, b.name]),
     );
     await this.only.take(report, readBlocks(a));
     return report;
@@ -314,6 +316,14 @@ export class Comparer {
     const { mistyped } = this.only;
     if (mistyped === null) return;
     throw new OptionError("only", mistyped, "isn't in any of the files");
+  }
+
+  private rethrowAsOptionError(error: unknown, [a, b]: readonly string[]): never {
+    if (!(error instanceof NothingCompared)) throw error;
+    // Among more than two files, name the pair: another file may have the field.
+    const isNamed = this.context.arePeers && error.absent !== null;
+    const why = isNamed ? `neither ${a} nor ${b} has ${error.absent}` : error.message;
+    throw new OptionError("only", null, `selects nothing: ${why}`);
   }
 
   private settings(options: CompareOptions, hasFormat: boolean): CompareSettings {
@@ -356,9 +366,4 @@ async function loadLayout(
   if (files.length === 0) return null;
   const { parseLayoutOption } = await import("./layout_option.ts");
   return runInSlices(parseLayoutOption(files), runContext);
-}
-
-function rethrowAsOptionError(error: unknown): never {
-  if (!(error instanceof NothingCompared)) throw error;
-  throw new OptionError("only", null, `selects nothing: ${error.message}`);
 }

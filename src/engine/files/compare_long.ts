@@ -83,7 +83,7 @@ export async function compareLong(
       comparer.hasSkippedBlock &&
       (await absentMembers(only, readBlocks(a))).length === only.length
     ) {
-      throw new NothingCompared(only);
+      throw new NothingCompared(only.join(" or "));
     }
     return await comparer.reportOn([[], []], []);
   } finally {

@@ -298,7 +298,7 @@ export function* noteMissingPaths(
     const orIgnored = selection.ignored.some((rule) => isPath(rule, hasLines))
       ? ", or it is ignored"
       : "";
-    throw new NothingCompared(names, `neither file has ${names.join(" or ")}${orIgnored}`);
+    throw new NothingCompared(names.join(" or ") + orIgnored);
   }
   const absent = (yield* selection.absent(trees, counter)).filter((rule) => isPath(rule, hasLines));
   return [...absent, ...uncompared].map((rule) => ({

@@ -145,7 +145,11 @@ export class LimitReached extends Problem {
 }
 
 export class NothingCompared extends Error {
-  constructor(names: readonly string[], why = `neither file has ${names.join(" or ")}`) {
+  /** What neither file has, such as `hp or mp`; null if the message gives another reason. */
+  readonly absent: string | null;
+
+  constructor(absent: string | null, why = `neither file has ${absent}`) {
     super(why);
+    this.absent = absent;
   }
 }

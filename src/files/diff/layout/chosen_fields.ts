@@ -49,8 +49,8 @@ export function throwIfNothingCompared(
       continue;
     const file = i === 0 ? "expected" : "actual";
     const why = `the layout doesn't fit the ${file} file: ${path} at byte ${offset} ${rule}`;
-    throw new NothingCompared(only, why);
+    throw new NothingCompared(null, why);
   }
   if (uncompared.length < only.length) return;
-  throw new NothingCompared(only, `neither file has ${only.join(" or ")}, or it is ignored`);
+  throw new NothingCompared(`${only.join(" or ")}, or it is ignored`);
 }
