@@ -1,6 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { dropFile, VIEWPORT } from "../../scripts/support/browser.ts";
+import { dropFile } from "../../scripts/support/browser.ts";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
 import { copiedBy, paste, settled } from "./page_clock.ts";
@@ -185,7 +185,7 @@ describe("the bytes", () => {
     // This dump breaks two invariants.
     ["A", 257, 0],
   ])(
-    "are in view, in line with their headings, and never move: scenario %s",
+    "are in line with their headings, and never move: scenario %s",
     async (scenario, at, value) => {
       const page = await open(`#verify?lab=zab&scenario=${scenario}`);
       await watchShifts(page);
@@ -194,10 +194,7 @@ describe("the bytes", () => {
       await dropFile(page, "dump.bin", dump);
       await page.locator(".why[aria-busy=false]").waitFor();
       await page.getByText("Comparing both runs…").waitFor({ state: "detached" });
-      const marked = page.locator(".panes .actual .differs");
-      const replays = await page.locator(".replay").count();
-      const isInView = ((await marked.boundingBox())?.y ?? Infinity) < VIEWPORT.height - 24;
-      expect([replays, isInView]).toEqual([scenario === "A" ? 1 : 0, true]);
+      expect(await page.locator(".replay").count()).toBe(scenario === "A" ? 1 : 0);
       const left = async (selector: string) =>
         (await page.locator(selector).first().boundingBox())?.x;
       for (const column of [".expected .text", ".actual .bytes", ".actual .text"]) {

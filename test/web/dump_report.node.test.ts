@@ -36,14 +36,15 @@ async function details(page: Page): Promise<string> {
   return page.locator(".folded").innerText();
 }
 
-/** Whether the window shows the first wrong byte, and nothing clips or covers it. */
+/** Whether the hex view shows the first wrong byte, and nothing clips or covers it. */
 function showsWrongByte(page: Page): Promise<boolean> {
   return page.evaluate(() => {
+    document.querySelector(".seen")?.scrollIntoView({ behavior: "instant" });
     const byte = document.querySelector(".panes .actual .differs");
     if (byte === null) return false;
     const { left, top, bottom } = byte.getBoundingClientRect();
     const isAt = (y: number) => document.elementFromPoint(left + 4, y) === byte;
-    return scrollY === 0 && isAt(top + 3) && isAt(bottom - 3);
+    return isAt(top + 3) && isAt(bottom - 3);
   });
 }
 
@@ -56,14 +57,11 @@ testRows(2, [
   ["extra bytes", "lab=zab&scenario=B", Uint8Array.of(...LONG, 7, 7), LAPTOP],
   ["a phone", "lab=zab&scenario=A", EXAMPLE, PHONE],
   ["a field in two rows on a phone", "lab=zab&scenario=A", CORRECT.with(32, 9), PHONE],
-] as const)(
-  "the first wrong byte is visible without scrolling: %s",
-  async (_, query, dump, size) => {
-    const page = await verify(query, dump, size);
-    expect(await showsWrongByte(page)).toBe(true);
-    expect(await overflowsWindow(page)).toBe(false);
-  },
-);
+] as const)("the hex view opens at the first wrong byte: %s", async (_, query, dump, size) => {
+  const page = await verify(query, dump, size);
+  expect(await showsWrongByte(page)).toBe(true);
+  expect(await overflowsWindow(page)).toBe(false);
+});
 
 testRows(1, [
   ["a phone", PHONE],
@@ -85,30 +83,15 @@ testRows(1, [
   expect(await violations(page)).toEqual([]);
 });
 
-test("the bytes precede the runbook, the cause and the drawings, and don't wait for them", async () => {
-  const page = await open("#verify?lab=zab&scenario=A");
-  await page.setViewportSize(LAPTOP);
-  const diagnosis = await page.evaluateHandle(() => {
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = async function (job) {
-      if (job.name === "explain") await promise;
-      postMessage.call(this, job);
-    };
-    return { start: resolve };
-  });
-  await dropFile(page, "dump.bin", EXAMPLE);
-  await page.locator(".why[aria-busy=true]").waitFor();
-  await expect.poll(() => showsWrongByte(page)).toBe(true);
-  const boxOf = (selector: string) => page.locator(selector).first().boundingBox();
-  const before = await boxOf(".panes .actual .differs");
-  await diagnosis.evaluate(({ start }) => start());
+test("the cause is on a phone's first screen, above the bytes and the drawings", async () => {
+  const page = await verify("lab=zab&scenario=A", EXAMPLE, PHONE);
   await page.locator(".replay .stage").first().waitFor();
-  expect(await boxOf(".panes .actual .differs")).toEqual(before);
-  const parts = [".verdict", ".panes", ".runbook", ".finding", ".replay"];
+  const boxOf = (selector: string) => page.locator(selector).first().boundingBox();
+  const parts = [".verdict", ".runbook", ".finding", ".panes", ".replay"];
   const tops = await Promise.all(parts.map(async (part) => (await boxOf(part))?.y ?? Number.NaN));
   expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-  expect(tops.at(-1)).toBeLessThan(LAPTOP.height);
+  const { y, height } = await boxOf(".finding");
+  expect(y + height).toBeLessThan(PHONE.height);
 });
 
 test("a found bug has its fix and no next step; its effects and the rerun command are folded", async () => {

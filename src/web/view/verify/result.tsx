@@ -5,7 +5,6 @@ import { decodeValue } from "../../../dumps/layout/value.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
-import { chooseNodeTable } from "../../../report/dump/node_table_text.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import {
   nextStepAfterMatch,
@@ -26,12 +25,11 @@ import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { ResultDetails } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
-import { NodeStateTable } from "./node_table.tsx";
 import { AlignmentNote, RunbookNote, VerdictHeading, Violations } from "./report.tsx";
 import { EveryScenarioHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
-/** Shows the short report: the verdict, bytes, runbook row, cause and next step. */
+/** Shows the short report: the verdict, cause, runbook row, next step and bytes. */
 export function DumpResult({
   verified: { report, sides, expected },
   subject,
@@ -71,7 +69,21 @@ export function DumpResult({
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
   const { size, entry, runbook, broken } = linesByLabel(report, false);
-  const nodes = chooseNodeTable(report, summarizeWithNextStep(report, { isWeb: true }));
+  const bytes = !hidesBytes && (
+    <div class="seen">
+      {sides === null ? (
+        <p class="hint">These dumps are too large to be shown byte by byte.</p>
+      ) : (
+        <DumpBrowser
+          sides={sides}
+          names={["Expected", "Yours"]}
+          at={at ?? (finding === null ? null : String(finding.offset))}
+          onSelect={onSelect}
+        />
+      )}
+      {report.verdict !== "match" && !wasDamaged(report) && <AlignmentNote report={report} />}
+    </div>
+  );
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
@@ -90,28 +102,13 @@ export function DumpResult({
         {size !== undefined && <p class="sizes">Your dump has {size}.</p>}
         {question}
       </div>
-      {/* Keep the diagnosis below the bytes: it arrives later, and would push them down. */}
-      {!hidesBytes && (
-        <div class="seen">
-          {sides === null ? (
-            <p class="hint">These dumps are too large to be shown byte by byte.</p>
-          ) : (
-            <DumpBrowser
-              sides={sides}
-              names={["Expected", "Yours"]}
-              at={at ?? (finding === null ? null : String(finding.offset))}
-              onSelect={onSelect}
-            />
-          )}
-          {report.verdict !== "match" && !wasDamaged(report) && <AlignmentNote report={report} />}
-        </div>
-      )}
-      {report.verdict !== "match" && (
+      {report.verdict === "match" ? (
+        bytes
+      ) : (
         <WhyWrong
           {...{ report, subject, lab, otherMatches, isDiagnosing }}
-          {...{ dumpSetNote, onSubject, onEvents }}
+          {...{ dumpSetNote, bytes, onSubject, onEvents }}
         >
-          {nodes !== null && !isDiagnosing && <NodeStateTable table={nodes} />}
           {entry !== undefined && !isDiagnosing && <p class="note">{entry}</p>}
           {runbook !== undefined && <RunbookNote report={report} line={runbook} />}
           {broken !== undefined && !isDiagnosing && <Violations report={report} />}
