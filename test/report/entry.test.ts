@@ -159,3 +159,27 @@ test("an entry after the first wrong field has its own line", async () => {
   expect(describeLaterEntry(report)).toBe("In nodes[0].history, transaction 1.5 is missing.");
   expect(renderText(report)).toContain(describeLaterEntry(report));
 });
+
+describe.each([
+  ["zab", 'the payload "zab-0"', 'the payload "zab-1"', "transaction 1.5"],
+  ["paxos", 'the value "val-0"', 'the value "val-1"', "accepted slot 4"],
+])("%s, whose entries are numbered in order", (lab, first, second, last) => {
+  /** Keeps the ids in order, but gives the entries the commands at these indexes. */
+  const withCommands = async (...indexes: number[]) => {
+    const change: Change = (all) =>
+      indexes.map((from, i) => {
+        const entry = all[i] ?? withByte(all[4], lab === "zab" ? 1 : 0, 9);
+        return entry.with(-1, all[from].at(-1));
+      });
+    return entrySuffix((await changed(lab, change)).report);
+  };
+
+  test("a lost or doubled command is named, although it renumbers the others", async () => {
+    expect(await withCommands(1, 2, 3, 4)).toBe(`; ${first} is missing`);
+    expect(await withCommands(0, 1, 1, 2, 3, 4)).toBe(`; ${second} appears twice`);
+  });
+
+  test("a lost last entry is named by its id", async () => {
+    expect(await withCommands(0, 1, 2, 3)).toBe(`; ${last} is missing`);
+  });
+});

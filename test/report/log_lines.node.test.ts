@@ -155,6 +155,8 @@ describe("the runbook line", () => {
 
   test("gives advice if the only finding is about another run", async () => {
     const exam = await examByJob({ ...port, mistake: { only: ["F"], change } });
+    // A finding in the first election would move to the details.
+    delete exam.conclusion.first_fault.shorter_runs.is_first_election;
     expect(lineOf(exam, "also")).toContain("another run");
     expect(lineOf(exam, "cause")).toBeUndefined();
     expect(lineOf(exam, "runbook")).toMatch(/^runbook {3}Row "a node's role".*: \w/);

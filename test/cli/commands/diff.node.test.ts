@@ -340,6 +340,16 @@ test("assay diff compares JSON fields by name", async () => {
   });
 });
 
+test("among three files, an --only error names the two that lack the field", async () => {
+  const files = ['{"x":1}', '{"x":2}', '{"y":3}'].map((text, i) =>
+    write(folder, `peer${i}.json`, text),
+  );
+  expect(await runCli(["diff", ...files, "--only", "y"])).toMatchObject({
+    code: 2,
+    stderr: `assay diff: --only selects nothing: neither ${files[0]} nor ${files[1]} has y\n`,
+  });
+});
+
 test("a mistyped --only among valid ones doesn't give a match", async () => {
   const step = (pc: number, gas: number) => `{"pc":${pc},"gas":${gas}}`;
   const only = ["--only", "pc", "--only", "gsa"];

@@ -68,3 +68,9 @@ test("unpublished runs refute that cause if the program prints Assay's digests",
   const { status } = await explainWithJson(COURSE_WITH_BUG, "everything");
   expect(status).toBe("unexplained");
 });
+
+test("a rejected flag is mentioned once", { tags: "deep" }, async () => {
+  const program = `sh -c 'case "$*" in *--partition*) exit 2;; esac; exec "$@"' - ${mutantProgram("zab epoch-plus-two")}`;
+  const { stdout } = await runCli(["explain", "--lab", "zab", "--program", program], { effort });
+  expect(stdout.match(/^flags .*--partition/gm), stdout).toHaveLength(1);
+});

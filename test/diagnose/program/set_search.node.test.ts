@@ -149,6 +149,22 @@ test("if no set explains everything, the closest one is reported", { tags: "deep
   expect(result.closest?.members.map(({ bugs: [bug] }) => bug?.id)).toContain("commit-late");
 });
 
+test("a set that fails a scenario which the program passes isn't the closest", async () => {
+  const lab = findLab("kv");
+  const scenarios = listedScenarios(lab).slice(0, 5);
+  const buggy = await evidenceOf(lab, ["commit-late"], "end", scenarios);
+  const correct = await evidenceOf(lab, [], "end", scenarios);
+  const last = buggy.cases.findLastIndex(({ final }) => !final.agrees);
+  const search = (final) =>
+    searchChangeSets(
+      { lab, cases: buggy.cases.with(last, { ...buggy.cases[last], final }) },
+      { work: 200_000 },
+    );
+  expect((await search(correct.cases[last].final)).closest).toBeNull();
+  const { closest } = await search({ sha256: "0".repeat(64), agrees: false });
+  expect(closest?.scenario).toBe(buggy.cases[last].scenario);
+});
+
 test("final hashes are enough if one bug alone explains some scenario", {
   tags: "deep",
 }, async () => {

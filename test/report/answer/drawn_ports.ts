@@ -101,6 +101,7 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
     changesOnlyDigest,
     tick,
     crashes,
+    prints,
     skips,
   } = typeof mistake === "string" ? MISTAKES[mistake] : mistake;
   const read = skips ? line.replaceAll(new RegExp(` ${skips} \\S+`, "g"), "") : line;
@@ -112,6 +113,7 @@ export async function runPort({ rules, mistake, outputs }, line: string) {
   const scenario = scenarioOfFlags(zab, flags);
   const isHit = only?.includes(scenario.listed?.id);
   if (isHit && crashes) return { code: 139 };
+  if (isHit && prints && !output) return { stdout: prints };
   const bugs = [
     ...RULES[rules].map((bug) => ({ bug, variant: 0 })),
     ...(bug ? [{ bug, variant }] : []),

@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { expectedHash } from "../../../src/engine/expected.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { variantsOf } from "../../../src/labs/parts/bug.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
 import { renderExamText } from "../../../src/report/exam/exam_text.ts";
@@ -83,6 +84,36 @@ const LAWS = {
     expect(lines.at(-1)).toBe(`${passed} passed, ${failed} failed, ${trouble} in trouble`);
   },
 
+  "a scenario that is said to fail does, and none that ran is left to try"(_, exam, log: string) {
+    const outcomeOf = (id: string) => exam.cases.find(({ name }) => name === `zab/${id}`)?.outcome;
+    const failed = /failed: ([A-Z\d, ]+)/.exec(log)?.[1].match(/\w+/g) ?? [];
+    for (const id of failed) expect(outcomeOf(id), id).toBe("failed");
+    const details = renderExamText(exam, { isDetailed: true });
+    for (const [, id] of details.matchAll(/If your program passes scenario (\w+)/g))
+      expect(outcomeOf(id), id).toBeUndefined();
+  },
+
+  async "a known bug that is said to reproduce hashes does"(_, exam) {
+    for (const finding of exam.conclusion?.diagnosis?.findings ?? []) {
+      const { bug, kind, gives, gives_published } = finding;
+      if (bug === null || finding.with || (gives !== "output" && gives_published !== "all"))
+        continue;
+      const claimed = exam.cases.filter(
+        ({ report }) => report && (gives === "output" || report.provenance === "published"),
+      );
+      const hashesWith = async ({ variant }) => {
+        const mistake = { [kind === "encoding" ? "encoding" : "bug"]: bug, variant };
+        const port = { rules: "assay", mistake, outputs: [] };
+        const flags = claimed.map(({ command }) => /--seed .*?(?= --dump|$)/.exec(command)[0]);
+        return Promise.all(flags.map(async (line) => (await runPort(port, line)).stdout));
+      };
+      const variants = variantsOf(zab.bugs.find(({ id }) => id === bug));
+      expect(await Promise.all(variants.map(hashesWith)), bug).toContainEqual(
+        claimed.map(({ report }) => report.actual.sha256),
+      );
+    }
+  },
+
   "there is one lead, the best that Assay has"(_, exam, log: string) {
     const { first_fault: wrong, diagnosis } = exam.conclusion ?? {};
     const causes = labelled(log, "cause").filter((line) => !line.includes("not found"));
@@ -101,8 +132,8 @@ const LAWS = {
     if (labelled(log, "wrong|broken").length > 0) expect(log).not.toContain("not found");
   },
 
-  "the lead begins in line 2, or directly after a wrong published case"(_, exam, log: string) {
-    const lines = log.split("\n");
+  "the lead follows the count, a course line or a wrong published case"(_, exam, log: string) {
+    const lines = log.replace(/^(.*\n)course .*\n\n/, "$1").split("\n");
     const at = lines.findIndex((line) => LEAD.test(line));
     if (at <= 1) return;
     expect(wrongPublished(exam).map(({ name }) => `FAILED  ${name}`)).toContain(lines[1]);
@@ -206,7 +237,11 @@ const LAWS = {
       expect(details).toContain(first_fault.sentence);
   },
 
-  "the course gets one line, after the answer"({ mistake, outputs }, exam, log: string) {
+  "the course gets one line: after a cause, or else under the count"(
+    { mistake, outputs },
+    exam,
+    log: string,
+  ) {
     // Without --dump, the exam can't detect an impossible state, or a dump that doesn't match its
     // hash.
     const needsDump = ["an impossible state", "a hash that isn't its dump's"].includes(mistake);
@@ -223,7 +258,9 @@ const LAWS = {
     if (!looksCorrect) return;
     expect(log.split("\n")[0]).toContain("the published hashes match");
     expect(log.match(/^.*course.*$/gim)).toHaveLength(1);
-    expect(log).toMatch(/^ *(rerun|fails) .*^course .*--cross$/ms);
+    if (/^cause +(?! |not found)/m.test(log))
+      expect(log).toMatch(/^ *(rerun|fails) .*^course .*--cross$/ms);
+    else expect(log.split("\n")[1]).toMatch(/^course .*--cross$/);
     expect(log).not.toMatch(/\b(this|the|your|another|different) bug\b|\bfix\b/i);
     const isOnlyDigests = exam.cases.every(({ report }) => report.verdict === "match");
     expect(log.includes("WITHOUT=digests")).toBe(isOnlyDigests);

@@ -133,6 +133,37 @@ describe("a port based on the course", () => {
     expect(renderExamText(await examByJob(port, PUBLISHED))).toMatch(step);
   });
 
+  test("isn't sent to the first election for a published failure in a larger suite", async () => {
+    const mistake = { only: ["F"], change: (dump) => dump.fill(0, 0x10, 0x11) };
+    const exam = await examByJob({ ...COURSE, mistake, outputs: ["dump"] }, MIXED);
+    const { sentence, shorter_runs } = exam.conclusion.first_fault;
+    expect(shorter_runs.is_first_election).toBe(true);
+    expect(renderExamText(exam)).not.toContain(sentence);
+    expect(renderExamText(exam)).toMatch(/^next +If you follow the course, .*--cross$/m);
+    expect(renderExamText(exam, { isDetailed: true })).toContain(sentence);
+
+    // Any other finding stays, but the next step is the same.
+    delete shorter_runs.is_first_election;
+    expect(renderExamText(exam)).toContain(sentence);
+    expect(renderExamText(exam)).toMatch(/^next +If you follow the course, .*--cross$/m);
+  });
+
+  test("sees a difference in the first election if its published hashes match", async () => {
+    const exam = await examByJob({ ...COURSE, outputs: ["dump"] }, MIXED);
+    const { sentence, shorter_runs } = exam.conclusion.first_fault;
+    expect(shorter_runs.is_first_election).toBe(true);
+    expect(renderExamText(exam)).toContain(sentence);
+  });
+
+  test("isn't excused for a malformed hash, which is shown above the expected one", async () => {
+    const expected = zab.scenarios.find(({ id }) => id === "E").sha256;
+    const printed = expected.replace("00", "");
+    const exam = await examByJob({ ...COURSE, mistake: { only: ["E"], prints: printed } }, MIXED);
+    const log = renderExamText(exam);
+    expect(log).toContain(`  printed   ${printed}\n  expected  ${expected}\n`);
+    expect(log).not.toMatch(/^course/m);
+  });
+
   test("is told that its event log has another format, rather than to add a log", async () => {
     const exam = await examByJob({ ...COURSE, outputs: ["own events"] }, MIXED);
     expect(renderExamText(exam)).toMatch(
