@@ -111,6 +111,10 @@ export function withCourseVerdict<Summary extends { readonly causes: readonly Ca
   return {
     ...summary,
     ...answer,
-    causes: summary.causes.map((cause) => ({ ...cause, ...answer })),
+    causes: summary.causes.map((cause) => {
+      // The effects of a known bug call it a bug, which a correct program doesn't have.
+      const isDoubtful = answer.mayFollowCourse && cause.bug !== null && !cause.difference;
+      return { ...cause, ...answer, ...(isDoubtful && { hidesEffects: true }) };
+    }),
   };
 }
