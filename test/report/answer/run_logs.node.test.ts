@@ -54,11 +54,11 @@ describe("an event log", () => {
 });
 
 test("a report on some digests doesn't ask for digests", async () => {
-  const run = await runOf("zab", "A", "quorum-minus-one");
-  const digests = await Array.fromAsync(computeDigests(run, { ...wholeRun(run), until: 20 }));
+  const run = await runOf("kv", "A", "cluster.VALUES:constant-plus-one:198vk7j");
+  const digests = await Array.fromAsync(computeDigests(run, { ...wholeRun(run), until: 30 }));
   const runLog = utf8Bytes(digests.map(({ step, sha256 }) => `${step} ${sha256}\n`).join(""));
   const { answer } = await reportDigests({
-    subject: subjectOf("zab", "A"),
+    subject: subjectOf("kv", "A"),
     runLog,
     diagnoses: true,
   });
