@@ -32,8 +32,8 @@ const LISTED_NAMES = 6;
 
 /**
  * Renders each program's answer, which is empty if there is nothing to explain. The `course` line
- * is printed once. It follows any cause, but precedes mere debugging advice, which a correct program
- * doesn't need.
+ * is printed once. It follows any cause, but precedes mere debugging advice, which a correct
+ * program doesn't need.
  */
 export function renderAnswers(
   answers: readonly Answer[],

@@ -54,8 +54,8 @@ function summarizeExam(
   const { is_published_exam, beyond_course, first_fault, diagnosis } = conclusion;
   const hasOtherHash = exam.cases.some(({ dump_fault }) => dump_fault === "other-hash");
   // Two kinds of divergence are doubtful. The program may follow the course, so its shorter runs
-  // needn't match Assay's. And a mere difference from Assay's rules must not hide a hash that doesn't
-  // match the program's own dump, which is always a bug.
+  // needn't match Assay's. And a mere difference from Assay's rules must not hide a hash that
+  // doesn't match the program's own dump, which is always a bug.
   const isDoubtful = first_fault?.shorter_runs
     ? is_published_exam || isElectionBesidePublished(conclusion, exam)
     : hasOtherHash && beyond_course;

@@ -53,7 +53,8 @@ function digestRuleBlock(
 ): Block {
   const { first_step, agrees_again } = failure?.listing ?? {};
   const isFromStart = isOnlyDigests && first_step === 0 && agrees_again === null;
-  if (!isFromStart || failure?.report?.files) return block("check");
+  const isShifted = exam.conclusion?.first_fault?.digest_shift !== undefined;
+  if (!isFromStart || isShifted || failure?.report?.files) return block("check");
   const section = `${exam.lab}.md, "Mid-run state and digests"`;
   return block(
     "check",

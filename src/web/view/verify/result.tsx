@@ -29,7 +29,7 @@ import { AlignmentNote, RunbookNote, VerdictHeading, Violations } from "./report
 import { EveryScenarioHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
-/** Shows the short report: the verdict, cause, runbook row, next step and bytes. */
+/** Shows the short report: the verdict, runbook row, cause, next step and bytes. */
 export function DumpResult({
   verified: { report, sides, expected },
   subject,
