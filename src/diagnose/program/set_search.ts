@@ -55,8 +55,8 @@ export interface SetSearchResult {
   /** The smallest sets, all of one size, the likeliest first. */
   readonly sets: readonly FoundSet[];
   /**
-   * Null if a set was found, or if the best one reproduces no failing scenario or fails one that the
-   * program passes.
+   * Null if a set was found, or if the best one reproduces no failing scenario or fails one that
+   * the program passes.
    */
   readonly closest: ClosestSet | null;
   readonly tried: {
