@@ -185,7 +185,7 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
   const low = await reportOnChange("zab", "nodes[].current_epoch", -1);
   expect(high.first_divergence.culprit).toEqual(low.first_divergence.culprit);
   expect(describeRunbook(high)).toBe(
-    `Row "a node's current_epoch or accepted_epoch". Assay's advice: An epoch that is too high points to a wrong formula, or to extra elections caused by timers or heartbeats.`,
+    `Row "a node's current_epoch or accepted_epoch". Assay's advice: An epoch that is too high points to a wrong formula, or to extra elections caused by a failing handshake, timers or heartbeats.`,
   );
   expect(asVersion02(high).first_divergence).not.toHaveProperty("corrected_advice");
 });
@@ -223,10 +223,12 @@ test("history entries in a different order have only the published row", async (
   expect(describeRunbook(report)).toMatch(/^Row "inside a history entry": Broadcasts must go/);
 });
 
-test("if the bytes show the cause, the row is named without advice", async () => {
+test("if the bytes show the cause, the row gets a link instead of advice", async () => {
   const scenario = await scenarioOf("zab");
   const report = await reportOn(scenario, scenario.dump.subarray(0, 0x21));
-  expect(describeRunbook(report)).toBe(`Row "a node's last_committed"`);
+  expect(describeRunbook(report)).toBe(
+    `Row "a node's last_committed" in docs/reference/runbooks.md#zab`,
+  );
 });
 
 test("advice cites its source if it comes from Assay, or from a later wrong field's row", async () => {
