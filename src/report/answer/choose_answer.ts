@@ -65,6 +65,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const details = {
     ...EMPTY_SUMMARY,
     causes: [...(hasCauses ? [] : eligible.causes), ...detailsOnly.causes, ...doubtful.causes],
+    ...(!hasCauses && summarizeStall(exam.conclusion?.diagnosis ?? null, eligible.causes)),
     divergence: (hasDivergence ? null : judgedSummary.divergence) ?? doubtful.divergence,
     rule: judgedSummary.rule,
   };

@@ -5,7 +5,7 @@ import { explainReportSchema } from "../../../src/report/explain/explain_schema.
 import { expectOneRunAndStep } from "../../report/answer/one_run_law.ts";
 import { testRows } from "../../support/deep.ts";
 import { BRIEF } from "../efforts.ts";
-import { mutantProgram, readFolder, runCli, temporaryFolder } from "../support.ts";
+import { mutantProgram, readFolder, runCli, script, temporaryFolder } from "../support.ts";
 
 /** Compares `assay explain` with `assay exam` on the same programs. */
 
@@ -73,4 +73,17 @@ test("a rejected flag is mentioned once", { tags: "deep" }, async () => {
   const program = `sh -c 'case "$*" in *--partition*) exit 2;; esac; exec "$@"' - ${mutantProgram("zab epoch-plus-two")}`;
   const { stdout } = await runCli(["explain", "--lab", "zab", "--program", program], { effort });
   expect(stdout.match(/^flags .*--partition/gm), stdout).toHaveLength(1);
+});
+
+test("a stalled run isn't called explained", { tags: "deep" }, async () => {
+  // Only a single node gets anywhere, as if no message were ever delivered.
+  const stall = script(
+    temporaryFolder(),
+    "stall.sh",
+    `exec $(echo "$* " | sed -E '/--nodes 1 /!s/--rounds [0-9]+/--rounds 0/')`,
+  );
+  const program = asKind(findLab("zab"), `${stall} ${mutantProgram("zab none")}`, "dump");
+  const { stdout } = await runCli(["explain", "--lab", "zab", "--program", program], { effort });
+  expect(stdout).toMatch(/^UNEXPLAINED {2}the run stalls.*\n.*\ncause {5}ambiguous: /);
+  expect(stdout).not.toMatch(/^rule /m);
 });
