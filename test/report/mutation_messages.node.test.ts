@@ -22,6 +22,8 @@ test.each(LABS)("causes in $id only use names from its specification", async (la
       const { title, sentence } = describeMutation(lab, change);
       if (hypothesis.bugs.length === 0) titles.add(title);
       for (const [name] of sentence.matchAll(/\w+(?=\()/g)) called.add(name);
+      const [, field] = /^The cause is in .*: (.*) is \S+ instead of/.exec(sentence) ?? [];
+      if (field !== undefined) expect(isKnown(field), sentence).toBe(true);
     }
   }
   expect(titles).not.toContain("One rule is wrong");

@@ -28,10 +28,15 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
   if (place === undefined && rule.is_spoken) {
     return { title, sentence, detail: withoutFullStop(sentence), fix: fixOf(change, where) };
   }
+  const about = describeAffectedPart(lab, change);
+  const [actual, expected] = rule.values ?? [];
+  // Give the values only if the phrase names their field: users don't know Assay's other names.
+  const isNamed = actual !== undefined && about.endsWith(`initial ${where}`);
+  const wrongValue = isNamed ? `: ${where} is ${actual} instead of ${expected}` : "";
   return {
     title,
-    sentence: `The cause is in ${describeAffectedPart(lab, change)}.`,
-    detail: null,
+    sentence: `The cause is in ${about}${wrongValue}.`,
+    detail: actual === undefined ? null : `in ${about}${wrongValue}`,
     fix: fixOf(change, change.word),
   };
 }
