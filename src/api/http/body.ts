@@ -26,6 +26,12 @@ export function planBody(headers: Headers): BodyPlan {
   };
 }
 
+/** A body's decompressed size according to its headers; infinite if they don't tell. */
+export function announcedBytes({ headers }: Request, { isGzip }: BodyPlan): number {
+  const length = headers.get("Content-Length");
+  return isGzip || length === null ? Number.POSITIVE_INFINITY : Number(length);
+}
+
 /**
  * Decompresses a request body and passes it to `sink` in chunks, each valid only during the call.
  * `limit` applies both before and after decompression, to the bytes actually received. Checks

@@ -28,8 +28,8 @@ const SWEEP_THRESHOLD = 100;
 
 /**
  * Returns a scenario's expected dump from the isolate's cache, or simulates it. Cloudflare's cache
- * isn't enough, because it doesn't cover POST. The dump's memory is reserved until the request
- * ends.
+ * isn't enough, because it doesn't cover POST. A large dump is returned with HEAVY_LOCK held, so
+ * use `computeForTransfer` if the request must wait for its client afterwards.
  */
 export async function getExpectedDump(
   c: AppContext,
@@ -38,18 +38,16 @@ export async function getExpectedDump(
 ): Promise<{ expected: Expected; origin: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
-  // Look the dump up again after waiting, rather than hold memory that isn't reserved yet.
-  await runContext.reserve(findDump(key)?.dump.buffer.byteLength ?? scenario.weight);
+  // Look the dump up again after waiting, rather than hold memory that isn't counted yet.
+  await runContext.beforeUsing(findDump(key)?.dump.buffer.byteLength ?? scenario.weight);
   const shared = findDump(key);
   if (shared !== undefined) {
-    runContext.setReservation(shared.dump.buffer.byteLength);
     cacheDump(key, shared);
     return { expected: shared, origin: "cached" };
   }
 
-  await runContext.reserve(scenario.weight);
+  await runContext.beforeUsing(scenario.weight);
   const dump = await runInSlices(simulateInSlices(scenario), runContext);
-  runContext.setReservation(dump.buffer.byteLength);
   const sha256 = await sha256Of(dump, runContext);
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares this dump, so free it after the response.

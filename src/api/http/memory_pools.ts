@@ -1,6 +1,9 @@
 /**
- * The memory that an isolate's requests share. Each kind has separate pools for medium and large
- * claims, so that ordinary requests don't queue behind large ones. Small claims aren't counted.
+ * The memory that an isolate's requests share. A request computes under HEAVY_LOCK, and uses the
+ * pools for what it keeps while it waits for its client, so a slow client never holds the lock.
+ *
+ * Each kind of pool has separate budgets for medium and large claims, so that ordinary requests
+ * don't queue behind large ones. Small claims aren't counted.
  */
 import { LIMITS } from "../../base/limits.ts";
 import type { Claim, MemoryPool } from "./scheduler.ts";
@@ -12,11 +15,16 @@ const MIB = 1024 * 1024;
  * `scripts/worst/main.ts`).
  */
 export const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
+/**
+ * The estimated memory that the holder of HEAVY_LOCK may use beside other clients' transfers: enough
+ * for any `kv` run. A request that needs more takes the excess from a transfer pool.
+ */
+export const LOCK_BYTES = 48 * MIB;
 
 /** Memory for buffered request bodies. */
 export const BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
 const LARGE_BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
-const SMALL_BODY_BYTES = 64 * 1024;
+export const SMALL_BODY_BYTES = 64 * 1024;
 const MEDIUM_BODY_BYTES = MIB;
 
 /** The claim for a request body of this size; null if it is too small to count. */
@@ -25,20 +33,18 @@ export function claimForBody(bytes: number): Claim | null {
   return { pool: bytes > MEDIUM_BODY_BYTES ? LARGE_BODY_POOL : BODY_POOL, amount: bytes };
 }
 
-const SMALL_WORK_BYTES = MIB;
-const MEDIUM_WORK_BYTES = 4 * MIB;
-const WORK_POOL: MemoryPool = { capacity: 2 * MEDIUM_WORK_BYTES };
-/** Fits the largest dump. A simulation that needs more gets the pool to itself. */
-const LARGE_WORK_POOL: MemoryPool = { capacity: LIMITS.dump_bytes };
+/** A request may keep a dump or a response of this size without a pool or the lock. */
+export const SMALL_RESULT_BYTES = MIB;
+const MEDIUM_RESULT_BYTES = 4 * MIB;
+const TRANSFER_POOL: MemoryPool = { capacity: 2 * MEDIUM_RESULT_BYTES };
+/** Fits the largest dump. */
+const LARGE_TRANSFER_POOL: MemoryPool = { capacity: LIMITS.dump_bytes };
 
-/**
- * Memory for simulations and comparisons, and for the expected dumps and responses that remain
- * afterwards. Unlike HEAVY_LOCK, a request keeps its share while it waits for its client.
- */
-export const WORK_POOLS = [WORK_POOL, LARGE_WORK_POOL] as const;
+/** Memory for responses being downloaded, and for the expected dumps of uploads in progress. */
+export const TRANSFER_POOLS = [TRANSFER_POOL, LARGE_TRANSFER_POOL] as const;
 
-/** The claim for work, a dump or a response of this size; null if it is too small to count. */
-export function claimForWork(bytes: number): Claim | null {
-  if (bytes <= SMALL_WORK_BYTES) return null;
-  return { pool: bytes > MEDIUM_WORK_BYTES ? LARGE_WORK_POOL : WORK_POOL, amount: bytes };
+/** The claim on a transfer pool for this many bytes; null if it is too small to count. */
+export function claimForTransfer(bytes: number): Claim | null {
+  if (bytes <= SMALL_RESULT_BYTES) return null;
+  return { pool: bytes > MEDIUM_RESULT_BYTES ? LARGE_TRANSFER_POOL : TRANSFER_POOL, amount: bytes };
 }

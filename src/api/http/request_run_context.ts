@@ -4,8 +4,16 @@ import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { ClientAllowance, TRANSFER_MS } from "./client_allowance.ts";
-import { BODY_POOL, claimForBody, claimForWork, HEAVY_LOCK, WORK_POOLS } from "./memory_pools.ts";
-import { type Claim, Scheduler, Task } from "./scheduler.ts";
+import {
+  BODY_POOL,
+  claimForBody,
+  claimForTransfer,
+  HEAVY_LOCK,
+  LOCK_BYTES,
+  SMALL_RESULT_BYTES,
+  TRANSFER_POOLS,
+} from "./memory_pools.ts";
+import { type Claim, type MemoryPool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
@@ -25,8 +33,8 @@ const LIGHT_TEXT = 16_384;
  * workerd only reports a disconnect if the connection was reset. After a normal close, the request
  * runs to its end. LIMITS.waiting_seconds bounds the cost of many such clients.
  *
- * To prevent deadlocks, a request takes memory in a fixed order: a body pool, a work pool, then
- * HEAVY_LOCK. It gives up the lock before it waits for a work pool.
+ * To prevent deadlocks, a request takes memory in a fixed order: a body pool, a transfer pool, then
+ * HEAVY_LOCK. It gives up the lock and its transfer memory before it waits for a transfer pool.
  */
 export class RequestRunContext implements RunContext {
   readonly isServed = true;
@@ -39,8 +47,10 @@ export class RequestRunContext implements RunContext {
   private readonly task = new Task();
   private readonly cleanups: (() => void)[] = [];
   private isHeavy = false;
-  /** The memory that the request needs for its work, in bytes. See {@link reserve}. */
-  private neededBytes = 0;
+  /** The estimated memory that the request needs while it computes. */
+  private workBytes = 0;
+  /** The memory that the request keeps while it waits for its client. */
+  private transferBytes = 0;
   private isSending = false;
 
   constructor(signal: AbortSignal, diagnosis_work?: number, readIndex?: RunContext["readIndex"]) {
@@ -58,46 +68,49 @@ export class RequestRunContext implements RunContext {
   /** Declares the request's maximum memory in bytes and its minimum number of simulated steps. */
   declareCost(bytes: number, steps = 0): void {
     this.isHeavy ||= bytes > LIGHT_BYTES || steps > LIGHT_STEPS;
-    this.neededBytes = Math.max(this.neededBytes, bytes);
+    this.workBytes = Math.max(this.workBytes, bytes);
   }
 
-  /** Reserves the declared memory, and acquires HEAVY_LOCK if the request is heavy. */
+  /** Waits for the declared memory, and acquires HEAVY_LOCK if the request is heavy. */
   async begin(): Promise<void> {
-    if (this.findMissingClaim() !== null) await this.reserve(this.neededBytes);
+    await this.reserve();
     if (this.isHeavy && !this.task.held.has(HEAVY_LOCK.pool)) await this.turn(HEAVY_LOCK);
   }
 
-  /**
-   * Waits until the request holds `bytes` in a work pool, replacing any earlier amount. The
-   * reservation lasts until the request ends. Waiting releases HEAVY_LOCK.
-   */
-  async reserve(bytes: number): Promise<void> {
-    this.neededBytes = bytes;
-    const claim = this.findMissingClaim();
-    if (claim === null) return this.setReservation(bytes);
-    // Release everything first: requests that wait while holding memory could deadlock.
-    for (const pool of [HEAVY_LOCK.pool, ...WORK_POOLS]) scheduler.release(this.task, pool);
-    await this.turn(claim);
-  }
-
-  /** Corrects the reservation once the real size is known. Never waits: the memory is in use. */
-  setReservation(bytes: number): void {
-    this.neededBytes = bytes;
-    const claim = claimForWork(bytes);
-    const current = WORK_POOLS.find((candidate) => this.task.held.has(candidate));
-    // If the pool for the new size is full, stay in the current one.
-    const pool = claim && (scheduler.fits(claim) ? claim.pool : (current ?? claim.pool));
-    if (pool !== null) scheduler.hold(this.task, { pool, amount: bytes });
-    if (current !== undefined && current !== pool) scheduler.release(this.task, current);
-  }
-
-  /** Reserves `bytes` for a file, takes HEAVY_LOCK if the request is heavy, then calls `read`. */
-  async loadFile<T>(bytes: number, read: () => Promise<T>): Promise<T> {
-    await this.reserve(bytes);
+  /** Acquires HEAVY_LOCK before the request uses an existing dump, unless the dump is small. */
+  async beforeUsing(bytes: number): Promise<void> {
+    if (bytes <= SMALL_RESULT_BYTES) return;
+    this.declareCost(bytes);
     await this.begin();
+  }
+
+  /** Calls `read` once the request may use a file of `bytes`. */
+  async loadFile<T>(bytes: number, read: () => Promise<T>): Promise<T> {
+    await this.beforeUsing(bytes);
     // A large read takes no turns, so extend the deadline or the request would be presumed dead.
     this.task.keepAlive(TRANSFER_MS);
     return read();
+  }
+
+  /**
+   * Computes a result that stays in memory during an upload or download. Returns it with its memory
+   * reserved in a transfer pool, and with HEAVY_LOCK released.
+   *
+   * Only computing the result reveals its size, and an estimate would make small results wait for
+   * slow clients. So if the pool has no room, this drops the result, reserves its exact size, and
+   * then calls `compute` again. Dropping runs the `onEnd` cleanups that `compute` registered.
+   */
+  async computeForTransfer<T extends object>(
+    compute: () => Promise<T>,
+    sizeOf: (result: T) => number,
+  ): Promise<T> {
+    const earlierCleanups = this.cleanups.length;
+    for (;;) {
+      const kept = await compute().then((result) => (this.tryKeep(sizeOf(result)) ? result : null));
+      if (kept !== null) return kept;
+      this.cleanUp(earlierCleanups);
+      await this.reserve();
+    }
   }
 
   /** Acquires HEAVY_LOCK, unless a reduced diagnosis budget keeps the request light. */
@@ -114,7 +127,7 @@ export class RequestRunContext implements RunContext {
 
   async pause(): Promise<void> {
     this.sliceCount++;
-    if (this.findMissingClaim() !== null) await this.reserve(this.neededBytes);
+    await this.reserve();
     await this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? HEAVY_LOCK : null);
   }
 
@@ -154,31 +167,18 @@ export class RequestRunContext implements RunContext {
   }
 
   /**
-   * Holds `bytes` of memory while the response is streamed. Calls `abort` if the client is too slow
-   * while other requests wait. Call the returned function for each chunk, and `end(true)` after the
-   * last.
+   * Keeps the memory from `computeForTransfer` while the response is streamed. Calls `abort` if the
+   * client is too slow while other requests wait. Call the returned function for each chunk, and
+   * `end(true)` after the last.
    */
-  beginStreaming(bytes: number, abort: () => void): (chunkBytes: number) => void {
+  beginStreaming(abort: () => void): (chunkBytes: number) => void {
     this.isSending = true;
-    const claim = claimForWork(bytes);
-    if (claim === null || this.reservedBytes >= bytes || scheduler.fits(claim)) {
-      this.setReservation(bytes);
-      this.release();
-    } else {
-      // The response is already in memory, so don't wait. Take the lock to hold off heavy requests.
-      scheduler.hold(this.task, HEAVY_LOCK);
-    }
     const allowance = new ClientAllowance();
     this.watchClient(allowance, abort);
     return (chunkBytes) => {
       allowance.count(chunkBytes);
       this.watchClient(allowance, abort);
     };
-  }
-
-  /** Releases HEAVY_LOCK, for example while this request waits for its client. */
-  release(): void {
-    scheduler.release(this.task, HEAVY_LOCK.pool);
   }
 
   onEnd(cleanup: () => void): void {
@@ -192,24 +192,53 @@ export class RequestRunContext implements RunContext {
       return;
     }
     this.isSending = false;
-    for (const cleanup of this.cleanups.splice(0)) cleanup();
+    this.cleanUp(0);
     // Cancel any transfer timer.
     this.task.keepAlive();
     scheduler.leave(this.task);
   }
 
-  private get reservedBytes(): number {
-    return WORK_POOLS.reduce((sum, pool) => sum + (this.task.held.get(pool) ?? 0), 0);
+  private cleanUp(from: number): void {
+    for (const cleanup of this.cleanups.splice(from)) cleanup();
   }
 
-  /** Returns the claim still needed; null if the memory is reserved or too small to count. */
-  private findMissingClaim(): Claim | null {
-    return this.reservedBytes >= this.neededBytes ? null : claimForWork(this.neededBytes);
+  /** The transfer pool in which the request holds `bytes` or more, if any. */
+  private findPoolHolding(bytes: number): MemoryPool | undefined {
+    return TRANSFER_POOLS.find((pool) => (this.task.held.get(pool) ?? 0) >= bytes);
   }
 
-  /** Starts timing the client, unless the request holds no memory and so can wait forever. */
+  /** Waits for the memory that the request needs from a transfer pool, unless it has it already. */
+  private async reserve(): Promise<void> {
+    const claim = claimForTransfer(Math.max(this.transferBytes, this.workBytes - LOCK_BYTES));
+    if (claim === null || this.findPoolHolding(claim.amount) !== undefined) return;
+    // Release everything first: requests that wait while holding memory could deadlock.
+    this.releaseExcept(null);
+    await this.turn(claim);
+  }
+
+  /** Exchanges the memory for computing for `bytes` in a transfer pool, if that needs no wait. */
+  private tryKeep(bytes: number): boolean {
+    this.transferBytes = bytes;
+    const needed = claimForTransfer(bytes);
+    // Prefer the pool that the request has already waited for, because the other one may be full.
+    const claim = needed && { ...needed, pool: this.findPoolHolding(bytes) ?? needed.pool };
+    if (claim !== null && !scheduler.tryClaim(this.task, claim)) return false;
+    this.workBytes = 0;
+    this.releaseExcept(claim);
+    return true;
+  }
+
+  /** Releases HEAVY_LOCK, and the transfer memory other than `kept`. */
+  private releaseExcept(kept: Claim | null): void {
+    for (const pool of [HEAVY_LOCK.pool, ...TRANSFER_POOLS]) {
+      if (pool !== kept?.pool) scheduler.release(this.task, pool);
+    }
+  }
+
+  /** Starts timing the client. A request that holds no memory may wait forever. */
   private watchClient(allowance: ClientAllowance, evict: () => void): void {
-    if (this.task.held.size > 0) this.task.keepAlive(allowance.startWaiting(), evict);
+    const remainingMs = allowance.startWaiting();
+    if (this.task.held.size > 0) this.task.keepAlive(remainingMs, evict);
   }
 
   private async turn(claim: Claim | null): Promise<void> {

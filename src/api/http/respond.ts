@@ -1,4 +1,5 @@
 import { PROBLEMS, type Problem, type ProblemItem } from "../../base/errors.ts";
+import { releaseLarge } from "../../base/memory.ts";
 import { visible, visibleJson } from "../../report/text_parts/visible.ts";
 import { apiResponse } from "./headers.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
@@ -30,13 +31,20 @@ export function textResponse(
 const ENCODER = new TextEncoder();
 
 /**
- * Generates the whole text, yielding between chunks, then streams it. It is buffered as bytes,
- * which take less memory than strings.
+ * Generates the whole text, then streams it. `generate` may be called again: see
+ * {@link RequestRunContext.computeForTransfer}.
  */
 export async function streamText(
-  chunks: Iterable<string>,
   runContext: RequestRunContext,
+  generate: () => Promise<Iterable<string>>,
 ): Promise<ReadableStream<Uint8Array>> {
+  const compute = async () => bufferText(await generate(), runContext);
+  const { buffered, size } = await runContext.computeForTransfer(compute, (text) => text.size);
+  return createStream(() => buffered.shift() ?? null, size, runContext);
+}
+
+/** Buffers text as bytes, which take less memory than strings. Yields between chunks. */
+async function bufferText(chunks: Iterable<string>, runContext: RequestRunContext) {
   const buffered: Uint8Array[] = [];
   let text = "";
   for (const chunk of chunks) {
@@ -48,7 +56,9 @@ export async function streamText(
   }
   if (text !== "") buffered.push(ENCODER.encode(text));
   const size = buffered.reduce((sum, { length }) => sum + length, 0);
-  return createStream(() => buffered.shift() ?? null, size, runContext);
+  // A small body may still be unsent when the request ends, so don't free it.
+  if (size > LARGE_BODY) runContext.onEnd(() => releaseLarge(...buffered));
+  return { buffered, size };
 }
 
 /** For responses that depend on the request body. */
@@ -77,7 +87,7 @@ export function jsonOrText(
 /** Larger bodies are sent in chunks. */
 export const LARGE_BODY = 1024 * 1024;
 
-/** Streams a large body in chunks. The bytes must stay in memory until the last one is sent. */
+/** Streams a large body in chunks. The bytes must come from `computeForTransfer`. */
 export function streamBytes(
   bytes: Uint8Array,
   runContext: RequestRunContext,
@@ -88,18 +98,17 @@ export function streamBytes(
     offset += CHUNK_BYTES;
     return bytes.slice(offset - CHUNK_BYTES, offset);
   };
-  return createStream(next, bytes.length, runContext, bytes.buffer.byteLength);
+  return createStream(next, bytes.length, runContext);
 }
 
 /**
  * Sends `size` bytes in chunks; `next` returns null after the last. While a large body is sent, the
- * request keeps `heldBytes` of memory.
+ * request keeps its memory.
  */
 function createStream(
   next: () => Uint8Array | null,
   size: number,
   runContext: RequestRunContext,
-  heldBytes = size,
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
   const abort = (): void => {
@@ -108,7 +117,7 @@ function createStream(
     stream?.error(new Error("the client read the response too slowly while others waited"));
     whenSent();
   };
-  const countChunk = size > LARGE_BODY ? runContext.beginStreaming(heldBytes, abort) : null;
+  const countChunk = size > LARGE_BODY ? runContext.beginStreaming(abort) : null;
   const whenSent = (): void => {
     if (countChunk !== null) runContext.end(true);
   };

@@ -131,16 +131,18 @@ export class Scheduler {
     return wait.isGranted;
   }
 
-  /** Records that the task holds memory, even if that exceeds the pool's capacity. */
-  hold(task: Task, { pool, amount }: Claim): void {
-    task.held.set(pool, amount);
-    this.holders.add(task);
-  }
-
-  /** Whether the pool has room for the claim now. */
-  fits({ pool, amount }: Claim): boolean {
-    const used = this.holdersOf(pool).reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
-    return used === 0 || used + amount <= pool.capacity;
+  /**
+   * Takes memory without waiting, or resizes the task's share of the pool. Returns false if the
+   * claim doesn't fit, or would overtake a waiting one.
+   */
+  tryClaim(task: Task, claim: Claim): boolean {
+    const { pool, amount } = claim;
+    const share = task.held.get(pool) ?? 0;
+    const hasQueue = [...this.waiting.values()].some((wait) => wait.claim?.pool === pool);
+    if (share === 0 && hasQueue) return false;
+    if (amount > share && !this.tryFit(task, claim)) return false;
+    this.hold(task, claim);
+    return true;
   }
 
   /** Releases the task's share of one pool. */
@@ -220,9 +222,10 @@ export class Scheduler {
     const full = new Set<MemoryPool>();
     const queue = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
     for (const wait of queue) {
-      const { claim } = wait;
-      if (claim !== null && (full.has(claim.pool) || !this.tryFit(claim))) full.add(claim.pool);
-      else {
+      const { task, claim } = wait;
+      if (claim !== null && (full.has(claim.pool) || !this.tryFit(task, claim))) {
+        full.add(claim.pool);
+      } else {
         this.grant(wait);
         return;
       }
@@ -230,15 +233,24 @@ export class Scheduler {
   }
 
   /** Tries to make room for a claim by evicting overdue tasks. Returns whether it now fits. */
-  private tryFit(claim: Claim): boolean {
-    const { pool } = claim;
-    for (const holder of this.holdersOf(pool)) {
-      if (!holder.isOverdue || this.fits(claim)) continue;
+  private tryFit(task: Task, { pool, amount }: Claim): boolean {
+    const others = this.holdersOf(pool).filter((holder) => holder !== task);
+    const fits = (): boolean => {
+      const used = others.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
+      return used === 0 || used + amount <= pool.capacity;
+    };
+    for (const holder of others) {
+      if (!holder.isOverdue || fits()) continue;
       holder.held.delete(pool);
       if (holder.held.size === 0) this.holders.delete(holder);
       holder.onOverdue?.();
     }
-    return this.fits(claim);
+    return fits();
+  }
+
+  private hold(task: Task, { pool, amount }: Claim): void {
+    task.held.set(pool, amount);
+    this.holders.add(task);
   }
 
   private holdersOf(pool: MemoryPool): Task[] {

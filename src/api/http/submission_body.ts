@@ -4,17 +4,20 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { hashInFile, hashInsteadOf } from "../../base/text/sent_instead.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import type { ReferenceDump } from "../../labs/any_lab.ts";
-import { BODY_CHUNK_BYTES, planBody, readBody } from "./body.ts";
+import { announcedBytes, planBody, readBody } from "./body.ts";
 import { type HashField, URL_ENCODED_HASH } from "./hash_field.ts";
 import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "./media_type.ts";
+import { SMALL_BODY_BYTES } from "./memory_pools.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 import { readSubmissionJson } from "./submission_json.ts";
-import { readWholeBody } from "./whole_body.ts";
+import { createBufferFeed, readWholeBody } from "./whole_body.ts";
 
 /** A posted dump. It can be consumed only once, through either `feed` or `readWhole`. */
 export interface PostedDump {
   /** True if the dump is the entire request body, rather than a form or JSON field. */
   readonly isRaw: boolean;
+  /** True if the dump has arrived, so that `feed` won't wait for the client. */
+  readonly isBuffered: boolean;
   /** True if the content type allows the bytes to be a hex hash instead of a dump. */
   readonly mayBeHash: boolean;
   /** Set if the bytes might be a form field containing a hash instead of a dump. */
@@ -28,8 +31,8 @@ export interface PostedDump {
 export type PostedSubmission = PostedDump | string;
 
 /**
- * Parses the body of a verify request. A raw dump is left unread, so that the caller can compare it
- * as it streams in.
+ * Parses the body of a verify request. Unless it is small, a raw dump is left unread, so that the
+ * caller can compare it as it streams in.
  */
 export async function readPostedSubmission(
   request: Request,
@@ -38,13 +41,20 @@ export async function readPostedSubmission(
 ): Promise<PostedSubmission> {
   if (mediaType !== JSON_TYPE && mediaType !== MULTIPART_TYPE) {
     const plan = planBody(request.headers);
-    const feed: Feed = (push) => readBody(request, plan, LIMITS.body_bytes, push);
-    return {
+    const traits = {
       isRaw: true,
       // An exam posts --dump output as application/octet-stream. A program that prints its hash
       // instead of its dump must fail, so never treat that content type as a hash.
       mayBeHash: mediaType !== BYTES_TYPE,
       hashField: mediaType === FORM_TYPE ? URL_ENCODED_HASH : null,
+    };
+    if (announcedBytes(request, plan) <= SMALL_BODY_BYTES) {
+      return createBufferedDump(await readWholeBody(request, SMALL_BODY_BYTES, runContext), traits);
+    }
+    const feed: Feed = (push) => readBody(request, plan, LIMITS.body_bytes, push);
+    return {
+      ...traits,
+      isBuffered: false,
       feed: (push) => runContext.receive(feed, push),
       readWhole: (max, remedy) => readWholeBody(request, max, runContext, remedy),
     };
@@ -57,7 +67,8 @@ export async function readPostedSubmission(
       : (await import("./submission_form.ts")).readSubmissionForm(request.headers, body);
   if (fields.dump === null) return fields.sha256;
   if (fields.sha256 !== null) await requireMatchingHash(fields.dump, fields.sha256);
-  return createBufferedDump(fields.dump, fields.hashField ?? null);
+  const hashField = fields.hashField ?? null;
+  return createBufferedDump(fields.dump, { isRaw: false, mayBeHash: false, hashField });
 }
 
 /**
@@ -92,16 +103,14 @@ async function requireMatchingHash(dump: Uint8Array, sha256: string): Promise<vo
   throw new Problem("invalid-body", [{ detail }]);
 }
 
-function createBufferedDump(dump: Uint8Array, hashField: HashField | null): PostedDump {
+function createBufferedDump(
+  dump: Uint8Array,
+  traits: Pick<PostedDump, "isRaw" | "mayBeHash" | "hashField">,
+): PostedDump {
   return {
-    isRaw: false,
-    mayBeHash: false,
-    hashField,
-    async feed(push) {
-      for (let offset = 0; offset < dump.length; offset += BODY_CHUNK_BYTES) {
-        await push(dump.subarray(offset, offset + BODY_CHUNK_BYTES));
-      }
-    },
+    ...traits,
+    isBuffered: true,
+    feed: createBufferFeed(dump),
     async readWhole(max, remedy = `expected at most ${max}`) {
       if (dump.length <= max) return dump;
       const detail = `the dump has more than ${max} bytes; ${remedy}`;

@@ -74,7 +74,7 @@ export async function openLabAdapter(
   return withLabFileProblems(lab.id, withSource({ ...lab, layout }, registry));
 }
 
-/** Makes the request reserve memory for each dump that it reads from the lab. */
+/** Makes the request wait for memory before each dump that it reads from the lab. */
 export function withReservedDumps(
   lab: LabWithSource,
   runContext: RequestRunContext,

@@ -1,6 +1,5 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Feed } from "../../diagnose/digests/feed.ts";
 import { annotate } from "../../dumps/layout/annotate.ts";
 import { type DumpOrHash, verifyWithFindings } from "../../engine/verify.ts";
 import { instantiateScenario, scenarioById } from "../../labs/define.ts";
@@ -12,7 +11,6 @@ import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import type { AppContext } from "../http/app_env.ts";
-import { planBody, readBody } from "../http/body.ts";
 import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { getExpectedDump } from "../http/expected_store.ts";
@@ -21,6 +19,7 @@ import { invalidQueryParameter, type RangeQuery, resolveStepRange } from "../htt
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { resolveQueryScenario, scenarioParameters } from "../http/scenario_query.ts";
 import { extractPostedHash } from "../http/submission_body.ts";
+import { readLinesBody } from "../http/whole_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummaryDocument } from "./documents.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 
@@ -106,9 +105,11 @@ function createSimulatedRun(
       computeDigests(scenario, resolveLimitedRange(scenario, range), { runContext }),
     async check(posted, depth) {
       const origin = originOf(c.req.url);
-      const { expected } = await getExpectedDump(c, scenario, runContext);
-      runContext.release();
       const isHash = typeof posted === "string";
+      const compute = async () => (await getExpectedDump(c, scenario, runContext)).expected;
+      const expected = await (isHash || posted.isBuffered
+        ? compute()
+        : runContext.computeForTransfer(compute, ({ dump }) => dump.buffer.byteLength));
       const actual: DumpOrHash = isHash
         ? posted
         : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
@@ -126,9 +127,8 @@ function createSimulatedRun(
     },
     async checkDigests(range, shouldDiagnose) {
       const stepRange = resolveStepRange(scenario, range);
-      const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
-      const feed: Feed = (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push);
+      const feed = await readLinesBody(c.req.raw, runContext);
       // Imported on demand to keep Worker startup fast; few requests need it.
       const { verifyDigests } = await import("../../engine/verify_digests.ts");
       const report = await verifyDigests(scenario, stepRange, feed, {

@@ -2,13 +2,13 @@ import { LIMITS } from "../../base/limits.ts";
 import { streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { eventsReportSchema } from "../../report/runs/events_report.ts";
 import { eventLineSchema } from "../../report/runs/events_schema.ts";
-import { planBody, readBody } from "../http/body.ts";
 import { conditionalResponse } from "../http/conditional.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { FROM, resolveStepRange, UNTIL } from "../http/range.ts";
 import { jsonOrText, streamText, textResponse, verdictStatus } from "../http/respond.ts";
+import { readLinesBody } from "../http/whole_body.ts";
 import {
   BODY_HEADERS,
   cacheableResponses,
@@ -37,12 +37,14 @@ export const getEvents = defineEndpoint({
   async handle({ c, lab, scenario, query, runContext }) {
     const range = resolveStepRange(scenario, query);
     return conditionalResponse(c, lab, ["events", scenario.query, range], async () => {
-      await runContext.begin();
       // Buffer all lines, so that exceeding a limit can still produce an HTTP error.
       const limits = { max: LIMITS.event_lines, maxInStep: LIMITS.step_events };
-      const lines = streamEventLog(scenario, range, limits);
+      const lines = await streamText(runContext, async () => {
+        await runContext.begin();
+        return streamEventLog(scenario, range, limits);
+      });
       const type = { "Content-Type": "application/x-ndjson" };
-      return textResponse(await streamText(lines, runContext), 200, type);
+      return textResponse(lines, 200, type);
     });
   },
 });
@@ -74,16 +76,11 @@ export const verifyEventsEndpoint = defineEndpoint({
   ),
   async handle({ c, scenario, query, runContext }) {
     const range = resolveStepRange(scenario, query);
-    const plan = planBody(c.req.raw.headers);
+    const feed = await readLinesBody(c.req.raw, runContext);
     const origin = originOf(c.req.url);
     // Imported on demand to keep Worker startup fast.
     const { verifyEvents } = await import("../../engine/verify_events.ts");
-    const report = await verifyEvents(
-      scenario,
-      range,
-      (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
-      { runContext, origin },
-    );
+    const report = await verifyEvents(scenario, range, feed, { runContext, origin });
     const { renderEventsReport } = await import("../../report/runs/events_report.ts");
     const text = () => renderEventsReport(scenario, report, query.details === true);
     return jsonOrText(query.format, report, text, verdictStatus(report, query.fail));

@@ -113,12 +113,18 @@ const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 
 /** Responds with the expected dump as `render` formats it, plus provenance and caching headers. */
 function respondWithDump(
-  { c, scenario }: { c: AppContext; scenario: RunAdapter },
+  {
+    c,
+    scenario,
+    runContext,
+  }: { c: AppContext; scenario: RunAdapter; runContext: RequestRunContext },
   variant: string,
   render: (expected: ReferenceDump) => Response,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
-    const { origin, ...expected } = await scenario.dump();
+    const { origin, ...expected } = await (variant === "dump"
+      ? runContext.computeForTransfer(scenario.dump, ({ dump }) => dump.buffer.byteLength)
+      : scenario.dump());
     const response = render(expected);
     response.headers.set("Assay-Provenance", expected.provenance);
     if (origin !== undefined) response.headers.set("Assay-Expected", origin);

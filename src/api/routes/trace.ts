@@ -58,11 +58,12 @@ export const getTrace = defineEndpoint({
       ["trace", format, scenario.query, range, selection],
       async () => {
         // Buffer all lines, so that exceeding a limit can still produce an HTTP error.
-        const lines = await runInSlices(traceLines(scenario, range, selection), runContext);
-        if (format === "text")
-          return textResponse(await streamText(renderTraceChunks(lab, lines), runContext));
-        const ndjson = await streamText(traceAsNdjson(lab, lines), runContext);
-        return textResponse(ndjson, 200, { "Content-Type": "application/x-ndjson" });
+        const body = await streamText(runContext, async () => {
+          const lines = await runInSlices(traceLines(scenario, range, selection), runContext);
+          return format === "text" ? renderTraceChunks(lab, lines) : traceAsNdjson(lab, lines);
+        });
+        const type = format === "text" ? {} : { "Content-Type": "application/x-ndjson" };
+        return textResponse(body, 200, type);
       },
     );
   },

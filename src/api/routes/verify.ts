@@ -156,7 +156,6 @@ export const verifyAny = defineEndpoint({
     );
     runContext.declareCost(scenario.weight, scenario.steps);
     const { expected } = await getExpectedDump(c, scenario, runContext);
-    runContext.release();
     const report = await verifyDump(expected, actual, {
       registry,
       runContext,

@@ -1,5 +1,7 @@
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { STEADY_BYTES, TRANSFER_MS } from "../../../src/api/http/client_allowance.ts";
+import { LOCK_BYTES } from "../../../src/api/http/memory_pools.ts";
 import { RequestRunContext } from "../../../src/api/http/request_run_context.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 
@@ -19,9 +21,10 @@ function light(signal = new AbortController().signal, work?: number): RequestRun
   return runContext;
 }
 
+/** A request that computes alone: it needs the lock, and all the memory for large transfers. */
 function heavy(signal?: AbortSignal): RequestRunContext {
   const runContext = light(signal);
-  runContext.declareCost(32 * 1024 * 1024);
+  runContext.declareCost(LOCK_BYTES + LIMITS.dump_bytes);
   return runContext;
 }
 
@@ -95,9 +98,8 @@ test("a disconnected client frees its memory and queue position immediately", as
 
 test("a large response may be received slowly, unless others wait", async () => {
   const breakOff = vi.fn();
-  const runContext = light();
-  await runContext.waitForFirstTurn();
-  runContext.beginStreaming(20 * MIB, breakOff);
+  const runContext = await holdingDump(20 * MIB);
+  runContext.beginStreaming(breakOff);
   runContext.end();
   await pass(30_000);
   expect(breakOff).not.toHaveBeenCalled();
@@ -134,47 +136,94 @@ describe("a large body", () => {
   });
 });
 
+/**
+ * Starts a request that simulates a dump of `bytes` for a transfer. `log` records each time that
+ * the dump is computed or freed.
+ */
+function transfer(bytes: number, cost = bytes, signal?: AbortSignal) {
+  const runContext = light(signal);
+  const log: string[] = [];
+  runContext.declareCost(cost);
+  const compute = async () => {
+    await runContext.begin();
+    log.push("computed");
+    runContext.onEnd(() => log.push("freed"));
+    return { bytes };
+  };
+  const kept = runContext.computeForTransfer(compute, (dump) => dump.bytes);
+  return Object.assign(watched(kept), { runContext, log, kept });
+}
+
 /** A request that has simulated a dump of `bytes`, and now waits for its client. */
 async function holdingDump(bytes: number): Promise<RequestRunContext> {
-  const runContext = light();
-  runContext.declareCost(3 * bytes);
-  await begin(runContext);
-  runContext.setReservation(bytes);
-  runContext.release();
+  const { runContext, kept } = transfer(bytes, 3 * bytes);
+  await Promise.all([kept, pass(5)]);
   return runContext;
 }
 
+/** Starts a request that needs `bytes` only while it computes. */
+function computation(bytes: number): { state: string } {
+  const runContext = light();
+  runContext.declareCost(bytes);
+  return watched(runContext.begin().then(() => runContext.end()));
+}
+
 describe("a large expected dump", () => {
-  test("makes other large work wait, but not small or medium requests", async () => {
+  test.each([
+    ["a computation that the lock covers", () => computation(LOCK_BYTES), "done"],
+    ["a larger computation that fits", () => computation(LOCK_BYTES + 6 * MIB), "done"],
+    ["a computation that doesn't fit", () => computation(LOCK_BYTES + 7 * MIB), "waits"],
+    ["a small result of a large computation", () => transfer(1_000, LOCK_BYTES), "done"],
+    ["a medium transfer", () => transfer(2 * MIB), "done"],
+    ["a large transfer that fits", () => transfer(6 * MIB), "done"],
+    ["a large transfer that doesn't fit", () => transfer(7 * MIB), "waits"],
+  ])("is transferred beside %s", async (_, start, state) => {
     const holder = await holdingDump(26 * MIB);
-    const large = [heavy().begin(), light().reserve(20 * MIB)].map(watched);
-    const others = [light().queue(), light().reserve(1_000), light().reserve(2 * MIB)].map(watched);
+    const other = start();
     await pass(1_000);
-    expect(large.map(({ state }) => state)).toEqual(["waits", "waits"]);
-    expect(others.map(({ state }) => state)).toEqual(["done", "done", "done"]);
-    for (const runContext of [holder, ...runContexts.slice(-3)]) runContext.end();
+    expect(other.state).toBe(state);
+    holder.end();
     await pass(10);
-    expect(large.map(({ state }) => state)).toEqual(["done", "waits"]);
+    expect(other.state).toBe("done");
   });
 
-  test("reserves only its actual size once that is known", async () => {
-    await holdingDump(12 * MIB);
-    const next = watched(light().reserve(20 * MIB));
+  test("delays no small request through the large ones that wait for it", async () => {
+    await holdingDump(26 * MIB);
+    const large = [transfer(10 * MIB), computation(2 * LOCK_BYTES)];
     await pass(10);
-    expect(next.state).toBe("done");
+    const small = [computation(LOCK_BYTES), transfer(1_000, LOCK_BYTES)];
+    await pass(100);
+    expect(large.map(({ state }) => state)).toEqual(["waits", "waits"]);
+    expect(small.map(({ state }) => state)).toEqual(["done", "done"]);
+  });
+
+  test("is computed once if it fits, and otherwise freed until its memory is reserved", async () => {
+    const [first, second] = [transfer(20 * MIB), transfer(20 * MIB)];
+    await pass(100);
+    expect([first.log, second.log]).toEqual([["computed"], ["computed", "freed"]]);
+    first.runContext.end();
+    await pass(10);
+    expect([second.state, second.log]).toEqual(["done", ["computed", "freed", "computed"]]);
+  });
+
+  test("doesn't overtake one that waits, even if it fits", async () => {
+    await holdingDump(10 * MIB);
+    const all = [transfer(26 * MIB), transfer(10 * MIB)];
+    await pass(100);
+    expect(all.map(({ state }) => state)).toEqual(["waits", "waits"]);
   });
 
   test("can be diagnosed while a request that had the lock waits for its memory", async () => {
     const wrong = await holdingDump(26 * MIB);
     const other = light();
     await Promise.all([other.queue(), pass(5)]);
-    const loaded = watched(other.loadFile(20 * MIB, async () => {}));
+    const used = watched(other.beforeUsing(2 * LOCK_BYTES));
     const diagnosed = watched(wrong.queue());
     await pass(100);
-    expect([diagnosed.state, loaded.state]).toEqual(["done", "waits"]);
+    expect([diagnosed.state, used.state]).toEqual(["done", "waits"]);
     wrong.end();
     await pass(100);
-    expect(loaded.state).toBe("done");
+    expect(used.state).toBe("done");
   });
 
   const STEADY_PER_SECOND = (1_000 * STEADY_BYTES) / TRANSFER_MS;
@@ -211,7 +260,7 @@ describe("a large expected dump", () => {
     async (_, rate, isKept) => {
       const runContext = await holdingDump(26 * MIB);
       const abort = vi.fn(() => runContext.end(true));
-      const countChunk = runContext.beginStreaming(26 * MIB, abort);
+      const countChunk = runContext.beginStreaming(abort);
       runContext.end();
       const next = watched(heavy().begin());
       const diagnosis = watched(
@@ -230,13 +279,40 @@ describe("a large expected dump", () => {
   );
 });
 
-test("a large response that doesn't fit into its pool keeps the lock", async () => {
-  await holdingDump(26 * MIB);
-  const runContext = light();
-  await Promise.all([runContext.queue(), pass(5)]);
-  runContext.beginStreaming(15 * MIB, () => {});
-  runContext.end();
-  const next = watched(light().queue());
-  await pass(1_000);
-  expect(next.state).toBe("waits");
+test("any mix of transfers finishes within the pools, and leaves them empty", async () => {
+  const request = fc.record({
+    mib: fc.oneof(fc.nat(5), fc.nat(32)),
+    cost: fc.nat(100),
+    abortMs: fc.option(fc.nat(60), { freq: 2 }),
+  });
+  const property = fc.asyncProperty(fc.array(request, { maxLength: 8 }), async (requests) => {
+    let [heldMib, maxMib] = [0, 0];
+    const all = requests.map(({ mib, cost, abortMs }) => {
+      const client = new AbortController();
+      if (abortMs !== null) setTimeout(() => client.abort(), abortMs);
+      const { runContext, log, kept } = transfer(mib * MIB, cost * MIB, client.signal);
+      const send = async () => {
+        await kept;
+        const counted = mib > 1 && abortMs === null ? mib : 0;
+        heldMib += counted;
+        maxMib = Math.max(maxMib, heldMib);
+        await new Promise((resolve) => setTimeout(resolve, 20));
+        heldMib -= counted;
+        // Diagnose a wrong upload, which takes the lock after the pool.
+        await runContext.queue();
+        runContext.end();
+      };
+      return { sent: watched(send()), log, mayAbort: abortMs !== null };
+    });
+    await pass(500);
+    for (const { sent, log, mayAbort } of all) {
+      expect(mayAbort ? ["done", "AbortError"] : ["done"]).toContain(sent.state);
+      expect(log.filter((entry) => entry === "computed").length).toBeLessThanOrEqual(2);
+    }
+    expect(maxMib).toBeLessThanOrEqual(32 + 8);
+    const alone = computation(2 * LOCK_BYTES);
+    await pass(10);
+    expect(alone.state).toBe("done");
+  });
+  await fc.assert(property);
 });
