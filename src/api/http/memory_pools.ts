@@ -1,6 +1,6 @@
 /**
  * The memory that an isolate's requests share. A request computes under HEAVY_LOCK, and uses the
- * pools for what it keeps while it waits for its client, so a slow client never holds the lock.
+ * pools for what it keeps while it waits for its client, so that others can compute meanwhile.
  *
  * Each kind of pool has separate budgets for medium and large claims, so that ordinary requests
  * don't queue behind large ones. Small claims aren't counted.
@@ -16,8 +16,8 @@ const MIB = 1024 * 1024;
  */
 export const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
 /**
- * The estimated memory that the holder of HEAVY_LOCK may use beside other clients' transfers: enough
- * for any `kv` run. A request that needs more takes the excess from a transfer pool.
+ * The estimated memory that HEAVY_LOCK's holder may use beside other clients' transfers: enough for
+ * any `kv` run. A request that needs more takes the excess from a transfer pool.
  */
 export const LOCK_BYTES = 48 * MIB;
 

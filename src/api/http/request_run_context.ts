@@ -77,7 +77,7 @@ export class RequestRunContext implements RunContext {
     if (this.isHeavy && !this.task.held.has(HEAVY_LOCK.pool)) await this.turn(HEAVY_LOCK);
   }
 
-  /** Acquires HEAVY_LOCK before the request uses an existing dump, unless the dump is small. */
+  /** Acquires HEAVY_LOCK before the request takes `bytes` for a dump, unless that is small. */
   async beforeUsing(bytes: number): Promise<void> {
     if (bytes <= SMALL_RESULT_BYTES) return;
     this.declareCost(bytes);
@@ -139,7 +139,7 @@ export class RequestRunContext implements RunContext {
   /** Waits until the request holds `bytes` in a body pool, which it keeps until it ends. */
   async reserveBody(bytes: number): Promise<void> {
     const claim = claimForBody(bytes);
-    if (claim !== null) await this.turn(claim);
+    if (claim !== null && !this.task.held.has(claim.pool)) await this.turn(claim);
   }
 
   /**

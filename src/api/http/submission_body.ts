@@ -4,13 +4,13 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { hashInFile, hashInsteadOf } from "../../base/text/sent_instead.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import type { ReferenceDump } from "../../labs/any_lab.ts";
-import { announcedBytes, planBody, readBody } from "./body.ts";
+import { announcedBytes, BODY_CHUNK_BYTES, planBody, readBody } from "./body.ts";
 import { type HashField, URL_ENCODED_HASH } from "./hash_field.ts";
 import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "./media_type.ts";
 import { SMALL_BODY_BYTES } from "./memory_pools.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 import { readSubmissionJson } from "./submission_json.ts";
-import { createBufferFeed, readWholeBody } from "./whole_body.ts";
+import { readWholeBody } from "./whole_body.ts";
 
 /** A posted dump. It can be consumed only once, through either `feed` or `readWhole`. */
 export interface PostedDump {
@@ -110,7 +110,11 @@ function createBufferedDump(
   return {
     ...traits,
     isBuffered: true,
-    feed: createBufferFeed(dump),
+    async feed(push) {
+      for (let offset = 0; offset < dump.length; offset += BODY_CHUNK_BYTES) {
+        await push(dump.subarray(offset, offset + BODY_CHUNK_BYTES));
+      }
+    },
     async readWhole(max, remedy = `expected at most ${max}`) {
       if (dump.length <= max) return dump;
       const detail = `the dump has more than ${max} bytes; ${remedy}`;

@@ -1,9 +1,8 @@
 import { Problem } from "../../base/errors.ts";
-import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { announcedBytes, BODY_CHUNK_BYTES, planBody, readBody } from "./body.ts";
+import { announcedBytes, planBody, readBody } from "./body.ts";
 import { SMALL_BODY_BYTES } from "./memory_pools.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
@@ -60,26 +59,4 @@ export async function readTextBody(
   const input = new InputText(await readWholeBody(request, max, runContext));
   if (input.isUnicode) return input;
   throw new Problem("invalid-body", [{ detail: "the body is not valid UTF-8 text" }]);
-}
-
-/**
- * Reads digests or an event log. Comparing them may take HEAVY_LOCK, so the body is buffered first
- * if it is known to fit in a body pool. Any other body is compared while it arrives.
- */
-export async function readLinesBody(
-  request: Request,
-  runContext: RequestRunContext,
-): Promise<Feed> {
-  const plan = planBody(request.headers);
-  return announcedBytes(request, plan) <= LIMITS.held_bodies_bytes
-    ? createBufferFeed(await readWholeBody(request, LIMITS.held_bodies_bytes, runContext))
-    : (push) => readBody(request, plan, LIMITS.body_bytes, push);
-}
-
-export function createBufferFeed(bytes: Uint8Array): Feed {
-  return async (push) => {
-    for (let offset = 0; offset < bytes.length; offset += BODY_CHUNK_BYTES) {
-      await push(bytes.subarray(offset, offset + BODY_CHUNK_BYTES));
-    }
-  };
 }

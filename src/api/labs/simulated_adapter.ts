@@ -14,12 +14,12 @@ import type { AppContext } from "../http/app_env.ts";
 import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { getExpectedDump } from "../http/expected_store.ts";
+import { createLinesFeed } from "../http/lines_body.ts";
 import { originOf } from "../http/origin.ts";
 import { invalidQueryParameter, type RangeQuery, resolveStepRange } from "../http/range.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { resolveQueryScenario, scenarioParameters } from "../http/scenario_query.ts";
 import { extractPostedHash } from "../http/submission_body.ts";
-import { readLinesBody } from "../http/whole_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummaryDocument } from "./documents.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 
@@ -128,7 +128,7 @@ function createSimulatedRun(
     async checkDigests(range, shouldDiagnose) {
       const stepRange = resolveStepRange(scenario, range);
       const origin = originOf(c.req.url);
-      const feed = await readLinesBody(c.req.raw, runContext);
+      const feed = createLinesFeed(c.req.raw, runContext);
       // Imported on demand to keep Worker startup fast; few requests need it.
       const { verifyDigests } = await import("../../engine/verify_digests.ts");
       const report = await verifyDigests(scenario, stepRange, feed, {

@@ -3,12 +3,12 @@ import { streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { eventsReportSchema } from "../../report/runs/events_report.ts";
 import { eventLineSchema } from "../../report/runs/events_schema.ts";
 import { conditionalResponse } from "../http/conditional.ts";
+import { createLinesFeed } from "../http/lines_body.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { FROM, resolveStepRange, UNTIL } from "../http/range.ts";
 import { jsonOrText, streamText, textResponse, verdictStatus } from "../http/respond.ts";
-import { readLinesBody } from "../http/whole_body.ts";
 import {
   BODY_HEADERS,
   cacheableResponses,
@@ -76,7 +76,7 @@ export const verifyEventsEndpoint = defineEndpoint({
   ),
   async handle({ c, scenario, query, runContext }) {
     const range = resolveStepRange(scenario, query);
-    const feed = await readLinesBody(c.req.raw, runContext);
+    const feed = createLinesFeed(c.req.raw, runContext);
     const origin = originOf(c.req.url);
     // Imported on demand to keep Worker startup fast.
     const { verifyEvents } = await import("../../engine/verify_events.ts");
