@@ -14,6 +14,8 @@ export interface RequestRow {
   readonly isStateless?: true;
   /** Set for small requests, whose latency is measured. */
   readonly isSmall?: true;
+  /** The client starts after this time, so that the other requests are under way. */
+  readonly delay_ms?: number;
   /** The client disconnects after this time. */
   readonly disconnect_ms?: number;
   /** Makes the client send and receive at this rate, and retry after a 429. */

@@ -9,12 +9,13 @@ const CHUNK_BYTES = 64 * 1024;
 /** The most attempts that a slow client makes while the oracle is busy. */
 const MAX_ATTEMPTS = 3;
 
-type Client = Pick<RequestRow, "disconnect_ms" | "bytes_per_second">;
+type Client = Pick<RequestRow, "delay_ms" | "disconnect_ms" | "bytes_per_second">;
 
 /** Sends a request and those that follow it. Resolves to the last status, or to what went wrong. */
 export async function send(request: PreparedRequest, client: Client, attempt = 1): Promise<string> {
   const { url, method, headers, body, next } = request;
-  const { disconnect_ms, bytes_per_second: rate } = client;
+  const { delay_ms, disconnect_ms, bytes_per_second: rate } = client;
+  if (delay_ms !== undefined) await pause(delay_ms);
   const signal = AbortSignal.timeout(disconnect_ms ?? TIMEOUT_MS);
   const upload = body === null || rate === undefined ? { body } : throttleUpload(body, rate);
   try {

@@ -23,7 +23,7 @@ function upload(seed: number, proposals: number, rate: number, isCorrect: boolea
   };
 }
 
-/** Clients on slow connections, which keep an expected dump in memory for many seconds. */
+/** Clients on slow connections, which keep a dump or an event log in memory for many seconds. */
 export const SLOW_LOADS: readonly ConcurrentLoad[] = [
   {
     name: "slow uploads of 26 MB at 2 MB/s, half of them wrong",
@@ -44,5 +44,24 @@ export const SLOW_LOADS: readonly ConcurrentLoad[] = [
   {
     name: "a slow upload of 26 MB, beside 5 failing jobs",
     requests: [upload(7, 260_000, MB, true), ...times(5, () => COSTLIEST_JOB)],
+  },
+  {
+    name: "a slow upload of 26 MB, beside 3 kv hashes of a million keys",
+    requests: [
+      upload(7, 260_000, MB, true),
+      ...times(3, (i) => ({
+        name: "",
+        path: `/v1/labs/kv/expected?seed=${i}&ops=1000000&keys=4294967295&workload=default`,
+        delay_ms: 5_000 * (i + 1),
+      })),
+    ],
+  },
+  {
+    name: "event logs of 10 MB, downloaded at 1 MB/s",
+    requests: times(8, (i) => ({
+      name: "",
+      path: `/v1/labs/zab/events?seed=${i}&nodes=5&rounds=26000&proposals=2600`,
+      bytes_per_second: MB,
+    })),
   },
 ];
