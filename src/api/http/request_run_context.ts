@@ -73,7 +73,8 @@ export class RequestRunContext implements RunContext {
 
   /** Waits for the declared memory, and acquires HEAVY_LOCK if the request is heavy. */
   async begin(): Promise<void> {
-    await this.reserve();
+    // Check before awaiting: a diagnosis begins thousands of short runs.
+    if (this.findMissingClaim() !== null) await this.reserve();
     if (this.isHeavy && !this.task.held.has(HEAVY_LOCK.pool)) await this.turn(HEAVY_LOCK);
   }
 
@@ -207,10 +208,16 @@ export class RequestRunContext implements RunContext {
     return TRANSFER_POOLS.find((pool) => (this.task.held.get(pool) ?? 0) >= bytes);
   }
 
-  /** Waits for the memory that the request needs from a transfer pool, unless it has it already. */
-  private async reserve(): Promise<void> {
+  /** The claim that the request still needs on a transfer pool, if any. */
+  private findMissingClaim(): Claim | null {
     const claim = claimForTransfer(Math.max(this.transferBytes, this.workBytes - LOCK_BYTES));
-    if (claim === null || this.findPoolHolding(claim.amount) !== undefined) return;
+    return claim === null || this.findPoolHolding(claim.amount) !== undefined ? null : claim;
+  }
+
+  /** Waits for the missing claim, if there is one. */
+  private async reserve(): Promise<void> {
+    const claim = this.findMissingClaim();
+    if (claim === null) return;
     // Release everything first: requests that wait while holding memory could deadlock.
     this.releaseExcept(null);
     await this.turn(claim);
