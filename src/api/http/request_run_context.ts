@@ -3,7 +3,7 @@ import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { ClientAllowance, TRANSFER_MS } from "./client_allowance.ts";
+import { ClientAllowance, DOWNLOAD_PAUSE_MS, TRANSFER_MS } from "./client_allowance.ts";
 import {
   BODY_POOL,
   claimForBody,
@@ -174,7 +174,7 @@ export class RequestRunContext implements RunContext {
    */
   beginStreaming(abort: () => void): (chunkBytes: number) => void {
     this.isSending = true;
-    const allowance = new ClientAllowance();
+    const allowance = new ClientAllowance(DOWNLOAD_PAUSE_MS);
     this.watchClient(allowance, abort);
     return (chunkBytes) => {
       allowance.count(chunkBytes);

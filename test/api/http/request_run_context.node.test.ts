@@ -279,6 +279,24 @@ describe("a large expected dump", () => {
   );
 });
 
+test.each([
+  [3, 14, true],
+  [3, 16, false],
+  [12, 49, true],
+  [25, 51, false],
+])(
+  "a download of %d MiB so far may pause for %d s while others wait: %s",
+  async (mib, seconds, isKept) => {
+    const runContext = await holdingDump(26 * MIB);
+    const abort = vi.fn(() => runContext.end(true));
+    runContext.beginStreaming(abort)(mib * MIB);
+    runContext.end();
+    watched(heavy().begin());
+    await pass(1_000 * seconds);
+    expect(abort).toHaveBeenCalledTimes(isKept ? 0 : 1);
+  },
+);
+
 test("any mix of transfers finishes within the pools, and leaves them empty", async () => {
   const request = fc.record({
     mib: fc.oneof(fc.nat(5), fc.nat(32)),
