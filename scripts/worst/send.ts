@@ -20,8 +20,7 @@ export async function send(request: PreparedRequest, client: Client, attempt = 1
   const upload = body === null || rate === undefined ? { body } : throttleUpload(body, rate);
   try {
     const response = await fetch(url, { method, headers, signal, ...upload });
-    const waitFor = rate === undefined ? null : createThrottle(rate);
-    for await (const chunk of response.body ?? []) await waitFor?.(chunk.length);
+    await readResponse(response, rate);
     const isBusy = response.status === PROBLEMS["too-many-requests"].status;
     if (isBusy && rate !== undefined && attempt < MAX_ATTEMPTS) {
       await pause(1_000 * Number(response.headers.get("Retry-After")));
@@ -32,6 +31,17 @@ export async function send(request: PreparedRequest, client: Client, attempt = 1
     const { name, message, cause } = error as Error;
     if (name !== "TimeoutError") return `failed: ${message}: ${cause}`;
     return disconnect_ms === undefined ? "no answer" : "left";
+  }
+}
+
+async function readResponse({ body, headers }: Response, rate: number | undefined): Promise<void> {
+  const waitFor = rate === undefined ? null : createThrottle(rate);
+  let unread = Number(headers.get("Content-Length") ?? Number.POSITIVE_INFINITY);
+  for await (const chunk of body ?? []) {
+    unread -= chunk.length;
+    // Don't sleep after the last byte: fetch fails if workerd has closed the connection by then.
+    if (waitFor !== null && unread === 0) return;
+    await waitFor?.(chunk.length);
   }
 }
 
