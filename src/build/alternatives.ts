@@ -8,6 +8,8 @@ export interface Alternative {
   readonly text: string;
   /** Describes the change, as part of a sentence. */
   readonly what: Phrase;
+  /** For the initial value of a constant or field: the mutated number and the original. */
+  readonly values?: readonly [own: string, right: string];
   /** Whether it swaps `===` and `!==`, which is ranked like a negated condition. */
   readonly negatesEquality?: boolean;
 }
@@ -310,10 +312,12 @@ function isNamedConstant(node: AstNode): boolean {
 function mutateLiteral(node: AstNode, site: MutationSite): Alternative[] {
   const { value, raw } = node;
   const parent = site.ancestors.at(-1);
+  const isInitial = /^Property/.test(parent?.type ?? "") || isConstant(site);
   const off = (text: string, mutator: string): Alternative => ({
     mutator,
     text,
     what: describeReplacement(node, text, site),
+    ...(isInitial && typeof value === "number" && { values: [text, raw] }),
   });
   if (typeof value === "boolean") return [off(String(!value), "boolean")];
   if (typeof value !== "number" || !/^(0x[0-9a-f_]+|[0-9_]+)$/i.test(raw)) return [];
@@ -326,6 +330,11 @@ function mutateLiteral(node: AstNode, site: MutationSite): Alternative[] {
     raw.startsWith("0x") ? `0x${number.toString(16)}` : String(number);
   const more = off(written(value + 1), "constant-plus-one");
   return value === 0 ? [more] : [more, off(written(value - 1), "constant-minus-one")];
+}
+
+/** Whether the site is the entire value of a module-level constant. */
+function isConstant({ ancestors: [first, ...others] }: MutationSite): boolean {
+  return first?.type === "VariableDeclarator" && others.length === 0;
 }
 
 /** Whether the value is read here, not called, assigned or declared. */

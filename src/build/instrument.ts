@@ -757,7 +757,7 @@ export class Instrumenter {
   /** Records a mutation and returns its number; null if mutations are disabled here. */
   private register(
     node: AstNode,
-    { mutator, text, what, negatesEquality = false }: Alternative,
+    { mutator, text, what, values, negatesEquality = false }: Alternative,
   ): number | null {
     if (!this.canMutate()) return null;
     const { state, scope } = this;
@@ -783,7 +783,7 @@ export class Instrumenter {
       section: scope.section,
       mutator,
       sentence: this.sentence(where, words),
-      rule: this.ruleOf(node, where, words),
+      rule: this.ruleOf(node, where, words, values),
       rank: plausibilityRank(negatesEquality ? "condition-negated" : mutator, isAssaySpecific),
       ofHalves: this.names.some((name) => halves.includes(name)),
       ofMemory: this.mentions(node, memory),
@@ -805,7 +805,12 @@ export class Instrumenter {
   }
 
   /** Describes a mutation in terms of the specification's rules. */
-  private ruleOf(node: AstNode, where: string, words: Phrase): BrokenRule {
+  private ruleOf(
+    node: AstNode,
+    where: string,
+    words: Phrase,
+    values: Alternative["values"],
+  ): BrokenRule {
     const { places, specification, rulesIn } = this.state;
     const module = this.file.path.replace(/^.*\//, "");
     const property = this.ancestors.findLast(({ type }) => type === "Property");
@@ -827,6 +832,7 @@ export class Instrumenter {
       breaks: blamesCallee && Object.hasOwn(places, missing) ? missing : (place ?? where),
       place,
       is_spoken: usesSpecificationTerms(words, (name) => specification.has(name)),
+      values: values ?? null,
     };
   }
 

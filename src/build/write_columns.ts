@@ -22,6 +22,7 @@ export function textRow(mutation: InstrumentedMutation): Record<TextColumn, stri
     breaks: rule.breaks,
     place: rule.place ?? "",
     is_spoken: rule.is_spoken ? 1 : 0,
+    values: rule.values?.join(" ") ?? "",
   };
 }
 

@@ -231,6 +231,7 @@ export class Mutations {
 }
 
 function readMutation(number: number, id: string, text: (column: TextColumn) => string): Mutation {
+  const [wrong, correct] = text("values").split(" ");
   return {
     number,
     id,
@@ -244,6 +245,7 @@ function readMutation(number: number, id: string, text: (column: TextColumn) => 
       breaks: text("breaks"),
       place: text("place") || null,
       is_spoken: text("is_spoken") === "1",
+      values: wrong === undefined || correct === undefined ? null : [wrong, correct],
     },
   };
 }

@@ -38,6 +38,8 @@ export interface BrokenRule {
    * Whether the mutation's sentence uses only names from the specification, so users can read it.
    */
   readonly is_spoken: boolean;
+  /** The wrong and the correct value, if the mutation changes a constant or an initial value. */
+  readonly values: readonly [own: string, right: string] | null;
 }
 
 /** Returns a function that creates a {@link RulePlace} in the given section. */

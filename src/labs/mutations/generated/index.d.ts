@@ -28,9 +28,13 @@ export interface InstrumentedLab {
 /** The parts of an id, between its colons. */
 export type IdColumn = "name" | "mutator" | "hash";
 
-/** The description of a mutation, and its BrokenRule. Null is stored as an empty string. */
+/**
+ * The description of a mutation, and its BrokenRule. `values` are joined by a space, and null is
+ * stored as an empty string.
+ */
 export type TextColumn =
-  ("file" | "line" | "where" | "section" | "words" | "code") | ("breaks" | "place" | "is_spoken");
+  | ("file" | "line" | "where" | "section" | "words" | "code")
+  | ("breaks" | "place" | "is_spoken" | "values");
 
 /** The classes worth trying, from data/<lab>/changes.json. */
 export interface ClassColumns {
