@@ -12,8 +12,11 @@ import { diffUrl } from "../http/diff_url.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { replacingLabs } from "../labs/replaced_lab.ts";
 
-/** Worst-case memory use of a comparison, in bytes per byte of input. */
-const MEMORY_PER_INPUT_BYTE = 16;
+/**
+ * The estimated memory of a comparison, in bytes per byte of input. The worst case is 16. The
+ * margin keeps a comparison that runs beside the largest transfer within the isolate's memory.
+ */
+const MEMORY_PER_INPUT_BYTE = 20;
 
 /** Compares the two uploaded dumps. Throws a Problem if a form part is invalid. */
 export async function compareUploads(
