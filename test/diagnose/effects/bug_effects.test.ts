@@ -92,7 +92,7 @@ test("a report describes its first cause's effects, unless the oracle's budget i
     harm: { scenario: null, step: 1102, invariant: "leader-complete" },
   });
   expect(others.filter(({ departure }) => departure)).toEqual([]);
-  expect(renderText(report)).toMatch(
+  expect(renderText(report, undefined, true)).toMatch(
     /effect .* tick 715, .*\n.*commit_index.*\n +harm .*leader-complete/,
   );
   const runContext = {
