@@ -46,9 +46,9 @@ export const SLOW_LOADS: readonly ConcurrentLoad[] = [
     requests: [upload(7, 260_000, MB, true), ...times(5, () => COSTLIEST_JOB)],
   },
   {
-    name: "a slow upload of 26 MB, beside 3 kv hashes of a million keys",
+    name: "a slow upload of 27 MB, beside 3 kv hashes of a million keys",
     requests: [
-      upload(7, 260_000, MB, true),
+      upload(7, 250_000, MB, true),
       ...times(3, (i) => ({
         name: "",
         path: `/v1/labs/kv/expected?seed=${i}&ops=1000000&keys=4294967295&workload=default`,

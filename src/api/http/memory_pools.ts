@@ -17,7 +17,8 @@ const MIB = 1024 * 1024;
 export const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
 /**
  * The estimated memory that HEAVY_LOCK's holder may use beside other clients' transfers: enough for
- * any `kv` run. A request that needs more takes the excess from a transfer pool.
+ * a million `kv` operations on a few keys. A request that needs more takes the excess from a
+ * transfer pool.
  */
 export const LOCK_BYTES = 48 * MIB;
 

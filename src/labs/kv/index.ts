@@ -66,8 +66,9 @@ export const kv = defineLab({
   steps: stepsOf,
   start,
   shortening,
-  // Each operation needs memory for a log entry, a key and an entry of the snapshot.
-  weigh: ({ ops }) => ops * 50,
+  // Each operation needs memory for a log entry, a key and an entry of the snapshot. A run with
+  // many distinct keys gets a margin, because it doesn't fit beside the very largest transfers.
+  weigh: ({ ops, keys }) => ops * 50 + Math.min(ops, keys) * 5,
   views: ({ replica }) =>
     Array.from({ length: REPLICAS }, (_, id) => id)
       .filter((id) => id !== replica)
