@@ -78,7 +78,8 @@ const splice =
   (dump) =>
     Uint8Array.from([...dump].toSpliced(at, removed, ...added));
 const [NODE_COUNT, ROLE, EPOCH] = [8, 16, 17];
-const PROTOCOL = "In discovery, the leader's new epoch must also be above its current_epoch.";
+const PROTOCOL =
+  "Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.";
 const MOVED = `${HINTS.moved} ${HINTS.widths} nodes[0].role. ${HINTS.otherwise} ${PROTOCOL}`;
 
 /** Each row has a corruption, its hint, and whether the course's rules could explain it. */
