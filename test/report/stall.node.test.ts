@@ -122,6 +122,9 @@ describe("an exam", () => {
     const stallWith = (bugs: number, changes: number) =>
       findExamStall(evidence, { ...diagnosis, shared: { bugs, changes, classes: 1 } }, undefined);
     expect(await stallWith(0, 20)).toEqual(diagnosis.stall);
+    expect(await findExamStall(evidence.toReversed(), diagnosis, runContext)).toEqual(
+      diagnosis.stall,
+    );
     expect(await stallWith(0, 19)).toBeUndefined();
     expect(await stallWith(1, 20)).toBeUndefined();
   });

@@ -55,8 +55,9 @@ export async function findExamStall(
 ): Promise<Stall | undefined> {
   if (!findings.some(isReproducing) || shared.bugs > 0 || shared.changes < MIN_MUTATIONS)
     return undefined;
-  const failed = cases.find(
-    ({ scenario, final }) => scenario.published !== null && final?.agrees === false,
+  // Go by the lab's order, because each runner sorts its cases differently.
+  const [failed] = (cases[0]?.scenario.lab.scenarios ?? []).flatMap((published) =>
+    cases.filter(({ scenario, final }) => scenario.listed === published && final?.agrees === false),
   );
   if (!failed?.final) return undefined;
   const { scenario, final } = failed;
