@@ -20,6 +20,8 @@ export function scoreFirstLead(
 }
 
 function findFirstPlace(lab: string, log: string): string | null {
+  // The suspects under an ambiguous cause are alternatives, so none of them is the first.
+  if (/^cause +ambiguous/m.test(log)) return null;
   const firstLineOf = (labels: string): string =>
     findLabelled(log, labels)[0]?.split("\n")[0]?.trim() ?? "";
   const lead = firstLineOf("cause|rule|shows in|suspect");

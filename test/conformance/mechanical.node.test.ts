@@ -62,7 +62,8 @@ const WRONG_STATE = `shows in  zab.md, "AckEpoch{e, ce, z}"
 or        The cause may be earlier, in NewEpoch`;
 const NO_LEAD = `  runbook   Row "a node's last_committed": try_commit miscounts the quorum.
   nodes     id  role
-cause     ambiguous: No node has left its initial state.
+cause     ambiguous: many different bugs produce this output
+suspect   The cause may be in try_commit or other code.
           The cause may be in try_commit.`;
 
 test.each([
