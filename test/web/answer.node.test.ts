@@ -86,6 +86,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   const page = await open();
   await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
   await page.getByText("Assuming scenario K02.").waitFor();
+  await page.getByText("What this bug does").first().click();
   await page.getByText(/^With this bug, scenario K02 diverges in tick 1275/).waitFor();
   await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
@@ -124,7 +125,7 @@ test("the web UI, its text and its report agree", {
   const parts = ".finding h3 b:visible, .next-step p:not(.hint)";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(await page.locator("#replay").textContent()).toBe("What this cause does to the run");
-  // One cause, its effect, one next step and the bytes are visible without expanding anything.
+  // One cause, its replay, one next step and the bytes are visible without expanding anything.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
     "likely Votes are based on the log's length instead of its last term",
   ]);
@@ -136,8 +137,8 @@ test("the web UI, its text and its report agree", {
   const shared = await sharedBy(page);
   for (const text of shared) {
     expect(said.filter((part) => !text.includes(part.replace(/^Next: ?/, "")))).toEqual([]);
-    expect(text).toContain("diverges in tick 1275");
   }
+  expect(shared[1]).toContain("diverges in tick 1275");
   expect(shared[0]).not.toContain("changes");
   // The text is the short report; the saved one has the folded causes too.
   for (const title of await page.locator(".other-causes h3 b").allTextContents()) {
