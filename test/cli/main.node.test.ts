@@ -3,7 +3,16 @@ import { expect, test } from "vitest";
 import { simulate } from "../../src/labs/expected.ts";
 import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
-import { HASH_OF_A, mutantProgram, published, runCli, temporaryFolder, write } from "./support.ts";
+import {
+  HASH_OF_A,
+  mutantProgram,
+  published,
+  runCli,
+  script,
+  spawnCli,
+  temporaryFolder,
+  write,
+} from "./support.ts";
 
 /** Tests each command's main path. verify.sh runs this file; integration.sh runs most CLI tests. */
 
@@ -12,8 +21,10 @@ const dump = simulate(published("A"));
 const WORDS = {
   RIGHT: mutantProgram("kv none"),
   WRONG: mutantProgram("zab counter-from-zero"),
+  CRASHING: script(folder, "crashing.sh", "echo out of memory >&2; exit 3"),
   "right.bin": write(folder, "right.bin", dump),
   "wrong.bin": write(folder, "wrong.bin", dump.with(29, 4)),
+  "overlong.bin": write(folder, "overlong.bin", Uint8Array.of(...dump, 0x0a)),
   "a.ksy": write(folder, "a.ksy", "meta: {id: a}\nseq: [{id: height, size-eos: true}]\n"),
   "types.txt": write(
     folder,
@@ -46,11 +57,21 @@ const PATHS = [
   ["annotate right.bin --layout a.ksy", 0, "height"],
 ];
 
+const parseLine = (line: string) => line.split(" ").map((word) => WORDS[word] ?? word);
+
 test.each(PATHS)("assay %s exits with %i", async (line, code, printed) => {
-  const result = await runCli(
-    line.split(" ").map((word) => WORDS[word] ?? word),
-    { effort: BRIEF },
-  );
+  const result = await runCli(parseLine(line), { effort: BRIEF });
+  expect(result, result.stderr).toMatchObject({ code, stdout: expect.stringContaining(printed) });
+});
+
+// `runCli` sees only what `main` returns, but a CI job sees the exit code of the process.
+test.each([
+  ["verify --lab zab --scenario A right.bin", 0, "366 bytes"],
+  ["verify --lab zab --scenario A wrong.bin", 1, "byte 29"],
+  ["verify --lab zab --scenario A overlong.bin", 1, "trailing-newline"],
+  ["exam --lab zab --scenario A --program CRASHING", 2, "out of memory"],
+])("the process of assay %s exits with %i", async (line, code, printed) => {
+  const result = await spawnCli(parseLine(line));
   expect(result, result.stderr).toMatchObject({ code, stdout: expect.stringContaining(printed) });
 });
 
