@@ -66,6 +66,11 @@ export default defineConfig({
     sequence: { sequencer: SlowestFirst },
     tags: [
       {
+        name: "integration",
+        description:
+          "A core or worker test that is too slow for verify.sh. integration.sh runs it.",
+      },
+      {
         name: "deep",
         description: "A slow test. Only npm run deep and .ci/run --all run it.",
       },

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Runs the quick CLI and web UI tests, the longer checks of the ports and examples, and the checks
-# of generated files that no test covers. Needs Python, the compilers for cross_test.sh, gdb,
-# shellcheck and Chromium, and installs all but Python if it can. Ends with `=== OK ===`.
+# Runs the quick CLI and web UI tests, the tests tagged integration, the longer checks of the ports
+# and examples, and the checks of generated files that no test covers. Needs Python, ShellCheck,
+# gdb, Chromium and the compilers for cross_test.sh, and installs all but Python if it can. Ends
+# with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 bash scripts/ci/setup_tools.sh
@@ -9,8 +10,9 @@ bash scripts/ci/setup_tools.sh
 . scripts/support/setup.sh
 . scripts/ci/steps.sh
 
-quick_tests() {
+test_suites() {
   tests quick shells,alone,package page
+  tests integration core worker
 }
 
 other_checks() {
@@ -19,12 +21,13 @@ other_checks() {
   counted deep_exam node scripts/exam/deep_exam.ts examples life depot vectors jobs cross
 }
 
-step "shellcheck" shellcheck conformance/examples/post_dumps.sh
+shopt -s globstar
+step "shellcheck" shellcheck .ci/run bin/assay scripts/**/*.sh conformance/examples/*.sh
 # Build once, before the later steps need the result.
 step "build" node scripts/build.ts
 # Run this before the tests, because it builds the programs that they run.
 counted deep_exam node scripts/exam/deep_exam.ts unit
-side_by_side quick_tests other_checks
+side_by_side test_suites other_checks
 echo "not run here: the tests tagged deep (npm run deep)"
 finish integration
 echo "=== OK ==="

@@ -8,6 +8,7 @@ import { describeStaleness, findChangedHashes } from "../scripts/generate/lab_st
 import { dataSteps } from "../scripts/generate/steps.ts";
 import { withNewHash } from "../scripts/suites/published_hashes.ts";
 import { kv } from "../src/labs/kv/index.ts";
+import { integrationRows } from "./support/deep.ts";
 
 const OTHER_HASH = "1".repeat(64);
 
@@ -28,7 +29,7 @@ function kvWith(id: string, change: object) {
   return { ...kv, suites };
 }
 
-test.each([
+integrationRows(1, [
   ["A", { sha256: OTHER_HASH }],
   ["B02", { digests_sha256: OTHER_HASH }],
 ])("a changed hash is detected in %s and in no other scenario: %j", async (id, change) => {

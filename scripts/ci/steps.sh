@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Runs the steps of a check and counts them. Other scripts source this file.
 
 # Share compiled code between Node processes.
@@ -35,7 +36,7 @@ tests() {
   local folder="build/tests/$kind" options=(--reporter=./scripts/ci/progress_reporter.ts --reporter=json)
   shift
   case $kind in
-    quick) options+=(--tags-filter='!deep') ;;
+    quick) options+=(--tags-filter='!deep && !integration') ;;
     *) options+=(--tags-filter="$kind") ;;
   esac
   echo "--- $kind tests: $*"
@@ -80,15 +81,18 @@ counted() {
   echo "    $((SECONDS - start)) s"
 }
 
+# count_separately FUNCTION: runs a function of steps, and prints only its own totals.
+count_separately() {
+  local passed=0 failed=0 failures=()
+  "$1"
+  finish "$1"
+}
+
 # side_by_side FIRST SECOND: runs two functions of steps in parallel, printing SECOND's output last.
 side_by_side() {
   local output="build/$2.out"
   mkdir -p build
-  (
-    passed=0 failed=0 failures=()
-    "$2"
-    finish "$2"
-  ) >"$output" 2>&1 &
+  count_separately "$2" >"$output" 2>&1 &
   local pid=$!
   "$1"
   wait "$pid" || true

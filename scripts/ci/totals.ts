@@ -1,7 +1,7 @@
 /**
  * `totals.ts quick|TAG REPORT...` prints `<passed> <failed>` for the selected tests in vitest's
- * JSON reports, then one line per failure. `quick` selects tests without the `deep` tag. Skipped
- * tests, files that couldn't run and missing reports count as failures.
+ * JSON reports, then one line per failure. `quick` selects tests tagged neither `deep` nor
+ * `integration`. Skipped tests, files that couldn't run and missing reports count as failures.
  */
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
@@ -16,7 +16,7 @@ const firstLine = (text: string): string =>
   stripVTControlCharacters(text).replace(/\n.*/s, "").slice(0, 200);
 
 function isOfKind(tags: readonly string[]): boolean {
-  if (kind === "quick") return !tags.includes("deep");
+  if (kind === "quick") return !tags.includes("deep") && !tags.includes("integration");
   return tags.includes(kind);
 }
 

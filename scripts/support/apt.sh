@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Installs system packages. Other scripts source this file.
 
 has() { command -v "$1" >/dev/null 2>&1; }

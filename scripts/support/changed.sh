@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Functions that check whether a build is stale. Other scripts source this file.
 
 # sources PATH...: lists the files under the paths, except generated ones.

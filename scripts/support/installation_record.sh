@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Checks that all packages are installed, without starting Node. Other scripts source this file.
 #
 # The record is node_modules/.installed. Its first two lines are the checksums of our lock file and

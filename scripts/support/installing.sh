@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Functions for installing npm packages. Source this file from the repository root.
 . scripts/support/apt.sh
 
@@ -37,6 +38,7 @@ fetch_node() {
 # a version manager's `npm` picks its own Node.
 npm_on_fetched_node() {
   local script
+  # shellcheck disable=SC2016 # npm's shell expands the variable.
   script=$(npm exec --offline --loglevel=error --call 'printf %s "$npm_execpath"') &&
     PATH=${fetched_node%/*}:$PATH "$fetched_node" --no-deprecation "$script" "$@"
 }

@@ -1,3 +1,5 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # bin/assay sets these variables.
 # Builds the CLI, and writes its sources' checksum to $built. bin/assay sources this file from the
 # repository root. It installs only the packages that the CLI needs, unless Node is too old for
 # them. Then it runs the full installation, which includes a newer Node.

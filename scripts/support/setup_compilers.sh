@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Installs the ports' compilers if they are missing, and puts a recent Go on PATH. Source it from
 # the repository root. It never fails: scripts/exam/ports.ts checks the versions, and a port without
 # a compiler counts as not run.

@@ -21,7 +21,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_messages.ts";
 import { renderText } from "../../src/report/text.ts";
-import { EXHAUSTIVE, sampleOf } from "../support/deep.ts";
+import { EXHAUSTIVE, quickIf, sampleOf } from "../support/deep.ts";
 
 const REMEDY = "run npm run generate -- --force";
 
@@ -98,7 +98,9 @@ describe.each(LABS)("the cause index of $id", (lab) => {
     }
   });
 
-  test("gives the same diagnosis as the search", () => expectSameAsSearch(lab, "T04", 8));
+  test("gives the same diagnosis as the search", quickIf(lab.id === "kv"), () =>
+    expectSameAsSearch(lab, "T04", 8),
+  );
 
   test("lets a brief report skip the alignment without changing its text", () =>
     expectSameBriefText(lab, "T04", 6));

@@ -1,12 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { kv } from "../../src/labs/kv/index.ts";
 import { asText, expected as expectedDump, verify } from "../../src/library.ts";
+import { integrationRows } from "../support/deep.ts";
 import { runStore, SLIPS, WRONG_REPLAYS } from "../support/simple_store.ts";
 import { AUTO, examineStore } from "./store_job.ts";
 
 const BOTH = ["replica", "stop"];
 const OTHER_CUT = { cut: [1, 2], cutDivisor: 3 };
 const EXCUSES = /may be correct|course may differ|without/i;
+const BASIC = kv.suites.find(({ id }) => id === "basic");
+const SHORT_PARTITION = { ...BASIC, scenarios: BASIC.scenarios.filter(({ id }) => id === "B04") };
 
 /** Runs the curl job without the `auto` suite's short runs, which don't test heal(). */
 async function examine(store, suite = AUTO, options = {}) {
@@ -15,14 +18,14 @@ async function examine(store, suite = AUTO, options = {}) {
 }
 
 describe("a correct store", () => {
-  test.each([
+  integrationRows(6, [
     [{ has: [] }, 0, "never", ["--replica", "--stop heal"]],
     [{ has: ["stop"] }, 0, "never", ["--replica"]],
     [{ has: ["replica"] }, 0, "later", ["--stop heal"]],
-    [{ has: ["digests"] }, 0, "later", ["--replica", "--stop heal"]],
     [{ has: [], ignoresUnknown: true }, 0, "never", ["--replica", "--stop heal"]],
     [{ has: ["stop"], ignoresUnknown: true }, 20, "unknown", ["--replica"]],
     [{ has: BOTH, ignoresUnknown: true }, 20, "unknown", ["--replica"]],
+    [{ has: ["digests"] }, 0, "later", ["--replica", "--stop heal"]],
   ])(
     "%j passes the auto suite, but bugs in heal() aren't ruled out",
     async (store, runs, seen, flags) => {
@@ -37,7 +40,7 @@ describe("a correct store", () => {
     },
   );
 
-  test.each([{ has: BOTH }, { has: [...BOTH, "digests"] }, { has: BOTH, ...OTHER_CUT }])(
+  integrationRows(2, [{ has: BOTH }, { has: BOTH, ...OTHER_CUT }, { has: [...BOTH, "digests"] }])(
     "%j passes the runs that end when heal() returns",
     async (store) => {
       const { exam, healRuns } = await examine(store, AUTO, { require: ["stop"] });
@@ -69,7 +72,7 @@ describe("a wrong store", () => {
     { slip, has: [...BOTH, "digests"], ...OTHER_CUT },
   ]);
 
-  test.each(stores)(
+  integrationRows(1, stores)(
     "%j has its wrong follower identified from hashes, with no course caveat",
     async (store) => {
       const { exam, log } = await examine(store);
@@ -85,8 +88,9 @@ describe("a wrong store", () => {
     },
   );
 
-  test.each([
+  integrationRows(2, [
     [["replica"], AUTO, "follower"],
+    [["digests"], SHORT_PARTITION, "digests"],
     [["digests"], kv.suites[0], "digests"],
   ])("that supports only %j is caught if its bug outlasts the heal", async (has, suite, kind) => {
     const { exam, log } = await examine({ has, slip: "the states are merged" }, suite);
@@ -94,7 +98,7 @@ describe("a wrong store", () => {
     expect(log).not.toMatch(EXCUSES);
   });
 
-  test.each([
+  integrationRows(3, [
     ["proposals stop at a quorum", BOTH, "laterAdvice"],
     ["the cut isn't cleared", BOTH, "laterAdvice"],
     ["the cut isn't cleared", ["replica"], "advice"],
@@ -116,9 +120,7 @@ describe("a wrong store", () => {
   ])(
     "whose digests differ before the heal gets a course caveat only if they end correctly: %j",
     async (store, isExcused) => {
-      const basic = kv.suites.find(({ id }) => id === "basic");
-      const scenarios = basic.scenarios.filter(({ id }) => id === "B04");
-      const { exam } = await examine({ has: ["digests"], ...store }, { ...basic, scenarios });
+      const { exam } = await examine({ has: ["digests"], ...store }, SHORT_PARTITION);
       expect([exam.conclusion.beyond_course, exam.conclusion.catch_up]).toEqual([
         isExcused,
         undefined,
@@ -147,7 +149,9 @@ describe("a wrong store", () => {
   });
 });
 
-test("a store whose digests differ only by cutting off other replicas gets the course caveat", async () => {
+test("a store whose digests differ only by cutting off other replicas gets the course caveat", {
+  tags: "integration",
+}, async () => {
   const { exam, log } = await examine({ has: ["digests"], ...OTHER_CUT }, kv.suites[0]);
   expect(exam.conclusion.catch_up).toBeUndefined();
   expect(log).toContain("may be correct if you followed the course");
@@ -181,7 +185,7 @@ describe("one dump of scenario B", () => {
     expect((await verify(request(replica), dumpOf(replica))).verdict).toBe("match");
   });
 
-  test.each(Object.keys(SLIPS))("points to the catch-up if %s", async (slip) => {
+  integrationRows(1, Object.keys(SLIPS))("points to the catch-up if %s", async (slip) => {
     const report = await verify(request(4), dumpOf(4, slip));
     expect(report.first_divergence.culprit.id).toBe("catch-up");
     expect(report.diagnosis.findings.map(({ bug }) => bug)).not.toContain("wrong-step");

@@ -9,13 +9,17 @@ import { verifySimulatedSuite } from "../../src/engine/suite/simulated_suite.ts"
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { renderExamText } from "../../src/report/exam/exam_text.ts";
+import { memoize } from "../support/memoize.ts";
 import { runStore, type SimpleStore } from "../support/simple_store.ts";
 import { playJob } from "./verdict/played_job.ts";
 
 export const AUTO = await loadAutoSuite(kv);
 
 export function examineStore(store: SimpleStore, job = {}) {
-  return examineProgram(kv, (line) => runStore(store, line), { suite: AUTO, ...job });
+  const run = (line: string) => runStore(store, line);
+  // The job repeats some slow runs, so cache them, unless a porting bug may make them vary.
+  const program = store.porting ? run : memoize(run);
+  return examineProgram(kv, program, { suite: AUTO, ...job });
 }
 
 /**

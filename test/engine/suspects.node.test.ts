@@ -6,6 +6,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import { isFixedByCourse } from "../../src/labs/parts/course.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { renderExamText } from "../../src/report/exam/exam_text.ts";
+import { quickIf } from "../support/deep.ts";
 import { buggyProgram } from "./buggy_program.ts";
 import { examineProgram } from "./store_job.ts";
 
@@ -25,15 +26,23 @@ describe.each(["hashes only", "all outputs"] as const)("a store with %s", (outpu
     return exam.conclusion.first_fault;
   };
 
-  test("that also fails without a cut gets its finding from such a run", async () => {
-    const { command } = await findFirstFault("del-ignored");
-    expect(command).toContain("--scenario default");
-  });
+  test(
+    "that also fails without a cut gets its finding from such a run",
+    quickIf(outputs === "hashes only"),
+    async () => {
+      const { command } = await findFirstFault("del-ignored");
+      expect(command).toContain("--scenario default");
+    },
+  );
 
-  test("that fails only with a cut gets its finding from such a run", async () => {
-    const { command } = await findFirstFault("heal-forgotten");
-    expect(command).toContain("--scenario partition");
-  });
+  test(
+    "that fails only with a cut gets its finding from such a run",
+    quickIf(outputs === "hashes only"),
+    async () => {
+      const { command } = await findFirstFault("heal-forgotten");
+      expect(command).toContain("--scenario partition");
+    },
+  );
 });
 
 test("kv runs without a cut or extra flags sort first, and ZAB runs aren't reordered", () => {

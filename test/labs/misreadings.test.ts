@@ -31,6 +31,7 @@ import { Cluster as ZabCluster } from "../../src/labs/zab/cluster.ts";
 import { layout as zabLayout } from "../../src/labs/zab/layout.ts";
 import { CONTENT_WORDS as ZAB_WORDS } from "../../src/labs/zab/messages.ts";
 import { RIGHT as ZAB } from "../../src/labs/zab/rules.ts";
+import { integrationRows } from "../support/deep.ts";
 
 /** Listed scenarios that run quickly, the quickest first. */
 function shortScenarios(lab: Lab): Scenario[] {
@@ -61,17 +62,17 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
 
   const isOfLargeRun = (id: string): boolean => id.startsWith("schedule-");
   const ids = misreadings.map(({ id }) => id);
-  test.each(ids.filter((id) => !isOfLargeRun(id)))(
-    "%s can be seen in a listed scenario",
-    (misreading) => {
-      const index = scenarios.findIndex((scenario) =>
-        differ(scenario.start(), scenario.start({ misreading })),
-      );
-      expect(index).toBeGreaterThanOrEqual(0);
-      // Try this scenario first next time: it likely reveals the next misreading too.
-      scenarios.unshift(...scenarios.splice(index, 1));
-    },
-  );
+  integrationRows(
+    5,
+    ids.filter((id) => !isOfLargeRun(id)),
+  )("%s can be seen in a listed scenario", (misreading) => {
+    const index = scenarios.findIndex((scenario) =>
+      differ(scenario.start(), scenario.start({ misreading })),
+    );
+    expect(index).toBeGreaterThanOrEqual(0);
+    // Try this scenario first next time: it likely reveals the next misreading too.
+    scenarios.unshift(...scenarios.splice(index, 1));
+  });
 
   test("that change the schedule are visible in the final dump of the large run", {
     tags: "deep",

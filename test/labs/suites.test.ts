@@ -24,6 +24,7 @@ import {
 } from "../../src/labs/parts/suite.ts";
 import { computeVersions, suiteSha256 } from "../../src/labs/version.ts";
 import { ONLY_IN_THOROUGH } from "../support/bugs.ts";
+import { integrationRows, quickIf } from "../support/deep.ts";
 
 const SUITES = LABS.flatMap((lab) =>
   lab.suites.map((suite) => ({ name: `${lab.id} ${suite.id}`, lab, suite })),
@@ -33,7 +34,7 @@ function suiteNamed({ suites }: Lab, id: string): Suite {
   return suites.find((suite) => suite.id === id) as Suite;
 }
 
-test.each(LABS)(
+integrationRows(1, LABS)(
   "$id lists the scenarios whose dump equals a known bug's dump in a published scenario",
   async (lab) => {
     for (const id of ["basic", "thorough"]) {
@@ -55,15 +56,19 @@ describe.each(SUITES)("the $name suite", ({ lab, suite }) => {
     }
   });
 
-  test("has the hashes of the digests that a simulation gives (a sample)", async () => {
-    const sample = suite.scenarios.filter((_, i) => i % 5 === 0);
-    for (const { id, digests_sha256 } of sample) {
-      expect([id, await digestsSha256(scenarioById(lab, id))]).toEqual([id, digests_sha256]);
-    }
-    expect(suite.scenarios.filter((listed) => listed.digests_sha256 === "")).toEqual([]);
-  });
+  test(
+    "has the hashes of the digests that a simulation gives (a sample)",
+    quickIf(suite.is_published),
+    async () => {
+      const sample = suite.scenarios.filter((_, i) => i % 5 === 0);
+      for (const { id, digests_sha256 } of sample) {
+        expect([id, await digestsSha256(scenarioById(lab, id))]).toEqual([id, digests_sha256]);
+      }
+      expect(suite.scenarios.filter((listed) => listed.digests_sha256 === "")).toEqual([]);
+    },
+  );
 
-  test("fails exactly the bugs in its table, in every variant", () => {
+  test("fails exactly the bugs in its table, in every variant", quickIf(suite.is_published), () => {
     const bugVariants = bugVariantsOf(lab);
     // In a large suite, run only every sixth scenario.
     const isLarge = suite.scenarios.length > 12;

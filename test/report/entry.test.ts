@@ -12,6 +12,7 @@ import { summarizeReport } from "../../src/report/report_summary.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
 import { renderText } from "../../src/report/text.ts";
+import { quickIf } from "../support/deep.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 import { dumpOf, type Part, partsOf } from "../support/dump_parts.ts";
 
@@ -61,23 +62,27 @@ describe.each<[string, number, (i: number) => string]>([
   ["paxos", 0, (i) => `${i}`],
   ["paxos", 1, (i) => `${i}`],
 ])("%s, list %i", (lab, list, idOf) => {
-  test("a lost, doubled or swapped entry is named, whether or not it is counted", async () => {
-    const places = fc.record({ i: fc.nat(4), node: fc.nat(2), isCounted: fc.boolean() });
-    const property = fc.property(places, async ({ i, ...place }) => {
-      const entryAfter = async (change: Change) =>
-        (await changed(lab, change, { ...place, list })).report.first_divergence?.entry;
-      const own = { id: idOf(i), is_first: true };
-      expect(await entryAfter(lose(i))).toMatchObject({ ...own, kind: "missing", count: 1 });
-      expect(await entryAfter(double(i))).toMatchObject({ ...own, kind: "repeated", count: 2 });
-      if (i === 0) return;
-      expect(await entryAfter(swap(i - 1))).toMatchObject({
-        ...own,
-        kind: "moved",
-        other_id: idOf(i - 1),
+  test(
+    "a lost, doubled or swapped entry is named, whether or not it is counted",
+    quickIf(lab === "zab"),
+    async () => {
+      const places = fc.record({ i: fc.nat(4), node: fc.nat(2), isCounted: fc.boolean() });
+      const property = fc.property(places, async ({ i, ...place }) => {
+        const entryAfter = async (change: Change) =>
+          (await changed(lab, change, { ...place, list })).report.first_divergence?.entry;
+        const own = { id: idOf(i), is_first: true };
+        expect(await entryAfter(lose(i))).toMatchObject({ ...own, kind: "missing", count: 1 });
+        expect(await entryAfter(double(i))).toMatchObject({ ...own, kind: "repeated", count: 2 });
+        if (i === 0) return;
+        expect(await entryAfter(swap(i - 1))).toMatchObject({
+          ...own,
+          kind: "moved",
+          other_id: idOf(i - 1),
+        });
       });
-    });
-    await fc.assert(property, { numRuns: 30 });
-  });
+      await fc.assert(property, { numRuns: 30 });
+    },
+  );
 });
 
 test.each<[string, string, string, Change]>([

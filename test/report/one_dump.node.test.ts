@@ -39,7 +39,7 @@ describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
   );
   const anyOwnFlag = new RegExp([...ownFlags, "--dump", "--digests", "--events"].join("|"));
 
-  testRows(8, rows)(
+  testRows(2, rows, { integration: 6 })(
     "get a well-formed report that lists the bug: %s in %s",
     async (bug: string, id: string) => {
       const scenario = published(lab, id);

@@ -26,6 +26,7 @@ import { reportSchema } from "../../src/report/schema.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
 import { renderText } from "../../src/report/text.ts";
 import { dumpWith, variants } from "../support/bugs.ts";
+import { quickIf } from "../support/deep.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 
 /** Functions that rewrite a field's bytes, keyed by the field's path or kind. */
@@ -61,36 +62,40 @@ async function reportOn(expected: Expected, dump: Uint8Array, until: CheckStage 
 describe.each(LABS)("$id", (lab) => {
   const { leaves } = lab.field_map;
 
-  test("a new field of any width and value is found before any field", async () => {
-    const expected = await scenarioA(lab.id);
-    const values = fc.iterator(fc.nat(255), { minLength: Number.POSITIVE_INFINITY });
-    const ranges = fc.constantFrom(1, 2, 256);
-    for (const { kind, repeats } of leaves) {
-      const property = fc.property(
-        fc.integer({ min: 1, max: 20 }),
-        values,
-        ranges,
-        async (size, stream, range) => {
-          const added = () => Array.from({ length: size }, () => stream.next().value % range);
-          const dump = written(expected, { [kind]: (bytes) => [...added(), ...bytes] });
-          const shift = (await reportOn(expected, dump)).first_divergence?.shift;
-          expect(shift, kind).toMatchObject({
-            kind: "inserted",
-            size_bytes: size,
-            has_wrong_values: false,
-          });
-          const place = shift?.places.find(
-            ({ field, relation, each }) =>
-              relation === "before" &&
-              each === (repeats.at(-1) ?? null) &&
-              `${kind}.`.startsWith(`${field.replace(/\d+\]/g, "]")}.`),
-          );
-          expect(place, kind).toBeDefined();
-        },
-      );
-      await fc.assert(property, { numRuns: 3 });
-    }
-  });
+  test(
+    "a new field of any width and value is found before any field",
+    quickIf(lab.id === "zab"),
+    async () => {
+      const expected = await scenarioA(lab.id);
+      const values = fc.iterator(fc.nat(255), { minLength: Number.POSITIVE_INFINITY });
+      const ranges = fc.constantFrom(1, 2, 256);
+      for (const { kind, repeats } of leaves) {
+        const property = fc.property(
+          fc.integer({ min: 1, max: 20 }),
+          values,
+          ranges,
+          async (size, stream, range) => {
+            const added = () => Array.from({ length: size }, () => stream.next().value % range);
+            const dump = written(expected, { [kind]: (bytes) => [...added(), ...bytes] });
+            const shift = (await reportOn(expected, dump)).first_divergence?.shift;
+            expect(shift, kind).toMatchObject({
+              kind: "inserted",
+              size_bytes: size,
+              has_wrong_values: false,
+            });
+            const place = shift?.places.find(
+              ({ field, relation, each }) =>
+                relation === "before" &&
+                each === (repeats.at(-1) ?? null) &&
+                `${kind}.`.startsWith(`${field.replace(/\d+\]/g, "]")}.`),
+            );
+            expect(place, kind).toBeDefined();
+          },
+        );
+        await fc.assert(property, { numRuns: 3 });
+      }
+    },
+  );
 
   test("any lost field of a fixed size is named", async () => {
     const expected = await scenarioA(lab.id);

@@ -15,14 +15,21 @@ import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { describeImpossibleState, describeViolations } from "../../src/report/sentence.ts";
 import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
 import { dumpWith } from "../support/bugs.ts";
+import { integrationRows } from "../support/deep.ts";
+import { memoize } from "../support/memoize.ts";
 import { published } from "../support/scenarios.ts";
 
 function buggyDump(lab: string, scenario: string, bug: string): Uint8Array {
   return dumpWith(published(findLab(lab), scenario), { bug, variant: 0 });
 }
 
-function reportOnBug(lab: string, scenario: string, bug: string) {
-  return verify({ lab, scenario }, buggyDump(lab, scenario, bug));
+const diagnoseOnce = memoize((lab: string, scenario: string, bug: string) =>
+  verify({ lab, scenario }, buggyDump(lab, scenario, bug)),
+);
+
+/** Returns a copy of the report, because some tests change it. */
+async function reportOnBug(lab: string, scenario: string, bug: string) {
+  return structuredClone(await diagnoseOnce(lab, scenario, bug));
 }
 
 /** The case's row in `assay verify`, and in an exam of a program that wrote the same dump. */
@@ -33,11 +40,11 @@ function rowsOf(report: Report) {
 }
 
 describe("a dump that several causes reproduce", () => {
-  test.each([
-    ["zab", "B32", "commit-quorum-excludes-self", 3, false],
+  integrationRows(3, [
     ["zab", "B37", "heartbeat-no-reset", 4, true],
     ["kv", "B03", "no-commit-count", 4, true],
     ["zab", "A", "no-vote-reply", 7, false],
+    ["zab", "B32", "commit-quorum-excludes-self", 3, false],
   ])("%s %s with %s has %i causes; ambiguous: %s", async (lab, id, bug, count, isAmbiguous) => {
     const report = await reportOnBug(lab, id, bug);
     const { causes } = summarizeReport(report);
@@ -133,9 +140,9 @@ describe("the next step", () => {
     });
   });
 
-  test.each([
-    ["zab", "B32", "commit-quorum-excludes-self", "If you follow Assay's specification, run"],
+  integrationRows(1, [
     ["kv", "B02", "commit-late", "Run"],
+    ["zab", "B32", "commit-quorum-excludes-self", "If you follow Assay's specification, run"],
   ])("after an unpublished scenario is the auto suite: %s %s", async (lab, id, bug, verb) => {
     const report = await reportOnBug(lab, id, bug);
     expect(report.diagnosis.decided_by_published).toBeDefined();

@@ -3,12 +3,26 @@ import { DEEP_SEED } from "../../scripts/support/sample.ts";
 
 export { DEEP_SEED, sampleOf } from "../../scripts/support/sample.ts";
 
-/** Like `test.each(table)`, but only `npm run deep` tests more than the first `quick` rows. */
-export function testRows<T>(quick: number, table: readonly T[]) {
+/**
+ * Like `test.each(table)`, but tags all rows after the first `quick`. The next `integration` rows
+ * are tagged integration, and the rest deep.
+ */
+export function testRows<T>(quick: number, table: readonly T[], { integration = 0 } = {}) {
   return (name: string, check: (...row: never[]) => unknown): void => {
     test.each(table.slice(0, quick))(name, check);
-    test.each(table.slice(quick))(name, { tags: "deep" }, check);
+    test.each(table.slice(quick, quick + integration))(name, { tags: "integration" }, check);
+    test.each(table.slice(quick + integration))(name, { tags: "deep" }, check);
   };
+}
+
+/** Like `testRows`, but integration.sh runs all rows after the first `quick`. */
+export function integrationRows<T>(quick: number, table: readonly T[]) {
+  return testRows(quick, table, { integration: table.length });
+}
+
+/** The options of a test that verify.sh runs if `isQuick`, and integration.sh otherwise. */
+export function quickIf(isQuick: boolean) {
+  return { tags: isQuick ? [] : ["integration"] };
 }
 
 /** The number of samples and their seed, as parameters of fc.assert. */

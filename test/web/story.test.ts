@@ -12,6 +12,7 @@ import {
   votesAt,
 } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
+import { integrationRows } from "../support/deep.ts";
 
 test("a leader that is unplugged after its election stays elected", () => {
   const lab = findLab("raft");
@@ -64,7 +65,7 @@ test("a node isn't shown as unplugged just because all others are", () => {
   expect(pressed).toEqual([false, true, true]);
 });
 
-test.each(["raft", "paxos", "zab"])(
+integrationRows(1, ["raft", "paxos", "zab"])(
   "a node of %s that wins shows a quorum of votes, and fewer before",
   (id) => {
     const scenario = scenarioById(findLab(id), "B");

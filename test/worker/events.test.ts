@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { eventsReportSchema } from "../../src/report/runs/events_report.ts";
+import { integrationRows } from "../support/deep.ts";
 import { call, getJson, type ProblemBody, post } from "./client.ts";
 
 describe("the events of a run", () => {
@@ -64,24 +65,24 @@ describe("a submitted event log", () => {
     },
   );
 
-  test.each(LABS.map(({ id }) => [id]))(
-    "of %s that lacks a line gets a report of that line, as JSON and as text",
-    async (id) => {
-      const lines = (await eventsOf(id, "scenario=B")).split("\n");
-      const wrong = lines.toSpliced(50, 1).join("\n");
-      const response = await post(path(id, "scenario=B"), wrong);
-      expect(response.status).toBe(200);
-      const report = eventsReportSchema.parse(await response.json());
-      expect(report).toMatchObject({
-        verdict: "mismatch",
-        listing: { agreeing_lines: 50 },
-        first_difference: { line: 51, expected: JSON.parse(lines[50] as string) },
-      });
-      const failing = await post(path(id, "scenario=B&format=text&fail=1"), wrong);
-      expect(failing.status).toBe(422);
-      expect(await failing.text()).toContain(`MISMATCH  ${id} scenario B: line 51`);
-    },
-  );
+  integrationRows(
+    1,
+    LABS.map(({ id }) => [id]),
+  )("of %s that lacks a line gets a report of that line, as JSON and as text", async (id) => {
+    const lines = (await eventsOf(id, "scenario=B")).split("\n");
+    const wrong = lines.toSpliced(50, 1).join("\n");
+    const response = await post(path(id, "scenario=B"), wrong);
+    expect(response.status).toBe(200);
+    const report = eventsReportSchema.parse(await response.json());
+    expect(report).toMatchObject({
+      verdict: "mismatch",
+      listing: { agreeing_lines: 50 },
+      first_difference: { line: 51, expected: JSON.parse(lines[50] as string) },
+    });
+    const failing = await post(path(id, "scenario=B&format=text&fail=1"), wrong);
+    expect(failing.status).toBe(422);
+    expect(await failing.text()).toContain(`MISMATCH  ${id} scenario B: line 51`);
+  });
 
   test("may be compressed", async () => {
     const text = await eventsOf("zab", "scenario=A");

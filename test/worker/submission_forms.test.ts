@@ -13,6 +13,7 @@ import type { Bug } from "../../src/labs/parts/bug.ts";
 import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 import { manifestText } from "../../src/recorded/manifest.ts";
 import type { Report } from "../../src/report/schema.ts";
+import { integrationRows, quickIf } from "../support/deep.ts";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";
 import { dumpOf, type ProblemBody } from "./client.ts";
 
@@ -129,42 +130,50 @@ describe.each([
   // Without a scenario in the URL, the oracle can't tell which orchard case a wrong dump is from.
   const isRecognised = lab === "zab" || path !== "/v1/verify";
   const verdicts = isRecognised ? ["match", "trailing-bytes"] : ["match"];
-  test.each(verdicts)("gets the same report in every form: %s", async (verdict) => {
-    const correct = await expectedDump();
-    const dump = verdict === "match" ? correct : Uint8Array.of(...correct, 10);
-    const raw = await reportOf(path, typed("application/octet-stream", dump));
-    expect(raw.verdict).toBe(verdict);
-    for (const [name, send] of Object.entries(DUMP_FORMS)) {
-      expect(await reportOf(path, send(dump, await sha256Hex(dump))), name).toEqual(raw);
-    }
-    const textPath = `${path}${path.includes("?") ? "&" : "?"}format=text`;
-    expect(raw.answer).toBe(await (await post(textPath, { body: dump })).text());
-  });
+  test.each(verdicts)(
+    "gets the same report in every form: %s",
+    quickIf(path !== "/v1/verify"),
+    async (verdict) => {
+      const correct = await expectedDump();
+      const dump = verdict === "match" ? correct : Uint8Array.of(...correct, 10);
+      const raw = await reportOf(path, typed("application/octet-stream", dump));
+      expect(raw.verdict).toBe(verdict);
+      for (const [name, send] of Object.entries(DUMP_FORMS)) {
+        expect(await reportOf(path, send(dump, await sha256Hex(dump))), name).toEqual(raw);
+      }
+      const textPath = `${path}${path.includes("?") ? "&" : "?"}format=text`;
+      expect(raw.answer).toBe(await (await post(textPath, { body: dump })).text());
+    },
+  );
 
-  test("may be replaced by its hash, except where the request declares a dump", async () => {
-    const sha256 = await sha256Hex(await expectedDump());
-    const line = `${sha256}  dump.bin\n`;
-    for (const sent of [
-      typed("text/plain", line),
-      form([HASH, line]),
-      form([HASH_FILE, line]),
-      urlEncoded(`sha256=${sha256}\n`),
-      { body: new URLSearchParams({ sha256: line }) },
-      json({ sha256 }),
-      json({ sha256: `${sha256.toUpperCase()}\r\n` }),
-    ]) {
-      const actual = { sha256, size_bytes: null };
-      expect(await reportOf(path, sent)).toMatchObject({ verdict: "match", actual });
-    }
-    const dumps = [
-      typed("application/octet-stream", sha256),
-      typed("application/octet-stream", `sha256=${sha256}`),
-      form([FILE, sha256]),
-    ];
-    for (const sent of [...dumps, json({ dump: btoa(sha256) })]) {
-      expect((await post(path, sent)).headers.get("Assay-Verdict")).not.toBe("match");
-    }
-  });
+  test(
+    "may be replaced by its hash, except where the request declares a dump",
+    quickIf(path !== "/v1/verify"),
+    async () => {
+      const sha256 = await sha256Hex(await expectedDump());
+      const line = `${sha256}  dump.bin\n`;
+      for (const sent of [
+        typed("text/plain", line),
+        form([HASH, line]),
+        form([HASH_FILE, line]),
+        urlEncoded(`sha256=${sha256}\n`),
+        { body: new URLSearchParams({ sha256: line }) },
+        json({ sha256 }),
+        json({ sha256: `${sha256.toUpperCase()}\r\n` }),
+      ]) {
+        const actual = { sha256, size_bytes: null };
+        expect(await reportOf(path, sent)).toMatchObject({ verdict: "match", actual });
+      }
+      const dumps = [
+        typed("application/octet-stream", sha256),
+        typed("application/octet-stream", `sha256=${sha256}`),
+        form([FILE, sha256]),
+      ];
+      for (const sent of [...dumps, json({ dump: btoa(sha256) })]) {
+        expect((await post(path, sent)).headers.get("Assay-Verdict")).not.toBe("match");
+      }
+    },
+  );
 
   const OTHER = "0".repeat(64);
   test.each<[string, (dump: Bytes) => Sent]>([
@@ -217,7 +226,7 @@ describe.each<[Bug, (dump: Bytes) => Sent]>([
     },
   ],
 ])("wrong request encoding %# is a mismatch, and is reported as the cause", (bug, send) => {
-  test.each(["/v1/labs/kv/verify?scenario=A", "/v1/verify"])("at %s", async (path) => {
+  integrationRows(1, ["/v1/labs/kv/verify?scenario=A", "/v1/verify"])("at %s", async (path) => {
     const { verdict, diagnosis } = await reportOf(path, send(await dumpOf("kv", "scenario=A")));
     const findings = [{ bug: bug.id }];
     expect({ verdict, diagnosis }).toMatchObject({ verdict: "mismatch", diagnosis: { findings } });

@@ -21,6 +21,7 @@ import { LABS } from "../../../src/labs/index.ts";
 import { explainRequestSchema } from "../../../src/report/explain/explain_schema.ts";
 import { bisectRequestSchema } from "../../../src/report/runs/bisect_response.ts";
 import { verdictsRequestSchema } from "../../../src/report/verdicts_schema.ts";
+import { quickIf } from "../../support/deep.ts";
 
 const HASH = "ab".repeat(32);
 
@@ -166,24 +167,28 @@ function isPublishedAsValid(schema: z.ZodType, body: unknown): boolean {
 const RUNS = 2_000;
 
 describe.each(BODIES)("%s", (_, shape, schema, valid) => {
-  test("the validator, the zod schema and the OpenAPI schema accept the same bodies", async () => {
-    const changed = valid.chain((body) => fc.constantFrom(...damaged(body)));
-    const counts = { accepted: 0, refused: 0 };
-    await fc.assert(
-      fc.property(fc.oneof(valid, changed), (body) => {
-        const { read, isAccepted } = validate(shape, body);
-        const parsed = schema.safeParse(body);
-        const answers = { declared: parsed.success, published: isPublishedAsValid(schema, body) };
-        expect(answers).toEqual({ declared: isAccepted, published: isAccepted });
-        if (isAccepted) expect(withoutNulls(read)).toEqual(withoutNulls(parsed.data));
-        counts[isAccepted ? "accepted" : "refused"]++;
-      }),
-      { numRuns: RUNS },
-    );
-    // Require plenty of both valid and invalid bodies, or the agreement would prove little.
-    expect(counts.accepted).toBeGreaterThan(RUNS / 4);
-    expect(counts.refused).toBeGreaterThan(RUNS / 4);
-  });
+  test(
+    "the validator, the zod schema and the OpenAPI schema accept the same bodies",
+    quickIf(shape === BODIES[0][1]),
+    async () => {
+      const changed = valid.chain((body) => fc.constantFrom(...damaged(body)));
+      const counts = { accepted: 0, refused: 0 };
+      await fc.assert(
+        fc.property(fc.oneof(valid, changed), (body) => {
+          const { read, isAccepted } = validate(shape, body);
+          const parsed = schema.safeParse(body);
+          const answers = { declared: parsed.success, published: isPublishedAsValid(schema, body) };
+          expect(answers).toEqual({ declared: isAccepted, published: isAccepted });
+          if (isAccepted) expect(withoutNulls(read)).toEqual(withoutNulls(parsed.data));
+          counts[isAccepted ? "accepted" : "refused"]++;
+        }),
+        { numRuns: RUNS },
+      );
+      // Require plenty of both valid and invalid bodies, or the agreement would prove little.
+      expect(counts.accepted).toBeGreaterThan(RUNS / 4);
+      expect(counts.refused).toBeGreaterThan(RUNS / 4);
+    },
+  );
 
   test("the generated valid bodies are accepted, and cover every field", async () => {
     const bodies = await fc.sample(valid, 200);

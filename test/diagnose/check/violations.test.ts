@@ -19,7 +19,7 @@ import { buildReport } from "../../../src/report/build.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { variants } from "../../support/bugs.ts";
-import { sampled } from "../../support/deep.ts";
+import { integrationRows, sampled } from "../../support/deep.ts";
 import { anyScenario, kvScenario, zabWithFaults } from "../../support/random.ts";
 import { ring } from "../../support/ring/index.ts";
 import { published, runToEnd } from "../../support/scenarios.ts";
@@ -486,7 +486,7 @@ describe("a correct dump breaks no invariant", () => {
 });
 
 describe("checking invariants never throws", () => {
-  test.each(ALL)("on dumps with any known bug of $id", (lab) => {
+  integrationRows(1, ALL)("on dumps with any known bug of $id", (lab) => {
     for (const listed of lab.suites[0].scenarios) {
       const scenario = instantiateScenario(lab, listed);
       const right = runScenarioSync(scenario);

@@ -8,6 +8,7 @@ import type { Scenario } from "../../../src/labs/lab.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { digestsReport, renderDigestsReport } from "../../../src/report/runs/digests_report.ts";
+import { integrationRows } from "../../support/deep.ts";
 import { published } from "../../support/scenarios.ts";
 
 const D = published(zab, "D");
@@ -47,7 +48,7 @@ async function compare(
 }
 
 describe("a digest list without wrong lines", () => {
-  test.each([
+  integrationRows(1, [
     ["zab A", A],
     ["kv B", published(kv, "B")],
   ])("of %s matches", async (_, scenario) => {

@@ -35,19 +35,23 @@ describe("a dump that was damaged in transport", () => {
   const printed = (dump: Uint8Array, end: string): Uint8Array =>
     text(new TextDecoder().decode(dump).replace(/\r\n|\n|\r/g, end) + end);
 
-  testRows<[string, (dump: Uint8Array) => Uint8Array]>(3, [
-    ["trailing-newline", (dump) => joined(dump, text("\n"))],
-    ["powershell-text", (dump) => printed(dump, "\r\n")],
-    ["trailing-crlf", (dump) => joined(dump, text("\r\n"))],
-    ["hex-text", (dump) => text(hex(dump))],
-    ["newline-translated", (dump) => fromHex(hex(dump).replace(/(..)/g, crlf))],
-    ["truncated", (dump) => dump.subarray(0, dump.length - 1)],
-    ["powershell-text", (dump) => printed(dump, "\n")],
-    ["hex-text", (dump) => text(`${hex(dump)}\n`)],
-    ["truncated", (dump) => dump.subarray(0, 1)],
-    ["empty", () => new Uint8Array(0)],
-    ["utf8-replaced", (dump) => text(new TextDecoder("utf-8").decode(dump))],
-  ])("is reproduced by %s", async (bug, carry) => {
+  testRows<[string, (dump: Uint8Array) => Uint8Array]>(
+    1,
+    [
+      ["trailing-newline", (dump) => joined(dump, text("\n"))],
+      ["powershell-text", (dump) => printed(dump, "\r\n")],
+      ["trailing-crlf", (dump) => joined(dump, text("\r\n"))],
+      ["hex-text", (dump) => text(hex(dump))],
+      ["newline-translated", (dump) => fromHex(hex(dump).replace(/(..)/g, crlf))],
+      ["truncated", (dump) => dump.subarray(0, dump.length - 1)],
+      ["powershell-text", (dump) => printed(dump, "\n")],
+      ["hex-text", (dump) => text(`${hex(dump)}\n`)],
+      ["truncated", (dump) => dump.subarray(0, 1)],
+      ["empty", () => new Uint8Array(0)],
+      ["utf8-replaced", (dump) => text(new TextDecoder("utf-8").decode(dump))],
+    ],
+    { integration: 2 },
+  )("is reproduced by %s", async (bug, carry) => {
     const expected = await expectedOf(scenarioOfArguments(zab, LONG));
     const dump = carry(expected.dump);
     expect(reproducingBugs(await diagnosisOfDump(expected, dump))).toEqual([bug]);
@@ -122,29 +126,33 @@ describe("invalid UTF-8 is replaced", () => {
 });
 
 describe("a correct dump of another scenario or step", () => {
-  testRows(4, [
-    [published(kv, "A"), published(kv, "B"), "wrong-scenario", "scenario B"],
-    [published(zab, "A"), published(kv, "A"), "wrong-lab", "kv scenario A"],
+  testRows(
+    2,
     [
-      published(zab, "E"),
-      scenarioOfArguments(zab, "--seed 42 --nodes 3 --rounds 1000 --proposals 3"),
-      "wrong-scenario",
-      "without partition",
+      [published(kv, "A"), published(kv, "B"), "wrong-scenario", "scenario B"],
+      [published(zab, "A"), published(kv, "A"), "wrong-lab", "kv scenario A"],
+      [
+        published(zab, "E"),
+        scenarioOfArguments(zab, "--seed 42 --nodes 3 --rounds 1000 --proposals 3"),
+        "wrong-scenario",
+        "without partition",
+      ],
+      [
+        scenarioOfArguments(
+          kv,
+          "--seed 5 --ops 60 --keys 9 --scenario partition --cut 1,2 --cut-until 99",
+        ),
+        scenarioOfArguments(
+          kv,
+          "--seed 5 --ops 60 --keys 9 --scenario partition --cut 1,2 --cut-until 99 --replica 2",
+        ),
+        "wrong-scenario",
+        "replica 2",
+      ],
+      [published(zab, "B"), published(zab, "F"), "wrong-scenario", "scenario F"],
     ],
-    [
-      scenarioOfArguments(
-        kv,
-        "--seed 5 --ops 60 --keys 9 --scenario partition --cut 1,2 --cut-until 99",
-      ),
-      scenarioOfArguments(
-        kv,
-        "--seed 5 --ops 60 --keys 9 --scenario partition --cut 1,2 --cut-until 99 --replica 2",
-      ),
-      "wrong-scenario",
-      "replica 2",
-    ],
-    [published(zab, "B"), published(zab, "F"), "wrong-scenario", "scenario F"],
-  ])("%# is recognised", async (asked, given, bug, evidence) => {
+    { integration: 2 },
+  )("%# is recognised", async (asked, given, bug, evidence) => {
     const expected = await expectedOf(asked);
     const dump = simulate(given);
     for (const diagnosis of [
@@ -156,17 +164,21 @@ describe("a correct dump of another scenario or step", () => {
     }
   });
 
-  testRows(3, [
-    [zab, "--seed 42 --nodes 3 --rounds 340 --proposals 9", -1, "before the first tick"],
-    [kv, "--seed 42 --ops 50 --keys 9 --scenario default", 40, "state after operation 40"],
+  testRows(
+    2,
     [
-      kv,
-      "--seed 42 --ops 50 --keys 9 --scenario default",
-      50,
-      "state after one operation too many",
+      [kv, "--seed 42 --ops 50 --keys 9 --scenario default", 40, "state after operation 40"],
+      [
+        kv,
+        "--seed 42 --ops 50 --keys 9 --scenario default",
+        50,
+        "state after one operation too many",
+      ],
+      [zab, "--seed 42 --nodes 3 --rounds 340 --proposals 9", -1, "before the first tick"],
+      [zab, "--seed 42 --nodes 3 --rounds 1000 --proposals 9", 500, "after tick"],
     ],
-    [zab, "--seed 42 --nodes 3 --rounds 1000 --proposals 9", 500, "after tick"],
-  ])("is recognised: %s %s after step %i", async (lab, flags, step, evidence) => {
+    { integration: 1 },
+  )("is recognised: %s %s after step %i", async (lab, flags, step, evidence) => {
     const scenario = scenarioOfArguments(lab, flags);
     const run = scenario.start();
     while (run.step_index <= step) run.step();

@@ -7,6 +7,7 @@ import type { Diagnosis } from "../../../src/diagnose/findings.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { dumpWith, variants } from "../../support/bugs.ts";
+import { quickIf } from "../../support/deep.ts";
 import {
   diagnosisOfDump,
   diagnosisOfHash,
@@ -61,7 +62,8 @@ const inScenario = (scenario: Scenario) => {
   });
 };
 
-describe.each(FIRST)("on $command", inScenario);
+for (const scenario of FIRST)
+  describe(`on ${scenario.command}`, quickIf(scenario.lab.id === "kv"), () => inScenario(scenario));
 describe.each(SOME.filter((scenario) => !FIRST.includes(scenario)))(
   "on $command",
   { tags: "deep" },

@@ -13,6 +13,7 @@ import { runScenarioSync } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { renderText } from "../../../src/report/text.ts";
+import { integrationRows } from "../../support/deep.ts";
 
 const raft = (id: string) => scenarioById(findLab("raft"), id);
 
@@ -66,7 +67,7 @@ test("comparing two runs yields regularly, and stops when its budget is spent", 
   expect(finished(findRunDivergence(raft("K03"), simulated, 100))).toBeNull();
 });
 
-test.each([0, 200])(
+integrationRows(1, [0, 200])(
   "an event log that starts at tick %i is diagnosed, with pauses",
   async (from) => {
     const [{ scenario }] = await changedScenarios(raft("A"), "noop-always");

@@ -15,6 +15,7 @@ import { renderResponseMarkdown } from "../../../src/report/explain/explain_mark
 import { explainResponseSchema } from "../../../src/report/explain/explain_schema.ts";
 import { renderResponseText } from "../../../src/report/explain/response_text.ts";
 import { testRows } from "../../support/deep.ts";
+import { memoize } from "../../support/memoize.ts";
 
 const kv = findLab("kv");
 
@@ -54,22 +55,12 @@ const PATIENT = { single: { work: 60_000_000, bytes: 1 << 29 }, several_work: 60
  * Runs the scenarios that each explanation asks for, as the CLI does, and returns all explanations
  * in order. Stops before the fresh scenarios, which diagnose_and_confirm.node.test.ts covers.
  */
-function conversation(
-  lab: Lab,
-  options: RunOptions,
-  output: Output = { withRunLogs: true },
-): Promise<ProgramExplanation[]> {
-  const key = JSON.stringify([lab.id, options, output]);
-  const known = conversations.get(key) ?? converse(lab, options, output);
-  conversations.set(key, known);
-  return known;
-}
-const conversations = new Map<string, Promise<ProgramExplanation[]>>();
+const conversation = memoize(converse);
 
 async function converse(
   lab: Lab,
   options: RunOptions,
-  output: Output,
+  output: Output = { withRunLogs: true },
 ): Promise<ProgramExplanation[]> {
   const seen = new Map<string, Awaited<ReturnType<typeof observe>>>();
   const answers: ProgramExplanation[] = [];
@@ -111,7 +102,9 @@ describe("the explanation of a program", () => {
     expect(first_wrong?.rules.map(({ section }) => section)).toContain('kv.md, "Operations"');
   });
 
-  test("includes the step in which the run diverges, in JSON and in text", async () => {
+  test("includes the step in which the run diverges, in JSON and in text", {
+    tags: "integration",
+  }, async () => {
     const explanation = last(await conversation(kv, having("gap-refused")));
     const answer = explainResponse(explanation, await computeVersions(kv), null);
     const { scenario, step, sentences } = answer.explanations[0]?.departure ?? {};

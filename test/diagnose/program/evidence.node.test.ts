@@ -33,11 +33,15 @@ const programOf = async (lab: typeof zab, words: string): Promise<Program> =>
   programWith(await findHypothesis(lab, words));
 
 describe("an exam of the thorough suite", () => {
-  testRows(1, [
-    [kv, "bug:commit-late/0", "commit-late"],
-    [zab, SPREAD, SPREAD],
-    [zab, "bug:heartbeat-no-reset/0", "heartbeat-no-reset"],
-  ])(
+  testRows(
+    0,
+    [
+      [kv, "bug:commit-late/0", "commit-late"],
+      [zab, SPREAD, SPREAD],
+      [zab, "bug:heartbeat-no-reset/0", "heartbeat-no-reset"],
+    ],
+    { integration: 1 },
+  )(
     "finds the only possible cause, which is then tested in fresh scenarios: %o %s",
     async (lab, words, name) => {
       const evidence = await examEvidence(lab, await programOf(lab, words), "thorough");

@@ -18,6 +18,7 @@ import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { MutantAborted } from "../../../src/labs/mutations/run.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
+import { integrationRows } from "../../support/deep.ts";
 
 const OTHER = "0".repeat(64);
 
@@ -26,12 +27,12 @@ describe("a case that is run again", async () => {
   const all = await examEvidence(kv, program, "published");
   const earlier = all.cases.map((testCase) => ({ ...testCase, events: null }));
 
-  test.for<[string, Partial<CaseEvidence>, number]>([
-    ["the same hashes", {}, 1_000_000],
+  integrationRows<[string, Partial<CaseEvidence>, number]>(1, [
     ["the same hashes and a small budget", {}, 30_000],
+    ["the same hashes", {}, 1_000_000],
     ["another dump", { final: { sha256: OTHER, agrees: false } }, 1_000_000],
     ["other digests", { digestsHash: { sha256: OTHER, agrees: false } }, 1_000_000],
-  ])("gives the same answer with and without the cache: %s", async ([, change, work]) => {
+  ])("gives the same answer with and without the cache: %s", async (_, change, work) => {
     const memory: ReproductionCache = new WeakMap();
     await reproduceEvidence({ lab: kv, cases: earlier }, { memory, work });
     const cases = earlier.map((testCase) => {

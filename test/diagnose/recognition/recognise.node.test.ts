@@ -96,11 +96,15 @@ test("a scenario in which a known bug reproduces the dump beats a more similar o
   });
 });
 
-testRows(1, [
-  ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
-  ["raft", "K04", "simulation", /commit_index/],
-  ["paxos", "K05", "misreading", /timer/],
-] as const)(
+testRows(
+  0,
+  [
+    ["raft", "K02", "simulation", /HEARTBEAT_TICKS/],
+    ["raft", "K04", "simulation", /commit_index/],
+    ["paxos", "K05", "misreading", /timer/],
+  ] as const,
+  { integration: 1 },
+)(
   "%s scenario %s is recognised from a mutated run's dump: %s",
   async (id, listed, of, sentence) => {
     const scenario = scenarioById(id === "raft" ? raft : paxos, listed);

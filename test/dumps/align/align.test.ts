@@ -11,7 +11,7 @@ import type { Lab } from "../../../src/labs/lab.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_messages.ts";
 import { withEqualRanges } from "../../../src/trees/edit_script.ts";
-import { sampled } from "../../support/deep.ts";
+import { integrationRows, sampled } from "../../support/deep.ts";
 import { rewrite, type WrittenField, writtenFields } from "../../support/rewrite.ts";
 import { published, runToEnd } from "../../support/scenarios.ts";
 
@@ -379,16 +379,19 @@ describe("recognises a different order:", () => {
 });
 
 describe("finds no alignment", () => {
-  test.each(SUBJECTS)("with the dump itself or one wrong byte: $lab.id $id", ({ lab, dump }) => {
-    expect(alignFields(lab.field_map, dump, dump)).toBeNull();
-    for (let offset = 0; offset < dump.length; offset += 13) {
-      const actual = Uint8Array.from(dump);
-      actual[offset] = (dump[offset] as number) ^ 0x40;
-      expect(alignFields(lab.field_map, dump, actual)).toBeNull();
-    }
-  });
+  integrationRows(2, SUBJECTS)(
+    "with the dump itself or one wrong byte: $lab.id $id",
+    ({ lab, dump }) => {
+      expect(alignFields(lab.field_map, dump, dump)).toBeNull();
+      for (let offset = 0; offset < dump.length; offset += 13) {
+        const actual = Uint8Array.from(dump);
+        actual[offset] = (dump[offset] as number) ^ 0x40;
+        expect(alignFields(lab.field_map, dump, actual)).toBeNull();
+      }
+    },
+  );
 
-  test.each(SUBJECTS)(
+  integrationRows(2, SUBJECTS)(
     "if all integers have the other byte order: $lab.id $id",
     ({ lab, id, dump }) => {
       expect(alignRewritten(lab, id, bigEndian)).toBeNull();
@@ -483,24 +486,21 @@ describe("says why there is no alignment with", () => {
 
 describe("equal ends don't count towards the limits", () => {
   const limits = { bytes: 8, ordered_bytes: 8, paired_bytes: 8, cost: 0, steps: 0 };
-  test.each(SUBJECTS.filter(({ dump }) => dump.length > 100))(
-    "for a single gap in $lab.id $id",
-    ({ lab, dump }) => {
-      const meter = { steps: 0 };
-      const stride = Math.max(7, Math.ceil(dump.length / 50));
-      for (let at = 0; at <= dump.length - 8; at += stride) {
-        for (const actual of [
-          insert(dump, at, Uint8Array.of(7, 8, 9, 7, 8)),
-          remove(dump, at, 5),
-        ]) {
-          const small = aligned(lab.field_map, dump, actual, limits, meter);
-          expect(small).toEqual(aligned(lab.field_map, dump, actual));
-          expect(small).toMatchObject({ edits: [{ root: {} }], reordered: [] });
-        }
+  integrationRows(
+    2,
+    SUBJECTS.filter(({ dump }) => dump.length > 100),
+  )("for a single gap in $lab.id $id", ({ lab, dump }) => {
+    const meter = { steps: 0 };
+    const stride = Math.max(7, Math.ceil(dump.length / 50));
+    for (let at = 0; at <= dump.length - 8; at += stride) {
+      for (const actual of [insert(dump, at, Uint8Array.of(7, 8, 9, 7, 8)), remove(dump, at, 5)]) {
+        const small = aligned(lab.field_map, dump, actual, limits, meter);
+        expect(small).toEqual(aligned(lab.field_map, dump, actual));
+        expect(small).toMatchObject({ edits: [{ root: {} }], reordered: [] });
       }
-      expect(meter.steps).toBe(0);
-    },
-  );
+    }
+    expect(meter.steps).toBe(0);
+  });
 });
 
 test("finds insertions at five places of a large dump, reading each byte only a few times", () => {

@@ -14,6 +14,7 @@ import { readPrintedDigests } from "../../../src/engine/verdict/printed_digests.
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { describeGroups } from "../../../src/report/exam/cross_messages.ts";
+import { integrationRows } from "../../support/deep.ts";
 import { CASES, offeredBy, programs } from "./drawn_program.ts";
 import { answersOf, byJob, cases } from "./drawn_suite.ts";
 
@@ -69,19 +70,22 @@ const correct = await peerOf("correct", CORRECT);
 const alsoCorrect = await peerOf("also correct", CORRECT);
 
 describe("beside a correct peer", () => {
-  test("every correct program passes and every wrong one fails, in any order", async () => {
-    const property = fc.asyncProperty(
-      programs,
-      fc.nat(2),
-      fc.boolean(),
-      async (program, at, more) => {
-        const others = more ? [correct, alsoCorrect] : [correct];
-        const all = others.toSpliced(at, 0, await peerOf("drawn", program));
-        expect(await passes(...all)).toBe(offeredBy(program) !== null);
-      },
-    );
-    await fc.assert(property, { seed: 1, numRuns: 400 });
-  });
+  integrationRows(1, [100, 400])(
+    "every correct program passes and every wrong one fails, in any order, among %i",
+    async (numRuns) => {
+      const property = fc.asyncProperty(
+        programs,
+        fc.nat(2),
+        fc.boolean(),
+        async (program, at, more) => {
+          const others = more ? [correct, alsoCorrect] : [correct];
+          const all = others.toSpliced(at, 0, await peerOf("drawn", program));
+          expect(await passes(...all)).toBe(offeredBy(program) !== null);
+        },
+      );
+      await fc.assert(property, { seed: 1, numRuns });
+    },
+  );
 
   test("a correct program passes if and only if it supports the required outputs", async () => {
     const property = fc.asyncProperty(

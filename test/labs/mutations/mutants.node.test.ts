@@ -17,6 +17,7 @@ import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.t
 import { MutantAborted } from "../../../src/labs/mutations/run.ts";
 import { type MutationTable, mutationKey } from "../../../src/labs/parts/mutation_table.ts";
 import { diagnosticSuites } from "../../../src/labs/parts/suite.ts";
+import { quickIf } from "../../support/deep.ts";
 
 async function ofLab(lab: Lab): Promise<Mutations> {
   return (await mutationsOf(lab)) as Mutations;
@@ -69,36 +70,44 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     }
   });
 
-  test("always end: with a dump, without fuel, or with a crash (a sample)", async () => {
-    const mutations = await ofLab(lab);
-    const scenario = small(lab);
-    const { fuel } = mutations.reach(scenario);
-    const right = hex(runScenarioSync(scenario).dump());
-    let different = 0;
-    for (let number = 1; number <= mutations.count; number += 20) {
-      const options = { fuel: 20 * fuel, message_limit: 20_000 };
-      if (ended(() => mutations.start(scenario, number, options)) !== right) different++;
-    }
-    expect(different).toBeGreaterThan(5);
-    // No mutation may affect a later run.
-    expect(ended(() => mutations.start(scenario, 0))).toBe(right);
-  });
+  test(
+    "always end: with a dump, without fuel, or with a crash (a sample)",
+    quickIf(lab.id === "kv"),
+    async () => {
+      const mutations = await ofLab(lab);
+      const scenario = small(lab);
+      const { fuel } = mutations.reach(scenario);
+      const right = hex(runScenarioSync(scenario).dump());
+      let different = 0;
+      for (let number = 1; number <= mutations.count; number += 20) {
+        const options = { fuel: 20 * fuel, message_limit: 20_000 };
+        if (ended(() => mutations.start(scenario, number, options)) !== right) different++;
+      }
+      expect(different).toBeGreaterThan(5);
+      // No mutation may affect a later run.
+      expect(ended(() => mutations.start(scenario, 0))).toBe(right);
+    },
+  );
 
-  test("give the expected dump if the run never executes their code", async () => {
-    const mutations = await ofLab(lab);
-    const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
-    const reach = mutations.reach(scenario);
-    const right = hex(runScenarioSync(scenario).dump());
-    const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
-    const unreached = numbers.filter((number) => !reach.mutations.has(number));
-    expect(unreached.length).toBeGreaterThan(0);
-    for (const number of unreached) {
-      expect(
-        ended(() => mutations.start(scenario, number)),
-        mutations.idOf(number),
-      ).toBe(right);
-    }
-  });
+  test(
+    "give the expected dump if the run never executes their code",
+    quickIf(lab.id === "kv"),
+    async () => {
+      const mutations = await ofLab(lab);
+      const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
+      const reach = mutations.reach(scenario);
+      const right = hex(runScenarioSync(scenario).dump());
+      const numbers = Array.from({ length: mutations.count }, (_, i) => i + 1);
+      const unreached = numbers.filter((number) => !reach.mutations.has(number));
+      expect(unreached.length).toBeGreaterThan(0);
+      for (const number of unreached) {
+        expect(
+          ended(() => mutations.start(scenario, number)),
+          mutations.idOf(number),
+        ).toBe(right);
+      }
+    },
+  );
 
   test("that a run reaches don't depend on other runs during its pauses", async () => {
     const mutations = await ofLab(lab);
@@ -140,20 +149,24 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     }
   });
 
-  test("give the same dump if they are in the same class (a sample)", async () => {
-    const mutations = await ofLab(lab);
-    const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
-    const { fuel } = mutations.reach(scenario);
-    const options = { fuel: 50 * fuel + 200_000 };
-    const several = (await mutations.classes()).filter(({ members }) => members.length > 1);
-    for (const { members } of several.filter((_, i) => i % 10 === 0)) {
-      const [first, last] = [members[0] as number, members.at(-1) as number];
-      const dumps = [first, last].map((number) =>
-        ended(() => mutations.start(scenario, number, options)),
-      );
-      expect(dumps[1], mutations.idOf(last)).toBe(dumps[0]);
-    }
-  });
+  test(
+    "give the same dump if they are in the same class (a sample)",
+    quickIf(lab.id === "kv"),
+    async () => {
+      const mutations = await ofLab(lab);
+      const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
+      const { fuel } = mutations.reach(scenario);
+      const options = { fuel: 50 * fuel + 200_000 };
+      const several = (await mutations.classes()).filter(({ members }) => members.length > 1);
+      for (const { members } of several.filter((_, i) => i % 10 === 0)) {
+        const [first, last] = [members[0] as number, members.at(-1) as number];
+        const dumps = [first, last].map((number) =>
+          ended(() => mutations.start(scenario, number, options)),
+        );
+        expect(dumps[1], mutations.idOf(last)).toBe(dumps[0]);
+      }
+    },
+  );
 
   test("give the suites the scores in the table", async ({ skip }) => {
     const mutations = await ofLab(lab);
@@ -168,7 +181,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
       expect([id, mutation]).toEqual([id, scores[id as keyof typeof scores]]);
   });
 
-  test("have the outcomes that the table says (a sample)", async () => {
+  test("have the outcomes that the table says (a sample)", quickIf(lab.id === "kv"), async () => {
     const mutations = await ofLab(lab);
     const id = listedScenarios(lab).at(-1)?.id as string;
     const scenario = scenarioById(lab, id);
@@ -182,20 +195,24 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     }
   });
 
-  test("give the expected dump if the table says so (a sample)", async () => {
-    const mutations = await ofLab(lab);
-    const table = readMutationTable(lab.id);
-    const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
-    const right = runScenarioSync(scenario).dump();
-    const unseen = new Set((table?.unseen ?? []).filter((_, i) => i % 20 === 0));
-    for (let number = 1; number <= mutations.count; number++) {
-      const id = mutations.idOf(number);
-      if (!unseen.has(mutationKey(id))) continue;
-      const run = mutations.start(scenario, number);
-      while (run.step_index < run.steps) run.step();
-      expect(areEqual(run.dump(), right), id).toBe(true);
-    }
-  });
+  test(
+    "give the expected dump if the table says so (a sample)",
+    quickIf(lab.id === "kv"),
+    async () => {
+      const mutations = await ofLab(lab);
+      const table = readMutationTable(lab.id);
+      const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
+      const right = runScenarioSync(scenario).dump();
+      const unseen = new Set((table?.unseen ?? []).filter((_, i) => i % 20 === 0));
+      for (let number = 1; number <= mutations.count; number++) {
+        const id = mutations.idOf(number);
+        if (!unseen.has(mutationKey(id))) continue;
+        const run = mutations.start(scenario, number);
+        while (run.step_index < run.steps) run.step();
+        expect(areEqual(run.dump(), right), id).toBe(true);
+      }
+    },
+  );
 });
 
 test.each([

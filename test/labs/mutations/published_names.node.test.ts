@@ -16,7 +16,7 @@ import {
   withLocals,
 } from "../../../src/build/published_names.ts";
 import { LABS } from "../../../src/labs/index.ts";
-import { EXHAUSTIVE, sampleOf } from "../../support/deep.ts";
+import { EXHAUSTIVE, quickIf, sampleOf } from "../../support/deep.ts";
 
 test.each([
   ["nothing changed", "a b c", "a b c", {}],
@@ -85,7 +85,7 @@ describe.each(Object.entries(EDITS))(
       await expectSameChanges(lab, (path) => edit(path, shared));
     }
 
-    test("in kv", () => check("kv"));
+    test("in kv", quickIf(edit === Object.values(EDITS)[0]), () => check("kv"));
     test.each(sampleOf(["zab", "raft", "paxos"], 1))("in %s", EXHAUSTIVE, check);
   },
 );

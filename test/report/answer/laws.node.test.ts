@@ -11,7 +11,7 @@ import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
-import { DEEP_SEED } from "../../support/deep.ts";
+import { DEEP_SEED, integrationRows } from "../../support/deep.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
 import { expectOneRunAndStep } from "./one_run_law.ts";
 
@@ -303,7 +303,7 @@ async function expectLaws(port, job = {}) {
 }
 
 describe("a failing exam's report satisfies every law", () => {
-  test.each([
+  integrationRows(4, [
     ["several of the course", "none", []],
     ["several of the course", "none", ["dump", "digests"]],
     ["several of the course", "a wrong published dump", ["dump"]],
@@ -336,12 +336,13 @@ describe("a failing exam's report satisfies every law", () => {
 
   const jobs = fc.constantFrom({}, DEPLOYED);
 
-  test("for random ports", () =>
+  test("for random ports", { tags: "integration" }, () =>
     fc.assert(fc.asyncProperty(ports, jobs, expectLaws), {
       numRuns: 12,
       seed: 1,
       endOnFailure: true,
-    }));
+    }),
+  );
 
   test("for many more random ports", { tags: "deep" }, () =>
     fc.assert(fc.asyncProperty(ports, jobs, expectLaws), { numRuns: 100, seed: DEEP_SEED }),

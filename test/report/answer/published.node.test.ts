@@ -65,7 +65,12 @@ describe("a published exam's commands all show the bug, and a bug that explains 
     expectLaws,
   );
 
-  test("for random ports", () => fc.assert(property, { numRuns: 16, seed: 1, endOnFailure: true }));
+  test("for a few random ports", () =>
+    fc.assert(property, { numRuns: 3, seed: 3, endOnFailure: true }));
+
+  test("for random ports", { tags: "integration" }, () =>
+    fc.assert(property, { numRuns: 16, seed: 1, endOnFailure: true }),
+  );
 
   test("for many more random ports", { tags: "deep" }, () =>
     fc.assert(property, { numRuns: 150, seed: DEEP_SEED }),
