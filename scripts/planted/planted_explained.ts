@@ -5,16 +5,29 @@ import type { ExplainedChange, ExplainReport } from "../../src/report/explain/ex
 import { namesPlantedBug, sectionOf } from "./planted_claims.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
+interface ExplainLimits {
+  readonly budgetSeconds: number;
+  /** Limits the whole command, which --budget doesn't. */
+  readonly timeoutSeconds: number;
+}
+
 /**
- * Runs `assay explain` on a program and returns its report. Throws with stderr if there is none.
+ * Runs `assay explain` on a program and returns its report, or null if it times out. Throws with
+ * stderr if it ends without a report.
  */
-export function runExplain(lab: string, program: string, seconds: number): ExplainReport {
-  const words = ["explain", "--lab", lab, "--program", program, "--budget", String(seconds)];
+export function runExplain(
+  lab: string,
+  program: string,
+  { budgetSeconds, timeoutSeconds }: ExplainLimits,
+): ExplainReport | null {
+  const words = ["explain", "--lab", lab, "--program", program, "--budget", String(budgetSeconds)];
   const ended = spawnSync(
     process.execPath,
     [join(PROJECT_ROOT, "src/cli/start.js"), ...words, "--format", "json"],
-    { encoding: "utf8", maxBuffer: 1 << 28 },
+    { encoding: "utf8", maxBuffer: 1 << 28, timeout: 1000 * timeoutSeconds },
   );
+  // Discard the partial report that `explain` prints when it is stopped.
+  if ((ended.error as NodeJS.ErrnoException | undefined)?.code === "ETIMEDOUT") return null;
   if (ended.stdout === "") throw new Error(`assay explain: ${ended.stderr}`);
   return JSON.parse(ended.stdout);
 }

@@ -97,7 +97,7 @@ const EXPLAIN: CommandHelp = {
       ],
       [
         "--budget SECONDS",
-        "The time limit for trying combinations of bugs, and again for testing a cause (default: 120). The search always runs locally, even with `--endpoint`.",
+        "The time limit for trying combinations of bugs, and again for testing a cause (default: 120). It doesn't limit the whole command: Assay first runs your program on the suites, and lets every run finish or reach `--timeout`. The search always runs locally, even with `--endpoint`.",
       ],
       SHARED.without,
       SHARED.jobs,
