@@ -1,8 +1,11 @@
 /**
  * `npm run planted` builds each bug in conformance/planted into its port, runs it on the suites and
  * on random scenarios, and compares the diagnosis with the real bug. It fails if a wrong
- * explanation was called proven, or if a bug can't be built. Results are cached in build/planted,
- * and the curl job's logs are saved in build/planted/logs.
+ * explanation was called proven, if a bug can't be built, or if the sample in planted_sample.ts
+ * scores below its minimums. Results are cached in build/planted, and the curl job's logs are saved
+ * in build/planted/logs.
+ *   -- sample: only that sample, as in `.ci/run --all`. With any other argument, the minimums don't
+ *      apply.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
  *   -- jobs: runs only the curl job, for each of the three kinds of program.
  *   -- jobs pairs: the same, for programs with two bugs.
@@ -41,12 +44,14 @@ import {
 } from "./planted_jobs.ts";
 import { filesOf, type PlantedBug, pairsOf, readPlantedBugs } from "./planted_patches.ts";
 import { ExpectedHashes, outputHashes } from "./planted_runs.ts";
+import { describeSampleScore, isBelowMinimum, isInSample, scoreSample } from "./planted_sample.ts";
 import { plantedText } from "./planted_text.ts";
 
 const RANDOM_SCENARIOS = 100;
 const SEED = 1;
 
 const words = process.argv.slice(2);
+const hasMinimums = words.every((word) => word === "sample");
 /**
  * Removes an option and its number from `words`. Returns the number, or 0 if the option is absent.
  */
@@ -69,7 +74,7 @@ if (words.includes("mechanical")) {
   process.exit();
 }
 
-const MODES = ["jobs", "pairs", "published", "course", "dumps"];
+const MODES = ["jobs", "pairs", "published", "course", "dumps", "sample"];
 const patterns = words.filter((word) => !MODES.includes(word));
 const isDumps = words.includes("dumps");
 const isCourse = words.includes("course");
@@ -78,9 +83,13 @@ const suite = isCourse || words.includes("published") ? "published" : "auto";
 const kinds = PROGRAM_KINDS.filter((kind) => !isCourse || kind !== "everything");
 
 const plants = isCourse ? withOtherRules(readPlantedBugs()) : readPlantedBugs();
-const selected = plants.filter(
-  ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
-);
+const selected = plants
+  .filter((plant) => !words.includes("sample") || isInSample(plant))
+  .filter(({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)));
+if (selected.length === 0) {
+  console.error(`no bug in conformance/planted matches: ${words.join(" ")}`);
+  process.exit(2);
+}
 const wanted = (words.includes("pairs") ? pairsOf(selected) : selected).filter(
   (_, i) => i % stride === 0,
 );
@@ -107,6 +116,7 @@ const trials = new Map(
     ] as const;
   }),
 );
+console.log(`planted bugs: ${wanted.length}; seed of the random scenarios: ${SEED}`);
 const examined = new Map<PlantedBug, PlantedResult>();
 const programs = new Map<PlantedBug, string>();
 // Work in parallel, so that one program runs while the engine explains another.
@@ -142,7 +152,9 @@ else {
   const misleading = isCourse ? await findMisleadingCommands(outcomes, programs) : [];
   for (const line of misleading) console.log(line);
   const isWrong = all.some(({ wronglyProven }) => wronglyProven.length > 0);
-  if (isWrong || misleading.length > 0) process.exitCode = 1;
+  const scores = hasMinimums ? scoreSample(all, outcomes) : [];
+  for (const score of scores) console.log(describeSampleScore(score));
+  if (isWrong || misleading.length > 0 || scores.some(isBelowMinimum)) process.exitCode = 1;
 }
 for (const { id } of wanted.filter((plant) => !programs.has(plant))) {
   console.log(`not built: ${id}`);
