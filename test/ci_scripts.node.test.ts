@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SHORT_RUNS } from "../scripts/ci/short_run_table.ts";
@@ -11,6 +12,7 @@ const RUN_WHOLE = [
   "bash scripts/integration.sh",
   "npm run deep",
   "npm run nightly",
+  "npm run planted -- sample",
   "node scripts/judge/main.ts",
 ];
 
@@ -21,6 +23,14 @@ test("CI runs every script that CONTRIBUTING.md names", () => {
   const commands = [...RUN_WHOLE, ...SHORT_RUNS.map(({ command }) => command)];
   const isRun = (name: string) => commands.some((command) => `${command} `.startsWith(`${name} `));
   expect(named.filter((name) => !isRun(name.replace(" LAB", "")))).toEqual([]);
+});
+
+test.each([
+  ["nightly.sh laws jugde", "unknown check: jugde; choose from: startup "],
+  ["debian.sh deep", "usage: bash scripts/ci/debian.sh cross_test|verify"],
+])("%s is rejected before anything runs", (line, message) => {
+  const result = spawnSync("bash", `scripts/ci/${line}`.split(" "), { encoding: "utf8" });
+  expect(result).toMatchObject({ status: 2, stdout: "", stderr: expect.stringContaining(message) });
 });
 
 test("finds the tests and files that ran in no stage", () => {

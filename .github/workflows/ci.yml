@@ -1,4 +1,4 @@
-# Runs the three stages of .ci/run in parallel. release.yml calls this workflow too.
+# Runs the three stages of .ci/run in parallel.
 name: CI
 
 on:
@@ -6,7 +6,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  workflow_call:
 
 permissions:
   contents: read

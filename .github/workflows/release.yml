@@ -24,14 +24,43 @@ permissions:
   contents: read
 
 jobs:
-  ci:
-    uses: ./.github/workflows/ci.yml
+  # Check the tag first, because the gate takes about an hour.
+  tag:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - run: |
+          version=$(node -p 'require("./package.json").version')
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "the tag is $GITHUB_REF_NAME, but package.json has version $version" >&2
+            exit 1
+          fi
 
-  nightly:
-    uses: ./.github/workflows/nightly.yml
+  gate:
+    needs: tag
+    uses: ./.github/workflows/gate.yml
+
+  # The gate only samples the cause index, and its machine is too busy to time the Worker's startup.
+  worker:
+    needs: tag
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm run bench -- startup
+      - run: bash scripts/support/run.sh node scripts/causes/main.ts --check
 
   publish:
-    needs: [ci, nightly]
+    needs: [gate, worker]
     permissions:
       contents: read
       id-token: write
@@ -48,9 +77,8 @@ jobs:
           package-manager-cache: false
           registry-url: https://registry.npmjs.org
       - run: npm ci
-      # The tag must match the package's version. Provenance requires this repository's URL.
+      # Provenance requires this repository's URL.
       - run: |
-          test "$GITHUB_REF_NAME" = "v$(npm pkg get version | tr -d '"')"
           npm pkg set "name=@${GITHUB_REPOSITORY_OWNER,,}/assay"
           npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
           npm publish

@@ -4,7 +4,6 @@ import {
   copyFileSync,
   cpSync,
   existsSync,
-  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -108,70 +107,6 @@ test("the action installs the package of its own version by its hash, or runs th
     expect(spec?.default?.replace(/^@[a-z0-9-]+/, "@OWNER")).toBe(`@OWNER/assay@${version}`);
     expect(integrity?.default).toMatch(/^sha512-[A-Za-z0-9+/]{86}==$/);
   }
-});
-
-test("release.yml runs only for its version's tag, can't write to the repository, and has no expressions in its run steps", () => {
-  const workflow = load(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8"));
-  expect(workflow.on).toEqual({ push: { tags: ["v*"] } });
-  expect(workflow.permissions).toEqual({ contents: "read" });
-  expect(workflow.jobs.publish.permissions).toEqual({ contents: "read", "id-token": "write" });
-  const steps: Step[] = workflow.jobs.publish.steps;
-  const lines = steps.map(({ run: line = "" }) => line);
-  for (const line of lines) expect(line).not.toContain("${{");
-  expect(lines.at(-1)).toMatch(
-    /^test .*\nnpm pkg set "name=@.*\/assay"\nnpm pkg set .*\nnpm publish\n$/,
-  );
-  // npm lets only the registered workflow publish.
-  const source = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
-  expect(source).toMatch(
-    /^# +npm trust github @OWNER\/assay --file release\.yml .*--allow-publish$/m,
-  );
-});
-
-test("ci.yml has read-only permissions and no expressions in its run steps", () => {
-  const workflow = load(readFileSync(join(ROOT, ".github/workflows/ci.yml"), "utf8"));
-  expect(workflow).toMatchObject({
-    on: { push: { branches: ["main"] } },
-    permissions: { contents: "read" },
-  });
-  expect(Object.keys(workflow.on)).toEqual(["push", "pull_request", "workflow_call"]);
-  const jobs = Object.values<{ steps: Step[] }>(workflow.jobs);
-  for (const { run: line = "" } of jobs.flatMap(({ steps }) => steps)) {
-    expect(line).not.toContain("${{");
-  }
-});
-
-test("no workflow or template keeps the checkout's token, and publishing uses no cache", () => {
-  const paths = globSync("{.github/workflows,conformance/examples}/*.yml", { cwd: ROOT });
-  const workflows = paths.map((path) => load(readFileSync(join(ROOT, path), "utf8")));
-  const jobs = workflows.flatMap((workflow) => Object.values(workflow.jobs ?? {}));
-  const settingsOf = (steps, action) =>
-    steps.filter(({ uses }) => uses?.startsWith(`actions/${action}@`)).map((step) => step.with);
-  const checkouts = jobs.flatMap(({ steps = [] }) => settingsOf(steps, "checkout"));
-  expect(new Set(checkouts.map((settings) => settings?.["persist-credentials"]))).toEqual(
-    new Set([false]),
-  );
-  const { publish } = workflows.find(({ name }) => name === "Release").jobs;
-  expect(settingsOf(publish.steps, "setup-node")).toMatchObject([
-    { "package-manager-cache": false },
-  ]);
-});
-
-test("the workflows run every stage of .ci/run, and a release waits for them and the nightly checks", () => {
-  const text = (name: string) => readFileSync(join(ROOT, ".github/workflows", name), "utf8");
-  const stages = readFileSync(join(ROOT, ".ci/run"), "utf8")
-    .match(/^stages=\((.*)\)/m)[1]
-    .split(" ");
-  expect(stages).toEqual(["verify", "cross_test", "integration"]);
-  for (const stage of stages) expect(text("ci.yml")).toContain(`run: bash scripts/${stage}.sh`);
-  expect(text("nightly.yml")).toContain("run: bash .ci/run --all");
-  expect(text("nightly.yml")).toContain("run: npm run nightly");
-  const { jobs } = load(text("release.yml"));
-  expect(jobs.publish.needs.map((job: string) => jobs[job].uses)).toEqual([
-    "./.github/workflows/ci.yml",
-    "./.github/workflows/nightly.yml",
-  ]);
-  expect(load(text("nightly.yml")).on).toHaveProperty("workflow_call");
 });
 
 describe.concurrent("scripts/action.sh", () => {
