@@ -6,7 +6,7 @@ import { deployedSettings } from "../../../scripts/support/deployment.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { testRows } from "../../support/deep.ts";
-import { script, temporaryFolder } from "../support.ts";
+import { published, script, temporaryFolder } from "../support.ts";
 import { linesAt, routesOf } from "./routes.ts";
 
 /**
@@ -103,7 +103,13 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
   test("no rule is quoted if the wrong node does nothing in that tick of a correct run", {
     tags: "deep",
   }, async () => {
-    const log = await logOf(route, "most messages arrive too early");
+    // Pass scenario B, because a published failure moves a first-election finding to the details.
+    const { flags, listed } = published("B");
+    const buggy = asKind(zab, await programIn("most messages arrive too early"), "hash");
+    const body = `[ "$*" = "${flags}" ] || exec ${buggy} "$@"; printf ${listed.sha256}`;
+    const program = script(temporaryFolder(), "p.sh", body);
+    const { code, stdout: log } = await ROUTES[route](program, "auto");
+    expect(code, log).toBe(1);
     expect([linesAt("rule", log), linesAt("shows in", log)]).toEqual([[], []]);
     expect(linesAt("suspect", log)[0]).toContain("the sender or delay of a message");
   });
