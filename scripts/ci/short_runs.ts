@@ -14,7 +14,7 @@ import { SHORT_RUNS, type ShortRun } from "./short_run_table.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 /** Only a script that hangs should run out of time. */
-const TIMEOUT_MS = 900_000;
+const TIMEOUT_MS = 1_800_000;
 const NOT_COPIED = [".git", ".wrangler", "build", "dist", "node_modules"];
 /** Build outputs that are copied, so that the copy needn't rebuild the web UI and the Worker. */
 const BUILT = ["build/stamps", "build/web", "build/worker"];

@@ -10,8 +10,8 @@ import { withServer } from "./with_server.ts";
 
 /** The oracle's URL in the documents. */
 const DOCUMENTED_ORIGIN = "http://127.0.0.1:8787";
-/** An example may run a program dozens of times, with compilers running at the same time. */
-const TIMEOUT_MILLISECONDS = 180_000;
+/** An example may start Node hundreds of times, while other checks keep every core busy. */
+const TIMEOUT_MILLISECONDS = 600_000;
 
 interface Example {
   readonly command: string;

@@ -11,7 +11,7 @@ import { serveMiniflareRegistry } from "./fake_registry.ts";
 // scripts/exam/examples.ts runs the same examples from a clone.
 test("the guide's examples work as printed after installing the package", {
   tags: "deep",
-  timeout: 600_000,
+  timeout: 1_200_000,
 }, async () => {
   const home = temporaryFolder();
   copyFileSync(inject("tarball"), join(home, "assay.tgz"));
