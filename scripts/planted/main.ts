@@ -116,7 +116,9 @@ const trials = new Map(
     ] as const;
   }),
 );
-console.log(`planted bugs: ${wanted.length}; seed of the random scenarios: ${SEED}`);
+const runsRandomScenarios = !isCourse && !isDumps && !words.includes("jobs");
+console.log(`planted bugs: ${wanted.length}`);
+if (runsRandomScenarios) console.log(`seed of the random scenarios: ${SEED}`);
 const examined = new Map<PlantedBug, PlantedResult>();
 const programs = new Map<PlantedBug, string>();
 // Work in parallel, so that one program runs while the engine explains another.
@@ -129,7 +131,7 @@ await inParallel(buildOrder, availableParallelism(), async (plant) => {
   });
   if (built === null) return;
   programs.set(plant, shellWord(built.program));
-  if (isCourse || isDumps || words.includes("jobs")) return;
+  if (!runsRandomScenarios) return;
   examined.set(plant, await examine(plant, built, trial, expectedHashes, engine));
   // Save now, in case the script is stopped.
   expectedHashes.save();
