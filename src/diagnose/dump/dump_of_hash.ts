@@ -1,8 +1,17 @@
 import { areEqual, mixHash } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
+import type { FieldMap } from "../../dumps/layout/field_map.ts";
 import type { ObservedStep } from "../events/observed_step.ts";
+import {
+  copyField,
+  type Edit,
+  type NumberField,
+  type Parts,
+  partsOf,
+  replaced,
+  type Span,
+} from "./dump_parts.ts";
 import { dumpsInOtherOrders } from "./key_orders.ts";
 
 /**
@@ -31,12 +40,13 @@ export function findOrderOfHash(
   return firstWithHash(dumpsInOtherOrders(map, after), sha256);
 }
 
-async function firstWithHash(
-  dumps: Iterable<Uint8Array>,
+/** Hashes the dumps in turn, up to LIMITS.guessed_bytes, and returns the first with this hash. */
+export async function firstWithHash(
+  dumps: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
   sha256: string,
 ): Promise<Uint8Array | null> {
   let left = LIMITS.guessed_bytes;
-  for (const dump of dumps) {
+  for await (const dump of dumps) {
     left -= dump.length + BYTES_PER_CALL;
     if (left < 0) return null;
     if ((await sha256Hex(dump)) === sha256) return dump;
@@ -69,7 +79,7 @@ function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> 
   for (const donor of [before, ...later]) {
     const other = partsOf(map, donor);
     for (const nodes of groups)
-      for (const edits of memberEdits(nodes, expectedParts, other, donor)) yield* changed(edits);
+      for (const edits of memberEdits(nodes, expectedParts, other)) yield* changed(edits);
   }
   for (const valuesOf of [nearValues, farValues]) {
     for (const nodes of groups) {
@@ -98,19 +108,9 @@ function nodeGroups({ actions }: ObservedStep, { members }: Parts): number[][] {
   return [...byRule.filter(({ length }) => length > 1), ...[...all].map((node) => [node])];
 }
 
-function memberEdits(
-  nodes: readonly number[],
-  expectedParts: Parts,
-  other: Parts,
-  donor: Uint8Array,
-): Edit[][] {
+function memberEdits(nodes: readonly number[], expectedParts: Parts, donor: Parts): Edit[][] {
   return [...(expectedParts.members.get(nodes[0] as number)?.keys() ?? [])].map((name) =>
-    nodes.flatMap((node) => {
-      const [span, source] = [expectedParts, other].map(({ members }) =>
-        members.get(node)?.get(name),
-      );
-      return span && source ? { ...span, bytes: donor.subarray(source.start, source.end) } : [];
-    }),
+    nodes.flatMap((node) => copyField(expectedParts, donor, node, name)),
   );
 }
 
@@ -127,88 +127,6 @@ function farValues({ value, node, leaf }: NumberField, { numbers }: Parts): Set<
   return new Set([0, value + 2, value - 2, -1, ...related.map((field) => field.value)]);
 }
 
-interface Edit extends Span {
-  readonly bytes: Uint8Array;
-}
-
-interface Parts {
-  /** The byte range of each field, by node and name. The empty name stands for the whole node. */
-  readonly members: ReadonlyMap<number, ReadonlyMap<string, Span>>;
-  /** The numbers to vary. In a list, only the last element's, because steps usually append. */
-  readonly numbers: readonly NumberField[];
-}
-
-interface Span {
-  readonly start: number;
-  end: number;
-}
-
-interface NumberField extends Span {
-  readonly node: number;
-  readonly leaf: Leaf;
-  readonly value: number;
-}
-
-function partsOf(map: FieldMap, dump: Uint8Array): Parts {
-  const names = map.leaves.map((leaf) => memberOf(map, leaf));
-  const firstOfNode = map.leaves.find(({ inNode }) => inNode);
-  const places: Omit<NumberField, "value">[] = [];
-  let node = -1;
-  let spans = new Map<string, Span>();
-  const members = new Map([[node, spans]]);
-  for (const cursor = map.cursor(dump); cursor.next(); ) {
-    const leaf = cursor.leaf as Leaf;
-    if (leaf === firstOfNode) {
-      spans = new Map();
-      members.set(++node, spans);
-    }
-    const place = { node, leaf, start: cursor.offset, end: cursor.offset + cursor.size };
-    extend(spans, "", place);
-    extend(spans, names[leaf.index] as string, place);
-    places[(node + 1) * names.length + leaf.index] = place;
-  }
-  const numbers = places
-    .filter(({ leaf }) => /^[ui]\d/.test(leaf.type) && !isCount(map, leaf) && leaf !== firstOfNode)
-    .map(
-      (field): NumberField => ({
-        ...field,
-        value: dump
-          .subarray(field.start, field.end)
-          .reduceRight((sum, byte) => sum * 256 + byte, 0),
-      }),
-    );
-  return { members, numbers };
-}
-
-function extend(spans: Map<string, Span>, name: string, { start, end }: Span): void {
-  const span = spans.get(name);
-  if (span === undefined) spans.set(name, { start, end });
-  else span.end = end;
-}
-
-/** Whether a field is the length of the list or the bytes that follow it. */
-function isCount({ leaves }: FieldMap, { index, repeats }: Leaf): boolean {
-  const next = leaves[index + 1];
-  return next !== undefined && (next.repeats.length > repeats.length || next.sizeFrom !== null);
-}
-
-/**
- * Names the node's field that contains a leaf: `history` for `nodes[].history[].zxid.epoch`, and
- * also for that list's count.
- */
-function memberOf(map: FieldMap, leaf: Leaf): string {
-  const { kind, inNode } = isCount(map, leaf) ? (map.leaves[leaf.index + 1] as Leaf) : leaf;
-  return kind.split(".")[inNode && leaf.inNode ? 1 : 0] as string;
-}
-
 function littleEndian(value: number, { start, end }: Span): Uint8Array {
   return new Uint8Array(BigInt64Array.of(BigInt(value)).buffer, 0, end - start);
-}
-
-function replaced(dump: Uint8Array, { start, end, bytes }: Edit): Uint8Array {
-  const changed = new Uint8Array(dump.length - (end - start) + bytes.length);
-  changed.set(dump.subarray(0, start));
-  changed.set(bytes, start);
-  changed.set(dump.subarray(end), start + bytes.length);
-  return changed;
 }

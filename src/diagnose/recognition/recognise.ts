@@ -3,7 +3,8 @@
  *
  * It tries the strongest evidence first: an expected hash; an expected dump that was truncated or
  * followed by text; a known bug or mutation that produces exactly these bytes. Failing that, it
- * picks the most similar expected dump, by shared 4-byte chunks.
+ * picks the most similar expected dump, by shared 4-byte chunks. If the dump is a stage of any
+ * published scenarios (dump/staged_dumps.ts), it chooses among those alone.
  */
 
 import { areEqual, concatenated } from "../../base/bytes.ts";
@@ -19,6 +20,7 @@ import type { Lab, Run } from "../../labs/lab.ts";
 import { findLabByMagic, type LabEntry, loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../../labs/parts/suite.ts";
+import { findStagedDump } from "../dump/staged_dumps.ts";
 import { scenarioBeforeText } from "../transport/stray_text.ts";
 import { possibleCorruptions } from "../transport/transport_corruption.ts";
 import { type HealedState, matchHealedState } from "./healed_state.ts";
@@ -235,7 +237,9 @@ async function recogniseInLab(
   const common = { lab, is_certain, shown };
   const byHash = recogniseByExpectedHash(lab, sha256);
   if (byHash !== null) return { ...byHash, shown };
-  const possible = listed.filter((candidate) => fitsParameters(candidate, shown));
+  const compatible = listed.filter((candidate) => fitsParameters(candidate, shown));
+  const staged = await findStagedScenarios(lab, compatible, sha256);
+  const possible = staged.length > 0 ? staged : compatible;
   const isTruncated = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
   const whole = isTruncated
     ? await scenarioByPrefix(lab, possible, dump, runContext)
@@ -279,10 +283,22 @@ async function recogniseInLab(
       }
     }
   }
-  const [scenario = similar[0] ?? null, ...others] = fitting;
+  const [scenario = similar[0] ?? staged[0] ?? null, ...others] = fitting;
   // With a damaged magic, the dump can't be correct for other parameters, so `is_guess` is false.
   const is_guess = is_certain && fitting.length === 0;
   return { ...common, scenario, others, is_right: false, is_guess };
+}
+
+/** Finds the published scenarios in which an unfinished run gives a dump with this hash. */
+async function findStagedScenarios(
+  lab: Lab,
+  candidates: readonly SuiteScenario[],
+  sha256: string,
+): Promise<SuiteScenario[]> {
+  const staged: SuiteScenario[] = [];
+  for (const listed of candidates.filter((candidate) => lab.scenarios.includes(candidate)))
+    if (await findStagedDump(instantiateScenario(lab, listed), sha256)) staged.push(listed);
+  return staged;
 }
 
 /** The scenarios for which the cause index has this hash; null if there are none. */

@@ -1,0 +1,22 @@
+/**
+ * A step in building a node's final state. A node that hasn't reached a stage still has the initial
+ * values in that stage's fields, and in those of all later stages.
+ */
+export interface Stage {
+  /** The node fields that the step sets. A list, such as `history[]`, includes its count. */
+  readonly fields: readonly string[];
+  /** The step's name, as the subject of "… comes next". */
+  readonly step: string;
+  /** The specification section that describes the step. */
+  readonly section: string;
+  /** What a node does in this step. It completes "no node has …". */
+  readonly action: string;
+  /** The values that are known after this step. It completes "the … are correct". */
+  readonly correct: string;
+  /** The runbook rows whose advice is about this step, so it doesn't apply once that is done. */
+  readonly rows?: readonly string[];
+  /** The runbook rows whose advice is about followers, and assumes that the leader did this step. */
+  readonly follower_rows?: readonly string[];
+  /** What sets off the step, if it isn't the previous one. Cited if no node has done the step. */
+  readonly trigger?: { readonly name: string; readonly section: string };
+}
