@@ -1,12 +1,9 @@
 import { bytesOfHex } from "../../src/base/hex.ts";
-import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
-import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";
 import { expected as expectedOf } from "../../src/engine/expected.ts";
+import { verify } from "../../src/engine/verify.ts";
 import { afterStep } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { computeVersions } from "../../src/labs/version.ts";
-import { buildReport } from "../../src/report/build.ts";
 import type { Report } from "../../src/report/schema.ts";
 
 /**
@@ -17,9 +14,8 @@ export async function goldenReport(lab: Lab, scenario: string, dump: string): Pr
   const { after, ...parameters } = Object.fromEntries(new URLSearchParams(scenario.trim()));
   const whole = lab.scenario(new Map(Object.entries(parameters)));
   const expected = await expectedOf(after === undefined ? whole : afterStep(whole, after));
-  const submission = await buildDumpSubmission(expected, bytesOfHex(dump.replaceAll(/\s/g, "")));
-  const findings = await checkSubmission(expected, submission, "diagnosis", REGISTRY);
-  const report = buildReport(findings, await computeVersions(lab), "http://127.0.0.1:8787");
+  const context = { registry: REGISTRY, origin: "http://127.0.0.1:8787" };
+  const report = await verify(expected, bytesOfHex(dump.replaceAll(/\s/g, "")), context);
   // Strip line numbers, which change with any edit to a simulation.
   return JSON.parse(JSON.stringify(report), (key, value) =>
     key === "source" && typeof value === "string" ? value.replace(/\.ts:\d+$/, ".ts") : value,

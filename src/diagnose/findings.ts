@@ -8,6 +8,7 @@ import type { RelatedDump } from "./dump/suspects.ts";
 import type { Harm } from "./effects/harm.ts";
 import type { BugDivergence } from "./events/run_divergence.ts";
 import type { MutationDescription } from "./hypotheses/hypotheses.ts";
+import type { InjectedChange } from "./hypotheses/mutation_runs.ts";
 import type { EvidenceExtent } from "./program/evidence.ts";
 
 /** The results of a diagnosis, as data. report/diagnosis/ turns them into sentences. */
@@ -65,6 +66,8 @@ export type FindingEvidence =
       readonly runs: number;
       readonly wrong_runs: number;
     }
+  /** The bug reproduces one failing run of `steps` steps, but not all other failures. */
+  | { readonly kind: "one-run"; readonly steps: number }
   /** The bug reproduces the hashes of the published `scenarios`, except those in `missed`. */
   | {
       readonly kind: "published";
@@ -108,6 +111,8 @@ export interface Finding {
    */
   readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
+  /** The mutation that was run on behalf of `changes`. */
+  readonly mutation?: InjectedChange | undefined;
   /** The bugs and mutations of a combination, which explain the evidence only together. */
   readonly members?: readonly CauseDescription[];
   readonly support: FindingEvidence;
@@ -126,7 +131,7 @@ export interface Finding {
   };
 }
 
-export type CauseDescription = Pick<Finding, "bugs" | "changes" | "changes_total">;
+export type CauseDescription = Pick<Finding, "bugs" | "changes" | "changes_total" | "mutation">;
 
 /** How many hypotheses explain all evidence. */
 export interface CauseCounts {

@@ -63,7 +63,7 @@ export interface ProgramDriver {
 
 export type Divergences = Pick<
   DivergenceFinder,
-  "divergences" | "timer_fits" | "shorterRuns" | "hasEvents"
+  "divergences" | "timer_fits" | "shorterRuns" | "failingRunOf" | "hasEvents"
 >;
 
 export interface ExamCause extends Pick<Exam, "differing_runs" | "ignored_flags"> {
@@ -80,12 +80,14 @@ export interface ScenarioOutcome {
   readonly part?: AutoPart | undefined;
 }
 
+export type CauseFields = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">>;
+
 export function buildCauseFields(
   lab: Lab,
   cases: readonly Case[],
   { diagnosis, divergence, isPublishedExam, ...otherFields }: ExamCause,
   isHealTested = false,
-): Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">> {
+): CauseFields {
   if (diagnosis === undefined) return otherFields;
   const conclusion = conclusionOf(lab, cases, diagnosis, {
     divergence,
@@ -194,6 +196,11 @@ async function searchCause(
   if (diagnosis?.findings.length === 0 && isOnlyState && !driver.isOver()) {
     const { withFirstBug } = await import("../diagnose/program/first_bug.ts");
     diagnosis = await withFirstBug(diagnosis, allEvidence, runContext);
+  }
+  const failingRun = divergence && !hasOtherHash && search.failingRunOf(divergence);
+  if (diagnosis?.findings.length === 0 && failingRun && !driver.isOver()) {
+    const { withBugOfRun } = await import("../diagnose/program/first_bug.ts");
+    diagnosis = await withBugOfRun(diagnosis, failingRun, allEvidence, runContext);
   }
   // A cause that fits all suites has already been tested on new scenarios.
   const isTested = reproducesAll(diagnosis) && coversAllSuites(evidence);

@@ -199,6 +199,13 @@ export class DivergenceFinder {
     return [...this.compared.values()];
   }
 
+  /** The run that a log lists under `fails`, if shorter runs revealed this divergence. */
+  failingRunOf({ shorter_runs }: RunDivergence): CaseEvidence | undefined {
+    const groups = [...this.groupsByKind.values()];
+    const source = shorter_runs && groups.find((group) => group.shorter_runs === shorter_runs);
+    return source && this.compared.get(source.scenario.flags);
+  }
+
   /** The timer constants that fit the most event logs, for a diagnosis to test. */
   get timer_fits(): readonly string[] {
     return [...Map.groupBy(this.fits, (id) => id)]

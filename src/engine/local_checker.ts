@@ -36,19 +36,14 @@ export class LocalChecker {
     this.runContext = runContext;
   }
 
+  async onHash(scenario: Scenario, sha256: string, until: CheckStage): Promise<Report> {
+    return this.report(scenario, sha256, until);
+  }
+
   /**
    * `onPlace` receives an early report that locates the difference, before the search for the
    * cause.
    */
-  async onHash(
-    scenario: Scenario,
-    sha256: string,
-    until: CheckStage,
-    onPlace?: (report: Report) => void,
-  ): Promise<Report> {
-    return this.report(scenario, sha256, until, onPlace);
-  }
-
   async onDump(
     scenario: Scenario,
     dump: Uint8Array,

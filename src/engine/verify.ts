@@ -17,6 +17,7 @@ import type { Registry } from "../labs/lab_entry.ts";
 import { computeVersions } from "../labs/version.ts";
 import { buildReport } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
+import type { DumpFacts } from "./dump_facts.ts";
 
 /** A dump, its hash as 64 lower-case hex digits, or a dump that is still arriving. */
 export type DumpOrHash = Uint8Array | string | DumpStream;
@@ -51,6 +52,11 @@ export async function verify(
   return (await verifyWithFindings(expected, actual, context)).report;
 }
 
+interface Verified extends Pick<DumpFacts, "rebuilt"> {
+  readonly report: Report;
+  readonly findings: Findings;
+}
+
 /** Like {@link verify}, but also returns the findings, for front ends that draw or cache dumps. */
 export async function verifyWithFindings(
   expected: Expected,
@@ -66,14 +72,21 @@ export async function verifyWithFindings(
     onPlace,
     earlier,
   }: VerifyContext,
-): Promise<{ readonly report: Report; readonly findings: Findings }> {
+): Promise<Verified> {
   const versions = await computeVersions(expected.scenario.lab);
   const received = await toSubmission(expected, actual, runContext);
   const submission = hashIn ? detectPostedHash(received, hashIn) : received;
+  async function finish(findings: Findings): Promise<Verified> {
+    const report = buildReport(findings, versions, origin, assay);
+    if (findings.diagnosis === null) return { report, findings, rebuilt: null };
+    const { findDumpFacts } = await import("./dump_facts.ts");
+    const causes = findings.diagnosis.findings;
+    const facts = await findDumpFacts(expected, submission, causes, { registry, runContext });
+    return { report: { ...report, ...facts.fields }, findings, rebuilt: facts.rebuilt };
+  }
   if (isBrief && until === "diagnosis") {
     const findings = await checkByIndex(expected, submission, registry, runContext);
-    if (findings !== null)
-      return { report: buildReport(findings, versions, origin, assay), findings };
+    if (findings !== null) return finish(findings);
   }
   const isKnown =
     earlier?.expected === expected &&
@@ -86,8 +99,7 @@ export async function verifyWithFindings(
     ? earlier
     : await checkSubmission(expected, submission, stage, registry, runContext);
   onPlace?.(buildReport(located, versions, origin, assay));
-  const findings = await runRemainingStages(located, until, registry, runContext);
-  return { report: buildReport(findings, versions, origin, assay), findings };
+  return finish(await runRemainingStages(located, until, registry, runContext));
 }
 
 async function toSubmission(

@@ -11,6 +11,7 @@ export interface Cause {
   readonly isOnly: boolean;
   /** The known bug's id, or `a with b` if several fit only together. */
   readonly bug: string | null;
+  readonly isPair?: boolean;
   /**
    * The specification rule that a mutation breaks. Null for known bugs, whose rules are marked in
    * the specification (diagnose/rules/rule_table.ts).
@@ -72,10 +73,9 @@ export function fromOneScenario(
   const isBroken = report?.violations.some(
     ({ course_may_break }) => !(course_may_break && report.beyond_course),
   );
-  return causes.map((cause) => {
-    const isPair = cause.findings.some((finding) => finding.with !== null);
-    return isProtocolBug(cause) && (isPair || !isBroken) ? { ...cause, isOnly: false } : cause;
-  });
+  return causes.map((cause) =>
+    isProtocolBug(cause) && (cause.isPair || !isBroken) ? { ...cause, isOnly: false } : cause,
+  );
 }
 
 /** Whether a cause is a known protocol bug, or a pair that includes one, which always comes first. */

@@ -11,7 +11,13 @@ import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_messages.ts";
-import type { DiagnosisDocument, FindingDocument, Report, StallDocument } from "./schema.ts";
+import type {
+  DiagnosisDocument,
+  FindingDocument,
+  Report,
+  RunProgress,
+  StallDocument,
+} from "./schema.ts";
 
 /**
  * Why a program's output is wrong, as data; blocks.ts renders it. It is built from a report's JSON
@@ -30,6 +36,9 @@ export interface ReportSummary {
   readonly isAmbiguous?: boolean;
   /** Set if the cause is ambiguous because the run has stalled. */
   readonly stall?: StallDocument;
+  readonly progress?: RunProgress | undefined;
+  /** The causes that `progress` replaces in the short report. Shown only with --details. */
+  readonly guesses?: ReportSummary;
   /**
    * What the search tried to explain, such as `this dump`. If null, "not found" is never printed.
    */
@@ -75,6 +84,7 @@ export function causeOf(finding: FindingDocument, isOnly = false): Cause {
     certainty,
     isOnly,
     bug: bugOf(finding),
+    isPair: finding.with !== null,
     rule: finding.bug === null ? ruleOfSection(finding.changes[0]?.section ?? "") : null,
     kind,
     title: withoutFullStop(title),
@@ -204,6 +214,28 @@ export function summarizeStall(
 ): Pick<ReportSummary, "isAmbiguous" | "stall"> {
   const stall = diagnosis?.stall;
   return stall !== undefined && causes.length > 0 ? { isAmbiguous: true, stall } : {};
+}
+
+/**
+ * Adds how far the run got, and moves the guesses that an unfinished run attracts to the details:
+ * an ambiguous cause, "not found", and pairs of bugs that aren't proven.
+ */
+export function withProgress(
+  summary: ReportSummary,
+  progress: RunProgress | undefined,
+): ReportSummary {
+  if (progress === undefined) return summary;
+  const { causes, isAmbiguous = false, stall, searchTarget, ...rest } = summary;
+  const isGuess = (cause: Cause) => isAmbiguous || (cause.isPair && cause.certainty !== "proven");
+  const guesses = {
+    ...EMPTY_SUMMARY,
+    causes: causes.filter(isGuess),
+    isAmbiguous,
+    ...(stall && { stall }),
+    searchTarget: causes.length === 0 ? searchTarget : null,
+  };
+  const named = causes.filter((cause) => !isGuess(cause));
+  return { ...rest, causes: named, searchTarget: null, progress, guesses };
 }
 
 /** With this many reproducing causes in an unpublished scenario, the first one is usually wrong. */

@@ -2,6 +2,7 @@ import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
 import { entrySuffix } from "./diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "./diagnosis/shift_messages.ts";
+import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
 import type { Report } from "./schema.ts";
 import { formatExpectedValue, formatFieldValue } from "./text_parts/format_value.ts";
 import { visible } from "./text_parts/visible.ts";
@@ -23,7 +24,8 @@ export function describeEqualBytes(count: number): string {
 }
 
 /** Summarizes a report in a plain sentence, for use as its headline. */
-export function sentenceOf(report: Report, { actual: name, right }: DumpNames): string {
+export function sentenceOf(submitted: Report, { actual: name, right }: DumpNames): string {
+  const report = withRebuiltDump(submitted);
   const { verdict, first_divergence: first, expected, actual, differences } = report;
   if (verdict === "match") {
     const agrees =

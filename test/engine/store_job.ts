@@ -24,9 +24,13 @@ export function examineStore(store: SimpleStore, job = {}) {
 
 /**
  * Runs the curl job on a program, and returns its report and log. `without` omits one part of the
- * `auto` suite.
+ * `auto` suite, and `context` overrides the oracle's settings.
  */
-export async function examineProgram(lab, program, { suite, options = {}, without = "" }) {
+export async function examineProgram(
+  lab,
+  program,
+  { suite, options = {}, without = "", context = {} },
+) {
   const settings = readFlagSettings((name) => options[name], lab);
   const cases = suite.cases?.filter(({ part }) => part !== without) ?? casesOf(lab, suite);
   const request = await requestSuite(lab, suite.cases ? suite : null, cases, settings);
@@ -44,6 +48,7 @@ export async function examineProgram(lab, program, { suite, options = {}, withou
         pause: async () => undefined,
         diagnosis_work: SMALL_BUDGET.bindings.DIAGNOSIS_WORK,
       },
+      ...context,
     }),
   );
   return { exam, log: renderExamText(exam) };

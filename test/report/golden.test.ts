@@ -37,10 +37,10 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
  * (as `notes` does) or the web UI. Other tests cover the rest: `shift` in shift.test.ts, `entry` in
  * entry.test.ts, `answer` and `cause` in with_answer.test.ts, `underlying_row` in
  * runbook_row.test.ts, the rarer `arguments` in commands_and_links.test.ts, and `other_leader` in
- * one_dump.node.test.ts.
+ * one_dump.node.test.ts. dump_facts.node.test.ts covers `progress` and `rebuilt`.
  */
 const ELSEWHERE =
-  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes)\b/;
+  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes|progress|rebuilt)\b/;
 
 test("the golden reports cover every field of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));

@@ -39,7 +39,9 @@ async function reportOn(scenario, dump, until = "diagnosis") {
 
 describe("a single dump", () => {
   test("of the initial state gets the fact and the possible places, but no cause", async () => {
-    const report = await reportOn(A, A.start().dump());
+    // An unpublished scenario has no stages, so no `progress` line replaces these.
+    const scenario = published(zab, "B06");
+    const report = await reportOn(scenario, scenario.start().dump());
     expect(report.cause).toMatchObject({ bug: "wrong-step", is_ambiguous: true });
     expect(report.answer).toMatch(
       /^ {2}cause {5}ambiguous: .*\n {2}evidence {2}Every node is in its initial state\.\n {2}suspect {3}The cause may be in .*, the handling of flags or other code\.$/m,

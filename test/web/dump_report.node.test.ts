@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { dropFile } from "../../scripts/support/browser.ts";
@@ -6,6 +7,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
+import { unfinishedDump } from "../support/unfinished_zab.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy, settled } from "./page_clock.ts";
 import { open } from "./pages.ts";
@@ -193,4 +195,15 @@ test("a run of kv can stop when heal() returns, in Verify and in Explore", {
   await page.getByRole("slider").first().press("End");
   await page.waitForURL(new RegExp(`stop=heal.*tick=${run.steps - 1}`));
   await page.getByText("The state changes without an event.").first().waitFor();
+});
+
+test("a hash that Assay can rebuild gets its wrong byte, the nodes and the progress", async () => {
+  const sha256 = hash("sha256", unfinishedDump(scenarioById(zab, "A"), 4, 2));
+  const page = await open(`#verify?lab=zab&scenario=A&sha256=${sha256}`);
+  await page.locator(".rebuilt").waitFor();
+  await settled(page);
+  const text = await shortReport(page);
+  expect(text).toMatch(/current_epoch is 0, expected 1.*byte 17.*Progress.*history_len/s);
+  expect(text).not.toContain("Nothing Assay tried");
+  expect(await showsWrongByte(page)).toBe(true);
 });

@@ -5,14 +5,19 @@ import {
 import { courseMarksOf } from "../../diagnose/program/evidence.ts";
 import {
   buildCauseFields,
+  type CauseFields,
   chooseCause,
+  type ExamCause,
   type ProgramDriver,
   type ScenarioOutcome,
 } from "../../engine/choose_cause.ts";
+import { rebuildOneFailure } from "../../engine/exam_dump_facts.ts";
+import { expected } from "../../engine/expected.ts";
 import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
-import type { Lab } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { REGISTRY } from "../../labs/registry.ts";
 import { isFailure } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { LOCAL_BUDGET } from "../effort.ts";
@@ -24,7 +29,7 @@ import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { StepLogger } from "../progress.ts";
 import type { SuiteCase } from "./cases.ts";
 import { DivergenceSearch } from "./divergence_search.ts";
-import type { ExaminedCase, ExamReportFields } from "./examine.ts";
+import type { ExaminedCase } from "./examine.ts";
 import type { ExamConfig } from "./examine_scenario.ts";
 import { ProofProgress } from "./proof_progress.ts";
 
@@ -54,18 +59,33 @@ const MAX_RERUN_SECONDS = 10;
  * Looks for a common cause of all failures, and for the first divergence. May rerun the program,
  * also on new scenarios.
  */
-export async function findCause(
-  context: ExamContext,
-  results: Results,
-): Promise<Pick<ExamReportFields, "conclusion" | "differing_runs" | "ignored_flags">> {
-  const { lab } = context;
-  const cause = await chooseCause(lab, listOutcomes(results), createDriver(context, results));
-  return buildCauseFields(
-    lab,
-    results.map(({ result }) => result),
-    cause,
-    context.isHealTested,
+export async function findCause(context: ExamContext, results: Results): Promise<CauseFields> {
+  const driver = createDriver(context, results);
+  return applyCause(
+    context,
+    results,
+    await chooseCause(context.lab, listOutcomes(results), driver),
   );
+}
+
+/** Builds the exam's fields for its cause, and adds a rebuilt dump to one of the `results`. */
+export async function applyCause(
+  { lab, examConfig, isHealTested, interruption }: Omit<ExamContext, "capabilities">,
+  results: Results,
+  cause: ExamCause,
+): Promise<CauseFields> {
+  const cases = results.map(({ result }) => result);
+  const fields = buildCauseFields(lab, cases, cause, isHealTested);
+  const context = {
+    registry: REGISTRY,
+    expectedOf: (scenario: Scenario) =>
+      examConfig.checker.expected?.(scenario) ?? expected(scenario),
+    runContext: interruption.runContext,
+  };
+  await interruption.unlessInterrupted(() =>
+    rebuildOneFailure(listOutcomes(results), fields, cause.diagnosis?.findings ?? [], context),
+  );
+  return fields;
 }
 
 export function listOutcomes(results: Results): ScenarioOutcome[] {

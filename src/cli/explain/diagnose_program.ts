@@ -7,7 +7,6 @@ import type { Diagnosis } from "../../diagnose/findings.ts";
 import { courseMarksOf, extentOf } from "../../diagnose/program/evidence.ts";
 import { summarizeCaseOutcomes } from "../../engine/case_findings.ts";
 import {
-  buildCauseFields,
   chooseCause,
   collectEvidence,
   type Divergences,
@@ -22,7 +21,7 @@ import { buildExam } from "../../report/exam/exam_of.ts";
 import { explainResponse } from "../../report/explain/explain_document.ts";
 import type { RunDivergence } from "../../report/explain/explain_schema.ts";
 import { EXPLANATION } from "../../report/text_parts/local_commands.ts";
-import { createDriver, listOutcomes } from "../exam/exam_cause.ts";
+import { applyCause, createDriver, listOutcomes } from "../exam/exam_cause.ts";
 import { oracleVersions } from "../exam/examine_scenario.ts";
 import type { ExplainInput } from "./explain_input.ts";
 import type { ExaminedProgram } from "./find_failures.ts";
@@ -69,7 +68,8 @@ export async function diagnoseProgram(
     ? [cause.divergence]
     : located.filter(({ shorter_runs }) => !(shorter_runs && cause.differing_runs));
   const smallest = cause.differing_runs ? null : await findSmallestFailure(input, results);
-  const fields = buildCauseFields(lab, cases, cause, patterns.untested_heal === undefined);
+  const isHealTested = patterns.untested_heal === undefined;
+  const fields = await applyCause({ ...input, isHealTested }, results, cause);
   const versions = await oracleVersions(cases, lab);
   const explanation = await buildExplanation(input, outcomes, search, {
     diagnosis: cause.diagnosis ?? null,

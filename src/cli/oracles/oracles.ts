@@ -1,5 +1,6 @@
 import type { RunContext } from "../../base/run_context.ts";
 import { LocalChecker } from "../../engine/local_checker.ts";
+import type { Expected } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";
@@ -18,13 +19,10 @@ export interface Checker {
    * Builds the report for a hash that a suite lists as correct. Remote checkers omit this shortcut.
    */
   onKnownHash?(scenario: Scenario, listed: SuiteScenario): Promise<Report>;
+  /** A local checker's cached dump. Diagnoses of the same object share their simulations. */
+  expected?(scenario: Scenario): Promise<Expected>;
+  onHash(scenario: Scenario, sha256: string, until: Depth): Promise<Report>;
   /** A remote oracle sends a single response, so it never calls `onMismatch`. */
-  onHash(
-    scenario: Scenario,
-    sha256: string,
-    until: Depth,
-    onMismatch?: MismatchCallback,
-  ): Promise<Report>;
   onDump(
     scenario: Scenario,
     dump: Uint8Array,

@@ -93,7 +93,26 @@ export async function lookUpScenarios(
   return { byBug, byMutation };
 }
 
+/** Whether an up-to-date index shows that no single bug or mutation produces this hash. */
+export async function isAbsentFromIndex(
+  { lab, listed, after }: Scenario,
+  sha256: string,
+  runContext: RunContext | undefined,
+): Promise<boolean> {
+  if (listed === null || after !== null) return false;
+  const file = await runContext?.readIndex?.(indexPath(lab.id, listed.id));
+  if (!file || readEntry(file, sha256) !== null) return false;
+  return readIndexHeader(file, await fingerprintOf(lab, listed)) !== null;
+}
+
 const fingerprints = new WeakMap<SuiteScenario, string>();
+
+async function fingerprintOf(lab: Lab, listed: SuiteScenario): Promise<string> {
+  const known =
+    fingerprints.get(listed) ?? (await computeIndexFingerprint(instantiateScenario(lab, listed)));
+  fingerprints.set(listed, known);
+  return known;
+}
 
 async function readCauses(
   scenario: Scenario,
@@ -105,10 +124,7 @@ async function readCauses(
   const file = (await runContext?.readIndex?.(indexPath(lab.id, listed.id))) ?? "";
   const entry = readEntry(file, sha256);
   if (entry === null) return null;
-  const fingerprint =
-    fingerprints.get(listed) ?? (await computeIndexFingerprint(instantiateScenario(lab, listed)));
-  fingerprints.set(listed, fingerprint);
-  const header = readIndexHeader(file, fingerprint);
+  const header = readIndexHeader(file, await fingerprintOf(lab, listed));
   if (header === null) return null;
 
   const [, bugsExtent, scenariosExtent, nearStepsExtent, allStepsExtent, mutationsExtent] = header;

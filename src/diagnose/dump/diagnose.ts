@@ -43,6 +43,7 @@ import {
 } from "../transport/corruption_bugs.ts";
 import { possibleCorruptions, printedByPowerShell } from "../transport/transport_corruption.ts";
 import {
+  altersBytes,
   applyTransportBugs,
   EMPTY,
   TRANSPORT_BUGS,
@@ -79,6 +80,8 @@ export interface DiagnosisOptions {
   readonly runContext?: RunContext | undefined;
   /** Whether to try mutations too, which takes the most work. */
   readonly changes?: boolean;
+  /** Whether to combine each bug with each transport bug, which takes the most hashing. */
+  readonly transportPairs?: boolean;
   /** Whether to simulate how the first cause affects the run. */
   readonly effects?: boolean;
 }
@@ -88,7 +91,7 @@ export async function diagnose(
   expected: Expected,
   mismatch: Mismatch,
   registry: Registry,
-  { runContext, changes = true, effects = false }: DiagnosisOptions = {},
+  { runContext, changes = true, transportPairs = true, effects = false }: DiagnosisOptions = {},
 ): Promise<Diagnosis> {
   const { scenario } = expected;
   const { sha256 } = mismatch;
@@ -97,14 +100,10 @@ export async function diagnose(
     indexed: SingleCauses | null,
     runContext: RunContext | undefined,
   ) {
-    const diagnoser = new DumpDiagnoser(
-      expected,
-      mismatch,
-      registry,
-      suspects,
-      runContext,
+    const diagnoser = new DumpDiagnoser(expected, mismatch, registry, suspects, runContext, {
       changes,
-    );
+      transportPairs,
+    });
     const initialDiagnosis = await diagnoser.run(indexed);
     return effects
       ? withEffects(initialDiagnosis, scenario, { sha256, runContext })
@@ -128,6 +127,8 @@ export async function diagnose(
 /** Comparing a dump field by field costs this many times as much as encoding and hashing it. */
 const SCORING_COST_FACTOR = 20;
 
+type SearchedKinds = Required<Pick<DiagnosisOptions, "changes" | "transportPairs">>;
+
 class DumpDiagnoser {
   private readonly expected: Expected;
   private readonly mismatch: Mismatch;
@@ -135,7 +136,7 @@ class DumpDiagnoser {
   private readonly received: Uint8Array | null;
   private readonly registry: Registry;
   private readonly runContext: RunContext | undefined;
-  private readonly triesChanges: boolean;
+  private readonly tries: SearchedKinds;
   /** The budget for hashing and comparing. `suspects` has a separate one. */
   private readonly budget: Budget;
   private readonly leftOut = new Set<SkippedSearch>();
@@ -154,10 +155,10 @@ class DumpDiagnoser {
     registry: Registry,
     suspects: Suspects,
     runContext: RunContext | undefined,
-    triesChanges: boolean,
+    tries: SearchedKinds,
   ) {
     this.runContext = runContext;
-    this.triesChanges = triesChanges;
+    this.tries = tries;
     this.budget = new Budget(runContext?.diagnosis_work);
     this.expected = expected;
     const { comparison } = mismatch;
@@ -253,10 +254,7 @@ class DumpDiagnoser {
 
   /** Whether the dump was damaged in transit, so that the program's logic isn't the cause. */
   private get isTransportCorruption(): boolean {
-    const elsewhere = [WRONG_SCENARIO, WRONG_LAB, WRONG_STEP];
-    return this.bugMatches.some(
-      ({ bugs: [bug] }) => bug?.kind === "transport" && !elsewhere.includes(bug),
-    );
+    return this.bugMatches.some(({ bugs: [bug] }) => bug !== undefined && altersBytes(bug));
   }
 
   /**
@@ -346,7 +344,7 @@ class DumpDiagnoser {
     this.addStepMatches(await causes.nearSteps());
     this.hasTriedAllSteps = this.bugMatches.length === 0;
     if (this.hasTriedAllSteps) this.addStepMatches(await causes.allSteps());
-    if (this.isTransportCorruption || !this.triesChanges) return;
+    if (this.isTransportCorruption || !this.tries.changes) return;
     this.changes.push(...this.recordSearch("changes", await causes.mutations()));
   }
 
@@ -464,6 +462,14 @@ class DumpDiagnoser {
   }
 
   private async pairs(matcher: SubmissionMatcher): Promise<void> {
+    if (this.tries.transportPairs) await this.transportPairs(matcher);
+    for (const { bugs, bytes } of await this.loadSuspects(this.suspects.pairs())) {
+      this.tried.pairs++;
+      if (await this.matchesSubmission(matcher, bytes)) this.addMatch(bugs, matcher.support);
+    }
+  }
+
+  private async transportPairs(matcher: SubmissionMatcher): Promise<void> {
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
       this.tried.pairs++;
       for (const transportBug of await this.transportBugs(matcher, bytes)) {
@@ -476,10 +482,6 @@ class DumpDiagnoser {
       for (const second of await this.transportBugs(matcher, bytes.slice())) {
         if (second !== bug) this.addMatch([bug, second], matcher.support);
       }
-    }
-    for (const { bugs, bytes } of await this.loadSuspects(this.suspects.pairs())) {
-      this.tried.pairs++;
-      if (await this.matchesSubmission(matcher, bytes)) this.addMatch(bugs, matcher.support);
     }
   }
 

@@ -33,7 +33,7 @@ export async function dumpOfHypothesis(
 
 /** Like {@link dumpOfHypothesis}, for a hypothesis that changes the run. */
 export async function runHypothesis(
-  hypothesis: Hypothesis,
+  hypothesis: Pick<Hypothesis, "prepare" | "start">,
   scenario: Scenario,
   runContext: RunContext | undefined,
   limits: MutationRunOptions,

@@ -1,6 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import { hex } from "../../base/hex.ts";
-import { sha256 } from "../../base/sha256.ts";
+import { sha256, sha256Hex } from "../../base/sha256.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { FindingEvidence } from "../findings.ts";
 import type { TransportCorruption } from "../transport/corruption_bugs.ts";
@@ -68,7 +67,7 @@ export class HashMatcher implements SubmissionMatcher {
 
   async matches(dump: Uint8Array): Promise<boolean> {
     const isAffordable = this.budget.spendBytes(dump.length, "more-hashes");
-    return isAffordable && hex(await sha256(dump)) === this.submitted;
+    return isAffordable && (await sha256Hex(dump)) === this.submitted;
   }
 
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {

@@ -93,7 +93,7 @@ export async function findingsOfClasses(
 /** Describes up to LIMITS.listed_members mutations of a class, and counts them all. */
 export async function describeClass({
   hypotheses,
-}: EquivalenceClass): Promise<Pick<Finding, "changes" | "changes_total">> {
+}: EquivalenceClass): Promise<Pick<Finding, "changes" | "changes_total" | "mutation">> {
   const changes: MutationDescription[] = [];
   for (const hypothesis of hypotheses) {
     if (changes.length < LIMITS.listed_members) changes.push(...(await hypothesis.describe()));
@@ -101,6 +101,7 @@ export async function describeClass({
   return {
     changes: changes.slice(0, LIMITS.listed_members),
     changes_total: hypotheses.reduce((sum, hypothesis) => sum + hypothesis.changes, 0),
+    mutation: hypotheses[0]?.part,
   };
 }
 

@@ -178,15 +178,15 @@ function startAlone(
   return runs.start([part], scenario, { budgetFactor: 1, ...options });
 }
 
-function bugVariantsOf(runs: MutationRuns, bug: Bug): Hypothesis[] {
+/** The change that injects each variant of a protocol or encoding bug, in order. */
+export function injectedVariantsOf(bug: Bug): InjectedChange[] {
   const of = bug.kind === "protocol" ? "rules" : "encoding";
-  return variantsOf(bug).map((bugVariant) =>
-    createHypothesis(
-      runs,
-      `bug:${bug.id}/${bugVariant.variant}`,
-      { of, bugVariant },
-      { bugs: [bug] },
-    ),
+  return variantsOf(bug).map((bugVariant) => ({ of, bugVariant }));
+}
+
+function bugVariantsOf(runs: MutationRuns, bug: Bug): Hypothesis[] {
+  return injectedVariantsOf(bug).map((part, variant) =>
+    createHypothesis(runs, `bug:${bug.id}/${variant}`, part, { bugs: [bug] }),
   );
 }
 

@@ -1,7 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import type { Diagnosis, Finding } from "../findings.ts";
+import { isFixedByCourse } from "../../labs/parts/course.ts";
+import type { Diagnosis, Finding, FindingEvidence } from "../findings.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
@@ -48,6 +49,36 @@ export async function withFirstBug<D extends Diagnosis>(
     runs: fitted.length,
     wrong_runs: failing.length,
   } as const;
+  return withPartialBugs(diagnosis, bugs, support);
+}
+
+/**
+ * For a diagnosis without findings, adds the known bugs that reproduce one failing run, and pass
+ * wherever the program passes. A single run is enough only if the course fixes its dump. Mutations
+ * and misreadings aren't tried, because they fit a short run by chance too often.
+ */
+export async function withBugOfRun<D extends Diagnosis>(
+  diagnosis: D,
+  failing: CaseEvidence,
+  evidence: Evidence,
+  runContext: RunContext | undefined,
+): Promise<D> {
+  const { lab, steps } = failing.scenario;
+  const isFixed = lab.course?.fixes === "published-flags" && isFixedByCourse(failing.scenario);
+  if (!isFixed || runContext?.diagnosis_work !== undefined) return diagnosis;
+  const search = new PrefixSearch(evidence, await MutationRuns.of(lab), runContext);
+  const runs = [failing, ...allRunsOf(evidence).filter((run) => !hasWrongHash(run))];
+  const bugs: Bug[] = [];
+  for (const hypothesis of (await hypothesesOf(lab)).bugs)
+    if (await search.givesAll(hypothesis, runs)) bugs.push(...hypothesis.bugs);
+  return withPartialBugs(diagnosis, new Set(bugs), { kind: "one-run", steps });
+}
+
+function withPartialBugs<D extends Diagnosis>(
+  diagnosis: D,
+  bugs: ReadonlySet<Bug>,
+  support: FindingEvidence,
+): D {
   const findings = [...bugs].map(
     (bug): Finding => ({
       certainty: "consistent",
@@ -97,6 +128,11 @@ class PrefixSearch {
     // The hypothesis reproduces every run, so the diagnosis rejected it on other evidence, such as
     // events.
     return [];
+  }
+
+  async givesAll(hypothesis: Hypothesis, runs: readonly CaseEvidence[]): Promise<boolean> {
+    for (const run of runs) if (!(await this.gives(hypothesis, run))) return false;
+    return true;
   }
 
   private async gives({ part }: Hypothesis, run: CaseEvidence): Promise<boolean> {

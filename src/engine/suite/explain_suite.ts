@@ -15,10 +15,12 @@ import type { DiagnosisDocument } from "../../report/schema.ts";
 import { programLines } from "../../report/text_parts/local_commands.ts";
 import {
   buildCauseFields,
+  type CauseFields,
   chooseCause,
   type ExamCause,
   type ProgramDriver,
 } from "../choose_cause.ts";
+import { addProgress, rebuildOneFailure } from "../exam_dump_facts.ts";
 import type { Capabilities } from "../verdict/capabilities.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -43,8 +45,6 @@ import type { SimulatedContext } from "./suite_exam.ts";
  * outcome.
  */
 
-type Explanation = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">>;
-
 /** This note records that no known bug fits, so that later requests skip that search. */
 const UNEXPLAINED = "unexplained";
 
@@ -55,7 +55,7 @@ export async function explainSuite(
   results: readonly ScenarioResult[],
   capabilities: Capabilities,
   context: SimulatedContext,
-): Promise<Explanation> {
+): Promise<CauseFields> {
   const { posted, diagnoses } = context;
   const sorted = results.toSorted(byLength);
   // Prefer cases with digests (more informative than a short run), listed scenarios (needed to show
@@ -77,6 +77,8 @@ export async function explainSuite(
   const buildExplanation = () =>
     buildCauseFields(lab, exam.cases, unproven, exam.untested_heal === undefined);
 
+  const dumped = failed.filter(({ shownBy }) => shownBy === "dump");
+  if (diagnoses) await addProgress(dumped, context);
   const draft = { ...exam, ...buildExplanation() };
   const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
   const leadingFailure = pickLeadingFailure(draft, failed);
@@ -105,7 +107,10 @@ export async function explainSuite(
       diagnoses && cause === undefined && caseResult === leadingFailure && !hasWrongStep;
     await locateWrongField(caseResult, needsOwnCause ? "bugs" : stage, results, context);
   }
-  return buildExplanation();
+  const explanation = buildExplanation();
+  if (diagnoses && dumped.length === 0)
+    await rebuildOneFailure(results, explanation, diagnosis?.findings ?? [], context);
+  return explanation;
 }
 
 /** Picks the failure that the answer will lead with once its dump has been uploaded. */
@@ -188,6 +193,7 @@ async function locateWrongField(
   const { report, findings } = await verifyWithFindings(expected, actual, { ...context, until });
   result.report = {
     ...report,
+    ...(result.report?.progress && { progress: result.report.progress }),
     diagnosis: narrowDiagnosis(findings, results),
     reproduce: { ...report.reproduce, ...programLines(result.command, null) },
   };
@@ -200,7 +206,7 @@ async function locateWrongField(
 function checkDeterminism(
   sorted: readonly ScenarioResult[],
   { posted }: SimulatedContext,
-): Explanation {
+): CauseFields {
   for (const caseResult of sorted) {
     const [hash, dump] = [
       givenOutput(caseResult.outputs, "hash"),

@@ -206,7 +206,7 @@ function decideState(
   const why = isFlagRejected(outputs, "dump")
     ? " because the program rejected --dump"
     : `: ${failure?.message}`;
-  const verdict = mismatch("hash", hash, failure && `the wrong field is unknown${why}`);
+  const verdict = mismatch("hash", hash, failure && `no dump was received${why}`);
   // Show the note only with --details, because the next step already suggests --dump.
   const detail_notes = verdict.note === null ? [] : [verdict.note];
   if (lacks(capabilities, "dump")) return { ...verdict, dump_fault: "unsupported", detail_notes };

@@ -45,7 +45,7 @@ function findInReport(
   name: string,
   run: Pick<InvariantFinding, "command" | "case">,
 ): InvariantFinding | null {
-  const violation = report && findCourseViolation(report);
+  const violation = report && findCourseViolation(report.rebuilt ?? report);
   if (!violation) return null;
   const {
     invariant,

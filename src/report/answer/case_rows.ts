@@ -12,6 +12,7 @@ import {
   reportSummaryOf,
   type SummarizedCase,
 } from "../exam/summary.ts";
+import { withProgress } from "../report_summary.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
 import { hasPart } from "./leads.ts";
@@ -37,11 +38,18 @@ function passedCase(name: string, command: string): Case {
   return { name, outcome: "passed", command, ...emptyFields };
 }
 
-/** Lists the lead's causes, plus the failed case's if the log prints its report in full. */
+/**
+ * Lists the lead's causes, including those that a `progress` line replaces, plus the failed case's
+ * if the log prints its report in full.
+ */
 function listLoggedCauses({ exam, lead, failure, hasCaseCause }: Findings): Cause[] {
   const isPrintedInFull =
     isSingleReport(exam) || (failure?.report?.files !== undefined && hasCaseCause);
-  return [...lead.causes, ...(failure && isPrintedInFull ? reportSummaryOf(failure).causes : [])];
+  return [
+    ...lead.causes,
+    ...(lead.guesses?.causes ?? []),
+    ...(failure && isPrintedInFull ? reportSummaryOf(failure).causes : []),
+  ];
 }
 
 function buildRow(
@@ -49,30 +57,32 @@ function buildRow(
   loggedCauses: readonly Cause[],
   answer: Findings,
 ): CaseRow {
-  const { exam, layout, hasCaseCause, leadKind } = answer;
+  const { exam, layout, hasCaseCause, leadKind, lead } = answer;
   const fullSummary = reportSummaryOf(testCase);
   // All causes from a file comparison have the id "files", so tell those apart by title.
   const isLogged = ({ id, title }: Cause) =>
     loggedCauses.some((other) => other.id === id && (id !== "files" || other.title === title));
-  const summary = { ...fullSummary, causes: fullSummary.causes.filter(isLogged) };
+  const logged = fullSummary.causes.filter(isLogged);
+  const progress = testCase.report?.progress;
+  // Every row drops the guesses that the log drops, but states only its own progress.
+  const summary = { ...withProgress({ ...fullSummary, causes: logged }, lead.progress), progress };
   const isRuledOut =
     hasPart(layout, "observation") && !hasCaseCause && !hasOneCause(exam.conclusion);
-  const reproducing = summary.causes.filter(
-    (cause) => isReproducing(cause) && cause.findings.length > 0,
-  );
+  const reproduces = (cause: Cause) => isReproducing(cause) && cause.findings.length > 0;
   const isFailing = isBad(testCase.outcome);
   return {
     ...testCase,
     summary,
-    detailedSummary: isRuledOut ? summary : fullSummary,
+    detailedSummary: isRuledOut ? summary : withProgress(fullSummary, progress),
     isBesideLead:
       leadKind !== null && testCase.report?.files === undefined && !isSingleReport(exam),
     isSubmission: isSingleReport(exam),
     isFailing,
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),
     reason: caseSummary({ ...testCase, summary }),
-    cause: causesInBrief(reproducing),
+    cause: causesInBrief(summary.causes.filter(reproduces)),
     rerun: formatCaseCommand(testCase),
-    failureClass: isFailing ? classifyFailure(exam, testCase, reproducing) : null,
+    // Classify by the guesses too, so that open code scanning alerts keep their rule ids.
+    failureClass: isFailing ? classifyFailure(exam, testCase, logged.filter(reproduces)) : null,
   };
 }

@@ -17,6 +17,7 @@ import {
   type ReportSummary,
   summarizeStall,
   withoutCourseLine,
+  withProgress,
 } from "../report_summary.ts";
 import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
@@ -48,10 +49,11 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const findFailedCase = (caseName?: string) =>
     cases.find((testCase) => testCase.name === caseName && testCase.outcome === "failed");
 
-  const [eligible, detailsOnly] = addCaseCause(
+  const [diagnosed, detailsOnly] = addCaseCause(
     judgedSummary,
     hasCaseCause ? findFailedCase(topFailure?.name) : undefined,
   );
+  const eligible = withProgress(diagnosed, topFailure?.report?.progress);
   const broken = brokenDump ?? findDecidingHarm(courseFacts, causes);
   const facts = { ...findings, summary: eligible, broken, publishedCase: publishedFailure?.name };
   const { kind, layout, pattern, next } = chooseLead(facts);
@@ -72,7 +74,11 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
 
   const leadingInvariant = kind === "invariant" && !publishedFailure ? broken : null;
   const failure = findFailedCase(leadingInvariant?.case) ?? findFailedCase(topFailure?.name);
-  const shorterRuns = publishedFailure ? undefined : lead.divergence?.shorter_runs;
+  // A rebuilt dump shows more than a shorter run of which only the hash is known.
+  const isRebuiltShown =
+    failure?.report?.rebuilt && !lead.divergence?.shorter_runs?.report && hasPart(layout, "runs");
+  const shorterRuns =
+    publishedFailure || isRebuiltShown ? undefined : lead.divergence?.shorter_runs;
   const badCases = cases.filter(({ outcome }) => isBad(outcome));
   const troubled = cases.filter(({ outcome }) => outcome === "trouble");
   const answer = {
@@ -96,7 +102,7 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     hasCaseCause,
     broken,
     cross: null,
-    next: suggestAfterExam(exam, next, judgedSummary, failure),
+    next: suggestAfterExam(exam, next, withProgress(judgedSummary, lead.progress), failure),
   };
   return { ...answer, rows: chooseRows(answer) };
 }

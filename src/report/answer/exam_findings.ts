@@ -119,6 +119,7 @@ function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary 
   const common = in_common.map((finding) => ({
     ...plainCause(bugOf(finding) ?? finding.bug, finding.title),
     bug: bugOf(finding),
+    isPair: finding.with !== null,
     evidence: "This fits every diagnosed failure",
     fix: finding.fix,
   }));

@@ -1,5 +1,12 @@
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
-import { causeListBlocks, leadBlocks, runBlocks, wrongBlock } from "../blocks.ts";
+import {
+  causeListBlocks,
+  guessedCauseBlocks,
+  leadBlocks,
+  progressBlock,
+  runBlocks,
+  wrongBlock,
+} from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
@@ -29,6 +36,7 @@ export function renderFindings(answer: Answer, renderOptions: RenderOptions): st
   // Without a lead, these blocks say what was and wasn't tried.
   if (leadKind === null)
     return [
+      renderBlocks([progressBlock(lead)], renderOptions),
       run,
       renderBlocks(
         [...causeListBlocks(lead), digestRuleBlock(answer, renderOptions)],
@@ -37,7 +45,7 @@ export function renderFindings(answer: Answer, renderOptions: RenderOptions): st
       ...details,
     ];
   const parts = buildLeadParts(answer, renderOptions);
-  const first = layout.first.flatMap((part) => parts[part]);
+  const first = [progressBlock(lead), ...layout.first.flatMap((part) => parts[part])];
   const later = layout.later.flatMap((part) => parts[part]);
   if (!isPublished) return [renderBlocks([...first, ...later], renderOptions), run, ...details];
   return [renderBlocks(first, renderOptions), run, renderBlocks(later, renderOptions), ...details];
@@ -70,10 +78,15 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
   // Unless a published hash is wrong, the log shows the run in which the divergence was found.
   const isSameRun =
     divergence?.case === failure?.name || (!isPublished && leadKind !== "foundation");
-  // The short log gives a second run's commands only if its divergence is the lead.
+  // The short log gives a second run's commands only if the lead was found in that run.
+  const isCauseOfOtherRun = layout.later.includes("causes");
   const hasCommands =
-    isSameRun || leadKind === "event" || leadKind === "state" || renderOptions.isDetailed;
-  const isFromOtherRun = layout.later.includes("causes") || (divergence !== null && !isSameRun);
+    isSameRun ||
+    isCauseOfOtherRun ||
+    leadKind === "event" ||
+    leadKind === "state" ||
+    renderOptions.isDetailed;
+  const isFromOtherRun = isCauseOfOtherRun || (divergence !== null && !isSameRun);
   return {
     observation: observationBlocks(answer),
     causes,
@@ -84,7 +97,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
     divergence: divergenceBlocks(lead, answer, hasCommands),
     broken: [brokenBlock(answer, causes)],
     also: isPublished && isFromOtherRun ? [otherRunBlock(lead)] : [],
-    runs: isPublished && hasCommands ? runBlocks(lead) : [],
+    runs: answer.isFailureShown && hasCommands ? runBlocks(lead) : [],
   };
 }
 
@@ -199,7 +212,10 @@ function shorterRunLines(summary: ReportSummary, renderOptions: RenderOptions): 
 
 function detailParagraphs(answer: Answer, renderOptions: RenderOptions): string[][] {
   const { lead, details, failure, isPublished } = answer;
-  const causes = renderBlocks(causeListBlocks(details), renderOptions);
+  const causes = renderBlocks(
+    [...guessedCauseBlocks(lead), ...causeListBlocks(details)],
+    renderOptions,
+  );
   if (details.divergence === null) return [causes];
   // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };

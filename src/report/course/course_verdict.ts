@@ -3,6 +3,7 @@ import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "../cause.ts";
 import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
+import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 import type { Report } from "../schema.ts";
 
@@ -56,7 +57,7 @@ function isWrongByAnyRules(facts: CourseFacts): boolean {
   const isImpossible = divergences.some(
     (divergence) => divergence?.broken || divergence?.is_digest,
   );
-  return isImpossible || reports.some((report) => report && isWrongDump(report));
+  return isImpossible || reports.some((report) => report && isWrongDump(withRebuiltDump(report)));
 }
 
 function isWrongDump(report: Report): boolean {

@@ -1,5 +1,6 @@
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
+import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import { manualPageOf } from "../manual_address.ts";
 import type { Report } from "../schema.ts";
@@ -19,7 +20,14 @@ export function isOnlyHint(culprit: Culprit): boolean {
 
 type HintSource = Pick<
   Report,
-  "first_divergence" | "files" | "versions" | "alignment" | "provenance" | "lab" | "reproduce"
+  | "first_divergence"
+  | "files"
+  | "versions"
+  | "alignment"
+  | "provenance"
+  | "lab"
+  | "reproduce"
+  | "progress"
 >;
 
 /**
@@ -55,7 +63,8 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   if (named === undefined || specific === undefined) return null;
   if (hasOnlyMoved(report))
     return visible(`${nameOf(named)} covers this offset, but the fields have shifted`);
-  if (!mayAdvise(specific, options)) return visible(`${nameOf(named)} in ${linkToRunbook(report)}`);
+  if (report.progress?.withheld_rows.includes(specific.id) || !mayAdvise(specific, options))
+    return visible(`${nameOf(named)} in ${linkToRunbook(report)}`);
   if (specific === named) return visible(describeRow(named, report));
   const source =
     specific.source === "published" ? `From row "${specific.where}"` : "Assay's advice";
@@ -132,8 +141,8 @@ export function runbookBlocks(report: HintSource, options: RunbookOptions = {}):
 }
 
 /** Returns {@link describeRunbook} as zero or one labelled lines, for condensed formats. */
-export function runbookNote(report: HintSource, options: RunbookOptions = {}): string[] {
-  const line = describeRunbook(report, options);
+export function runbookNote(report: Report, options: RunbookOptions = {}): string[] {
+  const line = describeRunbook(withRebuiltDump(report), options);
   return line === null ? [] : [`runbook: ${line}`];
 }
 

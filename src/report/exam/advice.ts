@@ -20,13 +20,20 @@ import { describeUntestedHeal, suggestHealTest } from "./heal_advice.ts";
 export const ADD_DUMP =
   "Add --dump to your program (about five lines of code) to see the first wrong field and its runbook row.";
 
-/** Whether adding --dump would locate a failure. False if the lab stores only hashes. */
+/**
+ * Whether adding --dump would locate a failure. False if the lab stores only hashes, or if a rebuilt
+ * dump has located one.
+ */
 export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): boolean {
-  if (without?.includes("--dump")) return false;
+  if (without?.includes("--dump") || hasRebuiltDump(cases)) return false;
   return cases.some(
     ({ dump_fault, report }) =>
       dump_fault === "unsupported" && report?.expected.size_bytes !== null,
   );
+}
+
+function hasRebuiltDump(cases: Exam["cases"]): boolean {
+  return cases.some(({ report }) => report?.rebuilt !== undefined);
 }
 
 /**
@@ -130,8 +137,9 @@ function adviseFlag(flag: string): string {
  * Returns null if no flag is missing.
  */
 export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
-  const { auto, lacks } = exam;
-  const flag = lacks.includes("--dump") ? "--dump" : auto?.next_flag;
+  const { auto, lacks, cases } = exam;
+  const flags = [...lacks.filter((name) => name === "--dump"), auto?.next_flag];
+  const flag = flags.find((name) => name !== "--dump" || !hasRebuiltDump(cases));
   if (auto !== undefined) return flag ? { text: adviseFlag(flag), command: null } : null;
   return { text: "Narrow it down with more scenarios:", command: autoCommand(exam) };
 }

@@ -1,6 +1,7 @@
 import { renderAnswers, renderRemarks } from "../answer/answer_text.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { firstDivergenceOf } from "../dump/rebuilt_dump.ts";
 import type { Case, ProgramsExam } from "../exam/exam.ts";
 import {
   caveatLines,
@@ -59,8 +60,7 @@ export function programsTable(programs: Programs): string[][] {
 function cell(testCase: Case | null): string {
   if (testCase === null) return "not run";
   const { report } = testCase;
-  const offset = report?.first_divergence
-    ? offsetInFiles(report, report.first_divergence)
-    : undefined;
+  const first = firstDivergenceOf(report);
+  const offset = report && first ? offsetInFiles(report, first) : undefined;
   return `${describeOutcome(testCase)}${offset === undefined ? "" : `, byte ${offset}`}`;
 }

@@ -2,6 +2,7 @@ import type { Answer, CaseRow } from "../answer/answer.ts";
 import { renderOverview } from "../answer/answer_text.ts";
 import { rowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { firstDivergenceOf } from "../dump/rebuilt_dump.ts";
 import { formatName, shownDivergence } from "../exam/summary.ts";
 import { visible } from "../text_parts/visible.ts";
 
@@ -54,7 +55,7 @@ function diagnostic(row: CaseRow): Diagnostic {
     outcome,
     trouble: trouble?.kind ?? null,
     verdict: row.verdict,
-    offset: report?.first_divergence?.offset ?? null,
+    offset: firstDivergenceOf(report)?.offset ?? null,
     field: place?.field ?? null,
     expected: place?.expected ?? null,
     actual: place?.actual ?? null,

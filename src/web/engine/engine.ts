@@ -69,6 +69,15 @@ function withoutSureCause(report: Report): Report {
   return { ...report, diagnosis: { ...diagnosis, shared } };
 }
 
+/** Aligns a dump with the expected one, for the hex view; null if they are too large to show. */
+async function alignSides(expected: Expected, other: Uint8Array): Promise<VerifyResult["sides"]> {
+  const { verifyWithFindings } = await import("../../engine/verify.ts");
+  const context = { registry: REGISTRY, until: "alignment" } as const;
+  const { alignment } = (await verifyWithFindings(expected, other, context)).findings;
+  const { sidesOf } = await import("./sides.ts");
+  return sidesOf(expected.scenario.lab.field_map, expected.dump, other, alignment);
+}
+
 /** Wraps a handler so that its module loads on the first call. */
 function lazyHandler<G, R>(load: () => Promise<(input: G, onProgress: ProgressCallback) => R>) {
   return async (input: G, onProgress: ProgressCallback = () => {}) =>
@@ -114,19 +123,28 @@ export const HANDLERS = {
       const { expected, submission } = (await verifyUntil(input, "alignment")).findings;
       exam = await diagnoseDumpSet(expected.scenario, submission.sha256, input.beside);
     }
-    const { report, findings } = await verifyUntil(
+    const { report, findings, rebuilt } = await verifyUntil(
       input,
       exam?.diagnosis ? "alignment" : "diagnosis",
     );
     if (exam?.diagnosis) {
       const dumpSetNote = `Assay assumes that one program wrote ${allOf(exam.dumps, "dumps")}, and diagnosed them together.`;
-      return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
+      const { findDumpFacts } = await import("../../engine/dump_facts.ts");
+      const { expected, submission } = findings;
+      const facts = await findDumpFacts(expected, submission, exam.causes, { registry: REGISTRY });
+      return {
+        report: { ...report, ...facts.fields, diagnosis: exam.diagnosis },
+        sides: facts.rebuilt && (await alignSides(expected, facts.rebuilt)),
+        otherMatches: [],
+        dumpSetNote,
+      };
     }
     const { findOtherMatches } = await import("./other_matches.ts");
     const otherMatches = await findOtherMatches(findings, input.submission.dump);
-    if (exam === null) return { report, otherMatches, dumpSetNote: null };
+    const sides = rebuilt && (await alignSides(findings.expected, rebuilt));
+    if (exam === null) return { report, sides, otherMatches, dumpSetNote: null };
     const dumpSetNote = `Assay found no single bug that reproduces ${allOf(exam.dumps, "dumps")}, so it diagnosed this dump separately.`;
-    return { report: withoutSureCause(report), otherMatches, dumpSetNote };
+    return { report: withoutSureCause(report), sides, otherMatches, dumpSetNote };
   },
 
   events: lazyHandler(async () => (await import("./run_log_report.ts")).reportEventLog),
@@ -208,11 +226,7 @@ export const HANDLERS = {
   async dumps({ subject, bug }: BugRunInput) {
     const expected = await expectedOf(subject);
     const other = runScenarioSync(await scenarioOfRun({ subject, bug }, "scenario")).dump();
-    const { verifyWithFindings } = await import("../../engine/verify.ts");
-    const context = { registry: REGISTRY, until: "alignment" } as const;
-    const { alignment } = (await verifyWithFindings(expected, other, context)).findings;
-    const { sidesOf } = await import("./sides.ts");
-    return { sides: sidesOf(expected.scenario.lab.field_map, expected.dump, other, alignment) };
+    return { sides: await alignSides(expected, other) };
   },
 
   async expected_dump({ subject }: RunInput) {

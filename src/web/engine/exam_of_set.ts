@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
+import type { Finding } from "../../diagnose/findings.ts";
 import { caseEvidence } from "../../diagnose/program/evidence.ts";
 import { instantiateScenario, offeredScenarios } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -11,6 +12,7 @@ export interface SetDiagnosis {
   readonly dumps: number;
   /** The causes that reproduce every dump; null if none does, or the search was incomplete. */
   readonly diagnosis: DiagnosisDocument | null;
+  readonly causes: readonly Finding[];
 }
 
 /** Cached, so that switching between the dumps of a set doesn't repeat the search. */
@@ -49,7 +51,7 @@ export async function diagnoseDumpSet(
   // Replace the exam's wording, which covers all outputs: only dumps were compared here.
   for (const finding of diagnosis?.findings ?? [])
     finding.evidence = `reproduces your ${cases.length} dumps exactly`;
-  const exam = { dumps: cases.length, diagnosis };
+  const exam = { dumps: cases.length, diagnosis, causes: suiteDiagnosis?.findings ?? [] };
   last = { key, exam };
   return exam;
 }

@@ -153,7 +153,7 @@ describe("a program that prints", () => {
   ])("a wrong hash and %s fails without a location", async (_, onDump, why) => {
     const body = `case "$*" in *--dump*) ${onDump} ;; *) printf ${OTHER} ;; esac`;
     const result = await outcomeOf(script(temporaryFolder(), "p.sh", body));
-    expect(result).toMatchObject({ outcome: "failed", note: `the wrong field is unknown${why}` });
+    expect(result).toMatchObject({ outcome: "failed", note: `no dump was received${why}` });
     expect(result.report).toMatchObject({ verdict: "mismatch", first_divergence: null });
   });
 });

@@ -1,7 +1,7 @@
 import type { ComponentProps } from "preact";
 import { capitalise } from "../../../base/text/sentences.ts";
 import { describeCause } from "../../../report/blocks.ts";
-import { summarizeReport } from "../../../report/report_summary.ts";
+import { summarizeWithNextStep } from "../../../report/text.ts";
 import type { Announcement } from "./report.tsx";
 import { describeVerdict } from "./result.tsx";
 import type { SubmissionCheck } from "./submission_check.ts";
@@ -24,6 +24,6 @@ export function announcementOf(
   const isDone = report.verdict !== "match" && !isDiagnosing;
   return {
     verdict: `${labelOf(report.verdict)} ${describeVerdict(report)}`,
-    cause: isDone ? describeCause(summarizeReport(report, { isSubmission: true })) : null,
+    cause: isDone ? describeCause(summarizeWithNextStep(report)) : null,
   };
 }

@@ -1,6 +1,11 @@
 import { plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../base/text/sentences.ts";
-import { causeBlocks, describeAmbiguity, describeNotFound } from "../../../report/blocks.ts";
+import {
+  causeBlocks,
+  describeAmbiguity,
+  describeNotFound,
+  progressBlock,
+} from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import { stallBlocks } from "../../../report/diagnosis/stall_messages.ts";
@@ -13,7 +18,7 @@ import { RuleText } from "../parts/rule_text.tsx";
 
 /** Shows the likeliest cause of a mismatch, and collapsed lists of other causes. */
 export function Causes({
-  answer: { causes, doubtful = [], isAmbiguous, stall, searchTarget, untried, mayFollowCourse },
+  answer,
   lab,
   isWorking,
 }: {
@@ -21,10 +26,13 @@ export function Causes({
   lab: LabSummary;
   isWorking: boolean;
 }) {
+  const { causes, isAmbiguous, stall, searchTarget, untried, mayFollowCourse } = answer;
+  const doubtful = [...(answer.guesses?.causes ?? []), ...(answer.doubtful ?? [])];
   const first = isAmbiguous ? undefined : causes[0];
   const others = causes.filter((cause) => cause !== first);
   return (
     <section class="causes" aria-label="Why">
+      {answer.progress !== undefined && <Blocks blocks={[progressBlock(answer)]} />}
       {isAmbiguous && <h3>{capitalise(describeAmbiguity({ causes }))}.</h3>}
       {stall !== undefined && <Blocks blocks={stallBlocks(stall)} />}
       {causes.length === 0 && !isWorking && searchTarget !== null && (

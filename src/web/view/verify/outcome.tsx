@@ -40,9 +40,11 @@ export function OutcomeView({
     LogResult: typeof RunLogResult | null;
   }) {
   const { held, runLog, recognised, choose, isTooLarge } = submission;
-  const { claim, guess, ofDump, ofLog } = check;
+  const { guess, ofDump, ofLog } = check;
   const { verified, otherMatches, isDiagnosing, dumpSetNote } = ofDump;
   const { reported } = ofLog;
+  // A rebuilt dump shows the first difference itself, so the link needn't be quoted.
+  const claim = verified?.report.rebuilt ? null : check.claim;
   // Show no verdict until the run is known: the dump may be correct for other parameters.
   const isShown = !form.isTyping && check.run === "known";
   const isReported = reported !== null && LogResult !== null;

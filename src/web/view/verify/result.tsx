@@ -5,6 +5,7 @@ import { decodeValue } from "../../../dumps/layout/value.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
+import { withRebuiltDump } from "../../../report/dump/rebuilt_dump.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import {
   nextStepAfterMatch,
@@ -67,8 +68,9 @@ export function DumpResult({
   /** The buttons that share the result. */
   children: ComponentChild;
 }) {
-  const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
-  const { size, entry, runbook, broken } = linesByLabel(report, false);
+  const located = withRebuiltDump(report);
+  const wrong = wasDamaged(report) ? null : wrongFieldIn(located);
+  const { dump, size, entry, runbook, broken } = linesByLabel(report, false);
   const bytes = !hidesBytes && (
     <div class="seen">
       {sides === null ? (
@@ -81,7 +83,7 @@ export function DumpResult({
           onSelect={onSelect}
         />
       )}
-      {report.verdict !== "match" && !wasDamaged(report) && <AlignmentNote report={report} />}
+      {report.verdict !== "match" && !wasDamaged(report) && <AlignmentNote report={located} />}
     </div>
   );
   return (
@@ -99,6 +101,7 @@ export function DumpResult({
         </VerdictHeading>
       )}
       <div class="note meaning">
+        {dump !== undefined && <p class="rebuilt">{dump}</p>}
         {size !== undefined && <p class="sizes">Your dump has {size}.</p>}
         {question}
       </div>
@@ -110,8 +113,8 @@ export function DumpResult({
           {...{ dumpSetNote, bytes, onSubject, onEvents }}
         >
           {entry !== undefined && !isDiagnosing && <p class="note">{entry}</p>}
-          {runbook !== undefined && <RunbookNote report={report} line={runbook} />}
-          {broken !== undefined && !isDiagnosing && <Violations report={report} />}
+          {runbook !== undefined && <RunbookNote report={located} line={runbook} />}
+          {broken !== undefined && !isDiagnosing && <Violations report={located} />}
         </WhyWrong>
       )}
       {children}
@@ -215,7 +218,7 @@ export function DumpDetails({
     <>
       {report.verdict === "match" && <NextStep next={afterMatch} lab={lab} />}
       {leftOut("broken") !== "" && short["broken"] === undefined && !wasDamaged(report) && (
-        <Violations report={report} />
+        <Violations report={withRebuiltDump(report)} />
       )}
       {!isAllCorrect && !lacksFlags && <EveryScenarioHint lab={lab} />}
     </>

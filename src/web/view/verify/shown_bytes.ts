@@ -18,7 +18,8 @@ export function useShownBytes(
     if (bytesShownOf !== null) goToBytes();
   }, [bytesShownOf]);
   // Neither a correct dump nor a bare hash has a wrong byte to show.
-  const hasWrongByte = ofDump.verified?.report.verdict !== "match" && (hasDump || claim !== null);
+  const { verdict, rebuilt } = ofDump.verified?.report ?? {};
+  const hasWrongByte = verdict !== "match" && (hasDump || claim !== null || rebuilt !== undefined);
   return {
     areHidden: !hasWrongByte && at === null && bytesShownOf !== submitted,
     show: () => showBytesOf(submitted),

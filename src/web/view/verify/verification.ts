@@ -11,7 +11,7 @@ import type {
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { DumpFile } from "../parts/props.ts";
 
-interface Verification extends Omit<ExplainResult, "report"> {
+interface Verification extends Omit<ExplainResult, "report" | "sides"> {
   readonly verified: VerifyResult | null;
   readonly error: JobError | null;
   /** Whether the search for causes is still running. */
@@ -82,8 +82,8 @@ export function useVerification(
       show({ verified, isDiagnosing });
       if (!isCurrent || !isDiagnosing)
         return resolve({ report: verified.report, otherMatches: [], dumpSetNote: null });
-      const { report, ...extras } = await runJob("explain", { ...input, beside });
-      show({ verified: { ...verified, report }, ...extras });
+      const { report, sides, ...extras } = await runJob("explain", { ...input, beside });
+      show({ verified: { ...verified, report, sides: sides ?? verified.sides }, ...extras });
       resolve({ report, ...extras });
     };
     verify().catch((error: EngineError) => {

@@ -1,0 +1,45 @@
+import type { StagedDump } from "../../diagnose/dump/staged_dumps.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { Stage } from "../../labs/parts/stages.ts";
+import type { RunProgress } from "../schema.ts";
+
+/**
+ * Says how far a run got (diagnose/dump/staged_dumps.ts). It names the next step without blaming
+ * it, because an earlier step may have stalled it.
+ */
+export function progressDocument(
+  { lab, published }: Scenario,
+  { leader, followers }: StagedDump,
+  sha256: string,
+): RunProgress {
+  const { stages = [] } = lab;
+  const reached = [leader, followers ?? leader] as const;
+  const completed = stages.slice(0, Math.min(...reached));
+  const next = stages[completed.length] as Stage;
+  const trigger = Math.max(...reached) === completed.length ? next.trigger : undefined;
+  const { section } = trigger ?? next;
+
+  const last = completed.at(-1);
+  const correct = last ? `the ${last.correct} are correct, but ` : "";
+  const missing = `${describeWhoLags(...reached)} ${next.action}`;
+  const step = `${next.step} comes next${trigger ? `, starting with ${trigger.name}` : ""}`;
+  const other = lab.scenarios.find((scenario) => scenario.sha256 === sha256);
+  return {
+    leader,
+    followers,
+    sentence: `In scenario ${published?.id}, ${correct}${missing}. ${step} (${section}).`,
+    section,
+    withheld_rows: [
+      ...completed.flatMap(({ rows = [] }) => rows),
+      ...stages.slice(leader).flatMap(({ follower_rows = [] }) => follower_rows),
+    ],
+    ...(other && { other_scenario: other.id }),
+  };
+}
+
+function describeWhoLags(leader: number, followers: number): string {
+  if (leader === followers) return "no node has";
+  // Before its first stage, a node has its role only in the expected dump.
+  const article = Math.min(leader, followers) === 0 ? "the expected" : "the";
+  return leader < followers ? `${article} leader hasn't` : `${article} followers haven't`;
+}
