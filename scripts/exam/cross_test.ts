@@ -1,8 +1,8 @@
 /**
  * The main CI job. It starts the oracle under Miniflare as `npm run deploy` configures it, builds
  * the ports, and checks both on all published scenarios and the `basic` suite. Each port must also
- * pass the manual's curl job, and the oracle must find a damaged byte in one of its dumps. This is
- * a new user's first run, so slower checks belong in deep_exam.ts.
+ * pass the manual's curl job, and the oracle must find a damaged byte in one of its dumps, and a
+ * wrong byte from a hash. This is a new user's first run, so slower checks belong in deep_exam.ts.
  */
 
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
@@ -16,6 +16,7 @@ import { build, missingTool, PORTS, type Port } from "./ports.ts";
 import { mainGroups } from "./recorded.ts";
 import { formatScore, printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
+import { showHashReport } from "./wrong_hash.ts";
 
 const SEED = { hi: 0, lo: 20 };
 /** The ports with their quick builds. integration.sh checks the optimised builds. */
@@ -58,6 +59,7 @@ async function examineSubmissions(origin: string, ports: readonly Port[]): Promi
     example ??= damaged;
   }
   if (example !== null) await showReport(tally, origin, example);
+  await showHashReport(tally, origin);
 }
 
 const start = performance.now();

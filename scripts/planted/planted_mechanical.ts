@@ -1,9 +1,12 @@
+import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import { firstDifference } from "../../src/base/bytes.ts";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { inParallel } from "../../src/cli/in_parallel.ts";
-import { instantiateScenario } from "../../src/labs/define.ts";
+import { instantiateScenario, scenarioById } from "../../src/labs/define.ts";
+import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { columnLines } from "../../src/report/text_parts/labelled.ts";
@@ -32,7 +35,8 @@ import { outputHashes, RUN_FAILED } from "./planted_runs.ts";
 
 /**
  * Measures the diagnosis on bugs that nobody chose: a seeded sample of mutants of two Go ports.
- * Each takes the default exam in the curl job, with only the published flags and --dump.
+ * Each takes the default exam in the curl job, with only the published flags and --dump. It then
+ * takes it again without --dump, to see whether the log still reports the first wrong byte.
  */
 
 const PORT = "go";
@@ -57,6 +61,13 @@ const SCORES = ["first lead right", "first lead wrong", "no lead"] as const;
 
 interface MutantOutcome extends PlantedLog {
   readonly result: (typeof WITHOUT_LOG | typeof SCORES)[number];
+  /** The same exam without --dump. */
+  readonly hashOnly: HashOnlyOutcome | undefined;
+}
+
+interface HashOnlyOutcome {
+  readonly result: "byte from hash" | "only the hash";
+  readonly log: string;
 }
 
 /** Tries every `stride`th mutant of the sample, saves the logs, and returns a table. */
@@ -70,13 +81,16 @@ export async function measureMechanical(stride: number): Promise<string> {
   const builds = [...buildSequentially(plants, ({ lab }) => findLab(lab))];
   const outcomes = await inParallel(builds, availableParallelism(), async ([plant, build], i) => {
     const built = await build.catch(ignoreCompileError);
-    const { result, log = "" } = await examineMutant(oracle.url, plant, built);
+    const { result, log = "", hashOnly } = await examineMutant(oracle.url, plant, built);
     process.stderr.write(`\r\u001b[K${i + 1} of ${plants.length}: ${plant.id}`);
-    return { plant, kind: "dump", result, log: `${plant.title}\n${log}` };
+    return { plant, kind: "dump", result, hashOnly, log: `${plant.title}\n${log}` };
   }).finally(() => oracle.stop());
   process.stderr.write("\r\u001b[K");
   rmSync(join(CACHE_FOLDER, "logs/mechanical"), { recursive: true, force: true });
-  savePlantedLogs(outcomes, "mechanical");
+  const hashLogs = outcomes.flatMap(({ plant, hashOnly }) =>
+    hashOnly ? { plant, kind: "hash", ...hashOnly } : [],
+  );
+  savePlantedLogs([...outcomes, ...hashLogs], "mechanical");
   return formatOutcomes(outcomes);
 }
 
@@ -118,14 +132,33 @@ async function examineMutant(
   origin: string,
   plant: PlantedBug,
   built: BuiltProgram | null,
-): Promise<{ result: MutantOutcome["result"]; log?: string }> {
+): Promise<{ result: MutantOutcome["result"]; log?: string; hashOnly?: HashOnlyOutcome }> {
   if (built === null) return { result: "didn't compile" };
   const lab = findLab(plant.lab);
   const result = await runPublished(lab, built);
   if (result !== "wrong hash") return { result };
   const command = asKind(lab, shellWord(built.program), "hash", ["--dump"]);
   const { log } = await runPlantedJob(origin, plant, command, "published");
-  return { result: scoreFirstLead(plant, log), log };
+  const hashOnly = await examineWithoutDump(origin, plant, built);
+  return { result: scoreFirstLead(plant, log), log, hashOnly };
+}
+
+/** Throws if the log reports a byte other than the first wrong one in the mutant's real dump. */
+async function examineWithoutDump(
+  origin: string,
+  plant: PlantedBug,
+  { program }: BuiltProgram,
+): Promise<HashOnlyOutcome> {
+  const lab = findLab(plant.lab);
+  const command = asKind(lab, shellWord(program), "hash");
+  const { log } = await runPlantedJob(origin, plant, command, "published");
+  const [, id, offset] = /^MISMATCH .* scenario (\w+): .*?\(byte (\d+)\)/m.exec(log) ?? [];
+  if (id === undefined) return { result: "only the hash", log };
+  const scenario = scenarioById(lab, id);
+  const dump = execFileSync(program, [...scenario.flags.split(" "), "--dump"]);
+  if (firstDifference(dump, simulate(scenario)) !== Number(offset))
+    throw new Error(`the log for ${plant.id} reports the wrong byte:\n${log}`);
+  return { result: "byte from hash", log };
 }
 
 /** Runs the default exam's scenarios directly, which is much faster than the job. */
@@ -155,9 +188,9 @@ function formatOutcomes(outcomes: readonly MutantOutcome[]): string {
       ...WITHOUT_LOG.map((result) => count(result)),
       count(...SCORES),
       ...SCORES.map((score) => count(score)),
+      String(group.filter(({ hashOnly }) => hashOnly?.result === "byte from hash").length),
     ];
   });
-  return columnLines([["lab", "mutants", ...WITHOUT_LOG, "wrong dump", ...SCORES], ...rows]).join(
-    "\n",
-  );
+  const heading = ["lab", "mutants", ...WITHOUT_LOG, "wrong dump", ...SCORES, "byte from hash"];
+  return columnLines([heading, ...rows]).join("\n");
 }
