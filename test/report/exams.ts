@@ -72,9 +72,12 @@ export function withPayload(text: string): (dump: Uint8Array) => Uint8Array {
   };
 }
 
-export const mismatch: Report = reportSchema.parse(
-  JSON.parse(FIXTURES["fixtures/zab/no-commit/report.json"] as string),
+const { progress: _, ...withoutProgress } = JSON.parse(
+  FIXTURES["fixtures/zab/no-commit/report.json"],
 );
+
+/** An ordinary mismatch. exam_dump_facts.node.test.ts covers reports with a `progress` line. */
+export const mismatch: Report = reportSchema.parse(withoutProgress);
 
 export function caseOf(name: string, outcome: Case["outcome"], rest: Partial<Case> = {}): Case {
   return {
