@@ -74,6 +74,8 @@ interface Divergence {
   /** Whether each side's event occurs later in the same step on the other side. */
   readonly isActualLater: boolean;
   isExpectedLater: boolean;
+  /** How many of the step's later events with the expected event's envelope haven't been seen. */
+  unseenAlike: number;
   late_timer: number | null;
 }
 
@@ -246,6 +248,7 @@ export class EventComparator {
       agreeing: [...this.agreeing],
       isActualLater: later.some((laterEvent) => keyWithoutSeq(laterEvent.record) === key),
       isExpectedLater: false,
+      unseenAlike: later.filter((event) => record && hasSameEnvelope(record, event.record)).length,
       late_timer: null,
     };
     this.divergence = divergence;
@@ -256,6 +259,7 @@ export class EventComparator {
     const others = new Set(later.map(({ line }) => line));
     this.rest = new RemainingEvents(this.expectedEvents, this.at, (line, event) => {
       if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;
+      if (record && hasSameEnvelope(record, event)) divergence.unseenAlike--;
       if (event["tick"] === record?.["tick"] && !others.has(JSON.stringify(event))) {
         divergence.isExpectedLater = keyWithoutSeq(event) === wanted;
       }
@@ -319,9 +323,12 @@ function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
   const apart = (actual["tick"] as number) - (expected["tick"] as number);
   if (apart !== 0) return apart > 0 ? "missing" : "additional";
   if (keyWithoutSeq(expected) === keyWithoutSeq(actual)) return "different";
-  if (isActualLater) return isExpectedLater ? "reordered" : "missing";
+  const isAlike = hasSameEnvelope(expected, actual);
+  if (isActualLater && isExpectedLater) return "reordered";
+  // A wrong value can make an event look like a later one. If the count is right, none is missing.
+  if (isActualLater) return isAlike && divergence.unseenAlike <= 0 ? "different" : "missing";
   // A message with the same type, sender and receiver is the same message with a wrong value.
-  if (hasSameEnvelope(expected, actual)) return "different";
+  if (isAlike && expected["kind"] === "sent") return "different";
   if (isExpectedLater || isArrival(expected) === isArrival(actual)) {
     return isExpectedLater ? "additional" : "different";
   }
@@ -330,7 +337,8 @@ function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
   return isArrival(expected) && isOfTick ? "missing" : "additional";
 }
 
+/** Whether two events differ only in their values, not in who does what in which step. */
 function hasSameEnvelope(expected: EventRecord, actual: EventRecord): boolean {
-  const isSame = (name: string): boolean => expected[name] === actual[name];
-  return expected["kind"] === "sent" && ["kind", "from", "to", "type"].every(isSame);
+  const names = ["kind", "tick", "node", "from", "to", "type", "timer"];
+  return names.every((name) => expected[name] === actual[name]);
 }

@@ -94,6 +94,16 @@ describe("a correct event log", () => {
 });
 
 describe("the first wrong event", () => {
+  test.each([
+    ["different", "every payload is the last one", (line) => line.replace(/zab-\d/, "zab-7")],
+    ["different", "payloads count from 1", (line) => line.replace(/(?<=zab-)\d/, (n) => +n + 1)],
+    ["missing", "the first proposal is lost", (line) => (line.includes("zab-0") ? [] : line)],
+  ])("equals a later one, and is %s if %s", async (kind, _, change) => {
+    const scenario = published(zab, "B06");
+    const { difference } = await compare(text(linesOf(scenario).flatMap(change)), { scenario });
+    expect(difference).toMatchObject({ kind, expected: { kind: "injected" } });
+  });
+
   test("may be missing, and the lines after it are correct again", async () => {
     const { verdict, agreeing_lines, difference } = await compare(text(spliced(SENT, 1)));
     expect([verdict, agreeing_lines]).toEqual(["mismatch", SENT]);
