@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import { renderOverview } from "../answer/answer_text.ts";
+import { renderAnswers, renderOverview } from "../answer/answer_text.ts";
 import { detailedRowLines } from "../answer/case_text.ts";
 import { listProgramFailures } from "../answer/merged_answer.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
@@ -23,9 +23,9 @@ interface Test {
  * is the subset that Jenkins (junit-10.xsd), GitLab and others share.
  */
 export function renderJunit(answers: readonly Answer[]): string {
-  const tests = answers.map(({ rows, exam }, i) => [
-    ...rows.map(testOfCase),
-    ...(exam.not_run > 0 ? [testOfNotRun(exam.not_run)] : []),
+  const tests = answers.map((answer, i) => [
+    ...testsOfCases(answer),
+    ...(answer.exam.not_run > 0 ? [testOfNotRun(answer.exam.not_run)] : []),
     ...listProgramFailures(answers, i).map(testOfFailure),
   ]);
   const lines = [
@@ -37,14 +37,24 @@ export function renderJunit(answers: readonly Answer[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-function testOfCase(row: CaseRow): Test {
+/** The first failure also gets the answer, because GitLab doesn't show a suite's `<system-out>`. */
+function testsOfCases(answer: Answer): Test[] {
+  const { rows } = answer;
+  const first =
+    rows.find(({ outcome }) => outcome === "failed") ?? rows.find((row) => row.isFailing);
+  const lines = renderAnswers([answer]).flat();
+  const ending = lines.length > 0 ? ["", "The whole exam:", ...lines] : [];
+  return rows.map((row) => testOfCase(row, row === first ? ending : []));
+}
+
+function testOfCase(row: CaseRow, ending: readonly string[]): Test {
   const { name, seconds, outcome, trouble, verdict, reason: message } = row;
   if (outcome === "known-failing")
     return { name, seconds, result: { element: "skipped", message } };
   if (!row.isFailing) return { name, seconds };
   const element = outcome === "trouble" ? "error" : "failure";
   const type = trouble?.kind ?? (outcome === "failed" ? verdict : null) ?? outcome;
-  const body = detailedRowLines(row).join("\n");
+  const body = [...detailedRowLines(row), ...ending].join("\n");
   return { name, seconds, result: { element, message, type, body } };
 }
 

@@ -246,9 +246,12 @@ const LAWS = {
     // hash.
     const needsDump = ["an impossible state", "a hash that isn't its dump's"].includes(mistake);
     const looksCorrect = mistake === "none" || (needsDump && !outputs.includes("dump"));
+    // JUnit has the answer twice: in the first failure, and in <system-out>.
     for (const [format, output] of formatsOf(exam))
       expect(
-        output.match(/correct if you followed the course|course may differ/g)?.length,
+        output
+          .replace(/<system-out>.*?<\/system-out>/gs, "")
+          .match(/correct if you followed the course|course may differ/g)?.length,
         format,
       ).toBe(looksCorrect ? 1 : undefined);
     if (mistake === "a hash that isn't its dump's" && !looksCorrect)
