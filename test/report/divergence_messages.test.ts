@@ -50,6 +50,8 @@ test("for a wrong hash, everything that a correct run does in that step is liste
     'partition (kv.md, "Operations")',
     'heal or truncate_and_replay (kv.md, "Operations")',
     expect.stringContaining("the random draws"),
+    expect.stringContaining("applying"),
+    expect.stringContaining("writing"),
   ]);
 });
 

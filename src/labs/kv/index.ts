@@ -89,6 +89,10 @@ export const kv = defineLab({
   tracking,
   cuts,
   catch_up: catchUp,
+  operations: {
+    section: 'kv.md, "Operations"',
+    undrawn_fields: ["magic", "commit_index", "current_term", "entries[].value_len"],
+  },
   runbook,
   ...knownBugs(protocolBugs, encodingBugs),
   misreadings,

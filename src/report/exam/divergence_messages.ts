@@ -365,7 +365,9 @@ export function stateDivergence(
   // Suspect no rule for a final state, or for a node that is idle in the correct run.
   const isUnplaced = after === null || (isIdle && timer === null);
   const rule = isTruncated ? ruleOfLayout(lab, field) : isUnplaced ? { paths: [] } : ofValue;
+  const fieldKind = field.replace(/\[[^\]]*\]/g, "[]");
   const stateOnly = {
+    field: fieldKind,
     causes: after === null ? null : causes.map(({ cause }) => cause),
     procedures: procedures.filter((procedure) => procedure !== silent),
     deadline,
@@ -389,7 +391,7 @@ export function stateDivergence(
   return {
     isFinal: after === null && !isTruncated,
     stateOnly: areInputsSeen || isMalformed(report) ? undefined : stateOnly,
-    kind: `${after === null ? "final" : "state"} ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
+    kind: `${after === null ? "final" : "state"} ${fieldKind} ${entryRules(rule).join()}`,
     sentence: `${when}, ${describeField(lab, field, place)} is ${isKept ? "still " : ""}${actual}, expected ${expected}${why || entrySuffix(report)}.${correct}`,
     confirmed: null,
     section: null,

@@ -29,6 +29,8 @@ export interface StateOnly {
    * as the suspect.
    */
   readonly procedures?: readonly SilentProcedure[];
+  /** The kind of the first wrong field, such as `entries[].key`. Absent if only a hash is known. */
+  readonly field?: string;
   readonly deadline?: Deadline | null | undefined;
   /** Whether the suspected rule is only a guess at where a timer was set. */
   readonly isGuessed?: boolean;
@@ -59,7 +61,7 @@ interface Suspected {
 
 export function describeStateOnly(
   lab: Lab,
-  { causes, procedures = [], deadline, isGuessed, hasEvents, isOfTimer }: StateOnly,
+  { causes, field, procedures = [], deadline, isGuessed, hasEvents, isOfTimer }: StateOnly,
   { path, others, origin }: Suspected,
 ): NonNullable<RunDivergence["state_only"]> {
   const quoted = isGuessed ? null : quoteOf(path);
@@ -70,7 +72,7 @@ export function describeStateOnly(
   const hidden = quoted?.unseen;
   const inputs = hasEvents
     ? [citing("how the flags are read", `${lab.id}.md, "Parameters"`)]
-    : describeInputs(lab, causes);
+    : describeInputs(lab, causes, field);
   const suspects: Suspect[] = [
     rule && rivals.length > 0
       ? { text: `${joinList(rivals, "or")}, in the same ${lab.step_name}` }
@@ -101,12 +103,31 @@ function describeProcedure(lab: Lab, procedure: SilentProcedure): Suspect {
   return citing(joinList(names, "or"), sectionOfProcedure(lab, procedure));
 }
 
+/** Suspects the draws if they can change the field, and what follows them if they may not. */
+function describeOperation(
+  { operations, step_name, layout_section }: Lab,
+  drawSection: string,
+  field: string | undefined,
+): Suspect[] {
+  const draws = citing(`the random draws in this or an earlier ${step_name}`, drawSection);
+  if (operations === undefined) return [draws];
+  const afterDraws = [
+    citing(`applying the ${step_name}`, operations.section),
+    citing("writing the snapshot", layout_section),
+  ];
+  if (field === undefined) return [draws, ...afterDraws];
+  return operations.undrawn_fields.includes(field) ? afterDraws : [draws];
+}
+
 /** Lists the node's inputs as suspects: messages, commands or random draws. */
-function describeInputs(lab: Lab, causes: readonly EventCause[] | null): Suspect[] {
-  const { event_rules, events, scope, step_name } = lab;
+function describeInputs(
+  lab: Lab,
+  causes: readonly EventCause[] | null,
+  field: string | undefined,
+): Suspect[] {
+  const { event_rules, events, scope } = lab;
   const section = `${lab.id}.md, "${events.find(({ begins }) => begins)?.section}"`;
-  if (scope.message_types.length === 0)
-    return [citing(`the random draws in this or an earlier ${step_name}`, section)];
+  if (scope.message_types.length === 0) return describeOperation(lab, section, field);
   if (causes === null) return [{ text: "a message, a deadline or a value outside the dump" }];
   const schedule = citing("the command schedule", section);
   if (causes.length === 0) {
