@@ -1,11 +1,15 @@
 import type { Lab } from "../labs/lab.ts";
 import type { Case, Exam } from "../report/exam/exam.ts";
-import { findUntestedHeal } from "./heal_coverage.ts";
+import { hasMalformedHash } from "../report/exam/summary.ts";
+import { findUntestedHeal, findUntestedPartition } from "./heal_coverage.ts";
 import type { LabCase } from "./plan/suite_case.ts";
 import { findSharedProperty } from "./shared_property.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";
 
-export type CaseFindings = Pick<Exam, "untested_heal" | "shared_property">;
+export type CaseFindings = Pick<
+  Exam,
+  "untested_heal" | "untested_partition" | "has_malformed_published_hash" | "shared_property"
+>;
 
 /**
  * Builds the exam fields that depend only on the cases and their outcomes. Shared by `assay exam`,
@@ -24,5 +28,13 @@ export function summarizeCaseOutcomes(
       result,
       size_bytes: listed?.size_bytes,
     }));
-  return { ...findUntestedHeal(lab, examined, probeResults), ...findSharedProperty(lab, examined) };
+  const isMalformed = examined.some(
+    ({ scenario, result }) => scenario.published && hasMalformedHash(result),
+  );
+  return {
+    ...findUntestedHeal(lab, examined, probeResults),
+    ...findUntestedPartition(lab, examined),
+    ...(isMalformed && { has_malformed_published_hash: true }),
+    ...findSharedProperty(lab, examined),
+  };
 }

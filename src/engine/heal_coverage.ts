@@ -42,6 +42,26 @@ export function findUntestedHeal(
   return { untested_heal: { procedure, followers_seen, flag_names, needs_flags } };
 }
 
+/**
+ * Builds the exam's `untested_partition` field, unless a correct output has a follower behind the
+ * leader. Healed replicas are all equal, so they also pass if nothing was ever cut off.
+ */
+export function findUntestedPartition(
+  { catch_up }: Lab,
+  examined: readonly ExaminedScenario[],
+): Pick<Exam, "untested_partition"> {
+  if (catch_up === undefined) return {};
+  const isLagSeen = examined.some(({ scenario, result: { report, listing, cross } }) =>
+    catch_up.outputsWithLag(scenario.parameters).some((output) =>
+      output === "digests"
+        ? listing?.verdict === "match"
+        : // Ports that merely agree with each other may all skip the partition.
+          report?.verdict === "match" || !!cross?.baseline?.agreeing.length,
+    ),
+  );
+  return isLagSeen ? {} : { untested_partition: true };
+}
+
 /** Whether digests were compared. A digest covers every replica, including followers. */
 function hasDigests({ listing, cross }: Case): boolean {
   return (

@@ -31,7 +31,8 @@ export interface Cause {
   readonly difference?: FindingDocument["difference"];
   /** Whether the program may be correct under the course's rules (course/course_verdict.ts). */
   readonly mayFollowCourse?: boolean;
-  /** Whether `departure` and `harm` are shown only with --details. */
+  readonly detailFields?: FindingDocument["detail_fields"];
+  /** Whether `departure` is shown only with --details, and `harm` too unless it is a warning. */
   readonly hidesEffects?: boolean;
   /** The findings that were grouped into this cause. */
   readonly findings: readonly FindingDocument[];

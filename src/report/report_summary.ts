@@ -59,6 +59,7 @@ export interface SuggestedStep {
   readonly note?: string | null;
   /** The scenario to run, if that is the step. */
   readonly scenario?: string;
+  readonly isLargerSuite?: boolean;
 }
 
 export const EMPTY_SUMMARY: ReportSummary = {
@@ -94,6 +95,7 @@ export function causeOf(finding: FindingDocument, isOnly = false): Cause {
     departure,
     harm,
     difference: finding.difference,
+    detailFields: finding.detail_fields,
     findings: [finding],
   };
 }
@@ -152,6 +154,11 @@ function causesAmong(
 /** Whether the likeliest cause reproduces the program's whole output. */
 export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">): boolean {
   return first !== undefined && isReproducing(first);
+}
+
+/** The first cause that the short report names, if any. */
+export function namedCauseOf({ causes, isAmbiguous }: ReportSummary): Cause | undefined {
+  return isAmbiguous ? undefined : causes[0];
 }
 
 /** Whether the short report names a cause that reproduces the program's whole output. */
@@ -283,7 +290,14 @@ function causesInUserFiles(report: Report): Cause[] {
   if (report.files?.damage !== undefined) {
     const { bug, title, fix } = report.files.damage;
     const evidence = "This reproduces your dump exactly";
-    causes.push({ ...plainCause(bug, title, "reproduces"), bug, kind: "transport", evidence, fix });
+    causes.push({
+      ...plainCause(bug, title, "reproduces"),
+      bug,
+      kind: "transport",
+      evidence,
+      fix,
+      detailFields: ["evidence"],
+    });
   }
   const mistake = causeOfFiles(report);
   if (mistake !== null) causes.push(plainCause("files", mistake, "reproduces"));

@@ -43,9 +43,14 @@ describe("a correct store", () => {
   integrationRows(2, [{ has: BOTH }, { has: BOTH, ...OTHER_CUT }, { has: [...BOTH, "digests"] }])(
     "%j passes the runs that end when heal() returns",
     async (store) => {
-      const { exam, healRuns } = await examine(store, AUTO, { require: ["stop"] });
+      const { exam, healRuns, log } = await examine(store, AUTO, { require: ["stop"] });
       expect([exam.totals.passed, healRuns]).toEqual([exam.cases.length, 20]);
       expect(exam.untested_heal).toBeUndefined();
+      expect(/^untested +(.*)/m.exec(log)?.[1]).toBe(
+        store.has.includes("digests")
+          ? undefined
+          : "The partition wasn't tested: Assay saw no follower fall behind. The result for the heal assumes that one did.",
+      );
       expect(exam.score.bugs[0].ruled_out).toContain("heal-forgotten");
     },
   );

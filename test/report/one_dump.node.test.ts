@@ -77,8 +77,8 @@ test("if a cause is found, the details add its effects and a rerun command that 
   const scenario = published(zab, "A");
   const dump = dumpWith(scenario, { bug: "counter-from-zero", variant: 0 });
   const { text, details } = await reportOn(scenario, dump);
-  expect(labelsOf(text)).toEqual(["00000010", "runbook", "cause", "evidence", "fix"]);
-  expect(labelsOf(details)).toEqual(expect.arrayContaining(["effect", "harm"]));
+  expect(labelsOf(text)).toEqual(["00000010", "runbook", "cause", "fix"]);
+  expect(labelsOf(details)).toEqual(expect.arrayContaining(["evidence", "effect", "harm"]));
   expect(details).toMatch(/^ {2}rerun +\.\/YOUR_PROGRAM --seed 42 [^>]* --dump \| curl [^>]*$/m);
 });
 

@@ -93,6 +93,7 @@ export function writeCrossExam<TCase extends NamedCase>(
     cross,
     auto,
     untested_heal,
+    untested_partition,
     shared_property,
     isRandom = false,
   }: CrossResults,
@@ -126,6 +127,7 @@ export function writeCrossExam<TCase extends NamedCase>(
     },
     ...(auto && { auto }),
     ...(untested_heal && { untested_heal }),
+    ...(untested_partition && { untested_partition }),
     ...(shared_property && { shared_property }),
     artifact: findArtifact(alerted?.command ?? "", [
       commandLine.text("known-failing"),

@@ -90,7 +90,8 @@ export interface DifferingCase<TCase> extends GroupDifference {
   readonly isPublished: boolean;
 }
 
-export interface CrossFindings extends Pick<Exam, "auto" | "untested_heal" | "shared_property"> {
+export interface CrossFindings
+  extends Pick<Exam, "auto" | "untested_heal" | "untested_partition" | "shared_property"> {
   readonly cross: Pick<NonNullable<Exam["cross"]>, "splits" | "logs" | "lacks_events" | "odd">;
   readonly notes: readonly string[];
 }

@@ -173,7 +173,7 @@ export const EMPTY = defineDetectedBug({
   effect: "There is nothing to compare.",
   cause: "The file is missing or empty, or the program printed nothing to stdout.",
   runbook: "empty",
-  fix: "Check the program's exit code and the file's path.",
+  fix: "Check for an unflushed buffer, and check the program's exit code and the file's path.",
 });
 
 export const WRONG_SCENARIO = defineDetectedBug({

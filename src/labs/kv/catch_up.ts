@@ -1,8 +1,10 @@
 import type { CatchUp } from "../parts/catch_up.ts";
 import { LEADER } from "./cluster.ts";
-import type { KvParameters } from "./parameters.ts";
+import { type KvParameters, REPLICAS } from "./parameters.ts";
 
 type Numbers = Pick<KvParameters, "ops" | "replica" | "stop"> & {
+  readonly cut: readonly number[] | null;
+  readonly cut_from: number | null;
   readonly cut_until: number | null;
 };
 
@@ -26,5 +28,13 @@ export const catchUp: CatchUp = {
     if (cut_until === null || cut_until >= ops) return null;
     const follower = replica === LEADER ? null : replica;
     return { step: cut_until, follower, stops: stop === "heal" };
+  },
+  outputsWithLag(parameters) {
+    const { ops, cut, cut_from, cut_until, replica } = parameters as Numbers;
+    if (cut === null || cut_from === null || cut_until === null) return [];
+    const isCut = cut.length > 0 && cut_from < Math.min(cut_until, ops);
+    const hasQuorum = !cut.includes(LEADER) && 2 * new Set(cut).size < REPLICAS;
+    if (!isCut || !hasQuorum) return [];
+    return cut_until >= ops && cut.includes(replica) ? ["dump", "digests"] : ["digests"];
   },
 };

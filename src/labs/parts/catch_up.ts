@@ -22,6 +22,8 @@ export interface CatchUp {
   hasCut(parameters: Readonly<Record<string, unknown>>): boolean;
   /** Describes the run's heal, or returns null if it never heals. Takes `Scenario.parameters`. */
   healOf(parameters: Readonly<Record<string, unknown>>): Heal | null;
+  /** Lists the outputs in which a correct run has a follower behind the leader. */
+  outputsWithLag(parameters: Readonly<Record<string, unknown>>): readonly ("dump" | "digests")[];
 }
 
 export interface Heal {

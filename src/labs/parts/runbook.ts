@@ -68,7 +68,7 @@ export const sharedRows: readonly RunbookRow[] = [
     id: "empty",
     where: "the submission is empty",
     culprit:
-      "Nothing was sent. Check that the file exists and isn't empty, and that the program prints to stdout.",
+      "Nothing was sent. Check that the file exists and isn't empty, and that the program prints to stdout and leaves no unflushed buffer.",
     source: "assay",
     matches: ({ is_truncated, actual_size_bytes }) => is_truncated && actual_size_bytes === 0,
   },

@@ -102,7 +102,12 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
     hasCaseCause,
     broken,
     cross: null,
-    next: suggestAfterExam(exam, next, withProgress(judgedSummary, lead.progress), failure),
+    next: suggestAfterExam(
+      exam,
+      next,
+      { ...eligible, divergence: judgedSummary.divergence },
+      failure,
+    ),
   };
   return { ...answer, rows: chooseRows(answer) };
 }

@@ -2,7 +2,6 @@ import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
 import { type CourseFacts, findCourseHarm, mayFollowCourse } from "../course/course_verdict.ts";
 import type { Exam } from "../exam/exam.ts";
-import { hasMalformedHash } from "../exam/summary.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";
 
@@ -14,7 +13,7 @@ export function collectCourseFacts(exam: Exam, facts: LeadFacts): CourseFacts {
     divergences: [conclusion?.first_fault],
     failures: conclusion?.failures,
     hasCrashed: cases.some(({ trouble }) => trouble?.kind === "crashed"),
-    hasMalformedHash: cases.some(hasMalformedHash),
+    hasMalformedHash: exam.has_malformed_published_hash === true,
     hasOtherHash: cases.some(({ dump_fault }) => dump_fault === "other-hash"),
     hasInexcusableFinding: hasInexcusableFinding(facts),
   };

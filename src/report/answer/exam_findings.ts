@@ -4,7 +4,6 @@ import { bugOf } from "../diagnosis/findings.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
-import { hasMalformedHash } from "../exam/summary.ts";
 import { summarizeDiagnosis } from "../next_step.ts";
 import {
   EMPTY_SUMMARY,
@@ -77,13 +76,11 @@ function summarizeExam(
  * Whether a published case fails without a cause, and the divergence is one that every port of the
  * course shows, with or without that bug.
  */
-function isElectionBesidePublished(conclusion: Conclusion, { cases }: Exam): boolean {
-  const { may_have_other_rules, has_published_hashes, first_fault, diagnosis } = conclusion;
+function isElectionBesidePublished(conclusion: Conclusion, exam: Exam): boolean {
+  const { may_have_other_rules, first_fault, diagnosis } = conclusion;
   if (!may_have_other_rules || !first_fault?.shorter_runs?.is_first_election) return false;
   const hasCause = hasOneCause(conclusion) || diagnosis?.findings[0]?.gives_published === "all";
-  // A malformed hash has no report to say whether its scenario is published.
-  const isMalformed = !has_published_hashes && cases.some(hasMalformedHash);
-  return !hasCause && (isMalformed || cases.some(hasWrongPublishedHash));
+  return !hasCause && (exam.has_malformed_published_hash || exam.cases.some(hasWrongPublishedHash));
 }
 
 /** Finds a cause that is visible in a dump; null if there is none, or the exam has a better one. */

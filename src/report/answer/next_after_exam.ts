@@ -1,6 +1,8 @@
 import { nextBlocks } from "../blocks.ts";
+import { isSure } from "../cause.ts";
 import { IF_COURSE, IF_SPECIFICATION } from "../course/course_messages.ts";
 import { crossCommand, describeNextExams } from "../course/next_steps.ts";
+import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
 import {
   ADD_DUMP,
   lacksDump,
@@ -17,9 +19,10 @@ import {
   suggestExplain,
   suggestFoundation,
   suggestRandomRuns,
+  textStep,
 } from "../next_step.ts";
-import type { ReportSummary, SuggestedStep } from "../report_summary.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { namedCauseOf, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
+import { asDetails, type Block, block } from "../text_parts/block.ts";
 import {
   BISECTION,
   EXPLANATION,
@@ -54,7 +57,19 @@ export function suggestAfterExam(
   }
   if (folder !== undefined && program !== "") return nextBlocks(suggestBisect(exam, folder));
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
-  return suggestAfterFailure(exam, lead, failure) ?? largerSuiteBlocks([exam]);
+  const suggestion = suggestAfterFailure(exam, lead, failure);
+  if (suggestion !== null) return suggestion;
+  const needsStep = failure !== undefined && !namedCauseOf(lead) && !lead.progress;
+  return needsStep ? nextBlocks(suggestLongerSearch(exam, failure)) : largerSuiteBlocks([exam]);
+}
+
+/** The last resort, once the program has no output flag left to add. */
+function suggestLongerSearch(exam: Exam, { report }: Case): SuggestedStep {
+  if (exam.suite === EXPLANATION)
+    return textStep("Debug the failing run, and compare it with the output of assay trace.");
+  // A scenario outside the suites has no id, so pass its parameters.
+  const run = report?.scenario === null ? givenParameters(report) : [];
+  return suggestExplain({ ...exam, program: exam.program || YOUR_PROGRAM }, run);
 }
 
 /** Suggests how to confirm or find the cause; null if there is nothing to suggest. */
@@ -65,29 +80,34 @@ function suggestAfterFailure(
 ): Block[] | null {
   const { conclusion, program, without } = exam;
   const toBlocks = (step: SuggestedStep | null) => step && nextBlocks(step);
+  const cause = namedCauseOf(lead);
+  // More scenarios can wait if the log already says what to work on.
+  const hasTask = lead.progress !== undefined || (cause !== undefined && isSure(cause));
   // Beyond the published scenarios, a single program is checked against Assay's rules, which it may
   // not follow. So after a published exam, offer an option for each specification.
   const courseSteps = conclusion?.is_published_exam
-    ? [block("next", ...describeNextExams(exam))]
+    ? asDetails([block("next", ...describeNextExams(exam))], hasTask)
     : null;
   if (hasOneCause(conclusion)) {
     const step = suggestMoreEvidence(exam, lead, failure);
-    return step && (courseSteps ?? nextBlocks(step));
+    if (step) return courseSteps ?? asDetails(nextBlocks(step), hasTask && !!step.isLargerSuite);
+    if (cause) return null;
   }
   if (conclusion?.in_common.length || findDumpCause(exam)) return null;
-  if (lead.causes[0]?.findings[0]?.gives_published) return null;
+  if (cause?.findings[0]?.gives_published) return null;
   const addDumpStep = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
   if (addDumpStep && failure && hasWrongPublishedHash(failure)) return nextBlocks(addDumpStep);
   if (courseSteps !== null) return courseSteps;
   if (conclusion?.may_have_other_rules && failure && hasWrongPublishedHash(failure))
-    return [suggestForBothRules(exam, { ...lead, divergence: conclusion.first_fault ?? null })];
+    return asDetails(
+      [suggestForBothRules(exam, { ...lead, divergence: conclusion.first_fault ?? null })],
+      hasTask,
+    );
   const addOutputStep = suggestNextOutput(lead, addDumpStep !== null, without);
   if (addOutputStep !== null || failure === undefined) return toBlocks(addOutputStep);
   if (addDumpStep !== null || program === "" || exam.suite === EXPLANATION)
     return toBlocks(addDumpStep);
-  // A scenario outside the suites has no id, so pass its parameters.
-  const { report } = failure;
-  return nextBlocks(suggestExplain(exam, report?.scenario === null ? givenParameters(report) : []));
+  return nextBlocks(suggestLongerSearch(exam, failure));
 }
 
 /**

@@ -25,6 +25,7 @@ export interface CourseFacts extends CourseMarks {
   readonly divergences?: readonly (RunDivergence | undefined)[];
   readonly failures?: number | undefined;
   readonly hasCrashed?: boolean;
+  /** Only a published scenario counts, since a malformed hash doesn't change any dump. */
   readonly hasMalformedHash?: boolean;
   /** Whether the printed hash differs from the hash of the program's dump. */
   readonly hasOtherHash?: boolean;

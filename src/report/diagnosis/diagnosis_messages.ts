@@ -17,6 +17,7 @@ import { describeNeededFlags, findNeededFlags, type NeededFlags } from "../cours
 import { describeBugDivergence, describeHarm } from "../runs/effect_messages.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../text_parts/phrases.ts";
+import { listDetailFields } from "./detail_fields.ts";
 import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_messages.ts";
 import { stallDocument } from "./stall_messages.ts";
 import { describeSteps } from "./step_messages.ts";
@@ -58,6 +59,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
   const memberIds = finding.members?.map(({ bugs, changes }) => (bugs[0] ?? changes[0])?.id);
   const broken = bugs.length < 2 ? (memberIds?.join("+") ?? brokenId(lab, changes)) : null;
   const isSimilar = certainty === "consistent" && support.kind === "evidence";
+  const detail_fields = listDetailFields(lab, finding);
   return {
     certainty,
     bug: bugs[0]?.id ?? null,
@@ -73,6 +75,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     ...(support.kind === "published" && {
       gives_published: support.missed.length === 0 ? "all" : "most",
     }),
+    ...(detail_fields.length > 0 && { detail_fields }),
     ...(finding.isWeak && { is_weak: true }),
     runbook: support.kind === "runbook" ? support.row.id : null,
     ...(bugs.length === 1 && { runbook_row: bugs[0]?.runbook }),

@@ -1,3 +1,4 @@
+import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
@@ -28,6 +29,7 @@ type HintSource = Pick<
   | "lab"
   | "reproduce"
   | "progress"
+  | "violations"
 >;
 
 /**
@@ -41,7 +43,7 @@ export function comparesUserFiles({ files, versions }: HintSource): boolean {
 type Row = NonNullable<Culprit>;
 
 interface RunbookOptions {
-  /** The likeliest cause, if one was looked for. */
+  /** The cause that the report names, if any. */
   readonly cause?: Cause | undefined;
   /** Whether the log leads with a finding. If so, only the cause's own row gives advice. */
   readonly isBesideLead?: boolean | undefined;
@@ -63,7 +65,7 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   if (named === undefined || specific === undefined) return null;
   if (hasOnlyMoved(report))
     return visible(`${nameOf(named)} covers this offset, but the fields have shifted`);
-  if (report.progress?.withheld_rows.includes(specific.id) || !mayAdvise(specific, options))
+  if (!mayAdvise(report, specific, options))
     return visible(`${nameOf(named)} in ${linkToRunbook(report)}`);
   if (specific === named) return visible(describeRow(named, report));
   const source =
@@ -83,8 +85,8 @@ export function linkToRunbook(report: HintSource, origin = report.reproduce.orig
 }
 
 /** Formats a row's name and advice, and says so if Assay has corrected a published row's advice. */
-function describeRow(row: Row, { first_divergence: first }: HintSource): string {
-  const corrected = row.id === first?.culprit?.id ? first.corrected_advice : undefined;
+function describeRow(row: Row, report: HintSource): string {
+  const corrected = correctedAdviceOf(row, report);
   return corrected !== undefined && row.source === "published"
     ? `${nameOf(row)}. Assay's advice: ${corrected}`
     : `${nameOf(row)}: ${corrected ?? row.text}`;
@@ -115,17 +117,31 @@ function hasOnlyMoved(report: HintSource): boolean {
 
 /**
  * Whether to show a row's advice. The advice depends only on the bytes, so it is withheld beside
- * the log's leading finding, or a confirmed bug from another row.
+ * the log's leading finding, or a confirmed bug from another row. Assay's own advice also yields to
+ * an unconfirmed cause, and to a broken invariant.
  */
 function mayAdvise(
+  report: HintSource,
   row: Row,
   { cause, isBesideLead, needsAdvice, isBrief }: RunbookOptions,
 ): boolean {
-  if (isBrief || !isOnlyHint(row)) return false;
+  if (isBrief || !isOnlyHint(row) || report.progress?.withheld_rows.includes(row.id)) return false;
   if (needsAdvice) return true;
   const ofBug = cause?.findings[0]?.runbook_row;
+  const isDoubted = report.violations.length > 0 || (cause !== undefined && row.id !== ofBug);
+  if (!isBesideLead && isDoubted && isOwnGuess(row, report)) return false;
   const isDecided = isBesideLead || (cause !== undefined && isSure(cause) && ofBug !== undefined);
   return !isDecided || row.id === ofBug;
+}
+
+/** The catch-up row is no guess: the diagnosis replaces it if another cause explains the dump. */
+function isOwnGuess(row: Row, report: HintSource): boolean {
+  const isOwn = row.source !== "published" || correctedAdviceOf(row, report) !== undefined;
+  return isOwn && row.id !== CATCH_UP_ROW;
+}
+
+function correctedAdviceOf(row: Row, { first_divergence: first }: HintSource): string | undefined {
+  return row.id === first?.culprit?.id ? first.corrected_advice : undefined;
 }
 
 /** Builds the `runbook` blocks: one line, or every matching row with --details. */

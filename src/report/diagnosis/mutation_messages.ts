@@ -4,6 +4,7 @@ import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.t
 import { ALL_FIELDS } from "../../dumps/layout/layout.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
+import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 
 /** The description of a mutation that isn't a known bug, in the specification's terms. */
 export interface MutationText {
@@ -15,6 +16,8 @@ export interface MutationText {
   readonly detail: string | null;
   /** Where to look. */
   readonly fix: string;
+  /** Whether `sentence` only names a place that `fix` names too. */
+  readonly repeatsFix?: boolean;
 }
 
 export function describeMutation(lab: Lab, change: MutationDescription): MutationText {
@@ -38,7 +41,22 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
     sentence: `The cause is in ${about}${wrongValue}.`,
     detail: actual === undefined ? null : `in ${about}${wrongValue}`,
     fix: fixOf(change, change.word),
+    repeatsFix: !isNamed && listCheckedPlaces(change).includes(about),
   };
+}
+
+/** The places that {@link fixOf} names for a mutation's word: a procedure, and a rule. */
+function listCheckedPlaces({ word, section }: MutationDescription): string[] {
+  const rule = ruleOfSection(section ?? "")?.split("#")[1] ?? "";
+  return [...(isIdentifier(word) ? [word] : []), rule, describeHandler(rule)];
+}
+
+function describeHandler(messageType: string): string {
+  return `the handling of ${messageType}`;
+}
+
+function isIdentifier(name: string): boolean {
+  return /^\w+_\w+$/.test(name);
 }
 
 const MAX_OTHER_PLACES = 2;
@@ -63,7 +81,7 @@ export function describeEquivalentMutations(
   const named = others.slice(0, MAX_OTHER_PLACES).map((about) => `in ${about}`);
   const places = others.length > MAX_OTHER_PLACES ? [...named, "elsewhere"] : named;
   const sentence = `${words.sentence} The cause may also be ${joinList(places, "or")}; the suites can't tell these apart.`;
-  return { ...words, sentence };
+  return { ...words, sentence, repeatsFix: false };
 }
 
 /** Names the part of a program that a mutation affects. */
@@ -72,7 +90,7 @@ export function describeAffectedPart(
   { rule, where }: MutationDescription,
 ): string {
   const isMessage = scope.message_types.includes(where);
-  return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `the handling of ${where}` : where);
+  return places?.[rule?.place ?? ""]?.about ?? (isMessage ? describeHandler(where) : where);
 }
 
 function describeSymptom({ places, broken_rules }: Lab, { breaks }: BrokenRule): string | null {
@@ -107,7 +125,7 @@ export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
 
 /** Says what to check. Mentions `name` only if it can't be mistaken for a plain word. */
 function fixOf({ of, section }: MutationDescription, name: string): string {
-  const isNamed = of !== "simulation" || /^\w+_\w+$/.test(name);
+  const isNamed = of !== "simulation" || isIdentifier(name);
   const fieldPhrase = name === ALL_FIELDS ? name : `your ${name}`;
   const what = isNamed ? fieldPhrase : "your program";
   return `Check ${what} against ${section ?? "the specification"}.`;

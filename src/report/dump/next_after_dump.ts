@@ -57,7 +57,8 @@ export function suggestAfterDump(
 
   // Suggest nothing after an encoding bug: it corrupts every dump, so it must be fixed first.
   const hasEncodingBug = !isExplained(summary) && cause?.kind === "encoding";
-  if ((cause && isSure(cause)) || isEncodingOrTransport(summary) || hasEncodingBug) return null;
+  const hasFix = (cause && isSure(cause)) || isEncodingOrTransport(summary) || hasEncodingBug;
+  if (hasFix && !summary.isAmbiguous) return null;
   if (!isExplained(summary) && (divergence?.field_offset === 0 || cause?.id === "other-parameter"))
     return suggestCheckingRun(report);
   // Don't suggest an exam if no diagnosis was requested.
@@ -71,6 +72,8 @@ export function suggestAfterDump(
     return { ...textStep(`${describeDecidingScenario(scenario, {})} ${ifMatch}`), scenario };
   }
   if (reader.bisected) return suggestExplain(reader.bisected, scenarioOptions(report));
+  // The `progress` line already names the next step.
+  if (summary.progress) return null;
   if (isPublished) return suggestExam("Run all published scenarios:", report, reader);
   const verb = report.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
   return suggestExam(`${verb} the ${AUTO} suite to narrow down the cause:`, report, reader, AUTO);

@@ -13,7 +13,7 @@ import { EXPLANATION } from "../text_parts/local_commands.ts";
 import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
-import { describeUntestedHeal, suggestHealTest } from "./heal_advice.ts";
+import { describeUntestedHeal, describeUntestedPartition, suggestHealTest } from "./heal_advice.ts";
 
 /** Advice about a program as a whole, shared by all report formats. */
 
@@ -96,7 +96,7 @@ export function remarkBlocks(exam: Exam): Block[] {
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", describeCompared(exam)),
-    block("untested", describeUntestedHeal(exam)),
+    block("untested", describeUntestedHeal(exam), describeUntestedPartition(exam)),
   ];
 }
 
@@ -141,7 +141,11 @@ export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
   const flags = [...lacks.filter((name) => name === "--dump"), auto?.next_flag];
   const flag = flags.find((name) => name !== "--dump" || !hasRebuiltDump(cases));
   if (auto !== undefined) return flag ? { text: adviseFlag(flag), command: null } : null;
-  return { text: "Narrow it down with more scenarios:", command: autoCommand(exam) };
+  return {
+    text: "Narrow it down with more scenarios:",
+    command: autoCommand(exam),
+    isLargerSuite: true,
+  };
 }
 
 /** After a pass of one of these suites, the log recommends `auto`. */

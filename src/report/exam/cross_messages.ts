@@ -130,8 +130,15 @@ export function describeGroupDifference(difference: GroupDifference): string {
   return `${at}${first.field} is ${both(value("actual"), value("expected"))}${entrySuffix(report, is_swapped)}`;
 }
 
-export function differenceBlocks(difference: GroupDifference): Block[] {
-  const { name, from, report, digests, note } = difference;
+export function differenceBlocks(
+  difference: GroupDifference,
+  baseline?: Cross["baseline"],
+): Block[] {
+  const { name, from, report, digests, note, broken } = difference;
+  const missesPublishedHash =
+    baseline?.provenance === "published" &&
+    ![name, from].every((side) => baseline.agreeing.includes(side));
+  const doubt = missesPublishedHash || broken ? "" : " Either may be wrong.";
   const [expected, actual] = sidesOfDifference(difference);
   const step = digests && `${digests.step_name} ${digests.first_step}`;
   return [
@@ -139,8 +146,7 @@ export function differenceBlocks(difference: GroupDifference): Block[] {
     block("note", note),
     block(
       "sides",
-      report &&
-        `Below, - and "expected" mean ${expected}, and + means ${actual}. Either may be wrong.`,
+      report && `Below, - and "expected" mean ${expected}, and + means ${actual}.${doubt}`,
     ),
   ];
 }

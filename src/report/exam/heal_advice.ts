@@ -19,6 +19,13 @@ export function describeUntestedHeal(exam: Exam): string | null {
   }
 }
 
+/** Warns that a passing program may never cut off a replica; null if one was seen to lag. */
+export function describeUntestedPartition(exam: Exam): string | null {
+  if (!exam.untested_partition || decideExamStatus(exam) !== "passed") return null;
+  const caveat = exam.untested_heal ? "" : " The result for the heal assumes that one did.";
+  return `The partition wasn't tested: Assay saw no follower fall behind.${caveat}`;
+}
+
 /**
  * Suggests how to test the heal. Returns null if it was already tested, or if --without excludes a
  * flag that the test needs.

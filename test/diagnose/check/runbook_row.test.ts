@@ -121,6 +121,9 @@ async function reportOnChange(id, kind, by = 1) {
   return reportOn(scenario, changed(scenario, kind, by));
 }
 
+/** Most changed fields also break an invariant, which would withhold Assay's advice. */
+const withoutViolations = (report) => ({ ...report, violations: [] });
+
 function idsOf({ first_divergence: { culprit, published_row } }) {
   return [culprit.id, published_row === null ? null : published_row.id];
 }
@@ -152,7 +155,8 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
           expect(details.includes(`"${row.where}": ${row.text}\n`)).toBe(!corrected_advice);
         // The short report cites one row, preferably the published one, but gives the advice of the
         // most specific row.
-        const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(renderText(report));
+        const short = renderText(withoutViolations(report));
+        const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(short);
         expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
       }
     },
@@ -176,7 +180,7 @@ test.each([
     const report = await reportOnChange(id, kind, by);
     const { culprit, corrected_advice } = report.first_divergence;
     expect(corrected_advice !== undefined).toBe(isHigh);
-    expect(describeRunbook(report).includes(culprit.text)).toBe(!isHigh);
+    expect(describeRunbook(withoutViolations(report)).includes(culprit.text)).toBe(!isHigh);
   },
 );
 
@@ -184,7 +188,7 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
   const high = await reportOnChange("zab", "nodes[].current_epoch", 1);
   const low = await reportOnChange("zab", "nodes[].current_epoch", -1);
   expect(high.first_divergence.culprit).toEqual(low.first_divergence.culprit);
-  expect(describeRunbook(high)).toBe(
+  expect(describeRunbook(withoutViolations(high))).toBe(
     `Row "a node's current_epoch or accepted_epoch". Assay's advice: An epoch that is too high points to a wrong formula, or to extra elections caused by a failing handshake, timers or heartbeats.`,
   );
   expect(asVersion02(high).first_divergence).not.toHaveProperty("corrected_advice");

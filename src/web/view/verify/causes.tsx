@@ -77,7 +77,7 @@ export function CauseCard({
   const { title, bug, certainty, findings, hidesEffects } = cause;
   const [finding] = findings;
   const all = selectBlocks(causeBlocks(cause), true);
-  const folded = all.filter(({ isDetail }) => hidesEffects && isDetail);
+  const folded = all.filter((row) => hidesEffects && row.isDetail && row.label !== "evidence");
   const blocks = all.filter((candidate) => !folded.includes(candidate));
   const edits = bug === null ? describeMutations(cause) : [];
   return (
