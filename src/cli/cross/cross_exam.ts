@@ -2,6 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import { mergeOutcomes } from "../../engine/verdict/decide_cross.ts";
 import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
+import { enforceInvariants } from "../../engine/verdict/shared_invariants.ts";
 import { describeDifferingRuns } from "../../report/exam/cross_messages.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
@@ -21,6 +22,7 @@ import { createFirstFailureLogger } from "../progress.ts";
 import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
+import { requireDumpSupport } from "./cross_invariants.ts";
 import type { CrossFindings } from "./cross_lab.ts";
 
 /** `assay exam --cross`. Returns the exit code. */
@@ -30,13 +32,17 @@ export async function runCrossExam<TCase extends NamedCase>(
   interruption: Interruption,
 ): Promise<number> {
   const { commandLine, suite, large } = lab;
-  const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
+  const crossLab = await lab.crossLab();
+  const checker = crossLab.createInvariantChecker?.(interruption);
+  const examiner = new CrossExaminer(crossLab, commandLine, planner, interruption, checker);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...new Set([...lab.cases, ...planner.candidates, ...(large ? [large] : [])])];
   const known = readKnownFailing(commandLine.text("known-failing"), all, names);
-  const rowOf = (result: Case): ResultRow => names.map(() => result);
+  // Apply --invariants outside the examiner, which treats a failure as a disagreement to explain.
+  const enforce = commandLine.has("invariants") ? enforceInvariants : (result: Case) => result;
+  const rowOf = (result: Case): ResultRow => names.map(() => enforce(result));
   const check = (result: Case) =>
-    known ? mergeOutcomes(known.check(rowOf(result)), names) : result;
+    known ? mergeOutcomes(known.check(rowOf(result)), names) : enforce(result);
 
   const shouldStopAfter = ([result]: ResultRow) =>
     commandLine.has("fail-fast") && isBad(check(result as Case).outcome);
@@ -45,8 +51,11 @@ export async function runCrossExam<TCase extends NamedCase>(
   const schedule = { jobs: parseJobs(commandLine), interruption, shouldStopAfter, onRow };
   clearOutputs(commandLine);
   const plan = new Map(await examiner.open(schedule));
+  requireDumpSupport(commandLine, examiner.programs);
   const hasLargeRun = large && plan.delete(large);
   const results = await examiner.examineAll(plan, schedule);
+  // In a suite without probes, only the cases show whether a program supports --dump.
+  requireDumpSupport(commandLine, examiner.programs);
   const not_run = plan.size - results.size;
   const isLargeDue =
     hasLargeRun &&
@@ -121,6 +130,9 @@ export function writeCrossExam<TCase extends NamedCase>(
     cross: {
       programs: programs.map(({ name, command }) => ({ name, command })),
       is_random: isRandom,
+      ...(examiner.checkInvariants && {
+        invariants: commandLine.has("invariants") ? "fail" : "warn",
+      }),
       ...cross,
       ...(differingRuns.length > 0 && { differing_runs: differingRuns }),
       ...(ignored_flags.length > 0 && { ignored_flags }),

@@ -14,6 +14,7 @@ import {
 } from "../../engine/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
+import { isCheckStopped } from "../../engine/verdict/shared_invariants.ts";
 import { describeMissingFlags } from "../../report/exam/advice.ts";
 import type { Case, Compared, Exam, GroupDifference } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
@@ -28,7 +29,7 @@ import type { DifferingRuns } from "../program/differing_runs.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { showProgress } from "../progress.ts";
 import { UsageError } from "../usage.ts";
-import type { CrossLab, CrossRunner, ProgramRun } from "./cross_lab.ts";
+import type { CrossLab, CrossRunner, InvariantChecker, ProgramRun } from "./cross_lab.ts";
 
 interface Participant<TCase extends NamedCase> extends NamedProgram {
   readonly program: UserProgram;
@@ -52,6 +53,7 @@ const WITH_DUMP: CasePlan = { outputs: ["hash", "dump"] };
 export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase> {
   readonly lab: CrossLab<TCase>;
   readonly programs: readonly Participant<TCase>[];
+  readonly checkInvariants: InvariantChecker<TCase> | undefined;
   private readonly planner: Planner<TCase>;
   private plan: SuitePlan<TCase> = new Map();
   /** The cases in which two programs computed their digests differently. */
@@ -63,11 +65,13 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     commandLine: CommandLine,
     planner: Planner<TCase>,
     interruption: Interruption,
+    checkInvariants?: InvariantChecker<TCase>,
   ) {
     if (commandLine.text("reference") !== undefined) {
       throw new UsageError("--cross doesn't use a reference; pass that program with --program");
     }
     this.lab = lab;
+    this.checkInvariants = checkInvariants;
     this.planner = planner;
     this.programs = parsePrograms(commandLine).map((named) => {
       const program = new UserProgram(named.command, lab.settings);
@@ -119,6 +123,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       const collected = isStopped ? null : await this.collect(testCase, plan);
       if (collected === null) return [];
       let result = await this.group(testCase, collected);
+      if (isInterrupted() && isCheckStopped(result)) return [];
       if (result.outcome === "failed" && plan.dumpsIfWrong)
         result = afterSecondRun(result, await this.examine(testCase, WITH_DUMP));
       onRow?.([result]);
@@ -277,6 +282,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       digestsCommandOf: ({ program }) => program.digestsCommand(recorded),
     });
     if (hasOtherDigests) this.withOtherDigests.add(testCase);
-    return { ...result, seconds };
+    const checked = (await this.checkInvariants?.(testCase, result, peers)) ?? result;
+    return { ...checked, seconds };
   }
 }

@@ -54,6 +54,8 @@ export interface CrossLab<TCase> {
   compare(testCase: TCase, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
   baselineOf(testCase: TCase, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
+  /** Absent in a custom lab, which has no invariants. */
+  createInvariantChecker?(interruption: Interruption): InvariantChecker<TCase>;
   /** Draws conclusions from all results. May run the programs again. */
   conclude?(
     runner: CrossRunner<TCase>,
@@ -62,6 +64,13 @@ export interface CrossLab<TCase> {
     interruption: Interruption,
   ): Promise<CrossFindings>;
 }
+
+/** Adds `cross.invariants` to a case in which the programs agree. May run one of them again. */
+export type InvariantChecker<TCase> = (
+  testCase: TCase,
+  result: Case,
+  runs: readonly ProgramRun[],
+) => Promise<Case>;
 
 /** Lets a lab's `conclude` rerun the exam's programs. */
 export interface CrossRunner<TCase> {

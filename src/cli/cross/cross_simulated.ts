@@ -28,6 +28,7 @@ import type { ProgramSettings } from "../program/program_settings.ts";
 import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
+import { createInvariantChecker } from "./cross_invariants.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 import { examineOddPrograms } from "./odd_programs.ts";
 import { searchSplits } from "./split_search.ts";
@@ -67,6 +68,7 @@ export async function simulatedCrossLab(
     commandOf: ({ command }, { scenario }, verdict) =>
       commandForVerdict(formatScenarioCommand(command, scenario), verdict),
     collect,
+    createInvariantChecker: (interruption) => createInvariantChecker(settings, interruption),
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
     findDifferingRuns: async (program, testCase, _, outputs) =>
       (await findUninitialisedMemoryIn(timed(program, testCase), testCase.scenario)) ??

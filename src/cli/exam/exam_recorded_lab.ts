@@ -63,6 +63,8 @@ export async function prepareRecordedExam(
   });
   const { commandLine, lab, expectedDumps, programSettings } = context;
   await checkOutputs(call, commandLine);
+  if (commandLine.has("invariants"))
+    throw new UsageError("a custom lab has no invariants to check; omit --invariants");
   const suite = commandLine.text("suite") ?? "published";
   const createProgram = (command: string) => new UserProgram(command, programSettings);
   return {

@@ -22,6 +22,10 @@ const EXAM: CommandHelp = {
         "--cross",
         "Compare the programs with each other, without treating any as correct. Exits with 0 if they all run and agree.",
       ],
+      [
+        "--invariants",
+        "With `--cross` in a built-in lab, also fail a case if the dump that the programs agree on violates an invariant or is unusable. One program must support `--dump`.",
+      ],
       SHARED.names,
       [
         "--suite NAME",

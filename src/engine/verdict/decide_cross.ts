@@ -7,6 +7,7 @@ import {
 } from "../../recorded/digest_list.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
 import type { Case, Cross } from "../../report/exam/exam.ts";
+import { failedCheckOf } from "../../report/exam/invariant_messages.ts";
 import { groupOutputs, type PairDifference } from "../files/group_outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput, type Output } from "./outputs.ts";
@@ -187,14 +188,17 @@ export function afterSecondRun(first: Case, second: Case | null): Case {
 
 /**
  * Merges the programs' outcomes for one case, after applying the known-failing list. The failure is
- * known if the unlisted programs agree and none fails individually.
+ * known if the unlisted programs agree and none fails individually. A failed invariant check counts
+ * against every program.
  */
 export function mergeOutcomes(row: readonly (Case | null)[], names: readonly string[]): Case {
   const find = (outcome: Case["outcome"]) => row.find((testCase) => testCase?.outcome === outcome);
   const first = row[0] as Case;
   const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
   const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
-  const failsAlone = first.cross?.own_failures?.some(({ name }) => unlisted.includes(name));
+  const failsAlone =
+    failedCheckOf(first.cross) !== undefined ||
+    first.cross?.own_failures?.some(({ name }) => unlisted.includes(name));
   const isKnown =
     unlisted.length === 0 ||
     (!failsAlone && agreeing.some((group) => unlisted.every((name) => group.includes(name))));

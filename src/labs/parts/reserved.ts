@@ -62,6 +62,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "reference",
   "test",
   "cross",
+  "invariants",
   "no_cause",
   "steps",
   "details",

@@ -7,6 +7,7 @@ import type { InvariantFinding } from "./broken_invariant.ts";
 import type { FailureClass } from "./failure_class.ts";
 import type { LeadKind, LeadLayout } from "./leads.ts";
 import type { Pattern } from "./pattern.ts";
+import type { SharedViolation } from "./shared_violation.ts";
 
 /** Assay's conclusions about one program. Report formats print this and make no decisions. */
 export interface Answer {
@@ -90,6 +91,7 @@ export interface CrossAnswer {
   readonly leadingOdd: OddAnswer | undefined;
   readonly log: LogDifference | undefined;
   readonly split: Split | undefined;
+  readonly shared: SharedViolation | undefined;
 }
 
 export interface OddAnswer extends Answer {

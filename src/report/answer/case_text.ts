@@ -2,19 +2,26 @@ import { plural } from "../../base/text/plural.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
 import { describeGroups } from "../exam/cross_messages.ts";
 import type { Case } from "../exam/exam.ts";
+import { failedCheckOf } from "../exam/invariant_messages.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
-import { caseLines, formatName, type SummarizedCase } from "../exam/summary.ts";
+import { caseLines, formatCaseCommand, formatName, type SummarizedCase } from "../exam/summary.ts";
 import { hasLabForm, renderText } from "../text.ts";
 import type { RenderOptions } from "../text_parts/block.ts";
-import { UNPAINTED } from "../text_parts/labelled.ts";
+import { indented, labelled, UNPAINTED } from "../text_parts/labelled.ts";
 import type { Answer, CaseRow } from "./answer.ts";
+
+/** Renders a case's report, with the dump's command if --invariants failed the case. */
+export function renderCase(testCase: SummarizedCase, renderOptions: RenderOptions): string[] {
+  const rerun = failedCheckOf(testCase.cross) ? labelled("rerun", formatCaseCommand(testCase)) : [];
+  return [...caseLines(testCase, renderOptions), ...indented(rerun)];
+}
 
 /** Adds a heading to a case's `lines`, and a count of the other cases that fail the same way. */
 export function renderTitledCase(
   testCase: SummarizedCase,
   { name, exam, hasCaseCause }: Answer,
   renderOptions: RenderOptions,
-  lines = caseLines(testCase, { hidesCause: !hasCaseCause, ...renderOptions }),
+  lines = renderCase(testCase, { hidesCause: !hasCaseCause, ...renderOptions }),
 ): string[] {
   const { paint = UNPAINTED } = renderOptions;
   const repeatCount = exam.cases.filter((other) => isRepeatOf(other, testCase)).length - 1;
@@ -30,7 +37,7 @@ export function renderTitledCase(
  * Renders a case's short report. A cross exam's rows omit the cause, which is left to the answer.
  */
 export function rowLines(row: CaseRow): string[] {
-  return submissionLines(row, false) ?? caseLines(row, { hidesCause: row.cross !== undefined });
+  return submissionLines(row, false) ?? renderCase(row, { hidesCause: row.cross !== undefined });
 }
 
 function submissionLines({ isSubmission, report }: CaseRow, isDetailed: boolean): string[] | null {
@@ -48,7 +55,7 @@ export function rowHints({ report, cause, isBesideLead }: CaseRow): string[] {
 
 export function detailedRowLines(row: CaseRow): string[] {
   const detailed = { ...row, summary: row.detailedSummary };
-  return submissionLines(row, true) ?? caseLines(detailed, { isDetailed: true });
+  return submissionLines(row, true) ?? renderCase(detailed, { isDetailed: true });
 }
 
 /**

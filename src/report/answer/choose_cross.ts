@@ -1,10 +1,12 @@
 import type { Case, Exam, GroupDifference } from "../exam/exam.ts";
+import { failedCheckOf } from "../exam/invariant_messages.ts";
 import { idOfCase } from "../exam/summary.ts";
 import { EMPTY_SUMMARY, isExplained } from "../report_summary.ts";
 import type { Answer, OddAnswer } from "./answer.ts";
 import { describeBrokenDump, type InvariantFinding } from "./broken_invariant.ts";
 import { chooseLead, ranksAtLeast } from "./leads.ts";
 import { findPatterns } from "./pattern.ts";
+import { findSharedViolation } from "./shared_violation.ts";
 
 /**
  * Collects a cross exam's findings, and chooses the run that illustrates the lead. Both concern a
@@ -39,7 +41,8 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
       hasSplit: pairSplit !== undefined,
     },
   });
-  const baseCross = { odd, leadingOdd: undefined, log: undefined, split: undefined };
+  const shared = findSharedViolation(exam);
+  const baseCross = { odd, leadingOdd: undefined, log: undefined, split: undefined, shared };
   const answer = { ...plain, leadKind: kind, pattern, broken, cross: baseCross };
   if (kind === "odd-program" && leadingOdd !== undefined) {
     const { shownCase, next } = leadingOdd;
@@ -50,6 +53,11 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
       cross: { ...baseCross, leadingOdd },
       next,
     };
+  }
+  // If only --invariants failed any cases, the shared violation replaces the failed case's report.
+  if (shared?.isWarning === false && failedCheckOf(plain.failure?.cross)) {
+    const { example } = shared;
+    return { ...answer, failure: example, shownCase: example.name, isFailureShown: false };
   }
   // The lead already tells the user what to do, so omit the event logs and the split.
   if (next !== "investigate") {

@@ -10,7 +10,7 @@ import {
   differingCommands,
 } from "../exam/cross_messages.ts";
 import type { Exam, GroupDifference, LogDifference, Split } from "../exam/exam.ts";
-import { caseLines, type SummarizedCase } from "../exam/summary.ts";
+import type { SummarizedCase } from "../exam/summary.ts";
 import {
   asDetails,
   type Block,
@@ -21,7 +21,7 @@ import {
 import { indented } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
-import { renderTitledCase } from "./case_text.ts";
+import { renderCase, renderTitledCase } from "./case_text.ts";
 import { patternBlocks, renderFindings } from "./finding_text.ts";
 
 /** Renders a cross exam's lead and example run. --details adds the findings for all pairs. */
@@ -33,12 +33,14 @@ export function renderCrossFindings(
 ): string[][] {
   const { exam, failure, trouble } = answer;
   const counts = [groupBlock(exam), ...baselineBlocks(exam)];
+  const shared = renderBlocks(cross.shared?.blocks ?? [], renderOptions);
   // If nothing failed, there is no run to show, so print the counts.
   if (!failure && !trouble)
-    return [renderBlocks([...programFaultBlocks(exam), ...counts], renderOptions)];
+    return [shared, renderBlocks([...programFaultBlocks(exam), ...counts], renderOptions)];
   const paragraphs = cross.leadingOdd
     ? oddParagraphs(cross.leadingOdd, renderOptions)
     : pairParagraphs(answer, cross, renderOptions);
+  paragraphs.push(shared);
   if (!renderOptions.isDetailed) return paragraphs;
   const { logs = [], splits = [] } = exam.cross ?? {};
   return [
@@ -169,7 +171,7 @@ function failureLines(
   const isPlain =
     cross?.baseline && cross.baseline.provenance !== "recorded" && !cross.failures?.length;
   if (!isPlain || difference === undefined || note !== null || renderOptions.isDetailed)
-    return renderTitledCase(failure, answer, renderOptions, caseLines(failure, renderOptions));
+    return renderTitledCase(failure, answer, renderOptions, renderCase(failure, renderOptions));
   const { report } = difference;
   const commands = report
     ? [report.reproduce.program, report.reproduce.assay]

@@ -3,6 +3,7 @@ import { describeCourseDifference } from "../course/course_messages.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
 import { INDIVIDUAL_FAILURES } from "../exam/cross_messages.ts";
 import type { Case, Exam } from "../exam/exam.ts";
+import { failedCheckOf, INVARIANT_FAILURES } from "../exam/invariant_messages.ts";
 import { formatName, isDigestsFailure } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";
 
@@ -38,6 +39,14 @@ export function classifyFailure(
       id: `${lab}/${trouble.kind}`,
       short: `The program wrongly ${trouble.kind} an input`,
       full: "A program must exit with code 0 for a valid input, and with an error for an invalid one.",
+    };
+  }
+  const check = failedCheckOf(testCase.cross);
+  if (check !== undefined) {
+    return {
+      id: `${lab}/${check.result === "broken" ? `invariant/${check.invariant}` : check.result}`,
+      short: `The programs agree, but ${INVARIANT_FAILURES[check.result]}`,
+      full: "With --invariants, the dump must be readable and satisfy the lab's invariants.",
     };
   }
   if (testCase.cross && outcome === "failed") {

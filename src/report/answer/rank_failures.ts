@@ -1,6 +1,7 @@
 import { summarizeDumpCause } from "../exam/advice.ts";
 import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
+import { failedCheckOf } from "../exam/invariant_messages.ts";
 import { isDigestsFailure } from "../exam/summary.ts";
 
 export function hasWrongPublishedHash(testCase: Case): boolean {
@@ -24,6 +25,7 @@ export function rankFailures(
   // Each criterion outweighs all later ones combined.
   const criteria: ((testCase: Case) => boolean)[] = [
     hasWrongPublishedHash,
+    ({ cross }) => failedCheckOf(cross) === undefined,
     ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
     ({ name }) => name === conclusion?.catch_up?.case,
     ({ report }) => summarizeDumpCause(report) !== null,

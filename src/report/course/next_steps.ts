@@ -1,6 +1,7 @@
 import { capitalise } from "../../base/text/sentences.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { CourseDifference } from "../../labs/parts/course.ts";
+import type { Exam } from "../exam/exam.ts";
 import { examCommand, type ProgramUnderTest } from "../next_step.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_messages.ts";
@@ -14,9 +15,13 @@ export function autoCommand(examined: ProgramUnderTest, programs = [examined.pro
 }
 
 /** Formats the --cross command, with placeholders for ports that Assay doesn't know. */
-export function crossCommand(examined: ProgramUnderTest, programs = [examined.program]): string {
+export function crossCommand(
+  examined: ProgramUnderTest & Pick<Exam, "cross">,
+  programs = [examined.program],
+): string {
   const ports = programs[0] === "" ? ["./ONE_PORT"] : programs;
-  return `${examCommand(examined, ports.length > 1 ? ports : [...ports, "./OTHER_PORT"], AUTO)} --cross`;
+  const flags = examined.cross?.invariants === "fail" ? "--cross --invariants" : "--cross";
+  return `${examCommand(examined, ports.length > 1 ? ports : [...ports, "./OTHER_PORT"], AUTO)} ${flags}`;
 }
 
 /** Suggests the two exams that go beyond the published hashes: --cross and the auto suite. */

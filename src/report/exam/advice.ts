@@ -14,6 +14,7 @@ import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 import { describeUntestedHeal, describeUntestedPartition, suggestHealTest } from "./heal_advice.ts";
+import { describeInvariantCoverage } from "./invariant_messages.ts";
 
 /** Advice about a program as a whole, shared by all report formats. */
 
@@ -86,6 +87,7 @@ export function describeCompared(exam: Exam): string | null {
 
 /** Builds the exam's notes, and the lines that say what a pass did and didn't cover. */
 export function remarkBlocks(exam: Exam): Block[] {
+  const compared = describeCompared(exam);
   const inAnswer = [
     ...(exam.cross?.differing_runs?.map(describeDifferingRuns) ?? []),
     ...describeIgnoringPorts(exam),
@@ -95,7 +97,7 @@ export function remarkBlocks(exam: Exam): Block[] {
     block("ran", decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null),
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
-    block("compared", describeCompared(exam)),
+    block("compared", compared, compared && describeInvariantCoverage(exam)),
     block("untested", describeUntestedHeal(exam), describeUntestedPartition(exam)),
   ];
 }

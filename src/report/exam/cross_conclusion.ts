@@ -9,6 +9,7 @@ import {
   INDIVIDUAL_FAILURES,
 } from "./cross_messages.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
+import { describeFailedCheckCounts, failedCheckOf } from "./invariant_messages.ts";
 
 /** Summarizes a cross exam: which programs agree, and which match the published hashes. */
 
@@ -47,6 +48,7 @@ export function describeDisagreement(exam: Exam): string[] {
       .filter(([, { length }]) => length > 0)
       .map(([words, { length }]) => `${name} ${words} in ${plural(length, "case")}`);
   });
+  counts.push(...describeFailedCheckCounts(failed));
   const missing = [...Map.groupBy(names, (name) => joinList(missedPublishedHashes(exam, name)))]
     .filter(([ids]) => ids !== "")
     .map(
@@ -168,7 +170,7 @@ function hashBlock(exam: Exam): Block {
     ...(published.length > 0 ? linesBy(describePublished) : ["No published scenario ran."]),
     ...(all.length > published.length ? linesBy(describeSpecified) : []),
   ];
-  const failsAlone = all.some(({ own_failures }) => own_failures !== undefined);
+  const failsAlone = all.some((cross) => cross.own_failures ?? failedCheckOf(cross));
   const hasMismatch = all.some(({ baseline, outputs = [] }) =>
     outputs.some(({ name }) => !baseline?.agreeing.includes(name)),
   );

@@ -8,6 +8,7 @@ import { formatFieldValue } from "../text_parts/format_value.ts";
 import { columnLines } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Case, Cross, GroupDifference, LogDifference } from "./exam.ts";
+import { describeFailedCheck, failedCheckOf, INVARIANT_FAILURES } from "./invariant_messages.ts";
 import { outcomeOf } from "./outcome.ts";
 import { describeFilesFinding, offsetInFiles } from "./verdict_text.ts";
 
@@ -30,7 +31,12 @@ export const INDIVIDUAL_FAILURES = {
  */
 export function describeCross(cross: Cross): string[] {
   const overlaps = cross.also_agree.map((names) => `${joinList(names)} also agree with each other`);
-  return [describeGroups(cross, describeGroupDifference), ...overlaps, ...describeBaseline(cross)];
+  return [
+    describeGroups(cross, describeGroupDifference),
+    ...describeFailedCheck(cross),
+    ...overlaps,
+    ...describeBaseline(cross),
+  ];
 }
 
 /**
@@ -38,10 +44,20 @@ export function describeCross(cross: Cross): string[] {
  * "differs".
  */
 export function describeGroups(
-  { groups, differences, also_agree, failures = [], own_failures = [], must_reject }: Cross,
+  {
+    groups,
+    differences,
+    also_agree,
+    failures = [],
+    own_failures = [],
+    must_reject,
+    invariants,
+  }: Cross,
   describePlace = (_: GroupDifference) => "",
 ): string {
   const [largest = [], ...others] = groups;
+  const check = failedCheckOf({ invariants });
+  if (check) return `${joinList(largest)} agree, but ${INVARIANT_FAILURES[check.result]}`;
   const isPlain = largest.length > 1 && others.length === 1 && also_agree.length === 0;
   const differing = differences.map((difference, i) => {
     const { name, from } = difference;

@@ -1,0 +1,34 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Case, Exam } from "../exam/exam.ts";
+import { idOfCase } from "../exam/summary.ts";
+import { type Block, block } from "../text_parts/block.ts";
+import { describeBrokenDump } from "./broken_invariant.ts";
+
+/** The finding that all programs in a cross exam agree on a dump that violates an invariant. */
+export interface SharedViolation {
+  readonly example: Case;
+  /** False if the violation fails the exam. */
+  readonly isWarning: boolean;
+  readonly blocks: readonly Block[];
+}
+
+/** Chooses the shortest run as the example, preferring a new failure to a known one. */
+export function findSharedViolation(exam: Exam): SharedViolation | undefined {
+  const violations = exam.cases
+    .flatMap((example) => {
+      const check = example.cross?.invariants;
+      const isWarning = example.outcome !== "failed";
+      return check?.result === "broken" ? { ...check, example, isWarning } : [];
+    })
+    .sort((a, b) => Number(a.isWarning) - Number(b.isWarning) || a.steps - b.steps);
+  if (violations[0] === undefined) return undefined;
+  const { example, isWarning, invariant, detail, command, fails_case } = violations[0];
+  const dump = `In ${idOfCase(exam, example)}, every program's dump`;
+  const count = `The programs share a violation in ${plural(violations.length, "case")}.`;
+  const advice = fails_case ? "" : " Pass --invariants to make this fail the exam.";
+  const blocks = [
+    block("broken", describeBrokenDump(dump, invariant, detail), count + advice),
+    block("shown by", command),
+  ];
+  return { example, isWarning, blocks };
+}

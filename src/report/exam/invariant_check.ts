@@ -1,0 +1,33 @@
+import * as z from "zod";
+
+const findingFields = {
+  detail: z.string().describe("What is wrong with the dump"),
+  command: z.string().describe("The command that writes the dump"),
+  fails_case: z.literal(true).optional().describe("Present with --invariants"),
+};
+
+/** The result of checking the dump that all programs in a cross exam agree on. */
+export const invariantCheckSchema = z
+  .discriminatedUnion("result", [
+    z.strictObject({ result: z.literal("held") }),
+    z.strictObject({
+      result: z.literal("broken"),
+      invariant: z.string(),
+      steps: z.int().describe("The length of the run"),
+      ...findingFields,
+    }),
+    z
+      .strictObject({ result: z.literal("bad-dump"), ...findingFields })
+      .describe("The run with --dump failed, or its dump contradicts the hash or can't be parsed"),
+    z.strictObject({
+      result: z.literal("skipped"),
+      why: z
+        .enum(["other-flags", "no-dump", "too-large", "stopped"])
+        .describe(
+          "`other-flags`: the case uses unpublished flags. `stopped`: a signal or too many timeouts ended the check",
+        ),
+    }),
+  ])
+  .meta({ id: "InvariantCheck" });
+
+export type InvariantCheck = z.infer<typeof invariantCheckSchema>;

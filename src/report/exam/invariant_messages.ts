@@ -1,0 +1,54 @@
+import { plural } from "../../base/text/plural.ts";
+import type { Case, Cross, Exam } from "./exam.ts";
+
+/** Describes how a cross exam's cases fared in the invariant check. */
+
+export const INVARIANT_FAILURES = {
+  broken: "their dump violates an invariant",
+  "bad-dump": "their dump can't be checked",
+};
+
+const UNCHECKED_REASONS = {
+  "other-flags": "with unpublished flags",
+  "no-dump": "without --dump",
+  "too-large": "with too large a dump",
+  stopped: "after too many timeouts",
+  "bad-dump": "with an unusable dump",
+};
+
+/** The check that failed a case under --invariants, although the programs agree. */
+export function failedCheckOf({ invariants: check }: Pick<Cross, "invariants"> = {}) {
+  return check !== undefined && "fails_case" in check ? check : undefined;
+}
+
+export function describeFailedCheck(cross: Cross): string[] {
+  const check = failedCheckOf(cross);
+  if (check === undefined) return [];
+  return [check.result === "broken" ? `${check.invariant}: ${check.detail}` : check.detail];
+}
+
+/** Builds a clause for each way in which --invariants failed some of the cases. */
+export function describeFailedCheckCounts(cases: readonly Case[]): string[] {
+  const checks = cases.flatMap(({ cross }) => failedCheckOf(cross) ?? []);
+  return [...Map.groupBy(checks, ({ result }) => INVARIANT_FAILURES[result])].map(
+    ([words, { length }]) => `all agree in ${plural(length, "case")}, but ${words}`,
+  );
+}
+
+/** Counts the cases that were and weren't checked. Returns null if the exam has no such check. */
+export function describeInvariantCoverage({ cross, cases }: Exam): string | null {
+  if (cross?.invariants === undefined) return null;
+  const reasons = cases.flatMap((testCase) => describeUnchecked(testCase) ?? []);
+  const counts = [...Map.groupBy(reasons, (reason) => reason)].map(
+    ([reason, { length }]) => `${length} ${reason}`,
+  );
+  const checked = `invariants checked in ${plural(cases.length - reasons.length, "case")}`;
+  return counts.length === 0 ? checked : `${checked}; not checked: ${counts.join(", ")}`;
+}
+
+function describeUnchecked({ cross }: Case): string | null {
+  const check = cross?.invariants;
+  if (check === undefined) return "that failed";
+  if (check.result === "held" || check.result === "broken") return null;
+  return UNCHECKED_REASONS[check.result === "skipped" ? check.why : check.result];
+}

@@ -1,0 +1,137 @@
+import { expect, test, vi } from "vitest";
+import { LIMITS } from "../../../src/base/limits.ts";
+import { sha256Hex } from "../../../src/base/sha256.ts";
+import { findDumpViolations } from "../../../src/diagnose/check/violations.ts";
+import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
+import { UNKNOWN_TRAITS } from "../../../src/engine/verdict/decide_case.ts";
+import type { Execution } from "../../../src/engine/verdict/outputs.ts";
+import {
+  type DumpSource,
+  enforceInvariants,
+  SharedInvariants,
+} from "../../../src/engine/verdict/shared_invariants.ts";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { simulate } from "../../../src/labs/expected.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { crossCase } from "../../../src/report/exam/cross_case.ts";
+import type { Case, RunFailure } from "../../../src/report/exam/exam.ts";
+import { published } from "../../support/scenarios.ts";
+
+const A = published(zab, "A");
+const OWN = simulate(A);
+
+function withFields(values: Readonly<Record<string, number>>): Uint8Array {
+  const dump = OWN.slice();
+  for (const { path, offset } of fieldsOf(zab.field_map, OWN) ?? [])
+    dump[offset] = values[path] ?? dump[offset];
+  return dump;
+}
+
+const SAFE = withFields({ "nodes[0].accepted_epoch": 9 });
+const BROKEN = withFields({ "nodes[0].last_zxid.counter": 9 });
+const LARGE = simulate(scenarioOfFlags(zab, "--seed 1 --nodes 3 --rounds 2000 --proposals 1500"));
+const OUTAGE = scenarioOfFlags(zab, `${A.flags} --outage 5,9,0,1`);
+
+const printing = (stdout: Uint8Array): Execution => ({ kind: "output", stdout, stderr: "" });
+const failing = (kind: RunFailure["kind"]): Execution => ({
+  kind: "trouble",
+  trouble: { kind, message: "", stderr: "" },
+});
+
+interface Setup {
+  readonly state?: Uint8Array;
+  readonly execution?: Execution | null;
+  readonly scenario?: typeof A;
+  readonly outcome?: Case["outcome"];
+  readonly dump?: "missing" | "offered" | "collected";
+}
+
+/** Checks two programs that agree on `state`. Only the second may support --dump. */
+async function check(
+  {
+    state = BROKEN,
+    execution = printing(state),
+    scenario = A,
+    outcome = "passed",
+    dump = "offered",
+  }: Setup,
+  invariants = new SharedInvariants(),
+) {
+  const sha256 = await sha256Hex(state);
+  const agreed = crossCase("zab/A", "a", {
+    groups: [["a", "b"]],
+    differences: [],
+    also_agree: [],
+    outputs: [{ name: "a", command: "a", sha256, digests_command: null }],
+    baseline: { provenance: "published", sha256: await sha256Hex(OWN), agreeing: [] },
+  });
+  const execute = vi.fn(async () => execution);
+  const a: DumpSource = {
+    outputs: { required: "hash" },
+    traits: UNKNOWN_TRAITS,
+    dump: null,
+    dumpCommand: "a --dump",
+    execute,
+  };
+  const b: DumpSource = {
+    ...a,
+    dumpCommand: "b --dump",
+    traits: { ...UNKNOWN_TRAITS, probeResults: { dump: dump === "missing" ? dump : "offered" } },
+    ...(dump === "collected" && {
+      dump: state,
+      outputs: { required: "hash", dump: { kind: "given", sha256, isExpected: null } },
+    }),
+  };
+  const result = await invariants.check(scenario, { ...agreed, outcome }, [a, b]);
+  return { result, verdict: result.cross?.invariants, runs: execute.mock.calls.length };
+}
+
+const HELD = { result: "held" };
+const VIOLATED = { result: "broken", invariant: "last-zxid-ends-history", command: "b --dump" };
+const BAD = { result: "bad-dump", command: "b --dump" };
+
+test.each<[string, Setup, object, runs: number, enforced: string]>([
+  ["Assay's own hash", { state: OWN }, HELD, 0, "passed"],
+  ["another safe state", { state: SAFE }, HELD, 1, "passed"],
+  ["a violation", {}, VIOLATED, 1, "failed"],
+  ["a violation in a collected dump", { dump: "collected" }, VIOLATED, 0, "failed"],
+  ["a crash", { execution: failing("crashed") }, BAD, 1, "failed"],
+  ["a dump with another hash", { execution: printing(SAFE) }, BAD, 1, "failed"],
+  ["a truncated dump", { state: OWN.slice(0, -1) }, BAD, 1, "failed"],
+  ["a large truncated dump", { state: LARGE.slice(0, -1) }, BAD, 1, "failed"],
+  ["a large dump", { state: LARGE }, { why: "too-large" }, 1, "passed"],
+  ["an outage", { scenario: OUTAGE }, { why: "other-flags" }, 0, "passed"],
+  ["no --dump", { dump: "missing" }, { why: "no-dump" }, 0, "passed"],
+  ["an interruption", { execution: null }, { why: "stopped" }, 1, "passed"],
+])(
+  "only --invariants can change the outcome after %s",
+  async (_, setup, verdict, runs, enforced) => {
+    const checked = await check(setup);
+    expect(checked).toMatchObject({ result: { outcome: "passed" }, verdict, runs });
+    expect(enforceInvariants(checked.result).outcome).toBe(enforced);
+  },
+);
+
+test("a failed case isn't checked", async () => {
+  expect(await check({ outcome: "failed" })).toMatchObject({ verdict: undefined, runs: 0 });
+});
+
+test.each([
+  ["history-contiguous", OWN.with(49, 0)],
+  [
+    "current-accepted-by-quorum",
+    withFields({ "nodes[0].accepted_epoch": 9, "nodes[0].current_epoch": 9 }),
+  ],
+])("ports of the course may violate %s", async (invariant, state) => {
+  expect(findDumpViolations(zab, state)).toContainEqual(expect.objectContaining({ invariant }));
+  expect((await check({ state })).verdict).toEqual(HELD);
+});
+
+test("extra runs stop after too many timeouts", async () => {
+  const invariants = new SharedInvariants();
+  for (let i = 0; i < LIMITS.timed_out_cases; i++)
+    expect((await check({ execution: failing("timed-out") }, invariants)).verdict).toMatchObject(
+      BAD,
+    );
+  expect(await check({}, invariants)).toMatchObject({ verdict: { why: "stopped" }, runs: 0 });
+});
