@@ -17,6 +17,9 @@ inputs:
   cross:
     description: "Set to true to compare the programs with each other, without treating any as correct."
     default: "false"
+  invariants:
+    description: "With cross, set to true to also fail if the dump that the programs agree on violates an invariant or is unusable."
+    default: "false"
   suite:
     description: "The suite to run: auto (the strongest; if you followed the course, use it only with cross), thorough, basic (needs only the published flags), catalogue, or published (every case, in a custom lab). Can also be a file with one scenario's flags per line."
     default: published
@@ -80,6 +83,7 @@ runs:
         ASSAY_PROGRAMS: ${{ inputs.programs }}
         ASSAY_NAMES: ${{ inputs.names }}
         ASSAY_CROSS: ${{ inputs.cross }}
+        ASSAY_INVARIANTS: ${{ inputs.invariants }}
         ASSAY_SUITE: ${{ inputs.suite }}
         ASSAY_SCENARIO: ${{ inputs.scenario }}
         ASSAY_WITHOUT: ${{ inputs.without }}

@@ -280,6 +280,11 @@ describe.concurrent("scripts/action.sh", () => {
     expect(acted.summary).toContain("differs from the published hash");
   });
 
+  test("fails programs that share a violation, if asked to", async () => {
+    const inputs = { programs: `${WRONG}\nenv ${WRONG}`, scenario: "A", cross: "true" };
+    expect(await act({ ...inputs, invariants: "true" })).toMatchObject({ code: 1 });
+  });
+
   test("examines programs that only write dumps, on a lab in the repository", {
     tags: "deep",
   }, async () => {
