@@ -7,13 +7,15 @@
  * for free capacity, and holds it until the request ends or is overdue.
  *
  * There is no polling for turns: workerd resumes a request whose promise another request resolves
- * (`handle_cross_request_promise_resolution`, on since 2024-10-14). Timers end with the request
- * that set them, so each request sets its own.
+ * (`handle_cross_request_promise_resolution`, on since 2024-10-14). A Worker's timers end with the
+ * request that set them, so each request sets its own.
  *
  * The runtime silently kills a request that exceeds its CPU limit, so waiting requests monitor the
  * requests that block them. They count their own heartbeats instead of comparing times: in
- * production, each request has its own clock, which may not advance.
+ * production, each of a Worker's requests has its own clock, which may not advance. A Durable
+ * Object's requests share one, which the scheduler must keep moving: see {@link ClockLag}.
  */
+import { ClockLag } from "./clock_lag.ts";
 
 /** A memory budget that requests share. A claim above its capacity waits for the pool to empty. */
 export interface MemoryPool {
@@ -85,6 +87,8 @@ interface Wait {
   readonly claim: Claim | null;
   /** Null while the task is still waiting. */
   isGranted: boolean | null;
+  /** Set if the turn starts by waiting for the clock, so that it may last any number of rounds. */
+  isDelayed?: true;
   wake(): void;
 }
 
@@ -104,6 +108,7 @@ export class Scheduler {
   /** The wait that was granted the current turn. */
   private running: Wait | null = null;
   private turnsRequested = 0;
+  private readonly clockLag = new ClockLag();
 
   /**
    * Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false
@@ -127,8 +132,15 @@ export class Scheduler {
       if (wait.isGranted === null) afterSockets().then(() => this.dispatch());
     }
     clearInterval(heartbeat);
-    if (wait.isGranted) afterSockets().then(() => this.endTurn(wait));
-    return wait.isGranted;
+    if (!wait.isGranted) return false;
+    const lagMs = this.clockLag.countTurn(task.turns > TURNS_AT_SAME_RANK);
+    if (lagMs > 0) {
+      // Keep the turn meanwhile, or the next task's timers would stop the clock again.
+      wait.isDelayed = true;
+      await new Promise((resolve) => setTimeout(resolve, lagMs));
+    }
+    afterSockets().then(() => this.endTurn(wait));
+    return true;
   }
 
   /**
@@ -198,7 +210,7 @@ export class Scheduler {
       if (this.running !== turn) return;
     }
     // Mark the task overdue and dequeue it. If it is alive, its next heartbeat undoes both.
-    turn.task.isOverdue = true;
+    if (!turn.isDelayed) turn.task.isOverdue = true;
     this.waiting.delete(turn.task);
     this.endTurn(turn);
   }

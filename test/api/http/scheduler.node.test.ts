@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { ClockLag } from "../../../src/api/http/clock_lag.ts";
 import { Scheduler, SILENT_MS, Task } from "../../../src/api/http/scheduler.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -189,4 +190,16 @@ test("a waiting request continues after another request's very long time slice",
   scheduler.leave(first);
   await vi.advanceTimersByTimeAsync(SILENT_MS);
   expect(await second).toBe(true);
+});
+
+test("a request that waits for the clock isn't mistaken for a killed one", async () => {
+  const [scheduler, task] = [new Scheduler(), new Task()];
+  // Make the wait outlast two heartbeats, as it can when each request has its own clock.
+  const lag = vi.spyOn(ClockLag.prototype, "countTurn").mockReturnValueOnce(SILENT_MS / 4);
+  const granted: string[] = [];
+  scheduler.turn(task, ALL_MEMORY, PATIENCE_MS).then(() => granted.push("delayed"));
+  scheduler.turn(new Task(), ALL_MEMORY, PATIENCE_MS).then(() => granted.push("next"));
+  await vi.advanceTimersByTimeAsync(SILENT_MS / 2);
+  lag.mockRestore();
+  expect(granted).toEqual(["delayed"]);
 });
