@@ -11,7 +11,8 @@ import type { RequestRunContext } from "./request_run_context.ts";
  */
 export function createLinesFeed(request: Request, runContext: RequestRunContext): Feed {
   const plan = planBody(request.headers);
-  const maxBytes = Math.min(announcedBytes(request, plan), LIMITS.held_bodies_bytes);
+  const announced = announcedBytes(request, plan);
+  const maxBytes = Math.min(announced, LIMITS.held_bodies_bytes);
   const feed: Feed = (push) => readBody(request, plan, LIMITS.body_bytes, push);
   return async (push) => {
     const buffered: Uint8Array[] = [];
@@ -28,7 +29,8 @@ export function createLinesFeed(request: Request, runContext: RequestRunContext)
         await flush();
         return push(chunk);
       }
-      if (size > SMALL_BODY_BYTES) await runContext.reserveBody(maxBytes);
+      if (!Number.isFinite(announced)) await runContext.growBody(size, maxBytes);
+      else if (size > SMALL_BODY_BYTES) await runContext.reserveBody(maxBytes);
       buffered.push(chunk.slice());
     });
     await flush();

@@ -24,9 +24,11 @@ export const LOCK_BYTES = 48 * MIB;
 
 /** Memory for buffered request bodies. */
 export const BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
-const LARGE_BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
+export const LARGE_BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
 export const SMALL_BODY_BYTES = 64 * 1024;
 const MEDIUM_BODY_BYTES = MIB;
+/** Bodies of unknown length may fill BODY_POOL only this far, since they may turn out large. */
+export const GROWING_BODIES_BYTES = BODY_POOL.capacity / 2;
 
 /** The claim for a request body of this size; null if it is too small to count. */
 export function claimForBody(bytes: number): Claim | null {

@@ -8,7 +8,9 @@ import {
   BODY_POOL,
   claimForBody,
   claimForTransfer,
+  GROWING_BODIES_BYTES,
   HEAVY_LOCK,
+  LARGE_BODY_POOL,
   LOCK_BYTES,
   SMALL_RESULT_BYTES,
   TRANSFER_POOLS,
@@ -144,6 +146,21 @@ export class RequestRunContext implements RunContext {
   }
 
   /**
+   * Reserves memory for a body of unknown length that has reached `bytes`. It grows in the medium
+   * pool while that needs no wait. After that it gives up its share and waits for `maxBytes`,
+   * because bodies that each waited for a little more could deadlock.
+   */
+  async growBody(bytes: number, maxBytes: number): Promise<void> {
+    const claim = claimForBody(bytes);
+    if (claim === null || this.task.held.has(LARGE_BODY_POOL)) return;
+    if (claimForBody(maxBytes)?.pool === LARGE_BODY_POOL) {
+      if (claim.pool === BODY_POOL && this.tryGrow(claim)) return;
+      scheduler.release(this.task, BODY_POOL);
+    }
+    await this.reserveBody(maxBytes);
+  }
+
+  /**
    * Streams an upload to `sink`. Throws `too-many-requests` if the client is too slow while other
    * requests wait for this one's memory.
    */
@@ -201,6 +218,13 @@ export class RequestRunContext implements RunContext {
 
   private cleanUp(from: number): void {
     for (const cleanup of this.cleanups.splice(from)) cleanup();
+  }
+
+  private tryGrow(claim: Claim): boolean {
+    const room = GROWING_BODIES_BYTES - scheduler.sumHeld(BODY_POOL, this.task);
+    // No pool counts what a waiting body has already read, so read less as the queue gets longer.
+    const readAhead = GROWING_BODIES_BYTES / (1 + scheduler.countWaiting(LARGE_BODY_POOL));
+    return claim.amount <= Math.min(room, readAhead) && scheduler.tryClaim(this.task, claim);
   }
 
   /** The transfer pool in which the request holds `bytes` or more, if any. */

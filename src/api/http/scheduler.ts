@@ -150,11 +150,20 @@ export class Scheduler {
   tryClaim(task: Task, claim: Claim): boolean {
     const { pool, amount } = claim;
     const share = task.held.get(pool) ?? 0;
-    const hasQueue = [...this.waiting.values()].some((wait) => wait.claim?.pool === pool);
-    if (share === 0 && hasQueue) return false;
+    if (share === 0 && this.countWaiting(pool) > 0) return false;
     if (amount > share && !this.tryFit(task, claim)) return false;
     this.hold(task, claim);
     return true;
+  }
+
+  countWaiting(pool: MemoryPool): number {
+    return [...this.waiting.values()].filter(({ claim }) => claim?.pool === pool).length;
+  }
+
+  /** How much of a pool is held, not counting the share of `except`. */
+  sumHeld(pool: MemoryPool, except?: Task): number {
+    const others = this.holdersOf(pool).filter((holder) => holder !== except);
+    return others.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
   }
 
   /** Releases the task's share of one pool. */
@@ -248,7 +257,7 @@ export class Scheduler {
   private tryFit(task: Task, { pool, amount }: Claim): boolean {
     const others = this.holdersOf(pool).filter((holder) => holder !== task);
     const fits = (): boolean => {
-      const used = others.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);
+      const used = this.sumHeld(pool, task);
       return used === 0 || used + amount <= pool.capacity;
     };
     for (const holder of others) {

@@ -3,7 +3,6 @@ import { releaseLarge } from "../../base/memory.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { announcedBytes, planBody, readBody } from "./body.ts";
-import { SMALL_BODY_BYTES } from "./memory_pools.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Initial buffer size for a body of unknown length. */
@@ -29,9 +28,9 @@ export async function readWholeBody(
   const take = async (chunk: Uint8Array): Promise<void> => {
     const needed = length + chunk.length;
     if (needed > whole.length) {
-      const capacity = Math.min(max, Math.max(needed, 2 * whole.length));
-      // Reserve late, so that a small body of unknown length doesn't wait for large uploads.
-      if (capacity > SMALL_BODY_BYTES) await runContext.reserveBody(max);
+      // Grow to a power of two, so that spare capacity never moves a body to a larger pool.
+      const capacity = Math.min(max, 2 ** Math.ceil(Math.log2(needed)));
+      await runContext.growBody(capacity, max);
       whole = new Uint8Array(whole.buffer.transfer(capacity));
     }
     whole.set(chunk, length);

@@ -136,6 +136,73 @@ describe("a large body", () => {
   });
 });
 
+describe("a body of unknown length", () => {
+  const POOL = LIMITS.held_bodies_bytes;
+  const CHUNK = 64 * 1024;
+
+  /** Reads up to `bytes` of a body, and keeps them. */
+  function grow(bytes: number, max = POOL) {
+    const runContext = light();
+    const progress = { bytes: 0 };
+    const read = async () => {
+      for (; progress.bytes < bytes; progress.bytes += CHUNK) {
+        await runContext.growBody(progress.bytes + CHUNK, max);
+      }
+    };
+    const arrived = read();
+    return Object.assign(watched(arrived), { runContext, progress, arrived });
+  }
+  const announce = (bytes: number) => watched(light().reserveBody(bytes));
+
+  /** Starts requests one after another. */
+  async function startAll<T>(count: number, start: () => T): Promise<T[]> {
+    const started: T[] = [];
+    while (started.length < count) {
+      started.push(start());
+      await pass(2);
+    }
+    return started;
+  }
+
+  test.each([
+    ["a full large pool", 2 * CHUNK, "done", 1, () => announce(POOL)],
+    ["a full large pool", MIB, "done", 1, () => announce(POOL)],
+    ["a full large pool", MIB + CHUNK, "waits", 1, () => announce(POOL)],
+    ["a full medium pool", 2 * CHUNK, "done", 12, () => announce(MIB)],
+    ["a queue for the large pool", 2 * CHUNK, "done", 30, () => grow(2 * MIB)],
+  ])("beside %s, with %i bytes: %s", async (_, bytes, state, count, startOther) => {
+    await startAll(count, startOther);
+    const body = grow(bytes);
+    await pass(10);
+    expect(body.state).toBe(state);
+  });
+
+  test.each([
+    ["all of the medium pool while it waits for the large one", 2 * MIB, 12],
+    ["half of the medium pool while it arrives", MIB, 6],
+  ])("leaves others %s", async (_, bytes, count) => {
+    await startAll(20, () => grow(bytes));
+    const others = await startAll(count, () => announce(MIB));
+    expect(others.map(({ state }) => state)).toEqual(Array(count).fill("done"));
+  });
+
+  test("needs only the medium pool if its limit is low", async () => {
+    announce(POOL);
+    await startAll(11, () => announce(MIB));
+    const bodies = await startAll(3, () => grow(MIB / 2, MIB / 2));
+    expect(bodies.map(({ state }) => state)).toEqual(["done", "done", "waits"]);
+  });
+
+  test("reads little ahead in a long queue, and still arrives", async () => {
+    const bodies = await startAll(64, () => grow(2 * MIB));
+    const waitingBytes = bodies.slice(1).reduce((sum, { progress }) => sum + progress.bytes, 0);
+    expect(waitingBytes).toBeLessThan(20 * MIB);
+    for (const { arrived, runContext } of bodies) arrived.then(() => runContext.end());
+    await pass(1_000);
+    expect(bodies.map(({ state }) => state)).toEqual(Array(64).fill("done"));
+  });
+});
+
 /**
  * Starts a request that simulates a dump of `bytes` for a transfer. `log` records each time that
  * the dump is computed or freed.

@@ -102,6 +102,26 @@ test("a small body of unknown length doesn't wait for a large buffered one", asy
   expect(await finish()).toBe("match");
 });
 
+test("medium bodies of unknown length don't wait for a large buffered one", async () => {
+  const large = "seed=1&nodes=5&rounds=4000&proposals=400";
+  const medium = "seed=1&nodes=3&rounds=4000&proposals=2000";
+  const log = await getBytes(`/v1/labs/zab/events?${medium}&until=500`);
+  const form = new FormData();
+  form.set("dump", new Blob([await getBytes(`/v1/labs/zab/expected?${medium}&format=dump`)]));
+  const { body, headers } = new Response(form);
+  const largeLog = await getBytes(`/v1/labs/zab/events?${large}`);
+  const finish = await beginUpload(`/v1/labs/zab/events/verify?${large}`, largeLog, BYTES);
+  const gzipped = { body: gzipSync(log), headers: { "Content-Encoding": "gzip" } };
+  for (const [path, init] of [
+    [`events/verify?${medium}&until=500`, gzipped],
+    [`verify?${medium}`, { body, headers, duplex: "half" }],
+  ] as const) {
+    const response = await fetch(`${oracle.url}/v1/labs/zab/${path}`, { method: "POST", ...init });
+    expect((await response.json()).verdict).toBe("match");
+  }
+  expect(await finish()).toBe("match");
+});
+
 test("a download that doesn't fit beside another is computed again, and arrives complete", {
   tags: "deep",
 }, async () => {
