@@ -13,6 +13,7 @@ interface Config {
   readonly name: string;
   readonly build: { readonly watch_dir: readonly string[] };
   readonly cache?: { readonly enabled: boolean };
+  readonly observability: object;
   readonly vars: Readonly<Record<string, unknown>>;
   readonly ratelimits: readonly {
     readonly namespace_id: string;
@@ -45,6 +46,13 @@ test.each(ENVIRONMENTS)("the cache, which would bill static files, is off: env %
 
 test.each(ENVIRONMENTS)("the diagnosis has its full budget: env %j", (env) => {
   expect(read(env).vars["DIAGNOSIS_WORK"]).toBe(LIMITS.diagnosis_work);
+});
+
+test.each(ENVIRONMENTS)("logs omit the query string: env %j", (env) => {
+  expect(read(env).observability).toMatchObject({
+    redact_query_string: true,
+    logs: { invocation_logs: false },
+  });
 });
 
 test("new code reaches the Durable Object after a short, bounded delay", () => {
