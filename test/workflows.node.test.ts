@@ -80,6 +80,13 @@ test("a release stops unless its tag is the package's version", () => {
   expect([`v${version}`, `v${version}-1`, "v0.0.1"].map(checkTag)).toEqual([0, 1, 1]);
 });
 
+test("a release stops in a private repository, which can't have provenance", () => {
+  const step = readWorkflow("release").jobs.tag.steps.at(-1);
+  expect(step.if).toBe("github.event.repository.private");
+  const { status, stderr } = spawnSync("bash", ["-ec", step.run], { encoding: "utf8" });
+  expect([status, stderr]).toEqual([1, expect.stringContaining("provenance")]);
+});
+
 test("the gate is .ci/run --all and the README's commands on Debian", () => {
   const { on, jobs } = readWorkflow("gate");
   expect(on).toHaveProperty("workflow_call");

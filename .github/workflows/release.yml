@@ -24,7 +24,7 @@ permissions:
   contents: read
 
 jobs:
-  # Check the tag first, because the gate takes about an hour.
+  # Check the tag and the repository first, because the gate takes about an hour.
   tag:
     runs-on: ubuntu-latest
     timeout-minutes: 5
@@ -38,6 +38,10 @@ jobs:
             echo "the tag is $GITHUB_REF_NAME, but package.json has version $version" >&2
             exit 1
           fi
+      - if: github.event.repository.private
+        run: |
+          echo "npm gives no provenance to a private repository; make it public to publish" >&2
+          exit 1
 
   gate:
     needs: tag
