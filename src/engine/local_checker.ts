@@ -104,7 +104,7 @@ export function simulatedLab({ field_map }: Lab): AnyLab<Scenario> {
       for await (const { sha256 } of digests) words.push(sha256);
       return { first: 0, words };
     },
-    annotate: (dump) => [annotate(field_map, dump)],
+    annotate: (dump) => annotate(field_map, dump),
     ignored: [],
   };
 }

@@ -89,7 +89,7 @@ function createSimulatedRun(
   const { lab, listed, parameters, after, command } = scenario;
   return {
     simulation: scenario,
-    annotate: (dump) => [annotate(lab.field_map, dump)],
+    annotate: (dump) => annotate(lab.field_map, dump),
     ignored: [],
     withCaching: (cacheInputs, buildResponse) =>
       conditionalResponse(c, lab, [...cacheInputs, scenario.query, after], buildResponse),

@@ -4,20 +4,22 @@ import type { FieldMap, Leaf } from "./field_map.ts";
 import { decodeValue, isTextType } from "./value.ts";
 
 const LINE_BYTES = 8;
+const CHUNK_BYTES = 1 << 16;
 
 /**
  * Prints a valid dump as the runbook does: one line per field with its offset, bytes, path and
- * value. Long fields continue on further lines. Ends with a newline.
+ * value. Long fields continue on further lines. Yields chunks of whole lines.
  */
-export function annotate(map: FieldMap, dump: Uint8Array): string {
+export function* annotate(map: FieldMap, dump: Uint8Array): Generator<string> {
   const lines = new FieldLines(dump);
   const cursor = map.cursor(dump);
   while (cursor.next()) {
     const end = cursor.offset + cursor.size;
     const value = valueText(cursor.leaf as Leaf, dump.subarray(cursor.offset, end));
     lines.add(cursor.offset, end, cursor.path(), " = ", value);
+    if (lines.text.length >= CHUNK_BYTES) yield lines.text.take();
   }
-  return lines.text.take();
+  yield lines.text.take();
 }
 
 export class FieldLines {

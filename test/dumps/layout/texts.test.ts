@@ -62,7 +62,7 @@ describe("bytes and UTF-8 strings", () => {
   });
 
   test("are listed as quoted text or as hex digits", () => {
-    expect(annotate(map, encode(layout, note))).toBe(
+    expect([...annotate(map, encode(layout, note))].join("")).toBe(
       [
         "0x00  00 01 fe ff              id = 0001feff",
         "0x04  06                       title_len = 6",
