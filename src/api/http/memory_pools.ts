@@ -41,7 +41,7 @@ export const SMALL_RESULT_BYTES = MIB;
 const MEDIUM_RESULT_BYTES = 4 * MIB;
 const TRANSFER_POOL: MemoryPool = { capacity: 2 * MEDIUM_RESULT_BYTES };
 /** Fits the largest dump. */
-const LARGE_TRANSFER_POOL: MemoryPool = { capacity: LIMITS.dump_bytes };
+export const LARGE_TRANSFER_POOL: MemoryPool = { capacity: LIMITS.dump_bytes };
 
 /** Memory for responses being downloaded, and for the expected dumps of uploads in progress. */
 export const TRANSFER_POOLS = [TRANSFER_POOL, LARGE_TRANSFER_POOL] as const;

@@ -11,6 +11,7 @@ import {
   GROWING_BODIES_BYTES,
   HEAVY_LOCK,
   LARGE_BODY_POOL,
+  LARGE_TRANSFER_POOL,
   LOCK_BYTES,
   SMALL_RESULT_BYTES,
   TRANSFER_POOLS,
@@ -116,6 +117,16 @@ export class RequestRunContext implements RunContext {
     }
   }
 
+  /**
+   * Ends the request's work, and counts `bytes` for its response without waiting: see
+   * {@link Scheduler.borrow}. Call `beginStreaming` next.
+   */
+  borrowForResponse(bytes: number): void {
+    this.signal.throwIfAborted();
+    this.end();
+    scheduler.borrow(this.task, { pool: LARGE_TRANSFER_POOL, amount: bytes });
+  }
+
   /** Acquires HEAVY_LOCK, unless a reduced diagnosis budget keeps the request light. */
   async queue(): Promise<void> {
     if (this.diagnosis_work !== undefined) return;
@@ -185,8 +196,8 @@ export class RequestRunContext implements RunContext {
   }
 
   /**
-   * Keeps the memory from `computeForTransfer` while the response is streamed. Calls `abort` if the
-   * client is too slow while other requests wait. Call the returned function for each chunk, and
+   * Keeps the request's memory while the response is streamed. Calls `abort` if the client is too
+   * slow while other requests need that memory. Call the returned function for each chunk, and
    * `end(true)` after the last.
    */
   beginStreaming(abort: () => void): (chunkBytes: number) => void {
@@ -269,7 +280,7 @@ export class RequestRunContext implements RunContext {
   /** Starts timing the client. A request that holds no memory may wait forever. */
   private watchClient(allowance: ClientAllowance, evict: () => void): void {
     const remainingMs = allowance.startWaiting();
-    if (this.task.held.size > 0) this.task.keepAlive(remainingMs, evict);
+    if (this.isSending || this.task.held.size > 0) this.task.keepAlive(remainingMs, evict);
   }
 
   private async turn(claim: Claim | null): Promise<void> {

@@ -52,6 +52,8 @@ export class Task {
   readonly held = new Map<MemoryPool, number>();
   /** Whether the task seems dead or its client too slow. Other tasks may then take its memory. */
   isOverdue = false;
+  /** When the task becomes overdue, by its own clock. */
+  deadline = 0;
   /** Called when an overdue task loses its memory. */
   onOverdue: (() => void) | null = null;
   private timer: ReturnType<typeof setTimeout> | null = null;
@@ -64,6 +66,7 @@ export class Task {
     this.isOverdue = false;
     this.silentMs.clear();
     this.maxSilentMs = milliseconds;
+    this.deadline = Date.now() + milliseconds;
     this.onOverdue = onOverdue;
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
@@ -105,6 +108,7 @@ const MAX_RANK_PENALTY = 20;
 export class Scheduler {
   private readonly waiting = new Map<Task, Wait>();
   private readonly holders = new Set<Task>();
+  private readonly loans = new Map<Task, Claim>();
   /** The wait that was granted the current turn. */
   private running: Wait | null = null;
   private turnsRequested = 0;
@@ -156,6 +160,16 @@ export class Scheduler {
     return true;
   }
 
+  /**
+   * Counts memory that a task already uses, even if it doesn't fit. A loan never delays or evicts a
+   * holder, but overdue borrowers are evicted whenever a new claim or loan overfills the pool.
+   */
+  borrow(task: Task, claim: Claim): void {
+    task.keepAlive();
+    this.loans.set(task, claim);
+    this.recallLoans(claim.pool);
+  }
+
   countWaiting(pool: MemoryPool): number {
     return [...this.waiting.values()].filter(({ claim }) => claim?.pool === pool).length;
   }
@@ -177,6 +191,7 @@ export class Scheduler {
     this.endWait(task, false);
     task.held.clear();
     this.holders.delete(task);
+    this.loans.delete(task);
     this.handOver(task);
   }
 
@@ -272,6 +287,19 @@ export class Scheduler {
   private hold(task: Task, { pool, amount }: Claim): void {
     task.held.set(pool, amount);
     this.holders.add(task);
+    this.recallLoans(pool);
+  }
+
+  private recallLoans(pool: MemoryPool): void {
+    const loans = [...this.loans].filter(([, claim]) => claim.pool === pool);
+    let used = loans.reduce((sum, [, { amount }]) => sum + amount, this.sumHeld(pool));
+    for (const [borrower, { amount }] of loans) {
+      // Compare times: a killed borrower's timer never fires, and no waiting task watches it.
+      if (used <= pool.capacity || Date.now() < borrower.deadline) continue;
+      used -= amount;
+      this.loans.delete(borrower);
+      borrower.onOverdue?.();
+    }
   }
 
   private holdersOf(pool: MemoryPool): Task[] {

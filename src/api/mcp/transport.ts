@@ -1,4 +1,5 @@
 import { isObject } from "../../base/text/input_text.ts";
+import { textResponse } from "../http/respond.ts";
 import type { Arguments } from "./arguments.ts";
 
 /**
@@ -85,8 +86,9 @@ export async function handleRpcBody(
     const { message } = await handleRpcRequest(request, resultOf);
     events += `event: message\ndata: ${JSON.stringify(message)}\n\n`;
   }
-  return new Response(events, {
-    headers: { "Content-Type": "text/event-stream", "Cache-Control": "no-cache, no-transform" },
+  return textResponse(events, 200, {
+    "Content-Type": "text/event-stream",
+    "Cache-Control": "no-cache, no-transform",
   });
 }
 

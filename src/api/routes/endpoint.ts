@@ -4,6 +4,7 @@ import { findLabIn, type Registry } from "../../labs/lab_entry.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
 import { readIndexFile } from "../http/index_files.ts";
+import { streamIfLarge } from "../http/large_response.ts";
 import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
@@ -108,6 +109,7 @@ export function defineEndpoint<
       const runContext = new RequestRunContext(c.req.raw.signal, diagnosisWorkOf(c), (path) =>
         readIndexFile(c, path),
       );
+      let sendsBody = false;
       try {
         await runContext.waitForFirstTurn();
         const lab =
@@ -118,14 +120,13 @@ export function defineEndpoint<
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
         // The cast is safe: `lab` and `scenario` are null if and only if T says so.
-        return await handle({ c, registry, runContext, ...subject, ...parsed } as ParsedRequest<
-          T,
-          Q,
-          Any
-        >);
+        const call = { c, registry, runContext, ...subject, ...parsed } as ParsedRequest<T, Q, Any>;
+        const response = streamIfLarge(await handle(call), runContext);
+        sendsBody = c.req.method !== "HEAD" && response.status !== 304;
+        return response;
       } finally {
-        // A HEAD response's body is never read, so don't wait for it to be sent.
-        runContext.end(c.req.method === "HEAD");
+        // After HEAD or a 304, nobody reads the handler's stream, so don't keep its memory.
+        runContext.end(!sendsBody);
         c.set("sliceCount", runContext.sliceCount);
       }
     },

@@ -3,12 +3,13 @@ import { streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { eventsReportSchema } from "../../report/runs/events_report.ts";
 import { eventLineSchema } from "../../report/runs/events_schema.ts";
 import { conditionalResponse } from "../http/conditional.ts";
+import { streamText } from "../http/large_response.ts";
 import { createLinesFeed } from "../http/lines_body.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { FROM, resolveStepRange, UNTIL } from "../http/range.ts";
-import { jsonOrText, streamText, textResponse, verdictStatus } from "../http/respond.ts";
+import { jsonOrText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
   cacheableResponses,

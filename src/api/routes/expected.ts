@@ -4,8 +4,9 @@ import { expectedDumpSize, ONLY_HASHES, type ReferenceDump } from "../../labs/an
 import { choice } from "../../labs/parts/parameter_types.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { reprDigest } from "../http/digest.ts";
+import { streamBytes, streamLazily } from "../http/large_response.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { jsonResponse, LARGE_BODY, streamBytes, textResponse } from "../http/respond.ts";
+import { jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
 import { type CaseMetadata, expectedSchema } from "../labs/documents.ts";
 import type { RunAdapter } from "../labs/lab_adapter.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
@@ -98,12 +99,12 @@ export const getAnnotated = defineEndpoint({
         : `${call.lab.id} has no layout.ksy to name the fields`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
-    return respondWithDump(call, "annotated", ({ dump }) => {
+    return respondWithDump(call, "annotated", async ({ dump }) => {
       const max = LIMITS.annotated_dump_bytes;
       if (dump.length > max) {
         throw new WorkLimitError("bytes of annotated dump", max, `a dump of ${dump.length} bytes`);
       }
-      return textResponse([...annotate(dump)].join(""));
+      return textResponse(await streamLazily(dump, annotate, call.runContext));
     });
   },
 });
@@ -119,13 +120,13 @@ function respondWithDump(
     runContext,
   }: { c: AppContext; scenario: RunAdapter; runContext: RequestRunContext },
   variant: string,
-  render: (expected: ReferenceDump) => Response,
+  render: (expected: ReferenceDump) => Response | Promise<Response>,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
     const { origin, ...expected } = await (variant === "dump"
       ? runContext.computeForTransfer(scenario.dump, ({ dump }) => dump.buffer.byteLength)
       : scenario.dump());
-    const response = render(expected);
+    const response = await render(expected);
     response.headers.set("Assay-Provenance", expected.provenance);
     if (origin !== undefined) response.headers.set("Assay-Expected", origin);
     // List the ignored fields, since they let a correct dump have a different hash.

@@ -7,11 +7,12 @@ import { defaultWindow, traceWindow } from "../../labs/trace/window.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
 import { renderTraceChunks, traceAsNdjson } from "../../report/runs/trace_text.ts";
 import { conditionalResponse } from "../http/conditional.ts";
+import { streamText } from "../http/large_response.ts";
 import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { builtDocument } from "../http/page.ts";
 import { SWITCH } from "../http/query.ts";
 import { FROM, invalidQueryParameter, resolveStepRange, STRIDE, UNTIL } from "../http/range.ts";
-import { streamText, textResponse } from "../http/respond.ts";
+import { textResponse } from "../http/respond.ts";
 import { cacheableResponses, formatParameter, plain, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 

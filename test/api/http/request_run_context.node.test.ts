@@ -364,6 +364,52 @@ test.each([
   },
 );
 
+describe("a response in borrowed memory", () => {
+  /** Starts sending a response. Returns the function that cuts it off, as a mock. */
+  function send(mib: number, runContext = light()) {
+    const abort = vi.fn(() => runContext.end(true));
+    runContext.borrowForResponse(mib * MIB);
+    runContext.beginStreaming(abort);
+    runContext.end();
+    return abort;
+  }
+
+  test.each([
+    ["another response that fits", TRANSFER_MS, [0, 0], () => send(12)],
+    ["another response that doesn't fit", TRANSFER_MS, [1, 0], () => send(13)],
+    ["a dump that doesn't fit", TRANSFER_MS, [1, 1], () => holdingDump(26 * MIB)],
+    ["a dump that doesn't fit", TRANSFER_MS / 2, [0, 0], () => holdingDump(26 * MIB)],
+  ])(
+    "doesn't delay %s; after stalling for %i ms, it is cut off: %j",
+    async (_, ms, cuts, start) => {
+      const aborts = [send(10), send(10)];
+      // This must work for killed requests too, whose timers never fire.
+      vi.clearAllTimers();
+      await pass(ms);
+      await start();
+      expect(aborts.map(({ mock }) => mock.calls.length)).toEqual(cuts);
+    },
+  );
+
+  test("doesn't evict a stalled download that holds its memory", async () => {
+    const abort = vi.fn();
+    (await holdingDump(26 * MIB)).beginStreaming(abort);
+    await pass(2 * TRANSFER_MS);
+    send(10);
+    expect(abort).not.toHaveBeenCalled();
+  });
+
+  test("keeps neither the lock nor a body pool", async () => {
+    const runContext = heavy();
+    await runContext.reserveBody(LIMITS.held_bodies_bytes);
+    await begin(runContext);
+    const others = [heavy().begin(), light().reserveBody(2 * MIB)].map(watched);
+    send(2, runContext);
+    await pass(10);
+    expect(others.map(({ state }) => state)).toEqual(["done", "done"]);
+  });
+});
+
 test("any mix of transfers finishes within the pools, and leaves them empty", async () => {
   const request = fc.record({
     mib: fc.oneof(fc.nat(5), fc.nat(32)),

@@ -122,6 +122,25 @@ test("medium bodies of unknown length don't wait for a large buffered one", asyn
   expect(await finish()).toBe("match");
 });
 
+const LARGE_LISTING = "/v1/labs/zab/expected/annotated?seed=1&nodes=5&rounds=4000&proposals=2000";
+
+test.each([LARGE_LISTING, "/v1/labs/kv/digests?seed=1&ops=16000&keys=9&workload=default"])(
+  "a large text has its length and ETag, and supports HEAD and revalidation: %s",
+  async (path) => {
+    const ask = (init = {}, headers = {}) =>
+      fetch(oracle.url + path, { ...init, headers: { "Accept-Encoding": "identity", ...headers } });
+    const response = await ask();
+    const { length } = await response.bytes();
+    expect(length).toBeGreaterThan(1024 * 1024);
+    expect(Object.fromEntries(response.headers)).toMatchObject({
+      "content-length": String(length),
+      "content-type": "text/plain; charset=utf-8",
+      etag: (await ask({ method: "HEAD" })).headers.get("ETag"),
+    });
+    expect((await ask({}, { "If-None-Match": "*" })).status).toBe(304);
+  },
+);
+
 test("a download that doesn't fit beside another is computed again, and arrives complete", {
   tags: "deep",
 }, async () => {
