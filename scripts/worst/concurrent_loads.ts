@@ -9,6 +9,8 @@ export interface ConcurrentLoad {
   readonly requests: readonly RequestRow[];
   /** The most live memory that the requests may add. The isolate's total has a separate goal. */
   readonly added_mb?: number | undefined;
+  /** The most RSS that the requests may add. Unlike live memory, it includes unsent responses. */
+  readonly rss_mb?: number;
   /** Whether the clients disconnect, so that no response is expected. */
   readonly clientsDisconnect?: boolean;
 }

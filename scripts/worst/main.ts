@@ -6,10 +6,10 @@
  *
  * Memory is in MB, and is sampled between time slices, so a short peak can be missed:
  * - "live" is the isolate's heap objects and buffers after a garbage collection, with full caches.
- *   Only this figure has a goal.
  * - "held" is the same total, including garbage.
  * - "RSS" is what the requests add to a new workerd process. It includes freed memory that the
- *   allocator keeps (about 25 MB).
+ *   allocator keeps (about 25 MB), and response bodies that the runtime holds outside the heap.
+ * Every row has a goal for live memory, and some have one for RSS.
  * Mixed loads and slow clients also run in the Durable Object. CPU, latency and RSS are measured in
  * a separate run, because the inspector slows the Worker down.
  *
@@ -86,7 +86,8 @@ async function measureInWorker(load: ConcurrentLoad): Promise<void> {
     latency.busy.toFixed(0).padStart(9),
   ];
   const isPrompt = isCrowd || Math.min(latency.wait, latency.busy) <= GOALS.latency_ms;
-  printRow(figures.join(""), cpu <= GOALS.cpu_seconds && isPrompt && meetsMemoryGoals(both, load));
+  const isCheap = cpu <= GOALS.cpu_seconds && rss <= (load.rss_mb ?? Number.POSITIVE_INFINITY);
+  printRow(figures.join(""), isCheap && isPrompt && meetsMemoryGoals(both, load));
 }
 
 async function measureInDurableObject(load: ConcurrentLoad): Promise<void> {

@@ -3,7 +3,7 @@ import { findLab } from "../../src/labs/index.ts";
 import type { ConcurrentLoad } from "./concurrent_loads.ts";
 import { COSTLIEST_JOB } from "./costliest_job.ts";
 import { LARGE_LAB } from "./large_lab.ts";
-import { DUMP_HEADERS, type RequestRow, times } from "./row.ts";
+import { DUMP_HEADERS, GOALS, type RequestRow, times } from "./row.ts";
 
 const MB = 1_000_000;
 
@@ -63,5 +63,14 @@ export const SLOW_LOADS: readonly ConcurrentLoad[] = [
       path: `/v1/labs/zab/events?seed=${i}&nodes=5&rounds=26000&proposals=2600`,
       bytes_per_second: MB,
     })),
+  },
+  {
+    name: "annotated dumps of 15 MB, downloaded at 1 MB/s",
+    requests: times(12, () => ({
+      name: "",
+      path: "/v1/labs/zab/expected/annotated?seed=1&nodes=5&rounds=20000&proposals=10000",
+      bytes_per_second: MB,
+    })),
+    rss_mb: GOALS.live_mb,
   },
 ];
