@@ -330,7 +330,7 @@ describe("a report made without a server", () => {
       expect(text).not.toBe("");
       expect(text).not.toContain("127.0.0.1");
     }
-    const { stdout } = await exam(HALF_WRONG, "--scenario B");
+    const { stdout } = await exam(HALF_WRONG, "--scenario B --details");
     expect(stdout).toContain(
       "            assay verify --lab zab --scenario B dump.bin --no-cause\n",
     );

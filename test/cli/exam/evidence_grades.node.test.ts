@@ -67,13 +67,13 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
   const options = { tags: route === "job" ? [] : ["deep"] };
 
   test(
-    "a known cause comes right after the failure count, with one scenario and no quoted rule",
+    "a known cause follows the failure count and the progress, with one scenario and no quoted rule",
     options,
     async () => {
       const log = await logOf(route, "settled nodes don't answer");
-      expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\ncause {5}/);
+      expect(log).toMatch(/^\d+ of 246 cases failed: (\w+, ){5}\w+ and \d+ more\nprogress {2}/);
       expect(log).toMatch(/\n\d+ passed, \d+ failed, 0 in trouble\n$/);
-      expect(labelsOf(log)).toEqual(["cause", "evidence", "effect", "fix", "FAILED", "MISMATCH"]);
+      expect(labelsOf(log)).toEqual(["progress", "cause", "effect", "fix", "FAILED", "MISMATCH"]);
     },
   );
 

@@ -76,7 +76,9 @@ describe("an exhausted budget isn't reported as a difference or a second bug", (
   });
 
   test("digests that were all compared", async () => {
-    expect(await reportOnDigests(170)).toMatch(/counter-from-zero.*\n.*reproduces every line/);
+    const report = await reportOnDigests(170);
+    expect(report).toMatch(/likely: .*counter-from-zero/);
+    expect(report).not.toContain("not compared");
   });
 
   test("a dump that a bug explains in part", async () => {
