@@ -13,10 +13,10 @@ export type IdTable = ReadonlyMap<string, string | null>;
 const HEADER =
   "# Written by `npm run generate`; scripts/generate/id_table.ts describes the format.";
 
-const isRuleOrStep = (id: string): boolean => id.includes("#");
+export const isRuleOrStep = (id: string): boolean => id.includes("#");
 
 /** The rule or function that an id belongs to. */
-const ownerOf = (id: string): string => id.split(isRuleOrStep(id) ? "." : ":")[0] as string;
+export const ownerOf = (id: string): string => id.split(isRuleOrStep(id) ? "." : ":")[0] as string;
 
 export function formatIdTable(table: IdTable): string {
   const groups = Map.groupBy(

@@ -10,7 +10,7 @@ import { DATA } from "../../src/build/build_cause_index.ts";
 import { writeWhole } from "../../src/build/write_whole.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
-import { formatIdTable, type IdTable, parseIdTable } from "./id_table.ts";
+import { formatIdTable, type IdTable, isRuleOrStep, ownerOf, parseIdTable } from "./id_table.ts";
 
 /** Lists a lab's ids, including the kernel's, from the output of `buildMutants`. */
 export async function listCurrentIds(lab: Lab): Promise<IdTable> {
@@ -33,14 +33,51 @@ export function writeReleasedIds(lab: string, ids: IdTable): void {
   writeWhole(fileOf(lab), formatIdTable(ids));
 }
 
-/** Returns one line for each released id that is lost or has moved to another section. */
+/**
+ * Returns one line for each released id that is lost or has moved to another section, and for each
+ * released rule that has gained or lost steps.
+ */
 export function describeBrokenIds(released: IdTable, current: IdTable): string[] {
-  return [...released].flatMap(([id, before]) => {
+  const added = [...current.keys()].filter((id) => !released.has(id));
+  const lines = [...released].flatMap(([id, before]) => {
     const now = current.get(id);
-    if (now === undefined) return [`${id} is lost`];
+    if (now === undefined) return [describeLostId(id, added)];
     if (now === before) return [];
     return [`${id} moved from ${before ?? "no section"} to ${now ?? "no section"}`];
   });
+  return [...lines, ...describeResizedRules(released, current)];
+}
+
+function describeLostId(id: string, added: readonly string[]): string {
+  const successors = isRuleOrStep(id) ? [] : findSuccessors(id, added);
+  return successors.length === 0 ? `${id} is lost` : `${id} is lost; new: ${successors.join(", ")}`;
+}
+
+/**
+ * Lists the new ids that may replace a lost `function:mutator:hash`. They have the same mutator,
+ * and the same function unless the code has moved.
+ */
+function findSuccessors(lost: string, added: readonly string[]): string[] {
+  const mutatorOf = (id: string) => id.split(":")[1];
+  const similar = added.filter((id) => mutatorOf(id) === mutatorOf(lost));
+  const inSameFunction = similar.filter((id) => ownerOf(id) === ownerOf(lost));
+  return inSameFunction.length > 0 ? inSameFunction : similar;
+}
+
+/** Many step ids are positional, so an inserted step changes what the later ids mean. */
+function describeResizedRules(released: IdTable, current: IdTable): string[] {
+  const currentCounts = countSteps(current);
+  return [...countSteps(released)].flatMap(([rule, before]) => {
+    const now = currentCounts.get(rule) ?? before;
+    if (now === before) return [];
+    return [`${rule} went from ${before} to ${now} steps, so its step ids may point to other text`];
+  });
+}
+
+function countSteps(table: IdTable): Map<string, number> {
+  const idsByRule = Map.groupBy([...table.keys()].filter(isRuleOrStep), ownerOf);
+  // Don't count the rule's own id.
+  return new Map([...idsByRule].map(([rule, ids]) => [rule, ids.length - 1]));
 }
 
 function fileOf(lab: string): string {

@@ -34,7 +34,7 @@ describe("a table of ids", () => {
     expect(parseIdTable(formatIdTable(table).replaceAll("\n", ending))).toEqual(table);
   });
 
-  test("is broken by each lost or moved id, but not by a new one", () => {
+  test("is broken by each lost or moved id", () => {
     const current = new Map(table).set("kv#State.b", STATE);
     current.delete("kv#State.a");
     current.delete("log.Log.at:logic:1x2y3z4");
@@ -44,5 +44,23 @@ describe("a table of ids", () => {
       'log.Log.at:comparison:0q9r8s7 moved from kv.md, "State" to no section',
       "log.Log.at:logic:1x2y3z4 is lost",
     ]);
+  });
+
+  test("is broken by a new step in a released rule, but not by a new rule", () => {
+    const current = new Map(table).set("kv#State.b", STATE);
+    current.set("kv#compact", STATE).set("kv#compact.a", STATE);
+    expect(describeBrokenIds(table, current)).toEqual([
+      "kv#State went from 2 to 3 steps, so its step ids may point to other text",
+    ]);
+  });
+
+  test.each([
+    ["edited", ["log.Log.at:logic:a", "log.Log.at:boolean:b", "log.find:logic:c"]],
+    ["moved", ["log.find:logic:a", "log.find:boolean:b"]],
+  ])("shows the new id beside a lost mutation id, for %s code", (_, added) => {
+    const lost = "log.Log.at:logic:1x2y3z4";
+    const current = new Map([...table, ...added.map((id) => [id, null])]);
+    current.delete(lost);
+    expect(describeBrokenIds(table, current)).toEqual([`${lost} is lost; new: ${added[0]}`]);
   });
 });
