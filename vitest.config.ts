@@ -11,8 +11,12 @@ const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
 
 const COMMANDS = "test/cli/**/*.test.ts";
 
-/** Tests of each command's main path. */
-const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/commands/serve.node.test.ts"];
+/** Tests of the main path of each command, and of the curl job. */
+const MAIN_PATHS = [
+  "test/cli/main.node.test.ts",
+  "test/cli/commands/serve.node.test.ts",
+  "test/cli/job_exit_code.node.test.ts",
+];
 
 /** This test replaces a module, so it needs its own process. */
 const ISOLATED = "test/cli/ring.node.test.ts";
