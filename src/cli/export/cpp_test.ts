@@ -7,10 +7,10 @@ export const cpp: TestLanguage = {
   projectFile: "CMakeLists.txt",
   stub: "dump",
   setup: cmakeSetup,
-  head: (
-    _,
-    lab,
-  ) => `// Build this file as a separate program. Without the macro it is empty, so its main can't replace that of other tests.
+  head: (_, lab) => `//go:build ignore
+
+// The line above lets a Go test share this folder.
+// Build this file as a separate program. Without the macro it is empty, so its main can't replace that of other tests.
 #ifndef ${MAIN_MACRO}
 #pragma message("Assay's test doesn't run in this program. Build it separately, with -D${MAIN_MACRO}.")
 #else

@@ -189,3 +189,12 @@ test("go test doesn't reuse a cached pass after a lab outside the module has cha
   rmSync(join(cwd, "first/a.in.actual"));
   expect(await goTest("-run=TestAssay$/b")).toContain("no valid input is accepted");
 });
+
+test("a Go test builds beside the C++ and Rust tests", async () => {
+  const cwd = temporaryFolder();
+  write(cwd, "go.mod", "module example\n\ngo 1.21\n");
+  const tests = LANGUAGES.flatMap(({ name }) => ["--test", name]);
+  expect((await runCli(["export", "--lab", "zab", ...tests, "cases"], { cwd })).code).toBe(0);
+  const { stdout, stderr } = await run("go", ["test", "./cases"], { cwd });
+  expect(stdout, stderr).toContain("fill in assayDump");
+});
