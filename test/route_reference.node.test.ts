@@ -30,9 +30,22 @@ test.each(DECLARED_ENDPOINTS)(
     const section = sectionOf(`\`${method} ${path.replace(/:(\w+)/g, "{$1}")}\``);
     const names = Object.keys(others);
     expect(listed(section, "Formats").toSorted()).toEqual(format?.type.values?.toSorted() ?? []);
-    expect(listed(section, "Parameters")).toEqual(takes === "state" ? ["after", ...names] : names);
-    const explained = rowNames(section + sectionOf("Shared parameters and headers"));
-    expect(explained).toEqual(expect.arrayContaining(names));
+    const linked = listed(section, "Parameters");
+    const described = section.match(/(?<=^- \*\*Parameter `)\w+/gm) ?? [];
+    if (takes === "state") names.push("after");
+    expect([...linked, ...described].toSorted()).toEqual(names.toSorted());
+    const shared = rowNames(sectionOf("Scenarios") + sectionOf("Shared parameters and headers"));
+    expect(shared).toEqual(expect.arrayContaining(linked));
+  },
+);
+
+test.each(DECLARED_ENDPOINTS.filter(({ path }) => path !== "/mcp"))(
+  "$operationId takes the request headers that the page states once for all routes",
+  ({ method, headers = {}, responses }) => {
+    expect(Object.keys(headers)).toEqual([
+      ...(method === "POST" ? ["Content-Encoding", "Content-Digest"] : []),
+      ...(responses[200]?.headers?.ETag ? ["If-None-Match"] : []),
+    ]);
   },
 );
 

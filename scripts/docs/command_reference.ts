@@ -1,6 +1,7 @@
 /** Generates each command's section in docs/reference/commands.md from the data behind `--help`. */
 
-import { type CommandHelp, formatUsage } from "../../src/cli/help/command_help.ts";
+import { isDeepStrictEqual } from "node:util";
+import { type CommandHelp, formatUsage, type OptionHelp } from "../../src/cli/help/command_help.ts";
 import { COMMAND_HELP } from "../../src/cli/help/index.ts";
 import { code, table } from "./reference.ts";
 
@@ -10,10 +11,7 @@ export function buildCommandReference(): string {
 
 function buildSection(help: CommandHelp): string[] {
   const tables = Object.entries(help.options).map(([title, options]) =>
-    table(
-      [title.toLowerCase(), "description"],
-      options.map(([syntax, description]) => [code(syntax), description]),
-    ),
+    table([title.toLowerCase(), "description"], buildOptionRows(help, options)),
   );
   const examples = help.examples?.map((example) => formatBlock("sh", example));
   return [
@@ -23,6 +21,26 @@ function buildSection(help: CommandHelp): string[] {
     ...tables,
     ...(examples === undefined ? [] : ["For example:", ...examples]),
   ];
+}
+
+/** Describes an option only under the first command that has it. Later commands link there. */
+function buildOptionRows(help: CommandHelp, options: readonly OptionHelp[]): string[][] {
+  const byCommand = Map.groupBy(options, (option) => findFirstCommandWith(option) ?? help);
+  const described = (byCommand.get(help) ?? []).map(([syntax, text]) => [code(syntax), text]);
+  byCommand.delete(help);
+  const linked = [...byCommand].map(([{ name }, shared]) => [
+    shared.map(([syntax]) => code(syntax.replace(/(?<=\w) .*/, ""))).join(", "),
+    `See [${code(name)}](#assay-${name}).`,
+  ]);
+  return [...described, ...linked];
+}
+
+function findFirstCommandWith(option: OptionHelp): CommandHelp | undefined {
+  return COMMAND_HELP.find(({ options }) =>
+    Object.values(options)
+      .flat()
+      .some((other) => isDeepStrictEqual(other, option)),
+  );
 }
 
 function formatBlock(language: string, text: string): string {

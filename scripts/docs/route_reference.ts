@@ -1,6 +1,8 @@
+import { JSON_TYPE } from "../../src/api/http/media_type.ts";
 import type { Endpoint } from "../../src/api/routes/endpoint.ts";
 import { DECLARED_ENDPOINTS, hasPostVariant } from "../../src/api/routes/index.ts";
 import { postVariantOf } from "../../src/api/routes/post_variant.ts";
+import { COMPARE_OPTIONS } from "../../src/engine/files/compare_options.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
 import { sizeText } from "./limit_tables.ts";
@@ -29,6 +31,16 @@ const SCENARIOS = "Scenarios";
  */
 const USUAL_STATUSES = ["200", "304", "422"];
 
+/** What holds for most routes. A route's section lists only the exceptions. */
+const DEFAULTS =
+  "Unless its section says otherwise, a route returns JSON, and `{lab}` may be built-in or custom. " +
+  "The first format listed is the default. Routes that send an `ETag` accept `If-None-Match`, and " +
+  "POST routes other than `/mcp` accept `Content-Encoding` and `Content-Digest`. " +
+  `${linkTo(SHARED)} are described once, below.`;
+
+/** A description that starts like this needs no summary above it. */
+const STATES_PURPOSE = /^(Describes|Lists|Reports|Returns|Shows) /;
+
 /** The headings of the examples outside the generated part of the page, by operation id. */
 const EXAMPLES: Readonly<Record<string, string>> = {
   getExpected: "Get an expected hash",
@@ -43,6 +55,7 @@ export function routeReference(): string {
   const index = endpoints.map((endpoint) => [linkTo(code(routeOf(endpoint))), endpoint.summary]);
   return paragraphs(
     table(["route", "purpose"], index),
+    DEFAULTS,
     ...endpoints.map((endpoint) => routeSection(endpoint, shared)),
     `## ${SHARED}`,
     rowTable("path parameter", pathRows()),
@@ -57,7 +70,7 @@ function routeSection(endpoint: Endpoint, shared: RouteRows): string {
     !shared[kind].some((sharedRow) => isSame(row, sharedRow));
   const own = (kind: keyof RouteRows) => rows[kind].filter((row) => isOwn(kind, row));
   const names = (kind: keyof RouteRows) =>
-    rows[kind].map((row) => (isOwn(kind, row) ? code(row.name) : linkTo(SHARED, code(row.name))));
+    rows[kind].filter((row) => !isOwn(kind, row)).map(({ name }) => linkTo(SHARED, code(name)));
   const formats = formatsOf(endpoint);
   const types = Object.keys(endpoint.responses[200]?.content ?? {});
   const legacyAnchor = LEGACY_ANCHORS[endpoint.operationId];
@@ -65,26 +78,26 @@ function routeSection(endpoint: Endpoint, shared: RouteRows): string {
   return paragraphs(
     legacyAnchor === undefined ? "" : renderAnchor(legacyAnchor),
     `## ${code(routeOf(endpoint))}`,
-    sentence(endpoint.summary),
+    STATES_PURPOSE.test(endpoint.description) ? "" : sentence(endpoint.summary),
     endpoint.description,
     factList({
       Example: example === undefined ? [] : [linkTo(example)],
-      Labs: labsOf(endpoint),
+      Labs: endpoint.takes === "nothing" || endpoint.isForAnyLab ? [] : ["built-in only"],
       Parameters: [...scenarioLinks(endpoint), ...names("query")],
       Formats: formats,
-      "Request headers": names("request"),
-      "Response type": formats.length === 0 ? types.map(code) : [],
+      "Response type": formats.length > 0 || types.join() === JSON_TYPE ? [] : types.map(code),
       "Response headers": names("response"),
+      ...describeRows("Parameter", own("query")),
+      ...describeRows("Request header", own("request")),
+      ...describeRows("Response header", own("response")),
       ...otherStatuses(endpoint),
     }),
-    ...rowTables({ query: own("query"), request: own("request"), response: own("response") }),
     bodyOf(endpoint),
   );
 }
 
-function labsOf({ takes, isForAnyLab }: Endpoint): string[] {
-  if (takes === "nothing") return [];
-  return [isForAnyLab ? "built-in and custom" : "built-in only"];
+function describeRows(label: string, rows: readonly Row[]): Record<string, string[]> {
+  return Object.fromEntries(rows.map(({ name, meaning }) => [`${label} ${code(name)}`, [meaning]]));
 }
 
 function scenarioLinks({ takes }: Endpoint): string[] {
@@ -101,15 +114,27 @@ function otherStatuses({ responses }: Endpoint): Record<string, string[]> {
   );
 }
 
-function bodyOf({ requestBody }: Endpoint): string {
+function bodyOf({ requestBody, operationId }: Endpoint): string {
   if (requestBody === undefined) return "";
   const { description, content } = requestBody;
-  const fields = buildFieldCells(Object.values(content));
+  const fields = buildFieldCells(Object.values(content)).map(
+    ([name = "", type = "", meaning = ""]) => [
+      name,
+      type,
+      operationId === "diff" ? (linkToDiffOption(name) ?? meaning) : meaning,
+    ],
+  );
   return paragraphs(
     `**Body:** ${description}`,
     `**Content-Type:** ${Object.keys(content).map(code).join(", ")}`,
     fields.length === 0 ? "" : table(["field", "type", "meaning"], fields),
   );
+}
+
+/** The form fields of `/v1/diff` share their descriptions with the options of `assay diff`. */
+function linkToDiffOption(cell: string): string | undefined {
+  const option = COMPARE_OPTIONS.find(({ name }) => code(name) === cell);
+  return option && `See [${code(`--${option.name}`)}](commands.md#assay-diff).`;
 }
 
 /** `endpoint` can be any endpoint with a POST variant, since they all take the same body. */

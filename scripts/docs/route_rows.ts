@@ -64,7 +64,7 @@ export function formatsOf({ query: { format } }: Endpoint): string[] {
   const names = format?.type.values;
   if (names === undefined) return [];
   const usual = format?.representations?.[0].name ?? (names[0] as string);
-  return [`${code(usual)} (default)`, ...names.filter((name) => name !== usual).map(code)];
+  return [usual, ...names.filter((name) => name !== usual)].map(code);
 }
 
 export function formatRow(endpoints: readonly Endpoint[]): Row {

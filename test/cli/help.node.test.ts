@@ -35,9 +35,14 @@ test.each(NAMES.filter((name) => name !== "mutant"))(
     const { stdout } = await runCli([name, "--help"]);
     const section = REFERENCE.split(/^## /m).find((text) => text.startsWith(`assay ${name}\n`));
     expect(new Set(stdout.match(/(?<=^ {2}--)[\w-]+/gm))).toEqual(accepted);
-    expect(new Set(section?.match(/(?<=^\| `--)[\w-]+/gm))).toEqual(accepted);
+    expect(new Set(section?.match(/(?<=^\| [^|\n]*`--)[\w-]+/gm))).toEqual(accepted);
   },
 );
+
+test("the reference describes each option once", () => {
+  const rows = REFERENCE.match(/^\| `--(?!.*\| See \[).*/gm);
+  expect(rows).toEqual([...new Set(rows)]);
+});
 
 test("the reference covers every option that the parser defines", () => {
   expect(new Set(REFERENCE.match(/(?<=^\| `--)[\w-]+/gm))).toEqual(new Set(OPTION_NAMES));

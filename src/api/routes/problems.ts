@@ -44,7 +44,7 @@ export const listProblems = defineEndpoint({
   operationId: "listProblems",
   summary: "List the error codes and limits",
   description:
-    "Returns every error code with its HTTP status, and all the limits that this oracle enforces.",
+    "Returns every error code with its HTTP status, and the named limits that this oracle enforces.",
   query: {},
   takes: "nothing",
   responses: { 200: { description: "The error codes and limits", content: json(tableSchema) } },
