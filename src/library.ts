@@ -76,8 +76,8 @@ export async function expected(request: ScenarioRequest): Promise<ExpectedDump> 
 
 /**
  * Checks a dump, or its hash as 64 hex digits or a line of sha256sum. Returns the report that
- * `assay verify --format json` prints; a wrong dump is a verdict, not an error. Throws a
- * {@link Problem} that names what is wrong with the request.
+ * `assay verify --format json` prints under `cases[0].report`. A wrong dump is a verdict, not an
+ * error. Throws a {@link Problem} that names what is wrong with the request.
  */
 export async function verify(
   request: ScenarioRequest,
@@ -106,9 +106,9 @@ export type DiffOptions = OptionsBy<{
 }>;
 
 /**
- * Compares two files of any program. Returns the report that `assay diff --format json` prints; a
- * difference is a verdict, not an error. Throws a {@link Problem} that names an argument or option
- * that can't be used.
+ * Compares two files of any program. Returns the report that `assay diff --format json` prints
+ * under `cases[0].report`. A difference is a verdict, not an error. Throws a {@link Problem} that
+ * names an argument or option that can't be used.
  */
 export async function diff(
   expected: DiffFile,

@@ -55,6 +55,8 @@ function weigh(
   if (values.some((value) => value == null) || new Set(values).size < MIN_VALUES) return null;
   const having = examined.filter((testCase) => valueIn(testCase) != null).length;
   const lacking = examined.filter((testCase) => valueIn(testCase) === null).length;
+  // To rule out a coincidence, a quarter of the cases with the property must fail, and most of the
+  // exam's cases must lack it.
   if (4 * failing.length < having || 2 * lacking <= examined.length) return null;
   return { ...what, failing: failing.length, having, lacking };
 }

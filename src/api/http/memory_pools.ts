@@ -4,6 +4,17 @@
  *
  * Each kind of pool has separate budgets for medium and large claims, so that ordinary requests
  * don't queue behind large ones. Small claims aren't counted.
+ *
+ * A request waits for another client's transfer only in these cases:
+ * - It has to transfer something large too, and there is no room for both. A gzipped or chunked
+ *   body counts as the largest that its route buffers once it outgrows the medium pool. A dump,
+ *   event log or trace that turns out not to fit is dropped, and computed again once there is room.
+ *   Other large responses borrow their memory, and never wait.
+ * - It needs more than LOCK_BYTES, and the excess doesn't fit beside the running and queued
+ *   transfers. That applies to a `kv` run with about a million operations and many keys, a
+ *   five-node ZAB run with over 180,000 proposals, and a diff of over 2.4 MiB of different files.
+ * - It needs HEAVY_LOCK, and another client is uploading an event log that is too large to buffer.
+ *   The rest of such a log is compared while it arrives, which counts as computing.
  */
 import { LIMITS } from "../../base/limits.ts";
 import type { Claim, MemoryPool } from "./scheduler.ts";

@@ -31,7 +31,7 @@ export const events: readonly EventKind[] = [
     kind: "promised",
     description: "A candidate counts a promise",
     section: "Promise{b, a}",
-    when: "after step 2, even if the sender had already promised",
+    when: "after step 2, even if the sender had already promised. `by` is the sender",
     members: [
       { name: "by", type: "integer", description: "The node that has promised" },
       {
@@ -71,7 +71,7 @@ export const events: readonly EventKind[] = [
     kind: "deposed",
     description: "A leader or candidate learns of a higher ballot and becomes a follower",
     section: "Node state",
-    when: "in obey and on a Nack, if a Leader or Candidate becomes a Follower. The ballot is obey's b or the Nack's p",
+    when: "in obey and on a Nack, if a Leader or Candidate becomes a Follower. The ballot is obey's b or the Nack's p, and `by` is its proposer",
     members: [
       { name: "round", type: "integer", description: "The round of that ballot" },
       { name: "by", type: "integer", description: "The proposer of that ballot" },
