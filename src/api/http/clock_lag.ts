@@ -10,9 +10,9 @@ const MIN_LAG_MS = 30;
 /**
  * Estimates how far the clock has fallen behind while requests computed.
  *
- * On Cloudflare, the clock never passes the earliest pending timer (`TimerChannel::now` in workerd),
- * and a Durable Object's requests share their timers. A busy scheduler always has a 0 ms timer
- * pending, so no deadline would pass under load, and afterwards they would all pass at once.
+ * On Cloudflare, the clock never passes the earliest pending timer (`TimerChannel::now` in
+ * workerd), and a Durable Object's requests share their timers. A busy scheduler always has a 0 ms
+ * timer pending, so no deadline would pass under load, and afterwards they would all pass at once.
  * Waiting for the lag moves the clock on, and takes no real time unless the estimate is too high.
  */
 export class ClockLag {

@@ -71,7 +71,7 @@ export async function streamLazily(
   return createStream(next, size, runContext);
 }
 
-/** Streams a finished text or JSON response if it is large, so that a stalled client can lose it. */
+/** Streams a large text or JSON response, so that a stalled client can lose it. */
 export function streamIfLarge(response: Response, runContext: RequestRunContext): Response {
   const bytes = largeBodyOf(response);
   if (bytes === undefined) return response;

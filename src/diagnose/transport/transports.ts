@@ -206,7 +206,7 @@ export const WRONG_LAB = defineDetectedBug({
   fix: "Select the dump's lab with --lab or in the URL.",
 });
 
-/** Whether a bug changes a dump's bytes in transit or for hashing. The others mix up whole dumps. */
+/** Whether a bug changes a dump's bytes in transit or for hashing. Others mix up whole dumps. */
 export function altersBytes(bug: Bug): boolean {
   return bug.kind === "transport" && ![WRONG_SCENARIO, WRONG_STEP, WRONG_LAB].includes(bug);
 }

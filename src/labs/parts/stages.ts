@@ -15,7 +15,7 @@ export interface Stage {
   readonly correct: string;
   /** The runbook rows whose advice is about this step, so it doesn't apply once that is done. */
   readonly rows?: readonly string[];
-  /** The runbook rows whose advice is about followers, and assumes that the leader did this step. */
+  /** Runbook rows whose advice is about followers, and assumes that the leader did this step. */
   readonly follower_rows?: readonly string[];
   /** What sets off the step, if it isn't the previous one. Cited if no node has done the step. */
   readonly trigger?: { readonly name: string; readonly section: string };

@@ -22,8 +22,8 @@ export const ADD_DUMP =
   "Add --dump to your program (about five lines of code) to see the first wrong field and its runbook row.";
 
 /**
- * Whether adding --dump would locate a failure. False if the lab stores only hashes, or if a rebuilt
- * dump has located one.
+ * Whether adding --dump would locate a failure. False if the lab stores only hashes, or if a
+ * rebuilt dump has located one.
  */
 export function lacksDump({ cases, without }: Pick<Exam, "cases" | "without">): boolean {
   if (without?.includes("--dump") || hasRebuiltDump(cases)) return false;
