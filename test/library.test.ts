@@ -44,11 +44,9 @@ describe("verify", () => {
     expect(cause.bug).toBe("propose-no-try-commit");
     expect(answer).toBe(asText(report));
     expect(report).toEqual(
-      await new LocalChecker("npx assay").onDump(
-        published(findLab("zab"), "D"),
-        wrong,
-        "diagnosis",
-      ),
+      await new LocalChecker("npx assay").verify(published(findLab("zab"), "D"), wrong, {
+        until: "diagnosis",
+      }),
     );
     expect(report.verdict).toBe("mismatch");
     expect(report.diagnosis).not.toBeNull();

@@ -34,13 +34,15 @@ export async function examineDamage(
   const program = shellWord(programOf(port, lab.program));
   const output = await runProgram({ ...RUN_SETTINGS, program }, `${scenario.flags} --dump`);
   const bytes = Uint8Array.from(output.kind === "output" ? output.stdout : []);
-  const { verdict } = await checker.onDump(scenario, bytes, "place");
+  const { verdict } = await checker.verify(scenario, bytes, { until: "place" });
   const command = `${program} ${scenario.flags} --dump`;
   if (!tally.check(verdict === "match", `${command}: ${verdict}`)) return null;
 
   const offset = draws.below(bytes.length);
   bytes[offset] = (bytes[offset] as number) ^ 1;
-  const { first_divergence: divergence } = await checker.onDump(scenario, bytes, "place");
+  const { first_divergence: divergence } = await checker.verify(scenario, bytes, {
+    until: "place",
+  });
   const place = divergence === null ? "nothing" : `byte ${divergence.offset}, ${divergence.field}`;
   const summary = `byte ${offset} changed, and the oracle reports ${place}`;
   tally.check(divergence?.offset === offset, `${command}: ${summary}`);

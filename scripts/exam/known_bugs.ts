@@ -36,8 +36,8 @@ export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void
   for (const lab of LABS) {
     const shown = await inParallel(bugCases(lab), JOBS, async ({ variant, scenario, dump }) => {
       const reports = [
-        await checker.onDump(scenario, dump, "bugs"),
-        await checker.onHash(scenario, await sha256Hex(dump), "bugs"),
+        await checker.verify(scenario, dump, { until: "bugs" }),
+        await checker.verify(scenario, await sha256Hex(dump), { until: "bugs" }),
       ];
       const named = reports.map(reproducingBugs);
       return tally.check(

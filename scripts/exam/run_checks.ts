@@ -19,7 +19,7 @@ export async function oracleMismatches(
 ): Promise<RecordedRun[]> {
   const checker = new RemoteChecker(origin);
   const verdicts = await inParallel(runs, JOBS, async ({ scenario, sha256 }) => {
-    return (await checker.onHash(scenario, sha256, "place")).verdict;
+    return (await checker.verify(scenario, sha256, { until: "place" })).verdict;
   });
   return runs.filter((_, i) => verdicts[i] !== "match");
 }

@@ -1,5 +1,4 @@
 import type { RunContext } from "../base/run_context.ts";
-import type { CheckStage } from "../diagnose/check/check_submission.ts";
 import { annotate } from "../dumps/layout/annotate.ts";
 import type { AnyLab } from "../labs/any_lab.ts";
 import { afterStep } from "../labs/define.ts";
@@ -13,6 +12,7 @@ import { buildReproduceCommands, buildUndetectedBugs } from "../report/build.ts"
 import type { Report } from "../report/schema.ts";
 import { expected } from "./expected.ts";
 import { hashReport, subjectOfScenario } from "./suite/hash_report.ts";
+import type { VerifyOptions } from "./verify_options.ts";
 
 interface NamedOracle {
   readonly origin: string;
@@ -36,21 +36,17 @@ export class LocalChecker {
     this.runContext = runContext;
   }
 
-  async onHash(scenario: Scenario, sha256: string, until: CheckStage): Promise<Report> {
-    return this.report(scenario, sha256, until);
-  }
-
-  /**
-   * `onPlace` receives an early report that locates the difference, before the search for the
-   * cause.
-   */
-  async onDump(
+  async verify(
     scenario: Scenario,
-    dump: Uint8Array,
-    until: CheckStage,
-    onPlace?: (report: Report) => void,
+    actual: Uint8Array | string,
+    options: VerifyOptions,
   ): Promise<Report> {
-    return this.report(scenario, dump, until, onPlace);
+    const { assay, runContext, oracle } = this;
+    const origin = oracle?.origin ?? null;
+    const context = { ...options, registry: REGISTRY, runContext, assay, origin };
+    const { verify } = await import("./verify.ts");
+    const report = await verify(await this.expected(scenario), actual, context);
+    return oracle ? { ...report, versions: oracle.versions } : report;
   }
 
   expected(scenario: Scenario): Promise<Expected> {
@@ -72,20 +68,6 @@ export class LocalChecker {
       ...hashReport(subject, listed, listed.sha256),
       unseen: buildUndetectedBugs(scenario),
     };
-  }
-
-  private async report(
-    scenario: Scenario,
-    actual: Uint8Array | string,
-    until: CheckStage,
-    onPlace?: (report: Report) => void,
-  ): Promise<Report> {
-    const { assay, runContext, oracle } = this;
-    const origin = oracle?.origin ?? null;
-    const context = { registry: REGISTRY, until, runContext, assay, origin, onPlace };
-    const { verify } = await import("./verify.ts");
-    const report = await verify(await this.expected(scenario), actual, context);
-    return oracle ? { ...report, versions: oracle.versions } : report;
   }
 }
 

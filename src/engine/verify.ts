@@ -18,11 +18,12 @@ import { computeVersions } from "../labs/version.ts";
 import { buildReport } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
 import type { DumpFacts } from "./dump_facts.ts";
+import type { VerifyOptions } from "./verify_options.ts";
 
 /** A dump, its hash as 64 lower-case hex digits, or a dump that is still arriving. */
 export type DumpOrHash = Uint8Array | string | DumpStream;
 
-export interface VerifyContext {
+export interface VerifyContext extends Omit<VerifyOptions, "until"> {
   /** Used to recognise a dump that was submitted to the wrong lab. */
   readonly registry: Registry;
   /** The last stage to run. By default, the full diagnosis. */
@@ -38,8 +39,6 @@ export interface VerifyContext {
   /** The server URL for the report's commands. Without it, they use the `assay` command line. */
   readonly origin?: string | null;
   readonly assay?: string | undefined;
-  /** Receives an early report that locates the difference, before the search for the cause. */
-  readonly onPlace?: ((report: Report) => void) | undefined;
   /** Earlier findings, reused if they are for the same submission. */
   readonly earlier?: Findings | null;
 }

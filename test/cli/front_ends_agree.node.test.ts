@@ -68,15 +68,17 @@ async function inAnExam(scenario: Scenario, dump: Uint8Array): Promise<Report> {
 }
 
 async function expectOneReport(scenario: Scenario, dump: Uint8Array): Promise<Comparable> {
-  const first = comparable(await new LocalChecker().onDump(scenario, dump, "diagnosis"));
+  const first = comparable(await new LocalChecker().verify(scenario, dump, { until: "diagnosis" }));
   expect(comparable(await overHttp(scenario, dump))).toEqual(first);
   expect(
-    comparable(await new RemoteChecker(oracle.url).onDump(scenario, dump, "diagnosis")),
+    comparable(await new RemoteChecker(oracle.url).verify(scenario, dump, { until: "diagnosis" })),
   ).toEqual(first);
   expect(comparable(await onThePage(scenario, dump))).toEqual(first);
   const exam = comparable(await inAnExam(scenario, dump));
   // An exam tries mutations later, on all cases together, so expect a report without them.
-  const withoutChanges = comparable(await new LocalChecker().onDump(scenario, dump, "bugs"));
+  const withoutChanges = comparable(
+    await new LocalChecker().verify(scenario, dump, { until: "bugs" }),
+  );
   if (first.verdict !== "match") expect(exam).toEqual(withoutChanges);
   return first;
 }

@@ -1,4 +1,5 @@
 import type { VerifyContext } from "../../engine/verify.ts";
+import type { VerifyOptions } from "../../engine/verify_options.ts";
 import type { AnyLab, ReferenceDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -73,7 +74,7 @@ export interface RunAdapter extends Pick<AnyLab<never>, "annotate" | "ignored"> 
    */
   check(
     posted: PostedSubmission,
-    depth: Pick<VerifyContext, "until" | "isBrief">,
+    options: VerifyOptions & Pick<VerifyContext, "isBrief">,
   ): Promise<{ report: Report; command: string; cacheableDump: Uint8Array | null }>;
   /** Checks the digests in the request body. */
   checkDigests(

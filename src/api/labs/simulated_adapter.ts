@@ -103,7 +103,7 @@ function createSimulatedRun(
     },
     digests: (range) =>
       computeDigests(scenario, resolveLimitedRange(scenario, range), { runContext }),
-    async check(posted, depth) {
+    async check(posted, options) {
       const origin = originOf(c.req.url);
       const isHash = typeof posted === "string";
       const compute = async () => (await getExpectedDump(c, scenario, runContext)).expected;
@@ -114,7 +114,7 @@ function createSimulatedRun(
         ? posted
         : { feed: posted.feed, sha256: new StreamedDigest("sha-256") };
       const hashIn = (bytes: Uint8Array) => (isHash ? null : extractPostedHash(posted, bytes));
-      const context = { ...depth, registry, runContext, origin, hashIn };
+      const context = { ...options, registry, runContext, origin, hashIn };
       const { report, findings } = await verifyWithFindings(expected, actual, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;

@@ -89,8 +89,8 @@ export const verifyEndpoint = defineEndpoint({
   async handle({ c, scenario, query, bodyType, runContext }) {
     const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
     const until = DEPTHS[query.diagnosis ?? "1"];
-    const depth = { until, isBrief: query.format === "text" && query.details !== true };
-    const { report, command, cacheableDump } = await scenario.check(posted, depth);
+    const options = { until, isBrief: query.format === "text" && query.details !== true };
+    const { report, command, cacheableDump } = await scenario.check(posted, options);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
     // The cache matches the entire request body against the dump, so only raw dumps are cacheable.

@@ -135,7 +135,7 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   private reportOnHash(): Promise<Report> {
-    return this.target.checker.onHash(this.scenario, this.hash, "bugs");
+    return this.target.checker.verify(this.scenario, this.hash, { until: "bugs" });
   }
 
   private async ask(output: string): Promise<Buffer> {
@@ -214,7 +214,9 @@ export class SimulatedSteps implements SteppedCase {
     const flags = `${scenario.flags} --dump-after ${step}`;
     const dumped = await runProgram(this.target, flags);
     if (dumped.kind === "trouble") throw new ProgramFailure(dumped.trouble);
-    const report = await checker.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
+    const report = await checker.verify(afterStep(scenario, String(step)), dumped.stdout, {
+      until: "bugs",
+    });
     return withProgramCommand(report, formatScenarioCommand(program, scenario));
   }
 

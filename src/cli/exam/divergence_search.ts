@@ -49,7 +49,7 @@ function probeOf(examConfig: ExamConfig, shouldContinue: () => boolean): Program
         : printed.stdout;
     },
     check: (scenario, dump, until) =>
-      examConfig.checker.onDump(scenario, dump, until).catch((error) => {
+      examConfig.checker.verify(scenario, dump, { until }).catch((error) => {
         if (error instanceof OracleError || error instanceof Problem) return null;
         throw error;
       }),

@@ -71,8 +71,8 @@ export function examinerOf(
       const { actual } = result.report as Report;
       const checked =
         dump === null || actual.size_bytes === null
-          ? await exam.checker.onHash(scenario, actual.sha256, "bugs")
-          : await exam.checker.onDump(scenario, dump, "bugs");
+          ? await exam.checker.verify(scenario, actual.sha256, { until: "bugs" })
+          : await exam.checker.verify(scenario, dump, { until: "bugs" });
       return { ...result, report: withProgramCommand(checked, result.command) };
     },
   };
@@ -121,7 +121,7 @@ async function collectAndCompare(
   let first: Report | undefined;
   const findExpected = async (sha256: string): Promise<string> => {
     if (sha256 === known?.sha256) first ??= await checker.onKnownHash?.(scenario, known);
-    first ??= await checker.onHash(scenario, sha256, "place");
+    first ??= await checker.verify(scenario, sha256, { until: "place" });
     return first.expected.sha256;
   };
   try {
@@ -138,7 +138,7 @@ async function collectAndCompare(
     let { hash, dump } = outputs;
     if (hash?.kind === "given" && first) hash = reported(hash, first);
     if (dump?.kind === "given" && !dump.isExpected && bytes)
-      dump = reported(dump, await checker.onDump(scenario, bytes, "place"));
+      dump = reported(dump, await checker.verify(scenario, bytes, { until: "place" }));
     return { outputs: { ...outputs, hash, dump }, dump: bytes };
   } catch (error) {
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;

@@ -1,5 +1,6 @@
 import type { RunContext } from "../../base/run_context.ts";
 import { LocalChecker } from "../../engine/local_checker.ts";
+import type { VerifyOptions } from "../../engine/verify_options.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
@@ -7,11 +8,7 @@ import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";
 import type { BatchOracle } from "./batch_oracle.ts";
 import { readEndpoint } from "./http_oracle.ts";
-import type { Depth } from "./remote_checker.ts";
 import type { StateOracle } from "./state_oracle.ts";
-
-/** Receives the report on the first mismatch, before its cause is known. */
-type MismatchCallback = (report: Report) => void;
 
 /** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
@@ -21,14 +18,8 @@ export interface Checker {
   onKnownHash?(scenario: Scenario, listed: SuiteScenario): Promise<Report>;
   /** A local checker's cached dump. Diagnoses of the same object share their simulations. */
   expected?(scenario: Scenario): Promise<Expected>;
-  onHash(scenario: Scenario, sha256: string, until: Depth): Promise<Report>;
-  /** A remote oracle sends a single response, so it never calls `onMismatch`. */
-  onDump(
-    scenario: Scenario,
-    dump: Uint8Array,
-    until: Depth,
-    onMismatch?: MismatchCallback,
-  ): Promise<Report>;
+  /** Checks a dump, or its hash as 64 hex digits. */
+  verify(scenario: Scenario, actual: Uint8Array | string, options: VerifyOptions): Promise<Report>;
 }
 
 /** Creates a checker for `--endpoint`, or else a local one, whose budget `runContext` sets. */

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type * as z from "zod";
-import type { CheckStage } from "../../diagnose/check/check_submission.ts";
+import type { VerifyOptions } from "../../engine/verify_options.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { formatScenarioQuery } from "../../report/build.ts";
 import { parseResponse } from "../../report/parse_response.ts";
@@ -8,13 +8,17 @@ import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
 import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle.ts";
 
-export type Depth = Extract<CheckStage, "place" | "bugs" | "diagnosis">;
+const DIAGNOSIS_VALUES = { place: "0", bugs: "bugs", diagnosis: "1" } as const;
 
-const DIAGNOSIS_VALUES: Readonly<Record<Depth, string>> = {
-  place: "0",
-  bugs: "bugs",
-  diagnosis: "1",
-};
+/** Formats the options as query parameters. An option without an entry here doesn't compile. */
+function formatOptionsQuery(options: VerifyOptions): string {
+  const parameters: Record<keyof VerifyOptions, string> = {
+    until: `${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[options.until]}`,
+    // An oracle sends a single response, so there is no early report.
+    onPlace: "",
+  };
+  return Object.values(parameters).join("");
+}
 
 /** Checks hashes and dumps at `endpoint`. Throws an OracleError if it gets no report. */
 export class RemoteChecker {
@@ -24,22 +28,16 @@ export class RemoteChecker {
     this.endpoint = readEndpoint(endpoint);
   }
 
-  onHash(scenario: Scenario, sha256: string, until: Depth): Promise<Report> {
-    return this.ask(scenario, JSON.stringify({ sha256 }), "application/json", until);
-  }
-
-  onDump(scenario: Scenario, dump: Uint8Array, until: Depth): Promise<Report> {
-    return this.ask(scenario, Uint8Array.from(dump), "application/octet-stream", until);
-  }
-
-  private async ask(
+  async verify(
     scenario: Scenario,
-    body: PostRequest["body"],
-    type: string,
-    until: Depth,
+    actual: Uint8Array | string,
+    options: VerifyOptions,
   ): Promise<Report> {
-    const query = `${formatScenarioQuery(scenario)}${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[until]}`;
-    const sent = { path: `verify?${query}`, body, type };
+    const path = `verify?${formatScenarioQuery(scenario)}${formatOptionsQuery(options)}`;
+    const sent =
+      typeof actual === "string"
+        ? { path, body: JSON.stringify({ sha256: actual }), type: "application/json" }
+        : { path, body: Uint8Array.from(actual), type: "application/octet-stream" };
     // Drop `answer` and `cause`: the report becomes a case in an exam, which chooses its own.
     const {
       answer: _,

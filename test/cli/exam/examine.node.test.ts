@@ -182,7 +182,7 @@ test.each([
   const refuse = async () => {
     throw error;
   };
-  const unable = { onHash: refuse, onDump: refuse };
+  const unable = { verify: refuse };
   const exam = { checker: unable, timeoutMilliseconds: 30_000, without: [] };
   const result = await examine(
     { ...exam, program: `printf ${HASH_OF_A} #` },

@@ -287,8 +287,8 @@ async function oracle(answers: (asked: string) => string | null = () => null) {
       const isHash = request.headers["content-type"] === "application/json";
       const checker = new LocalChecker();
       return isHash
-        ? checker.onHash(scenario, JSON.parse(String(body)).sha256, "diagnosis")
-        : checker.onDump(scenario, body, "diagnosis");
+        ? checker.verify(scenario, JSON.parse(String(body)).sha256, { until: "diagnosis" })
+        : checker.verify(scenario, body, { until: "diagnosis" });
     };
     response.end(answers(path) ?? JSON.stringify(await answer()));
   });
@@ -336,7 +336,7 @@ test("names only the known bug that reproduces every line", async () => {
   );
   expect(stdout).toContain(
     "\n  cause     found: Settled nodes do not answer LookForLeader (no-vote-reply)" +
-      "\n  evidence  This reproduces your program's states after each of 1000 ticks, including 996 wrong states.\n",
+      "\n  fix       Reply with Vote{leader}.\n\n",
   );
   expect(stdout).toContain("\n  nodes[2].role: Looking (0) -> Leading (2)\n");
 });

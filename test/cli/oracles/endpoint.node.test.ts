@@ -75,8 +75,8 @@ async function answered(request: IncomingMessage, body: Buffer): Promise<Report>
   const scenario = id === null ? zab.scenario(new Map(query)) : published(id);
   const checker = new LocalChecker();
   const report = request.headers["content-type"]?.includes("json")
-    ? await checker.onHash(scenario, JSON.parse(body.toString()).sha256, "place")
-    : await checker.onDump(scenario, body, "place");
+    ? await checker.verify(scenario, JSON.parse(body.toString()).sha256, { until: "place" })
+    : await checker.verify(scenario, body, { until: "place" });
   return { ...report, versions: { ...report.versions, engine: "9.9.9" } };
 }
 
@@ -117,12 +117,14 @@ describe("an oracle over HTTP", () => {
     const { url, asked } = await serve(oracle);
     const remote = new RemoteChecker(`${url}//`);
     const dump = flip(9)(simulate(scenario), scenario);
-    const local = await new LocalChecker().onDump(scenario, dump, "place");
-    const report = await remote.onDump(scenario, dump, "place");
+    const local = await new LocalChecker().verify(scenario, dump, { until: "place" });
+    const report = await remote.verify(scenario, dump, { until: "place" });
     expect(report.first_divergence).toEqual(local.first_divergence);
-    expect(await remote.onHash(scenario, report.expected.sha256, "place")).toMatchObject({
-      verdict: "match",
-    });
+    expect(await remote.verify(scenario, report.expected.sha256, { until: "place" })).toMatchObject(
+      {
+        verdict: "match",
+      },
+    );
     expect(asked).toEqual([
       `POST /v1/labs/zab/verify?${query}&diagnosis=0 application/octet-stream`,
       `POST /v1/labs/zab/verify?${query}&diagnosis=0 application/json`,
@@ -180,7 +182,9 @@ describe("an oracle over HTTP", () => {
     ],
   ])("that answers %s is an error", async (_, handler, message) => {
     const { url } = await serve(handler);
-    await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toMatchObject({
+    await expect(
+      new RemoteChecker(url).verify(A, NOBODY, { until: "place" }),
+    ).rejects.toMatchObject({
       name: "OracleError",
       message:
         typeof message === "string"
@@ -209,7 +213,7 @@ describe("an oracle over HTTP", () => {
       if (!request.url?.includes("diagnosis=bugs")) return oracle(request, body, response);
       response.writeHead(400).write('{"errors":[{"parameter":"diagnosis","detail":"…"}]}');
     });
-    const report = await new RemoteChecker(url).onHash(A, NOBODY, "bugs");
+    const report = await new RemoteChecker(url).verify(A, NOBODY, { until: "bugs" });
     expect(report.verdict).toBe("mismatch");
     expect(asked.map((line) => line.split(" ")[1])).toEqual([
       "/v1/labs/zab/verify?scenario=A&diagnosis=bugs",
@@ -240,7 +244,7 @@ describe("an oracle over HTTP", () => {
     const { url, asked } = await serve((_, __, response) =>
       response.writeHead(429, { "Retry-After": later }).write("not now"),
     );
-    const answered = new RemoteChecker(url).onHash(A, NOBODY, "place");
+    const answered = new RemoteChecker(url).verify(A, NOBODY, { until: "place" });
     await expect(answered).rejects.toThrow("returned HTTP 429: not now");
     expect(asked).toHaveLength(times);
   });
@@ -249,7 +253,9 @@ describe("an oracle over HTTP", () => {
     const { url, asked } = await serve((request, body, response) =>
       asked.length === 1 ? response.destroy() : oracle(request, body, response),
     );
-    expect((await new RemoteChecker(url).onHash(A, HASH_OF_A, "place")).verdict).toBe("match");
+    expect((await new RemoteChecker(url).verify(A, HASH_OF_A, { until: "place" })).verdict).toBe(
+      "match",
+    );
   });
 
   test("that stays down gets four tries, then one for each request until it is back", async () => {
@@ -275,7 +281,7 @@ describe("an oracle over HTTP", () => {
 
   test("whose report lacks a field is an error that names the field", async () => {
     const { url } = await serve(changed(({ unseen: _, ...report }) => report));
-    const asked = new RemoteChecker(url).onHash(A, NOBODY, "place");
+    const asked = new RemoteChecker(url).verify(A, NOBODY, { until: "place" });
     await expect(asked).rejects.toThrow(/this version can't parse \(unseen: /);
   });
 
@@ -299,7 +305,7 @@ describe("an oracle over HTTP", () => {
       extractUserHeaders(environment);
       onTestFinished(() => extractUserHeaders({}));
       expect(environment).toEqual({});
-      return new RemoteChecker(url).onHash(A, NOBODY, "place");
+      return new RemoteChecker(url).verify(A, NOBODY, { until: "place" });
     };
 
     test("gets the user's headers", async () => {
@@ -333,7 +339,7 @@ describe("an oracle over HTTP", () => {
 
   test("that can't be reached is an error that says why", async () => {
     const url = await vacant();
-    await expect(new RemoteChecker(url).onHash(A, NOBODY, "place")).rejects.toThrow(
+    await expect(new RemoteChecker(url).verify(A, NOBODY, { until: "place" })).rejects.toThrow(
       new RegExp(`^no response from ${url} \\(.*ECONNREFUSED`),
     );
   });
