@@ -121,3 +121,11 @@ describe("a kv exam without a cause", () => {
     expect(exam.conclusion.diagnosis.findings).toEqual([]);
   });
 });
+
+test("one run that stalls in its initial state isn't blamed on dumping too early", async () => {
+  const dumpOf = (scenario) =>
+    scenario.published?.id === "D" ? unfinishedDump(scenario, 0, 0) : damaged(scenario);
+  const { log } = await examine(zab, dumpOf, { hasDump: true });
+  expect(log).toMatch(/^progress {2}In scenario D/m);
+  expect(log).not.toContain("wrong-step");
+});

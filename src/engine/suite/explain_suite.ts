@@ -3,11 +3,11 @@ import type { CheckStage, Findings } from "../../diagnose/check/check_submission
 import { findDumpViolations, type Violation } from "../../diagnose/check/violations.ts";
 import { type Finding, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
-import type { Lab } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
 import { isRuledOut } from "../../labs/parts/suite.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
-import { rankFailures } from "../../report/answer/rank_failures.ts";
+import { hasWrongPublishedHash, rankFailures } from "../../report/answer/rank_failures.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
@@ -238,12 +238,27 @@ function narrowDiagnosis(
   const { lab } = expected.scenario;
   const correct = results.filter(({ result }) => result.report?.verdict === "match");
   const passed = new Set(correct.map(({ listed }) => listed.id));
-  const findings = diagnosis.findings.filter((finding) => fitsSuite(lab, finding, passed));
+  const findings = diagnosis.findings.filter(
+    (finding) =>
+      fitsSuite(lab, finding, passed) &&
+      !(finding.bugs.includes(WRONG_STEP) && hasStalledAlone(expected.scenario, results)),
+  );
   if (findings.length === 0 && shape !== null) {
     const unnamed = { bugs: [], changes: [], changes_total: 0, confirm: [] };
     findings.push({ certainty: "likely", ...unnamed, support: { kind: "shape", shape } });
   }
   return diagnosisDocument(lab, { ...diagnosis, findings });
+}
+
+/**
+ * Whether this run is unfinished, while another published one went wrong in a different way. Its
+ * dump may then equal an earlier state, but not because the program stops early.
+ */
+function hasStalledAlone({ published }: Scenario, results: readonly ScenarioResult[]): boolean {
+  const failures = results.filter(({ result }) => hasWrongPublishedHash(result));
+  const unfinished = failures.filter(({ result }) => result.report?.progress !== undefined);
+  const isUnfinished = unfinished.some(({ scenario }) => scenario.published === published);
+  return isUnfinished && unfinished.length < failures.length;
 }
 
 /**
