@@ -52,7 +52,7 @@ describe.each(LABS)("the dumps of the known bugs of $id", (lab) => {
       expect(labels.filter((label) => label === "runbook")).toHaveLength(1);
       expect(text).not.toMatch(/^ +runbook .*(\n {12}|row ".*row ")/im);
       expect(labels.join(" ")).toMatch(
-        /^(size )?(entry )?([0-9a-f]{8} )?runbook (leader )?(broken )?cause/,
+        /^(size )?(entry )?([0-9a-f]{8} )?runbook (leader )?(broken )?(progress )?cause/,
       );
       if (labels.includes("fix")) expect(text).not.toMatch(/^ {2}(effect|harm|next) /m);
       expect(labels.includes("size")).toBe(report.actual.size_bytes !== report.expected.size_bytes);

@@ -1,3 +1,4 @@
+import { isReproducing } from "../../diagnose/findings.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
@@ -118,7 +119,7 @@ function hasOnlyMoved(report: HintSource): boolean {
 /**
  * Whether to show a row's advice. The advice depends only on the bytes, so it is withheld beside
  * the log's leading finding, or a confirmed bug from another row. Assay's own advice also yields to
- * an unconfirmed cause, and to a broken invariant.
+ * an unconfirmed cause, and to a broken invariant that the cause doesn't explain.
  */
 function mayAdvise(
   report: HintSource,
@@ -128,7 +129,8 @@ function mayAdvise(
   if (isBrief || !isOnlyHint(row) || report.progress?.withheld_rows.includes(row.id)) return false;
   if (needsAdvice) return true;
   const ofBug = cause?.findings[0]?.runbook_row;
-  const isDoubted = report.violations.length > 0 || (cause !== undefined && row.id !== ofBug);
+  const isBroken = report.violations.length > 0 && !(cause && isReproducing(cause));
+  const isDoubted = isBroken || (cause !== undefined && row.id !== ofBug);
   if (!isBesideLead && isDoubted && isOwnGuess(row, report)) return false;
   const isDecided = isBesideLead || (cause !== undefined && isSure(cause) && ofBug !== undefined);
   return !isDecided || row.id === ofBug;
