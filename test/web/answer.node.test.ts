@@ -255,7 +255,8 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   await confirm(page, "A");
   await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();
   await page.getByText(`Runbook: Assay's row "a node's current_term"`).waitFor();
-  expect(await page.locator(".runbook").innerText()).toContain("splitmix64");
+  // The dump violates an invariant, so a link replaces the advice.
+  expect(await page.locator(".runbook").innerText()).toContain("in the manual");
   await dropFile(page, "digests.txt", await digestsFileOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("That may reveal another cause.").waitFor();

@@ -84,6 +84,6 @@ test("a stalled run isn't called explained", { tags: "deep" }, async () => {
   );
   const program = asKind(findLab("zab"), `${stall} ${mutantProgram("zab none")}`, "dump");
   const { stdout } = await runCli(["explain", "--lab", "zab", "--program", program], { effort });
-  expect(stdout).toMatch(/^UNEXPLAINED {2}the run stalls.*\n.*\ncause {5}ambiguous: /);
-  expect(stdout).not.toMatch(/^rule /m);
+  expect(stdout).toMatch(/^UNEXPLAINED {2}the run stalls.*\n.*\nprogress {2}In scenario A/);
+  expect(stdout).not.toMatch(/^(cause|rule) /m);
 });

@@ -122,7 +122,7 @@ describe("an exam names as the cause", () => {
 
   test("the only known bug that explains all failures and passes", { tags: "deep" }, async () => {
     const stdout = await concluding("zab", "commit-quorum-excludes-self", "catalogue");
-    expect(stdout).toContain("\nevidence  This reproduces your program's states in ");
+    expect(stdout).not.toMatch(/^(evidence|or) /m);
     expect(stdout).toMatch(/^cause +found: .*\(commit-quorum-excludes-self\)$/m);
   });
 
