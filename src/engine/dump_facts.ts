@@ -11,7 +11,7 @@ import { buildRebuiltDump } from "../report/build.ts";
 import { progressDocument } from "../report/diagnosis/progress_messages.ts";
 import type { Report } from "../report/schema.ts";
 
-/** What a wrong hash proves, whatever its cause: how far the run got, and the dump's bytes. */
+/** The progress and dump recovered from a wrong hash. They hold even if the cause is unknown. */
 export interface DumpFacts {
   readonly fields: Pick<Report, "progress" | "rebuilt">;
   /** The rebuilt dump, for front ends that draw it; null if there is none. */

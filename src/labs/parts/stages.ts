@@ -9,9 +9,9 @@ export interface Stage {
   readonly step: string;
   /** The specification section that describes the step. */
   readonly section: string;
-  /** What a node does in this step. It completes "no node has …". */
+  /** The phrase that follows "no node has", such as "accepted an epoch". */
   readonly action: string;
-  /** The values that are known after this step. It completes "the … are correct". */
+  /** Names the values that are correct after this step, such as "roles and epochs". */
   readonly correct: string;
   /** The runbook rows whose advice is about this step, so it doesn't apply once that is done. */
   readonly rows?: readonly string[];

@@ -1,7 +1,7 @@
 import * as z from "zod";
 
 const findingFields = {
-  detail: z.string().describe("What is wrong with the dump"),
+  detail: z.string().describe("Describes the violation, or why the dump is unusable"),
   command: z.string().describe("The command that writes the dump"),
   fails_case: z.literal(true).optional().describe("Present with --invariants"),
 };

@@ -103,7 +103,7 @@ function describeProcedure(lab: Lab, procedure: SilentProcedure): Suspect {
   return citing(joinList(names, "or"), sectionOfProcedure(lab, procedure));
 }
 
-/** Suspects the draws if they can change the field, and what follows them if they may not. */
+/** Suspects the draws if they can change the field, else the later steps. A hash gets both. */
 function describeOperation(
   { operations, step_name, layout_section }: Lab,
   drawSection: string,
