@@ -49,6 +49,12 @@ const IN_WORKERD = [
 const NATIVE = { viteModuleRunner: false };
 
 /**
+ * Simulations create many short-lived objects, so collect them less often. Helper threads would
+ * only compete with the other test processes.
+ */
+const GC_FLAGS = ["--min-semi-space-size=64", "--single-threaded-gc"];
+
+/**
  * Generous, so that only a hang times out. A hook may have to load the Worker or start a browser.
  */
 const TIMEOUTS = { testTimeout: 600_000, hookTimeout: 600_000 };
@@ -71,8 +77,7 @@ export default defineConfig({
     tags: [
       {
         name: "integration",
-        description:
-          "A core or worker test that is too slow for verify.sh. integration.sh runs it.",
+        description: "A test that is too slow for verify.sh. integration.sh runs it.",
       },
       {
         name: "deep",
@@ -90,6 +95,7 @@ export default defineConfig({
           include: ["test/**/*.test.ts"],
           exclude: [COMMANDS, PAGES, "test/worker/**"],
           ...TIMEOUTS,
+          execArgv: GC_FLAGS,
           globalSetup: INSTRUMENT,
           setupFiles: SEED,
           isolate: false,

@@ -12,7 +12,7 @@ bash scripts/ci/setup_tools.sh
 
 test_suites() {
   tests quick shells,alone,package page
-  tests integration core worker
+  tests integration core worker commands
 }
 
 other_checks() {

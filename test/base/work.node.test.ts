@@ -58,25 +58,33 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     for await (const digest of computeDigests(long, range, { runContext })) results.push(digest);
     return results;
   };
-  testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(3, [
-    ["a simulation", 20, (runContext) => runInSlices(simulateInSlices(long), runContext)],
-    ["digests", 40, digests],
-    ["checking hashes", 20, (runContext) => checkStates(long, hashes, "dump", 1e9, runContext)],
+  testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(
+    1,
     [
-      "checking --digests output",
-      20,
-      (runContext) => checkDigests(long, all, (push) => push(digestBytes), { runContext }),
+      ["a simulation", 20, (runContext) => runInSlices(simulateInSlices(long), runContext)],
+      ["digests", 40, digests],
+      ["checking hashes", 20, (runContext) => checkStates(long, hashes, "dump", 1e9, runContext)],
+      [
+        "checking --digests output",
+        20,
+        (runContext) => checkDigests(long, all, (push) => push(digestBytes), { runContext }),
+      ],
+      [
+        "a trace",
+        20,
+        (runContext) =>
+          runInSlices(traceLines(long, range, { changes: true, events: true }), runContext),
+      ],
+      ["the dump of many keys", 6, (runContext) => runInSlices(manyKeys(), runContext)],
+      ["an alignment", 4, (runContext) => runInSlices(aligned(), runContext)],
+      [
+        "a window",
+        20,
+        (runContext) => runInSlices(traceWindow(long, 399_000, 399_100), runContext),
+      ],
     ],
-    [
-      "a trace",
-      20,
-      (runContext) =>
-        runInSlices(traceLines(long, range, { changes: true, events: true }), runContext),
-    ],
-    ["the dump of many keys", 6, (runContext) => runInSlices(manyKeys(), runContext)],
-    ["an alignment", 4, (runContext) => runInSlices(aligned(), runContext)],
-    ["a window", 20, (runContext) => runInSlices(traceWindow(long, 399_000, 399_100), runContext)],
-  ])("%s", async (_, min, work) => {
+    { integration: 2 },
+  )("%s", async (_, min, work) => {
     const runContext = new Counting();
     expect(JSON.stringify(await work(runContext))).toBe(JSON.stringify(await work()));
     expect(runContext.pauses).toBeGreaterThan(min);

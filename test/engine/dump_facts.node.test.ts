@@ -17,6 +17,7 @@ import { renderText } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
 import { dumpWith, variants } from "../support/bugs.ts";
 import { servedCauseIndex } from "../support/cause_index.ts";
+import { quickIf } from "../support/deep.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 import { unfinishedDump } from "../support/unfinished_zab.ts";
@@ -58,7 +59,7 @@ async function expectRebuilt(scenario, dump) {
 describe("a rebuilt hash has the divergence of the real dump", () => {
   for (const lab of LABS) {
     for (const [stride, options] of [
-      [97, {}],
+      [97, quickIf(lab.id === "kv")],
       [7, { tags: "deep" }],
     ]) {
       test(`for every ${stride}th bug and mutation of ${lab.id}`, options, async () => {

@@ -40,10 +40,10 @@ function rowsOf(report: Report) {
 }
 
 describe("a dump that several causes reproduce", () => {
-  integrationRows(3, [
-    ["zab", "B37", "heartbeat-no-reset", 4, true],
+  integrationRows(2, [
     ["kv", "B03", "no-commit-count", 4, true],
     ["zab", "A", "no-vote-reply", 7, false],
+    ["zab", "B37", "heartbeat-no-reset", 4, true],
     ["zab", "B32", "commit-quorum-excludes-self", 3, false],
   ])("%s %s with %s has %i causes; ambiguous: %s", async (lab, id, bug, count, isAmbiguous) => {
     const report = await reportOnBug(lab, id, bug);
@@ -57,7 +57,9 @@ describe("a dump that several causes reproduce", () => {
     for (const { title } of causes) expect(details).toContain(title);
   });
 
-  test("gets one line, which doesn't repeat the course's stance on the first cause", async () => {
+  test("gets one line, which doesn't repeat the course's stance on the first cause", {
+    tags: "integration",
+  }, async () => {
     const dump = buggyDump("zab", "B02", "vigna-constant");
     const request = { lab: "zab", scenario: "B02" };
     const { answer, diagnosis } = await verify(request, dump);
@@ -70,21 +72,21 @@ describe("a dump that several causes reproduce", () => {
   });
 
   test("keeps its causes in an exam and in bisect", async () => {
-    const report = await reportOnBug("zab", "B37", "heartbeat-no-reset");
+    const report = await reportOnBug("kv", "B03", "no-commit-count");
     const { inVerify, inExam } = rowsOf(report);
     expect(inVerify.reason).toMatch(/; cause: ambiguous$/);
-    expect(inExam.reason).toMatch(/; cause: likely heartbeat-no-reset/);
+    expect(inExam.reason).toMatch(/; cause: likely no-commit-count/);
     // The id must be the same in both, because code scanning reopens an alert whose id changes.
     expect(inVerify.failureClass.id).toBe(inExam.failureClass.id);
-    const bisected = { lab: "zab", program: "program" };
-    expect(renderText(report, undefined, false, { bisected })).toContain("(heartbeat-no-reset)");
+    const bisected = { lab: "kv", program: "program" };
+    expect(renderText(report, undefined, false, { bisected })).toContain("(no-commit-count)");
   });
 
   test.each([
     ["trailing-newline", undefined],
     ["wrong-step", true],
   ])("stays named if damage in transit is among them: %s", async (bug, isAmbiguous) => {
-    const report = await reportOnBug("zab", "B37", "heartbeat-no-reset");
+    const report = await reportOnBug("kv", "B03", "no-commit-count");
     const { findings } = report.diagnosis;
     findings.unshift({ ...findings[0], kind: "transport", bug });
     expect(summarizeWithNextStep(report).isAmbiguous).toBe(isAmbiguous);
@@ -199,13 +201,13 @@ describe("a correct dump that is cut off", () => {
 
 test("the planted bugs' score counts only the first cause, even if it is hidden", async () => {
   const likely = await reportOnBug("zab", "D", "propose-no-try-commit");
-  const ambiguous = await reportOnBug("zab", "B37", "heartbeat-no-reset");
+  const ambiguous = await reportOnBug("kv", "B03", "no-commit-count");
   const score = (report: Report, bug: string) => scoreReport({ rules: [], is: [bug] }, report);
   expect(likely.answer).toContain("commit-quorum-excludes-self");
   expect([
     score(likely, "propose-no-try-commit"),
     score(likely, "commit-quorum-excludes-self"),
-    score(ambiguous, "heartbeat-no-reset"),
+    score(ambiguous, "no-commit-count"),
   ]).toEqual([
     { label: "likely", isRight: true },
     { label: "likely", isRight: false },

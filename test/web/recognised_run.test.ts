@@ -7,7 +7,9 @@ import { dumpWith } from "../support/bugs.ts";
 /** A wrong dump that no known bug explains. */
 const wrongIn = (id: string) => dumpWith(scenarioById(raft, id)).with(16, 7).with(24, 9);
 
-test("a dump of an unknown run may be from any listed scenario with the same node count", async () => {
+test("a dump of an unknown run may be from any listed scenario with the same node count", {
+  tags: "integration",
+}, async () => {
   const recognised = await recogniseRun({
     dump: wrongIn("C"),
     sha256: null,

@@ -1,11 +1,12 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
+import { integrationRows } from "../../support/deep.ts";
 import { orchardDump, writeOrchard } from "../../support/orchard.ts";
 import { eventually, ROOT, temporaryFolder } from "../support.ts";
 
-test.each(["SIGTERM", "SIGKILL"])(
+integrationRows(1, ["SIGTERM", "SIGKILL"])(
   "the oracle starts from any folder, and ends on %s",
   async (signal) => {
     const cwd = temporaryFolder();

@@ -149,7 +149,9 @@ test("if no set explains everything, the closest one is reported", { tags: "deep
   expect(result.closest?.members.map(({ bugs: [bug] }) => bug?.id)).toContain("commit-late");
 });
 
-test("a set that fails a scenario which the program passes isn't the closest", async () => {
+test("a set that fails a scenario which the program passes isn't the closest", {
+  tags: "integration",
+}, async () => {
   const lab = findLab("kv");
   const scenarios = listedScenarios(lab).slice(0, 5);
   const buggy = await evidenceOf(lab, ["commit-late"], "end", scenarios);

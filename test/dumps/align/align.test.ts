@@ -503,7 +503,9 @@ describe("equal ends don't count towards the limits", () => {
   });
 });
 
-test("finds insertions at five places of a large dump, reading each byte only a few times", () => {
+test("finds insertions at five places of a large dump, reading each byte only a few times", {
+  tags: "integration",
+}, () => {
   const { lab } = SUBJECTS[0] as (typeof SUBJECTS)[number];
   const given = { seed: "7", nodes: "5", rounds: "36000", proposals: "20000" };
   const dump = simulate(lab.scenario(new Map(Object.entries(given))));

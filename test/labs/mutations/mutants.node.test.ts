@@ -109,23 +109,27 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     },
   );
 
-  test("that a run reaches don't depend on other runs during its pauses", async () => {
-    const mutations = await ofLab(lab);
-    const long = scenarioOfFlags(lab, LONG[lab.id] as string);
-    const reach = mutations.reach(long);
-    const work = mutations.reachInSlices(long);
-    let slices = 1;
-    let made = work.next();
-    for (; made.done !== true; made = work.next()) {
-      slices++;
-      // Run another scenario during the pause. Its coverage must not count for the paused run.
-      mutations.reach(small(lab));
-    }
-    expect(slices).toBeGreaterThan(1);
-    expect(made.value).toEqual(reach);
-  });
+  test(
+    "that a run reaches don't depend on other runs during its pauses",
+    quickIf(lab.id === "kv"),
+    async () => {
+      const mutations = await ofLab(lab);
+      const long = scenarioOfFlags(lab, LONG[lab.id] as string);
+      const reach = mutations.reach(long);
+      const work = mutations.reachInSlices(long);
+      let slices = 1;
+      let made = work.next();
+      for (; made.done !== true; made = work.next()) {
+        slices++;
+        // Run another scenario during the pause. Its coverage must not count for the paused run.
+        mutations.reach(small(lab));
+      }
+      expect(slices).toBeGreaterThan(1);
+      expect(made.value).toEqual(reach);
+    },
+  );
 
-  test("can run interleaved", async () => {
+  test("can run interleaved", quickIf(lab.id === "kv"), async () => {
     const mutations = await ofLab(lab);
     const scenario = small(lab);
     const options = { fuel: 1_000_000, message_limit: 20_000 };

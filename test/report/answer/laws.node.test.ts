@@ -306,7 +306,7 @@ async function expectLaws(port, job = {}) {
 }
 
 describe("a failing exam's report satisfies every law", () => {
-  integrationRows(4, [
+  integrationRows(2, [
     ["several of the course", "none", []],
     ["several of the course", "none", ["dump", "digests"]],
     ["several of the course", "a wrong published dump", ["dump"]],

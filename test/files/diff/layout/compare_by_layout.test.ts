@@ -327,7 +327,9 @@ test("reading a layout of many types, or of many fields, pauses in between", () 
   }
 });
 
-test("comparing structures with many fields that differ pauses in between", () => {
+test("comparing structures with many fields that differ pauses in between", {
+  tags: "integration",
+}, () => {
   const fields = Array.from({ length: 100 }, (_, i) => `{id: f${i}, type: u1}`);
   const text = `meta: {id: t}\nseq: [{id: a, type: one, repeat: eos}]\ntypes: {one: {seq: [${fields}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
