@@ -44,9 +44,9 @@ const IN_WORKERD = [
 
 /**
  * Lets Node load the sources. Vite's module runner turns imports into property reads, which makes
- * simulations three times slower.
+ * simulations three times slower. Only `vi.mock` needs Vitest's own loader.
  */
-const NATIVE = { viteModuleRunner: false };
+const NATIVE = { viteModuleRunner: false, nodeLoader: false };
 
 /**
  * Simulations create many short-lived objects, so collect them less often. Helper threads would
@@ -111,7 +111,14 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { test: { ...COMMAND_LINE, name: "alone", include: [ISOLATED] } },
+      {
+        test: {
+          ...COMMAND_LINE,
+          name: "alone",
+          include: [ISOLATED],
+          experimental: { ...NATIVE, nodeLoader: true },
+        },
+      },
       {
         test: {
           ...COMMAND_LINE,

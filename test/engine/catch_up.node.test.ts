@@ -18,7 +18,7 @@ async function examine(store, suite = AUTO, options = {}) {
 }
 
 describe("a correct store", () => {
-  integrationRows(6, [
+  integrationRows(3, [
     [{ has: [] }, 0, "never", ["--replica", "--stop heal"]],
     [{ has: ["stop"] }, 0, "never", ["--replica"]],
     [{ has: ["replica"] }, 0, "later", ["--stop heal"]],
@@ -133,7 +133,9 @@ describe("a wrong store", () => {
     },
   );
 
-  test("keeps the replay as a suspect only if no failing run was compared at the heal", async () => {
+  test("keeps the replay as a suspect only if no failing run was compared at the heal", {
+    tags: "integration",
+  }, async () => {
     const heal = (healed, { log, commit }) => {
       const state = [...new Map(log.slice(1))].filter(([, value]) => value !== null);
       for (const replica of healed)
@@ -198,7 +200,7 @@ describe("one dump of scenario B", () => {
     expect(asText(report)).not.toMatch(/quorum|course/i);
   });
 
-  test("doesn't blame the catch-up for the leader's dump", async () => {
+  test("doesn't blame the catch-up for the leader's dump", { tags: "integration" }, async () => {
     const report = await verify(request(0), dumpOf(4, "nobody is replayed"));
     expect(report.first_divergence.culprit.id).toBe("commit-count");
   });

@@ -17,7 +17,7 @@ import { renderText } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
 import { dumpWith, variants } from "../support/bugs.ts";
 import { servedCauseIndex } from "../support/cause_index.ts";
-import { quickIf } from "../support/deep.ts";
+import { integrationRows, quickIf } from "../support/deep.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 import { unfinishedDump } from "../support/unfinished_zab.ts";
@@ -83,7 +83,7 @@ describe("a rebuilt hash has the divergence of the real dump", () => {
 
   const unlisted = scenarioOfFlags(zab, "--seed 5 --nodes 1 --rounds 9 --proposals 2");
   const early = afterStep(unlisted, "7");
-  test.each([
+  integrationRows(1, [
     ["a pair of bugs", A, () => dumpWith(A, COUNTER, variants(zab, "encoding")[0])],
     ["another scenario", A, () => simulate(published(zab, "B"))],
     ["an earlier step", A, () => simulate(afterStep(A, "500"))],
@@ -154,7 +154,7 @@ describe("progress", () => {
       expect(await findStagedDump(scenario, sha256(unfinishedDump(scenario, 1, 1)))).toBeNull();
   });
 
-  test.each([
+  integrationRows(2, [
     [
       0,
       1,

@@ -51,7 +51,9 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     expect(parseResponse(schema, newer)).toEqual({ isRead: true, value: answer });
   });
 
-  test("is rejected if a required field is missing, and the error names it", async () => {
+  test("is rejected if a required field is missing, and the error names it", {
+    tags: "integration",
+  }, async () => {
     const answer = await given();
     const count = objectsIn(answer).length;
     for (let i = 0; i < count; i++) {

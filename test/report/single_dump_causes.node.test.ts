@@ -157,10 +157,10 @@ describe("the next step", () => {
   });
 });
 
-test.each([
+integrationRows(2, [
   ["a published final dump", {}, {}, false],
-  ["a state in the middle of that run", { after: 990 }, {}, true],
   ["a dump whose published scenario is a guess", {}, { guess: { others: [] } }, true],
+  ["a state in the middle of that run", { after: 990 }, {}, true],
 ])(
   "a gap in a history gets the course caveat unless the dump is surely a published one: %s",
   async (_, step, marks, isExcused) => {

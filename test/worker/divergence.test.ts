@@ -155,7 +155,7 @@ describe("a list of digests", () => {
     expect((await problemOf(response, status)).detail).toContain(words);
   });
 
-  test("with too many lines is rejected, with the offset", async () => {
+  test("with too many lines is rejected, with the offset", { tags: "integration" }, async () => {
     const lines = Array.from({ length: 20_001 }, (_, step) => `${step} ${NOBODY}\n`).join("");
     const query = "seed=1&nodes=1&rounds=30000&proposals=0";
     const problem = await problemOf(await post(path("zab", query), lines), 400);
@@ -221,7 +221,9 @@ describe("a bisection", () => {
     expect(asDigest.next?.command).toMatch(/--digests \| sed -n 's\/\^1999 \/\/p'$/);
   });
 
-  test("reports a correct state after a wrong one, and continues before it", async () => {
+  test("reports a correct state after a wrong one, and continues before it", {
+    tags: "integration",
+  }, async () => {
     const known = [
       { step: 500, sha256: NOBODY },
       { step: 499, sha256: await hashAfter("zab", "A", 499) },

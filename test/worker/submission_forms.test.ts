@@ -193,10 +193,17 @@ describe.each([
     ["dump is not base64", () => json({ dump: "a-b_" })],
     ["sha256 is missing", () => json({ dump: null })],
     ["dump is [1]", () => json({ dump: [1] })],
-  ])("is rejected in an invalid request: %s", async (words, send) => {
-    const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
-    expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
-  });
+  ])(
+    "is rejected in an invalid request: %s",
+    quickIf(path !== "/v1/verify"),
+    async (words, send) => {
+      const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
+      expect(problem).toMatchObject({
+        code: "invalid-body",
+        detail: expect.stringContaining(words),
+      });
+    },
+  );
 
   test.each([
     ["hash", `hash=${OTHER}`],

@@ -169,7 +169,7 @@ describe("the score of a suite", () => {
     expect(score.scenarios).toEqual({ total: 6, passed: 1, failed: 0, missing: 5 });
   });
 
-  test("accepts a hash as sha256sum prints it", async () => {
+  test("accepts a hash as sha256sum prints it", { tags: "integration" }, async () => {
     const given = `A ${LABS[0].scenarios[0].sha256}  -\nB ${ZERO}  -\n`;
     const { scenarios } = await (await post(`${PUBLISHED}/score`, given, TEXT)).json<Scored>();
     expect(scenarios.slice(0, 2).map(({ verdict }) => verdict)).toEqual(["passed", "failed"]);

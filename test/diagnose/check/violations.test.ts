@@ -450,7 +450,7 @@ describe("an invariant detects a dump that breaks it", () => {
 });
 
 describe("a correct dump breaks no invariant", () => {
-  test.each(ALL)("at the end of each listed scenario of $id", (lab) => {
+  integrationRows(2, ALL)("at the end of each listed scenario of $id", (lab) => {
     for (const scenario of listedScenarios(lab).map((listed) => instantiateScenario(lab, listed))) {
       expect([scenario.command, findDumpViolations(lab, simulate(scenario))]).toEqual([
         scenario.command,
@@ -486,7 +486,7 @@ describe("a correct dump breaks no invariant", () => {
 });
 
 describe("checking invariants never throws", () => {
-  integrationRows(1, ALL)("on dumps with any known bug of $id", (lab) => {
+  test.each(ALL)("on dumps with any known bug of $id", { tags: "integration" }, (lab) => {
     for (const listed of lab.suites[0].scenarios) {
       const scenario = instantiateScenario(lab, listed);
       const right = runScenarioSync(scenario);

@@ -20,7 +20,9 @@ async function update(before: MutationTable, bug: string): Promise<MutationTable
 const linked = ({ classes }: MutationTable, id: string) =>
   classes.filter(({ bugs }) => bugs.some(({ bug }) => bug === id));
 
-test("an update links an existing class to a new known bug that equals it", async () => {
+test("an update links an existing class to a new known bug that equals it", {
+  tags: "integration",
+}, async () => {
   const unlinked = { ...table, classes: table.classes.map((row) => ({ ...row, bugs: [] })) };
   expect(linked(table, BUG)).toHaveLength(1);
   expect(linked(await update(unlinked, BUG), BUG)).toEqual(linked(table, BUG));

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { renderExamText } from "../../../src/report/exam/exam_text.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
-import { DEEP_SEED } from "../../support/deep.ts";
+import { DEEP_SEED, integrationRows } from "../../support/deep.ts";
 import { examByJob, MISTAKES, PUBLISHED_BUGS, RULES, runPort } from "./drawn_ports.ts";
 
 /**
@@ -127,7 +127,7 @@ describe("a port based on the course", () => {
     );
   });
 
-  test.each([
+  integrationRows(1, [
     [[], /^next +Add --dump to your program \(about five lines of code\) .*\n\n/m],
     [
       ["dump"],

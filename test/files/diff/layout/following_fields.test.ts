@@ -71,7 +71,9 @@ test("fields that only moved aren't wrong", async () => {
   expect(differences.groups.map(({ kind }) => kind)).toEqual(["key"]);
 });
 
-test("a missing element is reported first, even in a list too long to align", async () => {
+test("a missing element is reported first, even in a list too long to align", {
+  tags: "integration",
+}, async () => {
   const text = `
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: u2le}]}}`;

@@ -71,7 +71,7 @@ test.each([
   },
 );
 
-test("changing any byte gives a difference or a parse error", async () => {
+test("changing any byte gives a difference or a parse error", { tags: "integration" }, async () => {
   const encrypted = block("3000ff", { label: "A" }).replace("\n", "\nProc-Type: 4,ENCRYPTED\n\n");
   const [file] = files(`a\r\n${block("3002 0500", { label: "B" })}b\n${encrypted}c`);
   await expectEveryByteToCount(file, { as: "pem" });
