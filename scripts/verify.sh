@@ -14,6 +14,6 @@ step "format and lint" biome check --error-on-warnings .
 step "types" tsc -b src/cli src/web --checkers 1
 wait "$build" || true
 tests quick core worker commands
-echo "not run here: the web UI, the rest of the command line and the longer diagnoses (bash scripts/integration.sh), and the slowest tests (npm run deep)"
+echo "not run here: the web UI, the rest of the command line, the longer diagnoses and some tests of limits and bad input (bash scripts/integration.sh), and the slowest tests (npm run deep)"
 finish verify
 echo "=== OK ==="
