@@ -73,6 +73,8 @@ const COMMAND_LINE = {
  */
 export default defineConfig({
   test: {
+    // Fail if a file of pinned logs is missing. Outside CI, Vitest would write it and pass.
+    update: "none",
     sequence: { sequencer: SlowestFirst },
     tags: [
       {

@@ -1,7 +1,7 @@
 /**
  * `npm run generate -- [LAB]` updates the generated files: the data of one lab or all labs, the
- * golden reports and the manual. It skips what is current, and writes nothing if a released hash
- * or id would change.
+ * golden reports, the manual and the pinned logs. It skips what is current, and writes nothing if a
+ * released hash or id would change.
  *   --accept-new-hashes: writes the new hashes and ids after a change to the specification.
  *   --force: skips nothing. Use it after editing the code of a known bug or a misreading, which
  *     the fingerprints may miss.
@@ -31,11 +31,11 @@ import {
   readReleasedIds,
   writeReleasedIds,
 } from "./released_ids.ts";
-import { DOCS_STEP, dataSteps, goldenStep, type StaleLab, type Step } from "./steps.ts";
+import { DOCS_STEP, dataSteps, goldenStep, LOGS_STEP, type StaleLab, type Step } from "./steps.ts";
 import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";
 
 const USAGE = `usage: npm run generate -- [${REGISTRY.map(({ id }) => id).join("|")}] [--${ACCEPT}] [--force]`;
-/** The golden reports and the manual both depend on these paths. */
+/** The golden reports, the manual and the pinned logs all depend on these paths. */
 const SOURCES = ["package.json", "package-lock.json", "src", "scripts", "data"];
 
 function readArguments() {
@@ -158,6 +158,9 @@ await runIfStale(DOCS_STEP, "docs/README.md", [
   "conformance/README.md",
   "conformance/examples",
 ]);
+// A fork's logs wait for the next run too, because their programs may name ids that it has lost.
+if (forked.length === 0)
+  await runIfStale(LOGS_STEP, "fixtures/logs", ["fixtures/logs", "test", "docs/specification"]);
 
 for (const lab of stale) markFinished(lab);
 progress("done");

@@ -61,4 +61,6 @@ export function goldenStep(kept: readonly string[]): Step {
   };
 }
 
+export const LOGS_STEP: Step = { title: "the pinned logs", command: ["scripts/logs/main.ts"] };
+
 export const DOCS_STEP: Step = { title: "the manual", command: ["scripts/docs/main.ts"] };

@@ -25,8 +25,12 @@ export interface SimpleStore {
   readonly porting?: Porting;
 }
 
-/** Replacements for the code around the simulation. */
+/** Replacements for the code around the replication. */
 interface Porting {
+  /** splitmix64's two multipliers. */
+  multipliers?: readonly [bigint, bigint];
+  /** Changes a `[key, value]` log entry, given the leader's state. Returns null to skip it. */
+  entry?(correct, state: Map<string, bigint>): [string, bigint | null] | null;
   number?(flag: string, text: string): bigint;
   /** Reorders the sorted keys for the dump. */
   order?(keys: string[]): string[];
@@ -103,6 +107,8 @@ export function runStore(store: SimpleStore, line: string) {
   const flags = Object.fromEntries(taken.map(([name, value = true]) => [name, value]));
 
   const {
+    multipliers = [0xbf58476d1ce4e7b5n, 0x94d049bb133111ebn],
+    entry = (correct) => correct,
     number = (_, text) => BigInt(text),
     order,
     dump: written = (dump) => dump,
@@ -111,8 +117,8 @@ export function runStore(store: SimpleStore, line: string) {
   let seed = number("seed", flags.seed);
   const draw = () => {
     seed = (seed + 0x9e3779b97f4a7c15n) & MASK;
-    const mixed = ((seed ^ (seed >> 30n)) * 0xbf58476d1ce4e7b5n) & MASK;
-    const last = ((mixed ^ (mixed >> 27n)) * 0x94d049bb133111ebn) & MASK;
+    const mixed = ((seed ^ (seed >> 30n)) * multipliers[0]) & MASK;
+    const last = ((mixed ^ (mixed >> 27n)) * multipliers[1]) & MASK;
     return last ^ (last >> 31n);
   };
   const replicas = Array.from({ length: 5 }, () => ({ log: [], commit: 0, state: new Map() }));
@@ -135,7 +141,8 @@ export function runStore(store: SimpleStore, line: string) {
       draw() % number("keys", flags.keys),
       draw() % 10000n,
     ];
-    leader.log.push([`k${key}`, kind === 3n ? null : value]);
+    const proposed = entry([`k${key}`, kind === 3n ? null : value], leader.state);
+    if (proposed !== null) leader.log.push(proposed);
     const connected = replicas.filter((replica) => !away.includes(replica));
     if (slip === "proposals stop at a quorum") connected.length = 3;
     for (const replica of connected.slice(1)) {

@@ -2,6 +2,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Test files that take a minute or more. If one started last, the other cores would sit idle. */
 const SLOW_FILES = [
+  "test/cli/logs/logs.node.test.ts",
   "test/cli/verdict_table.node.test.ts",
   "test/cli/exam/published_bugs.node.test.ts",
   "test/cli/exam/program_kinds.node.test.ts",

@@ -1,0 +1,116 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { formatLogs, LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
+import { YieldCounter } from "../../../src/base/work.ts";
+import { expected } from "../../../src/engine/expected.ts";
+import { verify } from "../../../src/engine/verify.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { renderText } from "../../../src/report/text.ts";
+import { examineProgram } from "../../engine/store_job.ts";
+import { servedCauseIndex } from "../../support/cause_index.ts";
+import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
+import { servePrograms } from "../served_programs.ts";
+import { runCli } from "../support.ts";
+import { CORRECT, COUNTER_FROM_ZERO, listProgramsByFile, STORES, UNFINISHED } from "./programs.ts";
+
+/**
+ * Compares whole logs with fixtures/logs, which records behaviour and isn't known to be right. If a
+ * test fails, run `npm run generate` and read the diff ("Pinned logs" in CONTRIBUTING.md).
+ */
+
+/** The settings of a deployed oracle that is asked for text. */
+const context = {
+  registry: REGISTRY,
+  origin: "http://127.0.0.1:8787",
+  isBrief: true,
+  runContext: {
+    counter: new YieldCounter(),
+    pause: async () => undefined,
+    readIndex: servedCauseIndex(),
+  },
+};
+
+/** A file's programs take turns in which outputs they support. */
+const OUTPUTS: readonly Outputs[] = [["dump"], [], ["dump", "events"]];
+
+const formatOutputs = (outputs: Outputs) => ["hash", ...outputs].join("+");
+
+async function collectSubmissionLogs(program: SampleProgram) {
+  const [wrong] = listWrongDumps(program);
+  const logs = [];
+  if (wrong === undefined) return logs;
+  for (const [kind, actual] of Object.entries({ dump: wrong.dump, hash: wrong.sha256 })) {
+    const report = await verify(await expected(wrong.scenario), actual, context);
+    logs.push({ title: `${program.title} [${kind}]`, text: renderText(report) });
+  }
+  return logs;
+}
+
+async function collectJobLog({ lab, title, lacksEvents, run }: SampleProgram, wanted: Outputs) {
+  const outputs = wanted.filter((name) => name !== "events" || !lacksEvents);
+  const job = { suite: lab.suites[0], context };
+  const { log } = await examineProgram(lab, (line) => run(line, outputs), job);
+  return { title: `${title} [curl job, ${formatOutputs(outputs)}]`, text: log };
+}
+
+async function collectExamLog(ports: Record<string, SampleProgram>, outputs: Outputs, flags = "") {
+  const entries = Object.entries(ports);
+  const cwd = await servePrograms(
+    Object.fromEntries(entries.map(([name, { run }]) => [name, (line) => run(line, outputs)])),
+  );
+  const command = `exam --lab ${entries[0][1].lab.id} ${flags}`.trim();
+  const programs = entries.map(([name]) => `--program=./${name}`);
+  const { code, stdout } = await runCli([...command.split(" "), ...programs, "--jobs=1"], { cwd });
+  const bugs = entries.map(([name, { title }]) => `${name}: ${title}`).join(" ");
+  return {
+    title: `${bugs} [${command}, ${formatOutputs(outputs)}]`,
+    text: `${stdout}(exit code ${code})\n`,
+  };
+}
+
+const expectPinned = (file: string, logs) =>
+  expect(formatLogs(logs)).toMatchFileSnapshot(join(LOGS_FOLDER, `${file}.txt`));
+
+const PROGRAMS_BY_FILE = listProgramsByFile();
+
+test.each(Object.keys(PROGRAMS_BY_FILE))("the oracle's logs match %s.txt", async (file) => {
+  const logs = [];
+  for (const [i, program] of PROGRAMS_BY_FILE[file].entries()) {
+    logs.push(...(await collectSubmissionLogs(program)));
+    logs.push(await collectJobLog(program, OUTPUTS[i % OUTPUTS.length]));
+  }
+  await expectPinned(file, logs);
+});
+
+const EXAMS_BY_FILE = {
+  local_exams: [
+    [{ port: CORRECT.courseZab }, []],
+    [{ port: COUNTER_FROM_ZERO }, []],
+    [{ port: UNFINISHED.idle }, ["dump"]],
+    [{ port: UNFINISHED.stalledByCut }, []],
+    [{ port: STORES.missingDigit }, []],
+    [{ port: STORES.twoBugs }, ["dump"]],
+  ],
+  cross_exams: [
+    [{ a: CORRECT.courseZab, b: CORRECT.courseZab }, [], "--cross"],
+    [{ a: CORRECT.courseZab, b: UNFINISHED.idle }, [], "--cross"],
+    [{ a: UNFINISHED.unsentCommit, b: CORRECT.courseZab }, [], "--cross --suite auto"],
+    [{ a: CORRECT.courseZab, b: UNFINISHED.unsentPropose }, ["dump", "events"], "--cross"],
+    [{ a: CORRECT.courseZab, b: COUNTER_FROM_ZERO }, ["dump"], "--cross"],
+    [{ a: STORES.staleValue, b: STORES.staleValue }, [], "--cross"],
+  ],
+};
+
+test.each(Object.keys(EXAMS_BY_FILE))("the command line's logs match %s.txt", async (file) => {
+  const logs = [];
+  for (const exam of EXAMS_BY_FILE[file]) logs.push(await collectExamLog(...exam));
+  await expectPinned(file, logs);
+});
+
+test("fixtures/logs has no file that these tests don't compare", () => {
+  const compared = Object.keys({ ...PROGRAMS_BY_FILE, ...EXAMS_BY_FILE }).map(
+    (file) => `${file}.txt`,
+  );
+  expect(readdirSync(LOGS_FOLDER).filter((file) => !compared.includes(file))).toEqual([]);
+});
