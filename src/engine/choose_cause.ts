@@ -16,6 +16,7 @@ import type { AutoPart, Case, Exam } from "../report/exam/exam.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import { loadProbes } from "./auto_suite.ts";
 import type { DivergenceFinder } from "./divergence_finder.ts";
+import { expectedHash } from "./expected.ts";
 import { findUnbegunRun } from "./shorter_runs/unbegun_run.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "./verdict/ignored_flags.ts";
@@ -200,7 +201,8 @@ async function searchCause(
   const failingRun = divergence && !hasOtherHash && search.failingRunOf(divergence);
   if (diagnosis?.findings.length === 0 && failingRun && !driver.isOver()) {
     const { withBugOfRun } = await import("../diagnose/program/first_bug.ts");
-    diagnosis = await withBugOfRun(diagnosis, failingRun, allEvidence, runContext);
+    const observe = async (scenario: Scenario) => observeHash(scenario, await driver.hashProbe());
+    diagnosis = await withBugOfRun(diagnosis, failingRun, allEvidence, observe, runContext);
   }
   // A cause that fits all suites has already been tested on new scenarios.
   const isTested = reproducesAll(diagnosis) && coversAllSuites(evidence);
@@ -211,6 +213,13 @@ async function searchCause(
     hasEvents: search.hasEvents,
     ...(isOpen && { openEvidence: allEvidence }),
   };
+}
+
+/** Runs the program on one more scenario; null if it gives no hash, or a job has yet to run it. */
+async function observeHash(scenario: Scenario, probe: HashProbe): Promise<CaseEvidence | null> {
+  const sha256 = probe.prepare([scenario]) ? await probe.hash(scenario) : null;
+  if (sha256 === null) return null;
+  return caseEvidence(scenario, sha256, sha256 === (await expectedHash(scenario)));
 }
 
 /**

@@ -9,6 +9,7 @@ import { renderExamText } from "../../src/report/exam/exam_text.ts";
 import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { servedCauseIndex } from "../support/cause_index.ts";
+import { runStore } from "../support/simple_store.ts";
 import { unfinishedDump } from "../support/unfinished_zab.ts";
 import { examineProgram } from "./store_job.ts";
 
@@ -110,6 +111,14 @@ describe("a kv exam without a cause", () => {
     expect(log).toMatch(/^cause {5}in part: .*\(vigna-constant\)$/m);
     expect(log).toContain("This reproduces your output in a failing run of 1 operation.");
     expect(log).toMatch(/^fails .* --ops 1 /m);
+  });
+
+  test("doesn't name a bug that fits only that run's empty store", async () => {
+    const porting = { multipliers: [0xbf58476d1ce4e7b5n, 0x94d049bb13311ebn] };
+    const typo = ({ flags }) => runStore({ has: ["dump"], porting }, `${flags} --dump`).stdout;
+    const { exam } = await examine(kv, typo);
+    expect(exam.conclusion.first_fault.shorter_runs.step).toBe(0);
+    expect(exam.conclusion.diagnosis.findings).toEqual([]);
   });
 
   test("doesn't name that bug if a passing case rules it out", {

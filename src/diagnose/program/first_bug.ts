@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isFixedByCourse } from "../../labs/parts/course.ts";
 import type { Diagnosis, Finding, FindingEvidence } from "../findings.ts";
@@ -53,14 +54,23 @@ export async function withFirstBug<D extends Diagnosis>(
 }
 
 /**
- * For a diagnosis without findings, adds the known bugs that reproduce one failing run, and pass
- * wherever the program passes. A single run is enough only if the course fixes its dump. Mutations
- * and misreadings aren't tried, because they fit a short run by chance too often.
+ * A bug that fits one failing run must also fit a run with this many more steps. The shortest
+ * failure may hold almost no information: any bug that turns the first write into a deletion leaves
+ * the same empty state. In a much longer run, the program's other bugs would show.
+ */
+const CONFIRMING_STEPS = 2;
+
+/**
+ * For a diagnosis without findings, adds the known bugs that reproduce one failing run and a
+ * slightly longer one, and pass wherever the program passes. That is enough only if the course fixes
+ * those dumps. Mutations and misreadings aren't tried, because they fit short runs by chance too
+ * often. `observe` runs the program, and returns null if its hash isn't available.
  */
 export async function withBugOfRun<D extends Diagnosis>(
   diagnosis: D,
   failing: CaseEvidence,
   evidence: Evidence,
+  observe: (scenario: Scenario) => Promise<CaseEvidence | null>,
   runContext: RunContext | undefined,
 ): Promise<D> {
   const { lab, steps } = failing.scenario;
@@ -68,10 +78,15 @@ export async function withBugOfRun<D extends Diagnosis>(
   if (!isFixed || runContext?.diagnosis_work !== undefined) return diagnosis;
   const search = new PrefixSearch(evidence, await MutationRuns.of(lab), runContext);
   const runs = [failing, ...allRunsOf(evidence).filter((run) => !hasWrongHash(run))];
-  const bugs: Bug[] = [];
-  for (const hypothesis of (await hypothesesOf(lab)).bugs)
-    if (await search.givesAll(hypothesis, runs)) bugs.push(...hypothesis.bugs);
-  return withPartialBugs(diagnosis, new Set(bugs), { kind: "one-run", steps });
+  const fitting = await search.selectFitting((await hypothesesOf(lab)).bugs, runs);
+  if (fitting.length === 0) return diagnosis;
+
+  const longer = failing.scenario.shortened(steps + CONFIRMING_STEPS);
+  const longerRun = longer && (await observe(longer));
+  if (longerRun === null) return diagnosis;
+  const confirmed = await search.selectFitting(fitting, [longerRun]);
+  const bugs = new Set(confirmed.flatMap((hypothesis) => hypothesis.bugs));
+  return withPartialBugs(diagnosis, bugs, { kind: "one-run", steps });
 }
 
 function withPartialBugs<D extends Diagnosis>(
@@ -130,7 +145,17 @@ class PrefixSearch {
     return [];
   }
 
-  async givesAll(hypothesis: Hypothesis, runs: readonly CaseEvidence[]): Promise<boolean> {
+  async selectFitting(
+    hypotheses: readonly Hypothesis[],
+    runs: readonly CaseEvidence[],
+  ): Promise<Hypothesis[]> {
+    const fitting: Hypothesis[] = [];
+    for (const hypothesis of hypotheses)
+      if (await this.givesAll(hypothesis, runs)) fitting.push(hypothesis);
+    return fitting;
+  }
+
+  private async givesAll(hypothesis: Hypothesis, runs: readonly CaseEvidence[]): Promise<boolean> {
     for (const run of runs) if (!(await this.gives(hypothesis, run))) return false;
     return true;
   }
