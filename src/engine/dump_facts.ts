@@ -2,10 +2,11 @@ import type { RunContext } from "../base/run_context.ts";
 import { checkSubmission, type Findings } from "../diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../diagnose/check/submission.ts";
 import { rebuildDump } from "../diagnose/dump/rebuild_dump.ts";
-import { findStagedDump } from "../diagnose/dump/staged_dumps.ts";
+import { exercisesStage, findStagedDump } from "../diagnose/dump/staged_dumps.ts";
 import type { Finding } from "../diagnose/findings.ts";
 import { isWellFormed } from "../dumps/layout/fields.ts";
 import type { Expected } from "../labs/expected.ts";
+import type { Scenario } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { buildRebuiltDump } from "../report/build.ts";
 import { progressDocument } from "../report/diagnosis/progress_messages.ts";
@@ -40,4 +41,25 @@ export async function findDumpFacts(
   const until = isWellFormed(expected.scenario.lab.field_map, dump) ? "place" : "alignment";
   const findings = await checkSubmission(expected, submission, until, registry, runContext);
   return { fields: { rebuilt: buildRebuiltDump(findings), ...fields }, rebuilt: dump };
+}
+
+/**
+ * Marks a report's `progress` as stalled if its next step works in a published scenario that the
+ * same program `passed`. That step is then written, and only this run doesn't get through it.
+ */
+export async function withStalledProgress(
+  report: Report,
+  scenario: Scenario,
+  passed: readonly Scenario[],
+  expectedOf: (scenario: Scenario) => Promise<Expected>,
+): Promise<Report> {
+  const { progress, actual } = report;
+  if (progress === undefined) return report;
+  const { leader, followers } = progress;
+  const next = scenario.lab.stages?.[Math.min(leader, followers ?? leader)];
+  for (const other of passed) {
+    if (next && other.published && exercisesStage(await expectedOf(other), next))
+      return { ...report, progress: progressDocument(scenario, progress, actual.sha256, true) };
+  }
+  return report;
 }

@@ -8,7 +8,7 @@ import type { Scenario } from "../labs/lab.ts";
 import { hasWrongPublishedHash, rankFailures } from "../report/answer/rank_failures.ts";
 import type { Report } from "../report/schema.ts";
 import type { CauseFields, ScenarioOutcome } from "./choose_cause.ts";
-import { type FactsContext, findDumpFacts } from "./dump_facts.ts";
+import { type FactsContext, findDumpFacts, withStalledProgress } from "./dump_facts.ts";
 
 /** Sets `progress` and `rebuilt` in the reports of an exam's cases, for every runner. */
 
@@ -22,6 +22,18 @@ export async function addProgress(
   context: ExamFactsContext,
 ): Promise<void> {
   for (const failure of failures.filter(mayBeStaged)) await addFacts(failure, "dump", [], context);
+}
+
+/** Weighs each failure's `progress` against the passing cases. Call this after all are set. */
+export async function markStalledRuns(
+  results: readonly ScenarioOutcome[],
+  { expectedOf }: ExamFactsContext,
+): Promise<void> {
+  const passed = results.flatMap(({ scenario, result }) =>
+    result.report?.verdict === "match" ? scenario : [],
+  );
+  for (const { scenario, result } of results)
+    result.report &&= await withStalledProgress(result.report, scenario, passed, expectedOf);
 }
 
 /**

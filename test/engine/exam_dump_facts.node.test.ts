@@ -102,6 +102,27 @@ test.each([false, true])("progress replaces an exam's guesses (--dump: %s)", asy
   expectSameAlerts(exam);
 });
 
+describe.each([false, true])(
+  "a run has stalled only if a cluster passes its step (--dump: %s)",
+  (hasDump) => {
+    test.each([
+      ["the election, which others pass", "E", 0, true],
+      ["committing, which only the single node misses", "D", 4, true],
+      ["the election, which only the single node passes", "ABCEF", 0, false],
+      ["broadcast, which C doesn't need", "ABDEF", 3, false],
+    ])("%s", async (_, ids, stage, isStalled) => {
+      const stop = (scenario) => unfinishedDump(scenario, stage, stage);
+      const dumpOf = wrongIn(Object.fromEntries([...ids].map((id) => [id, stop])));
+      const { exam, log } = await examine(zab, dumpOf, { hasDump });
+      const marks = exam.cases
+        .flatMap(({ report }) => report.progress ?? [])
+        .map((progress) => progress.is_stalled === true);
+      expect(new Set(marks)).toEqual(new Set([isStalled]));
+      expect(log.includes("comes next")).toBe(!isStalled);
+    });
+  },
+);
+
 describe("a kv exam without a cause", () => {
   const bugs = ["vigna-constant", "del-ignored"].map((bug) => ({ bug, variant: 0 }));
   const draft = (scenario) => runScenarioSync(scenario, { bugs }).dump();

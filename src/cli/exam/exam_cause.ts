@@ -11,7 +11,7 @@ import {
   type ProgramDriver,
   type ScenarioOutcome,
 } from "../../engine/choose_cause.ts";
-import { rebuildOneFailure } from "../../engine/exam_dump_facts.ts";
+import { markStalledRuns, rebuildOneFailure } from "../../engine/exam_dump_facts.ts";
 import { expected } from "../../engine/expected.ts";
 import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
@@ -82,9 +82,11 @@ export async function applyCause(
       examConfig.checker.expected?.(scenario) ?? expected(scenario),
     runContext: interruption.runContext,
   };
+  const outcomes = listOutcomes(results);
   await interruption.unlessInterrupted(() =>
-    rebuildOneFailure(listOutcomes(results), fields, cause.diagnosis?.findings ?? [], context),
+    rebuildOneFailure(outcomes, fields, cause.diagnosis?.findings ?? [], context),
   );
+  await markStalledRuns(outcomes, context);
   return fields;
 }
 

@@ -4,13 +4,14 @@
  * are at another.
  */
 
+import { areEqual } from "../../base/bytes.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { readDumpObject } from "../../dumps/layout/read_dump.ts";
-import { simulate } from "../../labs/expected.ts";
+import { type Expected, simulate } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Stage } from "../../labs/parts/stages.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
-import { copyField, partsOf, replaced } from "./dump_parts.ts";
+import { copyField, type Parts, partsOf, replaced } from "./dump_parts.ts";
 
 export interface StagedDump {
   readonly bytes: Uint8Array;
@@ -44,6 +45,30 @@ export async function findStagedDump(
   return table.get(sha256) ?? null;
 }
 
+/**
+ * Whether a correct run exercises a stage: it changes that stage's fields, and has several nodes. A
+ * single node completes every stage without a message.
+ */
+export function exercisesStage({ scenario, dump }: Expected, { fields }: Stage): boolean {
+  const [initial, final] = [splitInitialDump(scenario), partsOf(scenario.lab.field_map, dump)];
+  const nodes = listNodes(final);
+  const isChanged = nodes
+    .flatMap((node) => fields.flatMap((field) => copyField(final, initial, node, field)))
+    .some(({ start, end, bytes }) => !areEqual(bytes, dump.subarray(start, end)));
+  return nodes.length > 1 && isChanged;
+}
+
+function splitInitialDump(scenario: Scenario): Parts {
+  const run = scenario.start();
+  const parts = partsOf(scenario.lab.field_map, run.dump());
+  run.release?.();
+  return parts;
+}
+
+function listNodes({ members }: Parts): number[] {
+  return [...members.keys()].filter((node) => node >= 0);
+}
+
 /** If several stages give the same dump, keeps the latest. */
 async function indexByHash(dumps: Iterable<StagedDump>): Promise<Map<string, StagedDump>> {
   const table = new Map<string, StagedDump>();
@@ -57,13 +82,11 @@ function* buildStagedDumps(
   expected: Uint8Array,
 ): Generator<StagedDump> {
   const { field_map, layout, leadership } = scenario.lab;
-  const run = scenario.start();
-  const initial = partsOf(field_map, run.dump());
-  run.release?.();
+  const initial = splitInitialDump(scenario);
   const final = partsOf(field_map, expected);
   const state = readDumpObject(layout, expected);
   const leaders = (state && leadership?.leadersIn(state)) ?? [];
-  const others = [...final.members.keys()].filter((node) => node >= 0 && !leaders.includes(node));
+  const others = listNodes(final).filter((node) => !leaders.includes(node));
   const resetAfter = (completed: number, nodes: readonly number[]) =>
     stages
       .slice(completed)

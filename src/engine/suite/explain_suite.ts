@@ -20,7 +20,7 @@ import {
   type ExamCause,
   type ProgramDriver,
 } from "../choose_cause.ts";
-import { addProgress, rebuildOneFailure } from "../exam_dump_facts.ts";
+import { addProgress, markStalledRuns, rebuildOneFailure } from "../exam_dump_facts.ts";
 import type { Capabilities } from "../verdict/capabilities.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
@@ -110,6 +110,7 @@ export async function explainSuite(
   const explanation = buildExplanation();
   if (diagnoses && dumped.length === 0)
     await rebuildOneFailure(results, explanation, diagnosis?.findings ?? [], context);
+  await markStalledRuns(results, context);
   return explanation;
 }
 

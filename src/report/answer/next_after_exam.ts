@@ -2,6 +2,7 @@ import { nextBlocks } from "../blocks.ts";
 import { isSure } from "../cause.ts";
 import { IF_COURSE, IF_SPECIFICATION } from "../course/course_messages.ts";
 import { crossCommand, describeNextExams } from "../course/next_steps.ts";
+import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
 import {
   ADD_DUMP,
@@ -59,7 +60,7 @@ export function suggestAfterExam(
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
   const suggestion = suggestAfterFailure(exam, lead, failure);
   if (suggestion !== null) return suggestion;
-  const needsStep = failure !== undefined && !namedCauseOf(lead) && !lead.progress;
+  const needsStep = failure !== undefined && !namedCauseOf(lead) && !namesNextStep(lead.progress);
   return needsStep ? nextBlocks(suggestLongerSearch(exam, failure)) : largerSuiteBlocks([exam]);
 }
 
@@ -82,7 +83,7 @@ function suggestAfterFailure(
   const toBlocks = (step: SuggestedStep | null) => step && nextBlocks(step);
   const cause = namedCauseOf(lead);
   // More scenarios can wait if the log already says what to work on.
-  const hasTask = lead.progress !== undefined || (cause !== undefined && isSure(cause));
+  const hasTask = namesNextStep(lead.progress) || (cause !== undefined && isSure(cause));
   // Beyond the published scenarios, a single program is checked against Assay's rules, which it may
   // not follow. So after a published exam, offer an option for each specification.
   const courseSteps = conclusion?.is_published_exam

@@ -5,12 +5,14 @@ import type { RunProgress } from "../schema.ts";
 
 /**
  * Says how far a run got (diagnose/dump/staged_dumps.ts). It names the next step without blaming
- * it, because an earlier step may have stalled it.
+ * it, because an earlier step may have stalled it. With `isStalled`, the program is known to have
+ * that step, so the sentence says only where this run stopped.
  */
 export function progressDocument(
   { lab, published }: Scenario,
-  { leader, followers }: StagedDump,
+  { leader, followers }: Pick<StagedDump, "leader" | "followers">,
   sha256: string,
+  isStalled = false,
 ): RunProgress {
   const { stages = [] } = lab;
   const reached = [leader, followers ?? leader] as const;
@@ -23,18 +25,26 @@ export function progressDocument(
   const correct = last ? `the ${last.correct} are correct, but ` : "";
   const missing = `${describeWhoLags(...reached)} ${next.action}`;
   const step = `${next.step} comes next${trigger ? `, starting with ${trigger.name}` : ""}`;
+  const sentences = [`In scenario ${published?.id}, ${correct}${missing}.`];
+  if (!isStalled) sentences.push(`${step} (${section}).`);
   const other = lab.scenarios.find((scenario) => scenario.sha256 === sha256);
   return {
     leader,
     followers,
-    sentence: `In scenario ${published?.id}, ${correct}${missing}. ${step} (${section}).`,
+    sentence: sentences.join(" "),
     section,
     withheld_rows: [
       ...completed.flatMap(({ rows = [] }) => rows),
       ...stages.slice(leader).flatMap(({ follower_rows = [] }) => follower_rows),
     ],
     ...(other && { other_scenario: other.id }),
+    ...(isStalled && { is_stalled: true }),
   };
+}
+
+/** Whether there is a `progress` line that tells the user what to work on. */
+export function namesNextStep(progress: RunProgress | undefined): boolean {
+  return progress !== undefined && !progress.is_stalled;
 }
 
 function describeWhoLags(leader: number, followers: number): string {

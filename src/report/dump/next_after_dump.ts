@@ -2,6 +2,7 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
+import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
   formatAssayCommand,
@@ -72,8 +73,7 @@ export function suggestAfterDump(
     return { ...textStep(`${describeDecidingScenario(scenario, {})} ${ifMatch}`), scenario };
   }
   if (reader.bisected) return suggestExplain(reader.bisected, scenarioOptions(report));
-  // The `progress` line already names the next step.
-  if (summary.progress) return null;
+  if (namesNextStep(summary.progress)) return null;
   if (isPublished) return suggestExam("Run all published scenarios:", report, reader);
   const verb = report.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
   return suggestExam(`${verb} the ${AUTO} suite to narrow down the cause:`, report, reader, AUTO);
