@@ -160,7 +160,7 @@ describe("progress", () => {
       1,
       "the expected leader hasn't finished the election (role is Looking). The election comes next",
       "In words",
-      true,
+      false,
     ],
     [
       1,

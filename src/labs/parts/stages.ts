@@ -13,7 +13,7 @@ export interface Stage {
   readonly action: string;
   /** Names the values that are correct after this step, such as "roles and epochs". */
   readonly correct: string;
-  /** The runbook rows whose advice is about this step, so it doesn't apply once that is done. */
+  /** The runbook rows whose advice is about this step, so it applies only if that comes next. */
   readonly rows?: readonly string[];
   /** Runbook rows whose advice is about followers, and assumes that the leader did this step. */
   readonly follower_rows?: readonly string[];

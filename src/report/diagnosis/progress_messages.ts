@@ -34,7 +34,7 @@ export function progressDocument(
     sentence: sentences.join(" "),
     section,
     withheld_rows: [
-      ...completed.flatMap(({ rows = [] }) => rows),
+      ...stages.filter((stage) => stage !== next).flatMap(({ rows = [] }) => rows),
       ...stages.slice(leader).flatMap(({ follower_rows = [] }) => follower_rows),
     ],
     ...(other && { other_scenario: other.id }),
