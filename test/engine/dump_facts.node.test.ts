@@ -12,6 +12,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
+import { progressDocument } from "../../src/report/diagnosis/progress_messages.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
@@ -203,10 +204,27 @@ describe("progress", () => {
       const dump = unfinishedDump(A, leader, followers);
       for (const actual of [dump, sha256(dump)]) {
         const { answer } = await reportOn(A, actual);
-        expect(answer).toContain(`  progress  In scenario A, ${text} (zab.md, "${section}").\n`);
+        expect(answer).toContain(`  progress  In scenario A, ${text} (zab.md, "${section}").`);
         expect(answer).not.toMatch(/ambiguous|not found|suspect/);
         expect(!answer.includes("runbooks.md"), answer).toBe(hasAdvice);
       }
+    },
+  );
+
+  test.each([
+    [5, 4, true],
+    [2, 1, true],
+    [2, 0, true],
+    [1, 0, false],
+    [4, 4, false],
+    [4, 5, false],
+    [4, null, false],
+  ])(
+    "for a leader at %i and followers at %s, points to sending: %s",
+    (leader, followers, isSaid) => {
+      const { sentence } = progressDocument(A, { leader, followers }, "");
+      const advice = " Check what the leader sends, and how the followers handle it.";
+      expect(sentence.endsWith(advice)).toBe(isSaid);
     },
   );
 

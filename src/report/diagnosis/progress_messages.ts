@@ -6,7 +6,7 @@ import type { RunProgress } from "../schema.ts";
 /**
  * Says how far a run got (diagnose/dump/staged_dumps.ts). It names the next step without blaming
  * it, because an earlier step may have stalled it. With `isStalled`, the program is known to have
- * that step, so the sentence says only where this run stopped.
+ * that step, so the sentence doesn't say that it comes next.
  */
 export function progressDocument(
   { lab, published }: Scenario,
@@ -27,6 +27,10 @@ export function progressDocument(
   const step = `${next.step} comes next${trigger ? `, starting with ${trigger.name}` : ""}`;
   const sentences = [`In scenario ${published?.id}, ${correct}${missing}.`];
   if (!isStalled) sentences.push(`${step} (${section}).`);
+  // After the first stage, followers advance only on the leader's messages. A message that is never
+  // sent leaves the same dump as one that is ignored.
+  if (leader > Math.max(completed.length, 1))
+    sentences.push("Check what the leader sends, and how the followers handle it.");
   const other = lab.scenarios.find((scenario) => scenario.sha256 === sha256);
   return {
     leader,
