@@ -7,7 +7,7 @@ seq:
     -assay-culprit: 'The magic must be the 8 bytes DSEDKV20, without a NUL: strcpy writes 9 bytes.'
   - id: commit_index
     type: u8
-    -assay-culprit: 'If it is above 0: The quorum is miscounted, or entries commit too early or too late. If it is 0: In a C++ release build, assert(c.propose(...)) was removed by the compiler and nothing was proposed.'
+    -assay-culprit: 'If it is above 0: An applied operation isn''t counted (even a Del of an absent key counts), the quorum is miscounted, or entries commit too early or too late. If it is 0: In a C++ release build, assert(c.propose(...)) was removed by the compiler and nothing was proposed.'
   - id: current_term
     type: u8
     doc: always 1
@@ -35,8 +35,8 @@ types:
       - id: value_len
         type: u4
         doc: always 8
-        -assay-culprit: Check the value's byte order and width, and the % 10000.
+        -assay-culprit: Check how a Put is applied (it must overwrite), the value's byte order and width, and the % 10000.
       - id: value
         type: u8
         doc: 0 .. 9999
-        -assay-culprit: Check the value's byte order and width, and the % 10000.
+        -assay-culprit: Check how a Put is applied (it must overwrite), the value's byte order and width, and the % 10000.
