@@ -16,12 +16,11 @@ import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
-import { submissionBlocks, summarizeWithNextStep } from "../../../report/text.ts";
-import { selectBlocks } from "../../../report/text_parts/block.ts";
 import { formatFieldValue } from "../../../report/text_parts/format_value.ts";
 import type { OtherMatch } from "../../engine/other_matches.ts";
 import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
 import { fieldAt, fieldEnd, formatFieldPath, leafOf, startOf } from "../../model/dump_fields.ts";
+import { linesByLabel } from "../../model/report_lines.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
 import { ResultDetails } from "../parts/share.tsx";
@@ -119,14 +118,6 @@ export function DumpResult({
       )}
       {children}
     </>
-  );
-}
-
-/** Returns the text report's lines by label, so that the web UI shows and hides the same things. */
-function linesByLabel(report: Report, isDetailed: boolean): Partial<Record<string, string>> {
-  const blocks = submissionBlocks(report, summarizeWithNextStep(report, { isWeb: true })).flat();
-  return Object.fromEntries(
-    selectBlocks(blocks, isDetailed).map(({ label, lines }) => [label, lines.join(" ")]),
   );
 }
 
