@@ -28,10 +28,12 @@ export function sentenceOf(submitted: Report, { actual: name, right }: DumpNames
   const report = withRebuiltDump(submitted);
   const { verdict, first_divergence: first, expected, actual, differences } = report;
   if (verdict === "match") {
+    // An unfinished program may write one scenario's expected dump in another.
+    const inferred = report.guess && `the expected dump of scenario ${report.scenario}`;
     const agrees =
       actual.size_bytes === null || expected.size_bytes === null
-        ? "This is the hash of the expected dump."
-        : `${name} is ${right}: ${describeEqualBytes(expected.size_bytes)}.`;
+        ? `This is the hash of ${inferred ?? "the expected dump"}.`
+        : `${name} is ${inferred ?? right}: ${describeEqualBytes(expected.size_bytes)}.`;
     return report.guess ? `${agrees} ${RECOGNISED_SCENARIO}` : agrees;
   }
   if (expected.size_bytes === null) return "This hash is wrong.";

@@ -207,3 +207,16 @@ test("a hash that Assay can rebuild gets its wrong byte, the nodes and the progr
   expect(text).not.toContain("Nothing Assay tried");
   expect(await showsWrongByte(page)).toBe(true);
 });
+
+test("a match in an inferred scenario names it, and lets the user choose another", async () => {
+  const page = await verify("", unfinishedDump(scenarioById(zab, "A"), 3, 3), PHONE);
+  const banner = await page.locator(".verdict").innerText();
+  expect(banner).toContain("the expected dump of scenario C");
+  expect(banner).not.toContain("correct");
+  expect(await overflowsWindow(page)).toBe(false);
+  expect(await violations(page)).toEqual([]);
+  await page.getByLabel("You ran").selectOption("A");
+  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.locator(".verdict.mismatch").waitFor();
+  expect(await page.getByLabel("You ran").count()).toBe(0);
+});

@@ -510,10 +510,12 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
   await page.getByText("Recognised: Raft, scenario B").waitFor();
   await expect
     .poll(() => seen(page.locator(".verdict")))
-    .toBe(`MATCH Your dump is correct: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`);
+    .toBe(
+      `MATCH Your dump is the expected dump of scenario B: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
+    );
   const announced = page.locator(".verify > [aria-live]");
   expect(await seen(announced)).toBe(
-    `Match. Your dump is correct: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
+    `Match. Your dump is the expected dump of scenario B: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
   );
   expect(await page.locator(".panes").count()).toBe(0);
   expect(await violations(page)).toEqual([]);

@@ -16,7 +16,7 @@ import { DumpSet } from "./several_dumps.tsx";
 import { linkToVerdict, ShareDump, ShareRunLog } from "./share_submission.tsx";
 import type { ShownBytes } from "./shown_bytes.ts";
 import type { SubmissionProps } from "./submission.ts";
-import { asksAboutGuess, type SubmissionCheck, withGuessedScenario } from "./submission_check.ts";
+import { needsGuessNote, type SubmissionCheck, withGuessedScenario } from "./submission_check.ts";
 
 type FormStatus = Pick<RunForm, "isAsking" | "isTyping" | "isChecking">;
 
@@ -59,9 +59,9 @@ export function OutcomeView({
   const complete = async () =>
     withGuessedScenario(withLink((await ofDump.complete).report, link), guess);
   const question =
-    guess !== null && asksAboutGuess(check) ? (
+    guess !== null ? (
       <>
-        <p>{describeGuess(guess)}</p>
+        {needsGuessNote(check) && <p>{describeGuess(guess)}</p>}
         <LikelyScenarios {...{ lab, guess, recognised, choose }} />
       </>
     ) : null;

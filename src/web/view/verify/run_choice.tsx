@@ -7,7 +7,7 @@ import { CommandField } from "./command_field.tsx";
 import { QUESTION_ID, RunQuestion, ScenarioList, SubjectLine } from "./intake.tsx";
 import type { RunForm } from "./run_form.ts";
 import type { SubmissionState } from "./submission.ts";
-import { asksAboutGuess, type SubmissionCheck } from "./submission_check.ts";
+import { needsGuessNote, type SubmissionCheck } from "./submission_check.ts";
 
 /** Shows which run the submission is checked against, and lets the user choose another. */
 export function RunChoice({
@@ -34,7 +34,7 @@ export function RunChoice({
       run={result?.run ?? null}
       isSought={run === "sought" || (isGuess(recognised) && result === null)}
       isAsking={isTyping}
-      isGuess={asksAboutGuess(check) && !recognition?.is_right}
+      isGuess={needsGuessNote(check) && !recognition?.is_right}
       isOpen={error !== null || isTyping}
     >
       {isAsking && <RunQuestion {...{ what, recognised }} />}

@@ -75,10 +75,10 @@ export function withGuessedScenario(report: Report, guess: GuessedScenario | nul
 }
 
 /**
- * Whether to ask the user to confirm a guessed scenario. False for a match, whose heading already
+ * Whether to add a note that the scenario is a guess. False for a match, whose heading already
  * says that the scenario was inferred.
  */
-export function asksAboutGuess({
+export function needsGuessNote({
   guess,
   ofDump,
 }: Pick<SubmissionCheck, "guess" | "ofDump">): boolean {
