@@ -2,7 +2,7 @@
 
 import { dirname, join } from "node:path";
 import { Marked, type Token, type Tokens } from "marked";
-import type { RuleId } from "../labs/parts/rule_id.ts";
+import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
 import { withoutBugMarkers } from "./bug_markers.ts";
 import { renderCodeBlock } from "./manual_code.ts";
@@ -129,9 +129,10 @@ function resolveTextLinks(text: string, folder: string, { textAddresses }: LinkT
 
 /**
  * Adds an anchor to each step, and one for each rule at its first step, unless the rule's heading
- * already has that anchor.
+ * already has that anchor. Reports cite sections without rules in the same way, so those get an
+ * anchor at their heading.
  */
-function addAnchors(tokens: readonly Token[]): void {
+function addAnchors(tokens: Token[]): void {
   const rules = [...writtenRules("page", tokens)];
   for (const [i, { id, heading, steps }] of rules.entries()) {
     const anchorOf = (rule: RuleId) => `<span id="${rule.split("#")[1]}"></span>`;
@@ -139,6 +140,14 @@ function addAnchors(tokens: readonly Token[]): void {
     // If a section has only procedures, use the first procedure's first step.
     const first = steps[0] ?? rules[i + 1]?.steps[0];
     if (id !== `page#${anchorOfHeading(heading)}`) first?.prepend(anchorOf(id));
+  }
+  for (const token of [...tokens]) {
+    if (token.type !== "heading" || token.depth !== 2) continue;
+    const id = ruleOfSection(`page.md, "${token.text}"`) as RuleId;
+    const anchor = id.split("#")[1];
+    if (anchor === anchorOfHeading(token.text) || rules.some((rule) => rule.id === id)) continue;
+    const text = `<p><a id="${anchor}"></a></p>`;
+    tokens.splice(tokens.indexOf(token), 0, { type: "html", raw: "", text });
   }
 }
 
