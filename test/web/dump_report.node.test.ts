@@ -220,3 +220,14 @@ test("a match in an inferred scenario names it, and lets the user choose another
   await page.locator(".verdict.mismatch").waitFor();
   expect(await page.getByLabel("You ran").count()).toBe(0);
 });
+
+testRows(1, [[0], [3]])("the progress line after stage %i links its section", async (stages) => {
+  const page = await verify(
+    "lab=zab&scenario=A",
+    unfinishedDump(scenarioById(zab, "A"), stages, stages),
+  );
+  const link = page.locator(".causes > .cause-rows").getByRole("link", { name: "zab.md" });
+  await page.goto(await link.evaluate(({ href }: HTMLAnchorElement) => href));
+  expect(page.url()).toContain("/specification/zab#");
+  expect(await page.locator(":target").count()).toBe(1);
+});

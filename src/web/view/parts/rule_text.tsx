@@ -33,6 +33,25 @@ export function SectionLink({ section }: { section: string }) {
   );
 }
 
+/** Like {@link RuleText}, but links the citation of `section`, if the text has one. */
+export function CitingText({
+  section = "",
+  children: text,
+}: {
+  section: string | undefined;
+  children: string;
+}) {
+  const start = section === "" ? -1 : text.indexOf(section);
+  if (start < 0) return <RuleText>{text}</RuleText>;
+  return (
+    <>
+      <RuleText>{text.slice(0, start)}</RuleText>
+      <SectionLink section={section} />
+      <RuleText>{text.slice(start + section.length)}</RuleText>
+    </>
+  );
+}
+
 /** Lets a long path break before each of its dots. */
 export const breakable = (path: string) =>
   path.split(/(?=\.)/).map((part) => [<wbr key={part} />, part]);

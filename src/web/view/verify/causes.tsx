@@ -14,7 +14,7 @@ import { type Block, selectBlocks } from "../../../report/text_parts/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
-import { RuleText } from "../parts/rule_text.tsx";
+import { CitingText, RuleText } from "../parts/rule_text.tsx";
 
 /** Shows the likeliest cause of a mismatch, and collapsed lists of other causes. */
 export function Causes({
@@ -32,7 +32,9 @@ export function Causes({
   const others = causes.filter((cause) => cause !== first);
   return (
     <section class="causes" aria-label="Why">
-      {answer.progress !== undefined && <Blocks blocks={[progressBlock(answer)]} />}
+      {answer.progress !== undefined && (
+        <Blocks blocks={[progressBlock(answer)]} section={answer.progress.section} />
+      )}
       {isAmbiguous && <h3>{capitalise(describeAmbiguity({ causes }))}.</h3>}
       {stall !== undefined && <Blocks blocks={stallBlocks(stall)} />}
       {causes.length === 0 && !isWorking && searchTarget !== null && (
@@ -109,7 +111,8 @@ export function CauseCard({
   );
 }
 
-function Blocks({ blocks }: { blocks: readonly Block[] }) {
+/** Shows labelled lines. Where they cite `section` of the specification, it becomes a link. */
+function Blocks({ blocks, section }: { blocks: readonly Block[]; section?: string }) {
   return (
     <div class="cause-rows">
       {blocks.map(({ label, lines }) => (
@@ -119,7 +122,7 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
             <span class="unseen">:</span>{" "}
           </span>
           <span>
-            <RuleText>{lines.join(" ")}</RuleText>
+            <CitingText section={section}>{lines.join(" ")}</CitingText>
           </span>
         </p>
       ))}
