@@ -41,6 +41,8 @@ async function dumpOf(scenario: string): Promise<Uint8Array> {
   return new Uint8Array(await (await fetch(url)).arrayBuffer());
 }
 const [dumpA, dumpB, dumpD] = [await dumpOf("A"), await dumpOf("B"), await dumpOf("D")];
+/** A ZAB that proposes nothing writes this dump in scenario A too. */
+const dumpC = await dumpOf("C");
 
 const waitFor = (selector: string) => (page: Page) => page.locator(selector).first().waitFor();
 const dropDump =
@@ -109,6 +111,11 @@ const STATES: Readonly<Record<string, State>> = {
   "verify-match": {
     address: "#verify?lab=zab&scenario=D",
     reach: dropDump(dumpD, ".verdict.match"),
+  },
+  "verify-inferred-match": { address: "", reach: dropDump(dumpC, ".verdict.match") },
+  "verify-unknown-hash": {
+    address: `#verify?sha256=${"0".repeat(64)}`,
+    reach: waitFor(".question"),
   },
   "verify-no-scenario": {
     address: "#verify?lab=zab&scenario=B2",
@@ -181,6 +188,14 @@ const STATES: Readonly<Record<string, State>> = {
       await page.getByText("right.bin, 130 bytes").waitFor();
       await dropFile(page, "wrong.bin", dumpD.with(29, 4));
       await waitFor(".result .verdict")(page);
+    },
+  },
+  "compare-unfinished": {
+    address: "#compare",
+    async reach(page) {
+      await waitFor(".slot")(page);
+      await dropFiles(page, { "a.bin": dumpA, "b.bin": dumpC });
+      await waitFor(".why[aria-busy=false]")(page);
     },
   },
   suites: { address: "#suites?lab=zab", reach: waitFor(".scenarios") },

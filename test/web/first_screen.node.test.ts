@@ -154,7 +154,7 @@ describe("the first screen", () => {
     await page.setViewportSize({ width: 1280, height: 800 });
     expect(await page.locator(".door h2").allInnerTexts()).toEqual([
       "Test in CI",
-      "Ask for an expected hash",
+      "Look up or check a hash",
       "Test locally",
     ]);
     await page.getByLabel("Paste your flags").fill(published(zab, "A").flags);

@@ -4,7 +4,12 @@ import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { labPreviews } from "../../src/report/exam/lab_previews.ts";
-import { casesOfCommand, labOfCommand, parseRunCommand } from "../../src/web/model/run_command.ts";
+import {
+  casesOfCommand,
+  chooseLabForText,
+  labOfCommand,
+  parseRunCommand,
+} from "../../src/web/model/run_command.ts";
 
 const read = (text: string, lab: Lab = raft) => {
   const parameters = Object.entries(lab.parameters).map(([name, { flag }]) => ({ name, flag }));
@@ -27,6 +32,7 @@ test.each([
   `python3 -u "my raft.py" --dump --seed=5 '--nodes=5' --rounds "1200" --proposals '8'`,
   "./raft --seed 5 \\\n  --nodes 5\\\r\n --rounds 1200 \\\n--proposals 8 --digests",
   "C:\\raft\\raftctl.exe --seed 5 ^\r\n --nodes 5 `\n --rounds 1200 --proposals 8",
+  "$ ./raft --seed 5 --nodes 5 \\\n> --rounds 1200 --proposals 8 \\\n> x.bin",
   "go run . -seed 5 -nodes=5 —rounds 1200 –proposals 8",
 ])("a run's parameters are read from the command: %s", (text) => {
   expect(read(text)).toEqual({ scenario: null, parameters: own, after: null, errors: [] });
@@ -89,4 +95,35 @@ test.each([
   const all = ["put --a 1 --b 2", "get --a 1 --b 2", "--a 1", "get --a 1", "7 8", ""];
   const cases = all.map((flags) => ({ flags }));
   expect(casesOfCommand(text, cases).map((testCase) => testCase.flags)).toEqual(expected);
+});
+
+const HASH = "16af".repeat(16);
+
+test.each([
+  `| A | ${flags} | ${HASH} |`,
+  `| label | args | sha256 |\r\n|---|---|---|\r\n| A | \`${flags}\` | \`${HASH}\` |`,
+  `A\t${flags}\t${HASH.toUpperCase()}`,
+  `A  ${flags}  ${HASH}`,
+  `A${flags}${HASH}`,
+  `./raftctl ${flags} # ${HASH}`,
+])("a run's parameters are read from a table row: %s", (text) => {
+  expect(read(text)).toMatchObject({ parameters: own, errors: [] });
+  expect(casesOfCommand(text, [{ flags }])).toHaveLength(1);
+});
+
+test("a custom lab's flag may have a hash as its value", () => {
+  const cases = [{ flags: `--key ${HASH}` }, { flags: `--key ${"0".repeat(64)}` }];
+  expect(casesOfCommand(`./tool --key ${HASH}`, cases)).toEqual([cases[0]]);
+});
+
+test("a published hash selects its lab or that lab's replacement, unless a program is named", () => {
+  const [current, other] = labPreviews([kv, raft]);
+  const text = `./mine ${flags}\n${other.scenarios[0].sha256}`;
+  const successor = { ...other, id: "ours", scenarios: [], replaces: other.id };
+  expect(chooseLabForText(text, current, [other])).toBe(other);
+  expect(chooseLabForText(text, current, [successor, other])).toBe(successor);
+  const custom = { ...successor, replaces: null };
+  expect(chooseLabForText(text, custom, [custom, other])).toBe(custom);
+  expect(chooseLabForText(text.replace("mine", kv.program), current, [other])).toBe(current);
+  expect(chooseLabForText(`./mine ${flags}\n${HASH}`, current, [other])).toBe(current);
 });

@@ -30,6 +30,9 @@ test("a served lab comes first, and the old specification's dumps fail", {
   expect(await page.locator(".own-flags > .copy code").innerText()).toContain(
     `/v1/labs/myzab/expected?scenario=${id}&`,
   );
+  await page.getByLabel("Paste your flags").fill(`./zabctl ${flags}\n${sha256Of(before)}`);
+  expect(await verdictOn("The hash")).toBe("MISMATCH");
+  await page.getByRole("link", { name: "Assay", exact: true }).click();
   await dropFile(page, "new.bin", after);
   expect(await verdictOn("new.bin")).toBe("MATCH");
   await dropFile(page, "old.bin", before);

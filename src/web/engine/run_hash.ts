@@ -4,6 +4,7 @@ import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
+import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
 import type { RunQuery } from "../model/oracle_commands.ts";
 import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
@@ -26,8 +27,8 @@ export async function hashOfRun({
   };
 }
 
-/** An expected hash, and the query that gets the same hash from the API. */
-type HashWithQuery = RunHash & { readonly query: RunQuery };
+/** An expected hash, its run, and the query that gets the same hash from the API. */
+type HashWithQuery = RunHash & { readonly subject: Subject; readonly query: RunQuery };
 
 /**
  * Finds the expected hash for pasted flags. `lab` is a built-in lab's id, or a custom lab. Throws a
@@ -54,7 +55,8 @@ export async function hashOfFlags({
       ...parameters,
       ...(after !== null && { after }),
     };
-    return { ...(await hashOfRun({ subject: { lab, ...run } })), query };
+    const subject = { lab, ...run };
+    return { ...(await hashOfRun({ subject })), subject, query };
   }
   const fitting: string[] = [];
   for (const { id, name } of REGISTRY) {
@@ -90,6 +92,7 @@ function recordedHash({ id, scenarios, total }: ServedPreview, text: string): Ha
   return {
     sha256: firstMatch.sha256,
     run: `${id}, case ${firstMatch.id}: ${firstMatch.flags}`,
+    subject: { ...defaultSubject(id), scenario: firstMatch.id },
     query: { scenario: firstMatch.id },
   };
 }

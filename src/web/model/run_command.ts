@@ -1,8 +1,10 @@
 import { didYouMean } from "../../base/text/near_names.ts";
 import { asSentence } from "../../base/text/sentences.ts";
 import { SCENARIO_FLAG } from "../../labs/expand_scenario.ts";
+import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { expandRun, type SummaryNames } from "./named_scenario.ts";
+import { parseTableRow } from "./table_row.ts";
 
 /** The run that a command specifies, as a listed scenario or as parameters. */
 interface ParsedCommand {
@@ -22,8 +24,11 @@ type LabFlags = SummaryNames & Pick<LabSummary, "program">;
 const SHELL_TOKEN =
   /[|;&]+|(?:(?<!\S)[0-9])?[<>]+&?|(?:[^\s"'\\|;&<>]|\\[^\n]|"(?:[^"\\]|\\.)*"|'[^']*')+/gs;
 const QUOTED = /\\(.)|"((?:[^"\\]|\\.)*)"|'([^']*)'/gs;
-/** A line continuation in a Unix or Windows shell. */
-const LINE_CONTINUATION = /[\\^`][ \t]*\r?\n/g;
+/**
+ * A line continuation in a Unix or Windows shell, and the shell's `>` prompt before the next flag.
+ * A backtick that ends a word is a closing quote, unless a flag follows.
+ */
+const LINE_CONTINUATION = /(?:[\\^]|(?<= )`|`(?=\s+-))[ \t]*\r?\n(?:>+(?= +-))?/g;
 /** Flags that choose the output, not the run. */
 const OUTPUT_FLAGS = ["--dump", "--digests", "--events"];
 const AFTER_FLAG = "--dump-after";
@@ -40,7 +45,7 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
     [SCENARIO_FLAG, SCENARIO_FLAG],
   ]);
   const known = [...names.keys(), ...OUTPUT_FLAGS];
-  const words = splitCommands(text)
+  const words = splitCommands(parseTableRow(text) ?? text)
     .map((command) => argumentsIn(command.flatMap(splitFlag), program))
     .find((args) => args.length > 0);
   if (words === undefined) return null;
@@ -87,7 +92,8 @@ export function casesOfCommand<C extends { readonly flags: string }>(
   text: string,
   cases: readonly C[],
 ): C[] {
-  const commands = splitCommands(text).map(callOf);
+  // Keep the text itself too, because a case's flag may have a hash as its value.
+  const commands = [text, parseTableRow(text) ?? []].flat().flatMap(splitCommands).map(callOf);
   const same = cases.flatMap((testCase) => {
     const { front, flags } = callOf(splitCommands(testCase.flags)[0] ?? []);
     const pasted = commands.find((command) => command.flags === flags);
@@ -114,11 +120,20 @@ function callOf(command: readonly string[]): { front: string; flags: string } {
   return { front, flags: flags.sort().join("\n--") };
 }
 
+export function joinContinuedLines(text: string): string {
+  return text.replace(LINE_CONTINUATION, " ");
+}
+
+/** Lists the flags in shell input, without their values. */
+export function listFlags(text: string): string[] {
+  return splitCommands(text).flat().flatMap(splitFlag).filter(isFlag);
+}
+
 /** Splits shell input into commands and their words, dropping redirections. */
 function splitCommands(text: string): string[][] {
   const commands: string[][] = [[]];
   let isFile = false;
-  for (const [part] of text.replace(LINE_CONTINUATION, " ").matchAll(SHELL_TOKEN)) {
+  for (const [part] of joinContinuedLines(text).matchAll(SHELL_TOKEN)) {
     if (/^[|;&]/.test(part)) commands.push([]);
     else if (/^[0-9]?[<>]/.test(part)) isFile = true;
     else if (isFile) isFile = false;
@@ -166,4 +181,24 @@ export function labOfCommand<L extends { readonly program: string }>(
 ) {
   const words = text.split(/[^\w-]+/);
   return labs.find(({ program }) => words.includes(program));
+}
+
+/**
+ * Chooses the lab for pasted text: the one whose program it names, else one whose listed hash it
+ * contains, else `current`. Flags can't decide, because several labs have the same ones.
+ */
+export function chooseLabForText(
+  text: string,
+  current: LabPreview | ServedPreview,
+  labs: readonly (LabPreview | ServedPreview)[],
+): LabPreview | ServedPreview {
+  const candidates = [current, ...labs];
+  // Don't leave a custom lab because of a hash: the program may wrongly follow the built-in rules.
+  const byHash = "replaces" in current ? [] : candidates;
+  const lowerCase = text.toLowerCase();
+  const lab =
+    labOfCommand(text, candidates) ??
+    byHash.find(({ scenarios }) => scenarios.some(({ sha256 }) => lowerCase.includes(sha256)));
+  if (lab === undefined || lab === current) return current;
+  return labs.find((other) => "replaces" in other && other.replaces === lab.id) ?? lab;
 }

@@ -5,6 +5,7 @@ import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { labOfCommand, NO_FLAGS, parseRunCommand } from "../../model/run_command.ts";
+import { parseTerminalOutput } from "../../model/terminal_output.ts";
 
 /**
  * Parses a command into a subject, which is null on any error. Uses `lab` unless the command runs
@@ -28,12 +29,15 @@ export async function readCommand(
 export function CommandField({
   labs,
   lab,
+  sha256,
   question,
   onSubject,
   onInvalid,
 }: {
   labs: readonly LabPreview[];
   lab: LabSummary;
+  /** The hash being checked, which the user may paste again below its command. */
+  sha256: string | null;
   /** The element id of the question that this field answers, if any. */
   question: string | null;
   onSubject(subject: Subject): void;
@@ -42,10 +46,13 @@ export function CommandField({
 }) {
   const id = useId();
   const [errors, setErrors] = useState<readonly string[]>([]);
+  const example = lab.scenarios[0]?.command ?? lab.program;
   const latest = useRef("");
   const read = async (text: string) => {
     latest.current = text;
-    const { subject, errors: parseErrors } = await readCommand(text, labs, lab);
+    const output = parseTerminalOutput(text, labs);
+    const command = output?.sha256 === sha256 && !output.isAmbiguous ? output.command : null;
+    const { subject, errors: parseErrors } = await readCommand(command ?? text, labs, lab);
     if (latest.current !== text) return;
     setErrors(parseErrors);
     onInvalid(parseErrors.length > 0);
@@ -59,7 +66,7 @@ export function CommandField({
         rows={2}
         autocomplete="off"
         spellcheck={false}
-        placeholder={dumpToFileCommand(lab.scenarios[0]?.command ?? lab.program)}
+        placeholder={sha256 === null ? dumpToFileCommand(example) : example}
         aria-describedby={errors.length > 0 ? `${id}-errors` : (question ?? undefined)}
         onInput={({ currentTarget }) => read(currentTarget.value)}
         onKeyDown={(event) => {

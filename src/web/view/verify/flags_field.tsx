@@ -20,7 +20,7 @@ export function FlagsField({
 }) {
   return (
     <div class="own-flags">
-      <label for="own-flags">Paste your flags, or the whole command</label>
+      <label for="own-flags">Paste your flags, a hash to check, or a command and its output</label>
       <textarea
         id="own-flags"
         ref={field}

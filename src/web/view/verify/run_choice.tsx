@@ -37,8 +37,8 @@ export function RunChoice({
       isGuess={needsGuessNote(check) && !recognition?.is_right}
       isOpen={error !== null || isTyping}
     >
-      {isAsking && <RunQuestion {...{ what, recognised }} />}
-      {isAsking && recognition !== null && (
+      {isAsking && <RunQuestion {...{ what, lab, recognised }} />}
+      {isAsking && (recognition !== null || what === "hash") && (
         <LikelyScenarios {...{ lab, guess, recognised }} choose={form.takeCommand} />
       )}
       <SubjectForm
@@ -51,6 +51,7 @@ export function RunChoice({
       >
         <CommandField
           {...{ labs, lab }}
+          sha256={typeof check.submitted === "string" ? check.submitted : null}
           question={isAsking ? QUESTION_ID : null}
           onSubject={form.takeCommand}
           onInvalid={form.setCommandInvalid}

@@ -8,6 +8,7 @@ import { useChosenSubject } from "./chosen_subject.ts";
 import type { DumpInSet } from "./dropped_set.ts";
 import { useHeldFiles } from "./held_files.ts";
 import { dumpSubmission, type NewSubmission, NO_SUBMISSION } from "./new_submission.ts";
+import type { PastedHash } from "./pasted_hash.ts";
 import { inServedLab } from "./recognise_submission.ts";
 import { useRecognition } from "./recognition.ts";
 import { useSubmittedSet } from "./submitted_set.ts";
@@ -41,6 +42,7 @@ export interface SubmissionState {
   takeFiles(files: readonly File[]): Promise<void>;
   /** Takes a pasted hash, command or dump. */
   takeText(text: string): void;
+  takeHash(hash: PastedHash): void;
   /** Checks a dump whose subject is known. */
   submitDump(name: string, dump: Uint8Array, subject: Subject): void;
   /** Checks the submission against another subject. */
@@ -66,10 +68,14 @@ const NO_DUMP = {
   parseErrors: [],
 };
 
-/** Manages the current submission. `shown` is the home page's default subject. */
+/**
+ * Manages the current submission. `homeLab` is the lab selected on the home page, and `shown` is
+ * that page's default subject, which is always in a built-in lab.
+ */
 export function useSubmission(
   labs: readonly LabPreview[],
   served: readonly ServedPreview[],
+  homeLab: string,
   shown: Subject,
   state: PageState,
   change: ChangeState,
@@ -121,7 +127,8 @@ export function useSubmission(
     [keepOnlyWith, show],
   );
   const input = useUserInput({
-    ...{ labs, served },
+    ...{ labs, served, remember },
+    currentLab: state.subject?.lab ?? homeLab,
     chosen: chosen.subject,
     onSubmission: submit,
     onSubject: choose,

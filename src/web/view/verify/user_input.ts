@@ -1,8 +1,8 @@
 import { useCallback } from "preact/hooks";
-import { hashInText } from "../../../base/hash_text.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { labOfCommand } from "../../model/run_command.ts";
+import { chooseLabForText, labOfCommand } from "../../model/run_command.ts";
+import { parseTerminalOutput } from "../../model/terminal_output.ts";
 import { readSubmittedFile } from "../parts/drop.tsx";
 import {
   fileSubmission,
@@ -10,13 +10,16 @@ import {
   type NewSubmission,
   type Refusal,
 } from "./new_submission.ts";
+import { type PastedHash, resolvePastedHash } from "./pasted_hash.ts";
 import { inServedLab } from "./recognise_submission.ts";
 
 /** Classifies dropped files and pasted text as a submission, a command, or a group of files. */
 export function useUserInput({
   labs,
   served,
+  currentLab,
   chosen,
+  remember,
   onSubmission,
   onSubject,
   onSeveral,
@@ -24,8 +27,12 @@ export function useUserInput({
 }: {
   labs: readonly LabPreview[];
   served: readonly ServedPreview[];
+  /** The id of the lab on screen, for a command that doesn't identify its lab. */
+  currentLab: string;
   /** The subject that a new submission is checked against; null if it has to be recognised. */
   chosen: Subject | null;
+  /** Makes a subject the `chosen` one, without showing it. */
+  remember(subject: Subject): void;
   onSubmission(next: NewSubmission): void;
   /** Receives the run that a command specifies. */
   onSubject(subject: Subject): void;
@@ -65,12 +72,23 @@ export function useUserInput({
     },
     [labs, takeFile, takeCommand, onSeveral],
   );
+  const takeHash = ({ sha256, subject }: PastedHash) => {
+    if (subject !== null) remember(subject);
+    submit(hashSubmission(sha256, subject ?? chosen));
+  };
   const takeText = (text: string) => {
-    if (hashInText(text) !== null) submit(hashSubmission(text, chosen));
-    else if (labOfCommand(text, labs) !== undefined) takeCommand(text);
+    const allLabs = [...served, ...labs];
+    const output = parseTerminalOutput(text, allLabs);
+    if (output !== null) {
+      const current = allLabs.find(({ id }) => id === currentLab) ?? (labs[0] as LabPreview);
+      resolvePastedHash(output, chooseLabForText(text, current, allLabs)).then(
+        takeHash,
+        ({ message }: Error) => onError(message),
+      );
+    } else if (labOfCommand(text, labs) !== undefined) takeCommand(text);
     else if (text !== "") takeFile(new File([text], "the pasted text"));
   };
-  return { takeFiles, takeText };
+  return { takeFiles, takeHash, takeText };
 }
 
 /** Larger files aren't searched for a command. */

@@ -78,7 +78,7 @@ export function Welcome({
         <DropZone
           {...{ error, onFiles }}
           label="Choose a dump, or drop it here"
-          what="A dump is your program's final state. You can also drop a folder of dumps, or any two files to compare."
+          what="A dump is your program's final state. You can also paste its hash below, or drop a folder of dumps or two files to compare."
         />
         <Example onClick={onExample} title="A ZAB with a bug">
           <b>node 0, last_zxid.counter is 4, expected 5</b>
@@ -97,7 +97,7 @@ export function Welcome({
       <div class="doors">
         <CiJob {...{ lab, origin, Copy }} />
         <section class="door" aria-labelledby="hashes">
-          <h2 id="hashes">Ask for an expected hash</h2>
+          <h2 id="hashes">Look up or check a hash</h2>
           {hasFlags ? flagsField(lab, renderCurl) : renderCurl()}
           <Hashes {...{ lab, Copy }} />
           {customLab && <ServedHint lab={customLab} />}

@@ -1,0 +1,83 @@
+import { hash } from "node:crypto";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { zab } from "../../src/labs/zab/index.ts";
+import { dumpWith } from "../support/bugs.ts";
+import { testRows } from "../support/deep.ts";
+import { published } from "../support/scenarios.ts";
+import { unfinishedDump } from "../support/unfinished_zab.ts";
+import { violations } from "./axe.ts";
+import { paste, settled } from "./page_clock.ts";
+import { open } from "./pages.ts";
+
+const A = published(zab, "A");
+const CORRECT = hash("sha256", dumpWith(A));
+const WRONG = hash("sha256", dumpWith(A, { bug: "counter-from-zero", variant: 0 }));
+const TRANSCRIPT = `$ ./mine ${A.flags}\r\n${WRONG}dev@host:~$ `;
+
+const fieldOf = (page: Page) => page.getByLabel("a hash to check");
+
+testRows(3, [
+  ["alone", (page: Page) => fieldOf(page).fill(WRONG.toUpperCase()), true],
+  ["below its command", (page: Page) => fieldOf(page).fill(TRANSCRIPT), false],
+  ["outside the field", (page: Page) => paste(page, TRANSCRIPT), false],
+  ["typed", (page: Page) => fieldOf(page).pressSequentially(`--scenario A\n${WRONG}`), false],
+] as const)("a wrong hash gets its wrong byte: %s", async (_, enter, isInferred) => {
+  const page = await open();
+  await page.setViewportSize({ width: 390, height: 600 });
+  await enter(page);
+  await page.locator(".verdict", { hasText: "byte 29" }).waitFor();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  expect(await page.getByLabel("You ran").count()).toBe(isInferred ? 1 : 0);
+  await page.goBack();
+  await settled(page);
+  expect(await fieldOf(page).inputValue()).toBe("");
+});
+
+test("the command decides the scenario, even if the hash is correct in another", async () => {
+  const page = await open();
+  await fieldOf(page).fill(`${A.command}\n${published(zab, "C").listed?.sha256}`);
+  await page.locator(".verdict.mismatch").waitFor();
+  await page.getByText("comes next").first().waitFor();
+  await paste(page, CORRECT);
+  await page.locator(".verdict.match").waitFor();
+  expect(await page.getByLabel("You ran").count()).toBe(0);
+});
+
+test("a table row is a lookup, and an invalid command gets no verdict", async () => {
+  const page = await open();
+  await fieldOf(page).fill(`A\t${A.flags}\t${WRONG}`);
+  expect(await page.locator(".expected-hash code").innerText()).toBe(CORRECT);
+  for (const [text, error] of [
+    [`${A.command} --partiton 0,1\n${CORRECT}`, "did you mean --partition?"],
+    [`${A.command.replace("42", "'<b>'")}\n${CORRECT}`, 'seed is "<b>"'],
+    [`${A.command}\n${CORRECT}\n${TRANSCRIPT}`, "several runs"],
+  ]) {
+    await fieldOf(page).fill(text);
+    expect(await page.locator(".own-flags .error").innerText()).toContain(error);
+  }
+});
+
+test("an unrecognised hash needs only its scenario", async () => {
+  const page = await open();
+  await fieldOf(page).fill(hash("sha256", unfinishedDump(A, 4, 2)));
+  expect(await page.locator(".question").innerText()).not.toContain("--dump");
+  expect(await page.locator(".verdict.mismatch").count()).toBe(0);
+  expect(await violations(page)).toEqual([]);
+  await page.getByLabel("You ran").selectOption("A");
+  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
+});
+
+test("the command for an unrecognised hash may come with that hash, but no other", {
+  tags: "deep",
+}, async () => {
+  const sha256 = hash("sha256", unfinishedDump(A, 4, 2));
+  const page = await open(`#verify?sha256=${sha256}`);
+  const field = page.getByLabel("Paste your program's flags");
+  await field.fill(TRANSCRIPT);
+  await page.locator(".pasted [role=alert]").waitFor();
+  await field.fill(TRANSCRIPT.replace(WRONG, sha256));
+  await field.press("Enter");
+  await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
+});
