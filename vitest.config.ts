@@ -22,7 +22,8 @@ const MAIN_PATHS = [
 const ISOLATED = "test/cli/ring.node.test.ts";
 
 /** These tests install the packed tarball. */
-const INSTALLING = "test/cli/packaged/{package,guide,miniflare,git_install,old_node}.node.test.ts";
+const INSTALLING =
+  "test/cli/packaged/{package,guide,miniflare,git_install,old_node,pasted_hash}.node.test.ts";
 
 /** These tests need a browser. */
 const PAGES = "test/web/**/*.node.test.ts";
