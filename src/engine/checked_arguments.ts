@@ -15,11 +15,12 @@ import {
  */
 
 export function checkedFile(parameter: string, file: unknown): NamedFile {
-  if (typeof file === "string") return { name: parameter, bytes: new TextEncoder().encode(file) };
+  if (typeof file === "string") return checkedFile(parameter, new TextEncoder().encode(file));
   const { name = parameter, bytes = file } = isObject(file) ? file : {};
   if (typeof name === "string" && isBytes(bytes)) {
     // Convert to a plain Uint8Array, because a Buffer's slice() doesn't copy.
-    return { name, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) };
+    const plain = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+    return { name, bytes: plain, hasNoPath: name === parameter };
   }
   throw invalidArgument(parameter, file, "a Uint8Array, a string, or { name, bytes }");
 }

@@ -40,7 +40,7 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
  * one_dump.node.test.ts. dump_facts.node.test.ts covers `progress` and `rebuilt`.
  */
 const ELSEWHERE =
-  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes|progress|rebuilt)\b/;
+  /^diagnosis\.(foretold|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|notes|progress|published_dumps|rebuilt)\b/;
 
 test("the golden reports cover every field of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));

@@ -40,6 +40,21 @@ test("the layout size limit applies to the total of all its files", async () => 
   );
 });
 
+test.each([
+  ["go.bin", /--scenario A go\.bin$/],
+  ["rust.bin", /--scenario A --sha256 \w{64}$/],
+])(
+  "the file beside a published dump is checked by name only if that is unique: %s",
+  async (name, command) => {
+    const dump = await (await call("/v1/labs/zab/expected?scenario=A&format=dump")).bytes();
+    const response = await send([
+      ["expected", dump.with(29, 4), name],
+      ["actual", dump, "rust.bin"],
+    ]);
+    expect((await response.json<Report>()).published_dumps?.[0]?.command).toMatch(command);
+  },
+);
+
 describe("two dumps", () => {
   test("are compared as bytes, and fail=1 answers a mismatch with 422", async () => {
     const response = await send(BOTH, "?format=text&fail=1");

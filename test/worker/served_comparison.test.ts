@@ -35,11 +35,12 @@ async function compareOnBoth(a: Uint8Array, b: Uint8Array) {
   const body = new FormData();
   body.set("expected", new File([a], "0.bin"));
   body.set("actual", new File([b], "1.bin"));
-  const { verdict, first_divergence } = await (
+  const { verdict, first_divergence, published_dumps } = await (
     await fetch("/v1/diff", { method: "POST", body })
   ).json();
   const compared = await compareDroppedFiles({ ...OPTIONS, files: named([a, b]) });
   expect(compared.report).toMatchObject({ verdict, first_divergence });
+  expect(compared.report?.published_dumps).toEqual(published_dumps);
   return compared;
 }
 
@@ -58,6 +59,8 @@ test.for(LABS)(
       const builtIn = await compareDroppedFiles({ layouts: [], files: named([published, wrong]) });
       expect(builtIn.lab?.scenario).not.toBeNull();
       const served = await compareOnBoth(published, wrong);
+      expect(builtIn.report?.published_dumps).toHaveLength(1);
+      expect(served.report?.published_dumps).toBeUndefined();
       expect(served.report?.first_divergence).toEqual(builtIn.report?.first_divergence);
       expect(served.lab).toEqual({ name: lab.name, scenario: null, replacement: "ours" });
       expect((await compareOnBoth(wrong, published)).isSwapped).toBe(false);

@@ -35,8 +35,8 @@ export async function compareUploads(
   await runContext.beforeParsing([...layout, ...proto].map(({ text }) => text).join(""));
   const [nameOfA, nameOfB] = namesOf(form);
   const [expected, actual] = [
-    { name: nameOfA, bytes: a },
-    { name: nameOfB, bytes: b },
+    { name: nameOfA, bytes: a, hasNoPath: nameOfA !== fileOf(form.expected) },
+    { name: nameOfB, bytes: b, hasNoPath: nameOfB !== fileOf(form.actual) },
   ];
   const served = await replacingLabs(c, registry);
   const context = { registry, served, runContext, layoutSteps: LIMITS.served_layout_steps };

@@ -186,7 +186,23 @@ export class Comparer {
       const isSwapped = compared.lab !== null && compared.findings.swapped !== null;
       noteDecoding(report, isSwapped ? files.toReversed() : files);
     } else if (this.options.as === undefined) await this.hintAtBytes(compared, [a, b], runContext);
+    // Peers are checked as a group, and a user's layout implies rules other than the built-in ones.
+    if (report.verdict !== "match" && !this.context.arePeers && this.layout === null) {
+      const published = [
+        ...(await this.recognise(files[0], files[1])),
+        ...(await this.recognise(files[1], files[0])),
+      ];
+      if (published.length > 0) report.published_dumps = published;
+    }
     return compared;
+  }
+
+  /** Looks `file` up among the published dumps of the lab whose magic it has. */
+  private async recognise(file: DecodedFile, other: DecodedFile) {
+    const lab = await findLabByMagic(this.context.registry, file.bytes)?.load();
+    if (lab === undefined || this.replacementOf(lab) !== null) return [];
+    const { findPublishedDumps } = await import("./published_dumps.ts");
+    return findPublishedDumps(lab, file, other, this.context.assay);
   }
 
   /**

@@ -10,11 +10,11 @@ export interface NamedFile {
   readonly bytes: Uint8Array;
   /** Whether the user pasted this as text. Pasted text is always decoded. */
   readonly isPasted?: boolean;
+  /** Whether a later command couldn't read these bytes from `name`, as with a pipe. */
+  readonly hasNoPath?: boolean;
 }
 
-export interface DecodedFile {
-  readonly name: string;
-  readonly bytes: Uint8Array;
+export interface DecodedFile extends Omit<NamedFile, "isPasted"> {
   /** The text encoding that was decoded, such as hex; null if the file is used unchanged. */
   readonly form: string | null;
   /** For pasted text, a command-line argument that decodes to the same bytes. */
@@ -47,8 +47,8 @@ export async function decodeFiles<const Files extends readonly NamedFile[]>(
   return decoded as { readonly [I in keyof Files]: DecodedFile };
 }
 
-function undecoded({ name, bytes }: NamedFile): DecodedFile {
-  return { name, bytes, form: null };
+function undecoded({ name, bytes, hasNoPath }: NamedFile): DecodedFile {
+  return { name, bytes, form: null, ...(hasNoPath && { hasNoPath }) };
 }
 
 async function decode(
@@ -92,7 +92,7 @@ async function decode(
     printed.push({ ...file, decoded: bytes instanceof Uint8Array ? bytes : null });
     if (bytes instanceof Uint8Array) {
       const argument = isPasted && { argument: reader.inOneLine(text, form, bytes) };
-      decoded.push({ name, bytes, form: form.name, ...argument });
+      decoded.push({ name, bytes, form: form.name, hasNoPath: true, ...argument });
       continue;
     }
     const { line, column, message } = bytes;
