@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
+import { formatSuiteTable } from "../../report/suite_table.ts";
 import { varyHeader } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
@@ -78,14 +79,8 @@ export const getSuite = defineEndpoint({
         const { renderJob } = await import("./suite_job.ts");
         return textResponse(renderJob(lab, summary.scenarios), 200, headers);
       }
-      const lines = scenarios.map(({ id, size_bytes, sha256, digests_sha256 }) => {
-        // The fifth column is opt-in, because a loop that reads four would append it to the id.
-        const digestsColumn =
-          query.digests === true && digests_sha256 !== null ? `\t${digests_sha256}` : "";
-        // Write a space for empty flags, because the shell's `read` drops an empty first column.
-        return `${lab.flagsOf(id) || " "}\t${size_bytes ?? "-"}\t${sha256}\t${id}${digestsColumn}\n`;
-      });
-      return textResponse(lines.join(""), 200, headers);
+      const rows = scenarios.map((scenario) => ({ ...scenario, flags: lab.flagsOf(scenario.id) }));
+      return textResponse(formatSuiteTable(rows, query.digests === true), 200, headers);
     });
   },
 });

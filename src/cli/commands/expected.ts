@@ -2,10 +2,12 @@ import { describeIgnoredFields } from "../../engine/check_recorded.ts";
 import { simulatedLab } from "../../engine/local_checker.ts";
 import { type AnyLab, ONLY_HASHES } from "../../labs/any_lab.ts";
 import { digestText } from "../../recorded/digest_list.ts";
+import { formatSuiteTable, type SuiteRow } from "../../report/suite_table.ts";
 import { findLabFolder } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
   loadLabOption,
+  namesScenario,
   readScenarioCommandLine,
   resolveScenarioFlags,
 } from "../options.ts";
@@ -16,12 +18,18 @@ const FORMATS = { hash: null, dump: null, annotated: null, digests: null };
 
 export async function run(call: Invocation): Promise<number> {
   const folder = findLabFolder(call.args);
-  const optionNames = ["after", "format", "output"] as const;
+  const optionNames = ["suite", "after", "format", "output"] as const;
   const syntax = { format: "hash" };
   if (folder === null) {
     const commandLine = await readScenarioCommandLine(call, optionNames, syntax);
     await checkOutputs(call, commandLine, FORMATS);
     const lab = await loadLabOption(commandLine);
+    const suite = commandLine.text("suite");
+    if (suite !== undefined) {
+      checkTableOptions(commandLine);
+      const { listSimulatedRows } = await import("../suite_rows.ts");
+      return printTable(commandLine, await listSimulatedRows(lab, suite));
+    }
     const { after, ...scenario } = await resolveScenarioFlags(commandLine, lab);
     return print(commandLine, simulatedLab(lab), { ...scenario, after: null }, after);
   }
@@ -29,13 +37,34 @@ export async function run(call: Invocation): Promise<number> {
     "../lab_folder/lab_context.ts"
   );
   const context = await readLabContext(folder, call, optionNames, syntax);
-  await checkOutputs(call, context.commandLine, FORMATS);
-  return print(
-    context.commandLine,
-    context.expectedDumps,
-    selectedCase(context),
-    selectedStep(context.commandLine),
-  );
+  const { commandLine, lab, expectedDumps } = context;
+  await checkOutputs(call, commandLine, FORMATS);
+  // In a custom lab, --suite also says where to find a single case, and an only case needs no name.
+  const isOneCase = namesScenario(commandLine) || lab.cases.length === 1;
+  if (isOneCase || commandLine.text("suite") === undefined) {
+    return print(commandLine, expectedDumps, selectedCase(context), selectedStep(commandLine));
+  }
+  checkTableOptions(commandLine);
+  const { listRecordedRows } = await import("../suite_rows.ts");
+  const rows = await listRecordedRows(context);
+  warnOfIgnoredFields(lab);
+  return printTable(commandLine, rows);
+}
+
+/** Rejects the options that only apply to a single scenario. */
+function checkTableOptions(commandLine: CommandLine): void {
+  if (namesScenario(commandLine)) {
+    throw new UsageError("pass either --suite or a single scenario, not both");
+  }
+  const format = commandLine.outputs.find((output) => output.format !== "hash")?.format;
+  if (format === undefined && commandLine.text("after") === undefined) return;
+  const option = format === undefined ? "--after" : `--format ${format}`;
+  throw new UsageError(`--suite lists only final hashes; use ${option} with --scenario ID instead`);
+}
+
+function printTable(commandLine: CommandLine, rows: readonly SuiteRow[]): number {
+  writeAll(commandLine, () => formatSuiteTable(rows));
+  return EXIT.match;
 }
 
 async function print<Case>(
@@ -64,10 +93,13 @@ async function print<Case>(
     // Add a newline only on a terminal, to keep the prompt off the hash's line.
     return file === null && process.stdout.isTTY === true ? `${sha256}\n` : sha256;
   });
-  if (isAskedFor("hash") && lab.ignored.length > 0) {
-    notice(
-      `assay expected: ${describeIgnoredFields(lab)}, so compare dumps with assay verify, not hashes`,
-    );
-  }
+  if (isAskedFor("hash")) warnOfIgnoredFields(lab);
   return EXIT.match;
+}
+
+function warnOfIgnoredFields(lab: Pick<AnyLab<never>, "ignored">): void {
+  if (lab.ignored.length === 0) return;
+  notice(
+    `assay expected: ${describeIgnoredFields(lab)}, so compare dumps with assay verify, not hashes`,
+  );
 }

@@ -129,12 +129,16 @@ const VERIFY: CommandHelp = {
 const EXPECTED: CommandHelp = {
   name: "expected",
   summary: "Print the expected hash or dump for a scenario",
-  usage: ["--lab LAB (--scenario ID | parameters) [options]"],
+  usage: ["--lab LAB (--scenario ID | parameters | --suite NAME) [options]"],
   paragraphs: ["Prints the output that a correct program produces for a scenario."],
   options: {
     Options: [
       SHARED.lab,
       SHARED.scenario,
+      [
+        "--suite NAME",
+        "List the flags, dump size, hash and ID of each scenario in a suite or suite file. In a custom lab, `--scenario` or a one-case suite prints just that case's output.",
+      ],
       [
         "--after T",
         "Print the state after tick or operation `T` (counting from 0) instead of the final state.",
@@ -149,7 +153,6 @@ const EXPECTED: CommandHelp = {
       ["--reference CMD", "Run this program instead of reading the recorded dumps."],
       ["-- FLAGS", "With `--reference`, use these flags instead of `--scenario`."],
       SHARED.timeout,
-      SHARED.suiteFile,
       ["--endpoint URL", "Use a custom lab that this oracle serves. Pass its name to `--lab`."],
     ],
   },

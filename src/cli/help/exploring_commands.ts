@@ -5,11 +5,11 @@ import { EXAMPLE_LAB, SHARED } from "./shared_options.ts";
 const LABS: CommandHelp = {
   name: "labs",
   summary: "List the built-in labs with their parameters and scenarios",
-  usage: [""],
+  usage: ["[--lab LAB]"],
   paragraphs: [
     "Lists the built-in labs. For each one, it shows the program you need to write, its parameters, and the scenarios in its suites with their expected hashes.",
   ],
-  options: {},
+  options: { Options: [["--lab LAB", "List only this lab."]] },
 };
 
 const EPISODES: CommandHelp = {
