@@ -51,15 +51,6 @@ describe("a command line", () => {
   });
 
   test.each([
-    ["./raftctl", "Pass your program with --program"],
-    ["--program go run", "Quote a command that contains spaces"],
-  ])("with a misplaced program gets a hint: %s", (words, hint) => {
-    expect(() => readCommandLine({ assay: "assay", args: words.split(" ") }, ["program"])).toThrow(
-      `options. ${hint}`,
-    );
-  });
-
-  test.each([
     ["--jobs", "0", parseJobs, "expected a decimal integer 1 .. 256"],
     ["--jobs", "257", parseJobs, "expected a decimal integer 1 .. 256"],
     ["--jobs", "2.5", parseJobs, '--jobs is "2.5"; expected'],

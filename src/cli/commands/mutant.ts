@@ -11,6 +11,7 @@ import { u32 } from "../../labs/parts/parameter_types.ts";
 import { withLabFirst } from "../lab_folder/lab_option.ts";
 import { builtInLab, readValue } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
+import { describeStrayArguments } from "../stray_arguments.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 interface InjectedBugs {
@@ -27,6 +28,9 @@ export async function run({ args }: Invocation): Promise<number> {
   const injected = parseBugs(lab, bugId);
   const { words: others, from, until } = withoutRange(words);
   const { flags, output, step } = splitOutputFlag(others);
+  if (/^\w\S*$/.test(flags)) {
+    throw new UsageError(describeStrayArguments([flags], 0, new Set(["scenario"]), false));
+  }
   const scenario = await scenarioIn(lab, flags);
   if (output !== "--events" && (from ?? until) !== undefined) {
     throw new UsageError("--events-from and --events-until require --events");

@@ -18,12 +18,16 @@ export function labFolderOf(lab: string | undefined): string | null {
   throw new UsageError(`--lab ${lab}: ${issue}`);
 }
 
+export function hasLabFiles(folder: string): boolean {
+  return ["cases.tsv", "lab.yaml"].some((file) => isFile(join(folder, file)));
+}
+
 /** Names already warned about, since a command reads `--lab` several times. */
 const warned = new Set<string>();
 
 /** Warns if a built-in lab's name hides a custom lab in the working directory. */
 export function warnOfHiddenFolder(id: string): void {
-  if (warned.has(id) || !["cases.tsv", "lab.yaml"].some((file) => isFile(join(id, file)))) return;
+  if (warned.has(id) || !hasLabFiles(id)) return;
   warned.add(id);
   warn(`assay: ${id} means the built-in lab. For the custom lab in ./${id}, pass --lab ./${id}`);
 }

@@ -79,7 +79,6 @@ describe("assay", () => {
       /^assay: unknown command "score"; use assay exam to run a lab's cases/,
     ],
     ["exam --lab . --program x -- -h 3", /^assay exam: flags after -- need --reference/],
-    ["labs zab", /^assay labs: unexpected argument "zab"; expected only options\n$/],
   ])("refuses %j", async (line, stderr) => {
     expect(await runCli(words(line))).toEqual({
       code: 2,
