@@ -277,3 +277,10 @@ describe("a value whose length matches value_len isn't an encoding bug", () => {
     expect(isMalformed(await reportOn(expected, dump, "bugs"))).toBe(true);
   });
 });
+
+test("the first line doesn't repeat the field in which bytes are missing", async () => {
+  const expected = await scenarioA("zab");
+  const report = await reportOn(expected, expected.dump.slice(1), "alignment");
+  expect(renderText(report)).toContain("(byte 0), magic: 1 byte is missing here\n");
+  expect(describeShift(report)).toContain("magic");
+});

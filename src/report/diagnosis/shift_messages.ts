@@ -20,6 +20,8 @@ interface WordingOptions {
   readonly isReversed?: boolean;
   /** Whether to write `nodes[0].last_zxid` instead of `last_zxid`. */
   readonly hasFullPath?: boolean;
+  /** The field that the sentence has just named. A shift that starts in it is "here". */
+  readonly namedField?: string;
 }
 
 /**
@@ -30,7 +32,7 @@ export function describeShift(report: ShiftSource, wording: WordingOptions = {})
   const shift = report.first_divergence?.shift;
   const [place, ...others] = shift?.places ?? [];
   if (shift === undefined || place === undefined) return null;
-  const { isReversed = false, hasFullPath = false } = wording;
+  const { isReversed = false } = wording;
   const entry = report.first_divergence?.entry;
   if (entry !== undefined) {
     const node = entry.list.includes(".") ? `in ${entry.list}, ` : "";
@@ -54,7 +56,7 @@ export function describeShift(report: ShiftSource, wording: WordingOptions = {})
     );
   }
   const or = alternatives.length === 0 ? "" : ` (or ${alternatives.join(", or ")})`;
-  return `${plural(size, "byte")} ${verb} ${describePlace(place, hasFullPath)}${or}`;
+  return `${plural(size, "byte")} ${verb} ${describePlace(place, wording)}${or}`;
 }
 
 export function describeShiftCause(shift: Shift) {
@@ -118,11 +120,15 @@ function isOnlyWider({ widened, size_bytes }: Shift): boolean {
   return widened !== null && !WIDTHS.includes(size_bytes);
 }
 
-function describePlace({ relation, field, each }: ShiftPlace, hasFullPath = false): string {
+function describePlace(
+  { relation, field, each }: ShiftPlace,
+  { hasFullPath, namedField }: WordingOptions = {},
+): string {
   const elements = each && `each ${elementOf(each)}`;
   if (relation === "end") return `at the end of ${elements ?? (field || "the dump")}`;
-  if (elements === null) return `${relation} ${field}`;
-  return `${relation} ${hasFullPath ? field : nameOf(field)}, in ${elements}`;
+  const name = elements === null || hasFullPath ? field : nameOf(field);
+  const where = relation === "at" && field === namedField ? "here" : `${relation} ${name}`;
+  return elements === null ? where : `${where}, in ${elements}`;
 }
 
 function elementOf(list: string): string {

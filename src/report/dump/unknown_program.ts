@@ -23,7 +23,7 @@ export function flagsOf({ reproduce }: Report): string | null {
 export function describePlaceholder(courseCommand: string | undefined): string | null {
   return courseCommand === undefined
     ? null
-    : `Include any subcommand in ${YOUR_PROGRAM} (./${courseCommand}), and quote it unless it starts the command.`;
+    : `Include any subcommand in ${YOUR_PROGRAM} (./${courseCommand}). After --program or PROGRAM=, put both words in one pair of quotes.`;
 }
 
 /**
