@@ -23,9 +23,9 @@ function buildSection(help: CommandHelp): string[] {
   ];
 }
 
-/** Describes an option only under the first command that has it. Later commands link there. */
+/** Describes an option under only one command. The others link straight to it. */
 function buildOptionRows(help: CommandHelp, options: readonly OptionHelp[]): string[][] {
-  const byCommand = Map.groupBy(options, (option) => findFirstCommandWith(option) ?? help);
+  const byCommand = Map.groupBy(options, (option) => findDescribingCommand(option) ?? help);
   const described = (byCommand.get(help) ?? []).map(([syntax, text]) => [code(syntax), text]);
   byCommand.delete(help);
   const linked = [...byCommand].map(([{ name }, shared]) => [
@@ -35,7 +35,9 @@ function buildOptionRows(help: CommandHelp, options: readonly OptionHelp[]): str
   return [...described, ...linked];
 }
 
-function findFirstCommandWith(option: OptionHelp): CommandHelp | undefined {
+function findDescribingCommand(option: OptionHelp): CommandHelp | undefined {
+  const [, , detailsIn] = option;
+  if (detailsIn !== undefined) return COMMAND_HELP.find(({ name }) => name === detailsIn);
   return COMMAND_HELP.find(({ options }) =>
     Object.values(options)
       .flat()

@@ -12,6 +12,9 @@ const REFERENCE = readFileSync(join(ROOT, "docs/reference/commands.md"), "utf8")
 const CUSTOM_LAB = join(ROOT, "conformance/examples/depot");
 const PARAMETERS = new Set(LABS.flatMap((lab) => Object.keys(lab.parameters).map(parameterOption)));
 
+const findSection = (name: string) =>
+  REFERENCE.split(/^## /m).find((text) => text.startsWith(`assay ${name}\n`));
+
 /** Reads the options that a command accepts from its error about an unknown option. */
 async function findAcceptedOptions(...args: string[]): Promise<string[]> {
   const { stderr } = await runCli([...args, "--zzzzzz"]);
@@ -33,15 +36,24 @@ test.each(NAMES.filter((name) => name !== "mutant"))(
       ...(await findAcceptedOptions(name, "--lab", CUSTOM_LAB)),
     ]);
     const { stdout } = await runCli([name, "--help"]);
-    const section = REFERENCE.split(/^## /m).find((text) => text.startsWith(`assay ${name}\n`));
     expect(new Set(stdout.match(/(?<=^ {2}--)[\w-]+/gm))).toEqual(accepted);
-    expect(new Set(section?.match(/(?<=^\| [^|\n]*`--)[\w-]+/gm))).toEqual(accepted);
+    expect(new Set(findSection(name)?.match(/(?<=^\| [^|\n]*`--)[\w-]+/gm))).toEqual(accepted);
   },
 );
 
 test("the reference describes each option once", () => {
   const rows = REFERENCE.match(/^\| `--(?!.*\| See \[).*/gm);
   expect(rows).toEqual([...new Set(rows)]);
+});
+
+test("a shared option's link leads to its description, not to another reference", () => {
+  const links = [...REFERENCE.matchAll(/^\| `(.*)` \| See \[`(\w+)`/gm)];
+  expect(links).not.toEqual([]);
+  for (const [, options, name] of links) {
+    for (const option of options.split("`, `")) {
+      expect(findSection(name)).toMatch(new RegExp(`^\\| \`${option}\\b(?!.* See )`, "m"));
+    }
+  }
 });
 
 test("the reference covers every option that the parser defines", () => {

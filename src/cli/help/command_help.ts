@@ -3,7 +3,8 @@
  * with backticks.
  */
 
-export type OptionHelp = readonly [syntax: string, description: string];
+/** If the description is only a summary, `detailsIn` is the command that has the full one. */
+export type OptionHelp = readonly [syntax: string, description: string, detailsIn?: string];
 
 export interface CommandHelp {
   readonly name: string;

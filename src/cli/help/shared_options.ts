@@ -14,7 +14,7 @@ export const SHARED = {
     "--scenario ID",
     "The scenario, as listed by `assay labs`. You can pass its parameters instead, such as `--seed 42 --nodes 3`.",
   ],
-  suiteFile: ["--suite FILE", "The suite file that defines the case. See `assay exam`."],
+  suiteFile: ["--suite FILE", "The suite file that defines the case.", "exam"],
   without: [
     "--without NAMES",
     "Never pass these flags to your program, for example `dump,outage`. Use this if they mean something else to it.",
@@ -39,13 +39,13 @@ export const REPORT_HELP: readonly OptionHelp[] = [
 ];
 
 export const DECODING_HELP: readonly OptionHelp[] = [
-  ["--as FORMAT", "Parse the data in this format. See `assay diff`."],
+  ["--as FORMAT", "Parse the data in this format.", "diff"],
   ["--proto FILE", "Parse the data as protobuf, using this schema."],
   ["--message NAME", "The protobuf message type, if the schema defines several."],
 ];
 
 export const COMPARISON_HELP: readonly OptionHelp[] = [
-  ["--ignore NAME", "Ignore a field or a kind of difference. See `assay diff`."],
-  ["--tolerance BOUND", "Allow floats to differ within this bound. See `assay diff`."],
+  ["--ignore NAME", "Ignore a field or a kind of difference.", "diff"],
+  ["--tolerance BOUND", "Allow floats to differ within this bound.", "diff"],
   ...DECODING_HELP,
 ];

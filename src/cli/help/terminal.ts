@@ -19,8 +19,8 @@ export function wrapProse(prose: string, width = WIDTH): string[] {
 export function formatLists(lists: CommandHelp["options"]): string[][] {
   const rows = Object.values(lists).flat();
   const indent = Math.max(0, ...rows.map(([syntax]) => syntax.length)) + 4;
-  const formatRow = ([syntax, description]: OptionHelp) =>
-    wrapProse(description, WIDTH - indent).map(
+  const formatRow = ([syntax, text, detailsIn]: OptionHelp) =>
+    wrapProse(detailsIn ? `${text} See \`assay ${detailsIn}\`.` : text, WIDTH - indent).map(
       (line, i) => (i === 0 ? `  ${syntax}` : "").padEnd(indent) + line,
     );
   return Object.entries(lists).map(([title, list]) => [`${title}:`, ...list.flatMap(formatRow)]);
