@@ -4,7 +4,7 @@
  * calls it.
  */
 
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { HEADERS_FILE } from "../../src/api/http/headers_file.ts";
 import { builtDocuments } from "../../src/api/routes/openapi_document.ts";
@@ -15,7 +15,9 @@ import { LABS } from "../../src/labs/index.ts";
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error("usage: node scripts/support/documents.ts FOLDER");
 const page = readFileSync(join(folder, "index.html"), "utf8");
-const manual = manualFiles(page);
+const [searchScript] = globSync("assets/search_box-*.js", { cwd: folder });
+if (searchScript === undefined) throw new Error(`${folder} has no script for the manual's search`);
+const manual = manualFiles(page, `/${searchScript}`);
 const headers = ["/_headers", HEADERS_FILE] as const;
 const script = readFileSync(
   join(import.meta.dirname, "../../conformance/examples", JOB_SCRIPT),

@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { transformSync } from "rolldown/utils";
+import { indexPage } from "./manual_index.ts";
 import { type RenderedPage, renderPage } from "./manual_markup.ts";
 import {
   attachments,
@@ -12,14 +13,19 @@ import {
 } from "./manual_sources.ts";
 
 const SCRIPT_SOURCE = "src/web/manual.ts";
+const STYLE_SOURCES = ["src/web/style/manual.css", "src/web/style/manual_search.css"];
 
 type BuiltPage = Page & RenderedPage;
 
 /**
  * Builds the served files, by path: each page as HTML and Markdown, plus their assets. `webUi` is
- * the web UI's built HTML, whose stylesheets they share.
+ * the web UI's built HTML, whose stylesheets they share. `searchScript` is the URL of the search
+ * box's bundle.
  */
-export function manualFiles(webUi: string): ReadonlyMap<string, string | Buffer> {
+export function manualFiles(
+  webUi: string,
+  searchScript: string,
+): ReadonlyMap<string, string | Buffer> {
   const sections = manualSections();
   const attached = attachments();
   const addresses = new Map([
@@ -32,28 +38,39 @@ export function manualFiles(webUi: string): ReadonlyMap<string, string | Buffer>
     ),
     ...attached,
   ]);
-  const style = String(readSource("src/web/style/manual.css"));
+  const builtSections = sections.map((section) => ({
+    ...section,
+    pages: section.pages.map((page) => ({
+      ...page,
+      ...renderPage(page.file, { addresses, textAddresses }),
+    })),
+  }));
+  const index = JSON.stringify(
+    builtSections.flatMap(({ title, pages }) => pages.flatMap((page) => indexPage(page, title))),
+  );
+  const indexPath = hashedAssetPath("json", index);
+  const style = STYLE_SOURCES.map(readSource).join("\n");
   const stylePath = hashedAssetPath("css", style);
   const script = transformSync(SCRIPT_SOURCE, String(readSource(SCRIPT_SOURCE))).code;
   const scriptPath = hashedAssetPath("js", script);
   const files = new Map<string, string | Buffer>([
     [stylePath, style],
     [scriptPath, script],
+    [indexPath, index],
     ...[...attached].map(([file, address]) => [address, readSource(file)] as const),
   ]);
   const head = [
     ...(webUi.match(/<link rel="(?:icon|stylesheet)"[^>]*>/g) ?? []),
     `<link rel="stylesheet" href="${stylePath}">`,
     `<script src="${scriptPath}"></script>`,
+    `<script type="module" src="${searchScript}"></script>`,
   ].join("\n");
-  for (const section of sections) {
+  const searchBox = renderSearchBox(indexPath);
+  for (const section of builtSections) {
     const tabs = tabsOf(sections, section);
-    const pages = section.pages.map((page) => ({
-      ...page,
-      ...renderPage(page.file, { addresses, textAddresses }),
-    }));
-    for (const page of pages) {
-      const document = documentOf(page, { head, tabs, contents: contentsOf(pages, page) });
+    for (const page of section.pages) {
+      const contents = contentsOf(section.pages, page);
+      const document = documentOf(page, { head, tabs, searchBox, contents });
       for (const stem of page.stems) {
         files.set(`${stem}.html`, document);
         // Serve Markdown as `.txt`, because some browsers download `.md` files.
@@ -77,6 +94,20 @@ function tabsOf(sections: readonly Section[], current: Section): string {
   return tabs.join("");
 }
 
+/** The input stays disabled until src/web/search/search_box.ts runs. */
+function renderSearchBox(indexPath: string): string {
+  return `<search data-index="${indexPath}">
+<input type="text" role="combobox" aria-label="Search the manual" placeholder="Search the manual"
+  aria-controls="search-results" aria-expanded="false" aria-autocomplete="list"
+  aria-keyshortcuts="/" autocomplete="off" autocapitalize="off" spellcheck="false"
+  enterkeyhint="go" maxlength="200" disabled>
+<div class="search-popup">
+<p role="status"></p>
+<div id="search-results" role="listbox" aria-label="Search results" tabindex="-1" hidden></div>
+</div>
+</search>`;
+}
+
 /** Renders the sidebar: the section's pages, and the current page's headings. */
 function contentsOf(pages: readonly BuiltPage[], current: BuiltPage): string {
   const headings = current.headings
@@ -92,7 +123,12 @@ function contentsOf(pages: readonly BuiltPage[], current: BuiltPage): string {
 
 function documentOf(
   { title, markup }: RenderedPage,
-  { head, tabs, contents }: Readonly<Record<"head" | "tabs" | "contents", string>>,
+  {
+    head,
+    tabs,
+    searchBox,
+    contents,
+  }: Readonly<Record<"head" | "tabs" | "searchBox" | "contents", string>>,
 ): string {
   return `<!doctype html>
 <html lang="en">
@@ -108,6 +144,7 @@ ${head}
 <header class="shell">
 <a class="brand" href="/">Assay</a>
 <nav aria-label="Manual">${tabs}</nav>
+${searchBox}
 </header>
 <div class="sides">
 <nav class="contents" aria-label="Contents"><ul>${contents}</ul></nav>
