@@ -1,10 +1,12 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
-import { beforeAll, expect, inject, test } from "vitest";
+import { beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
 import { installFromClone } from "../../../scripts/exam/installation.ts";
 import { install } from "../../../scripts/package/packed.ts";
+import { openPage, startBrowser } from "../../../scripts/support/browser.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { writeOrchard } from "../../support/orchard.ts";
 import {
@@ -208,4 +210,17 @@ test("its types need no other package, and fetch takes a dump of the library", a
     write(project, "types.mts", lines.join("\n")),
   ]);
   expect(stdout.match(/^\S.*error/gm)).toEqual(["types.mts(3,14): error"]);
+});
+
+test("the installed oracle's manual can be searched in a browser", async () => {
+  const { serve } = createRequire(join(project, "main.js"))("assay/miniflare");
+  const oracle = await serve();
+  onTestFinished(oracle.stop);
+  const browser = await startBrowser();
+  onTestFinished(browser.close);
+  const { page, complaints, elsewhere } = await openPage(browser, `${oracle.url}/docs`);
+  await page.getByRole("combobox").fill("--known-failing");
+  await page.getByRole("option", { name: /^Known failures/ }).click();
+  await page.waitForURL(`${oracle.url}/docs/ci#known-failures`);
+  expect({ complaints, elsewhere }).toEqual({ complaints: [], elsewhere: [] });
 });

@@ -71,6 +71,7 @@ describe("the tarball", () => {
   test.each([
     ["dist", "js-yaml"],
     ["dist/worker", "hono"],
+    ["dist/web", "minisearch"],
     ["dist/web", "preact"],
     ["dist/web", "protobufjs"],
   ])("has in %s the licence of %s", (bundle, library) => {
