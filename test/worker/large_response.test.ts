@@ -2,6 +2,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { streamIfLarge, streamLazily } from "../../src/api/http/large_response.ts";
 import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
 import { LARGE_BODY, textResponse } from "../../src/api/http/respond.ts";
+import { Scheduler } from "../../src/api/http/scheduler.ts";
 
 function startRequest() {
   const runContext = new RequestRunContext(new AbortController().signal);
@@ -15,7 +16,7 @@ test("a long listing is generated as the client reads it", async () => {
   function* generate() {
     for (generated = 0; generated < chunks.length; generated++) yield chunks[generated];
   }
-  const body = await streamLazily(new Uint8Array(), generate, startRequest().runContext);
+  const body = streamLazily(new Uint8Array(), generate, startRequest().runContext);
   let [text, generatedAtStart] = ["", -1];
   const decoder = new TextDecoder();
   for await (const bytes of body as ReadableStream) {
@@ -26,11 +27,20 @@ test("a long listing is generated as the client reads it", async () => {
   expect(text === chunks.join("")).toBe(true);
 });
 
+test("a long listing is sized without waiting for a turn, since it may hold the lock", async () => {
+  const turn = vi.spyOn(Scheduler.prototype, "turn");
+  onTestFinished(() => turn.mockRestore());
+  const chunks = Array<string>(10).fill("x".repeat(LARGE_BODY));
+  const body = streamLazily(new Uint8Array(), () => chunks, startRequest().runContext);
+  expect((await new Response(body).text()).length).toBe(10 * LARGE_BODY);
+  expect(turn).toHaveBeenCalledTimes(0);
+});
+
 test.each([
   ["is short", ["a", "b"]],
   ["is mostly one chunk", ["a", "b".repeat(2 * LARGE_BODY)]],
-])("a listing that %s is returned whole", async (_, chunks) => {
-  const body = await streamLazily(new Uint8Array(), () => chunks, startRequest().runContext);
+])("a listing that %s is returned whole", (_, chunks) => {
+  const body = streamLazily(new Uint8Array(), () => chunks, startRequest().runContext);
   expect(body === chunks.join("")).toBe(true);
 });
 

@@ -45,19 +45,20 @@ const COPIES_PER_CHUNK = 4;
  * the Content-Length and any error. Returns a string if streaming would save little memory.
  * `source` must not be freed when the request ends.
  */
-export async function streamLazily(
+export function streamLazily(
   source: Uint8Array,
   generate: (source: Uint8Array) => Iterable<string>,
   runContext: RequestRunContext,
-): Promise<string | ReadableStream<Uint8Array>> {
+): string | ReadableStream<Uint8Array> {
   let [text, size, longest] = ["", 0, 0];
+  // Don't yield in this pass. The request may hold HEAVY_LOCK, so other heavy requests would have
+  // to wait while it queues for each turn.
   for (const chunk of generate(source)) {
     const bytes = ENCODER.encode(chunk);
     size += bytes.length;
     longest = Math.max(longest, bytes.length);
     releaseLarge(bytes);
     text = size <= LARGE_BODY ? text + chunk : "";
-    if (size > LARGE_BODY) await runContext.giveWay();
   }
   if (size <= LARGE_BODY) return text;
   const heldBytes = source.buffer.byteLength + COPIES_PER_CHUNK * longest;

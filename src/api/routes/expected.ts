@@ -99,12 +99,12 @@ export const getAnnotated = defineEndpoint({
         : `${call.lab.id} has no layout.ksy to name the fields`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
-    return respondWithDump(call, "annotated", async ({ dump }) => {
+    return respondWithDump(call, "annotated", ({ dump }) => {
       const max = LIMITS.annotated_dump_bytes;
       if (dump.length > max) {
         throw new WorkLimitError("bytes of annotated dump", max, `a dump of ${dump.length} bytes`);
       }
-      return textResponse(await streamLazily(dump, annotate, call.runContext));
+      return textResponse(streamLazily(dump, annotate, call.runContext));
     });
   },
 });
@@ -120,13 +120,13 @@ function respondWithDump(
     runContext,
   }: { c: AppContext; scenario: RunAdapter; runContext: RequestRunContext },
   variant: string,
-  render: (expected: ReferenceDump) => Response | Promise<Response>,
+  render: (expected: ReferenceDump) => Response,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
     const { origin, ...expected } = await (variant === "dump"
       ? runContext.computeForTransfer(scenario.dump, ({ dump }) => dump.buffer.byteLength)
       : scenario.dump());
-    const response = await render(expected);
+    const response = render(expected);
     response.headers.set("Assay-Provenance", expected.provenance);
     if (origin !== undefined) response.headers.set("Assay-Expected", origin);
     // List the ignored fields, since they let a correct dump have a different hash.
