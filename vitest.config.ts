@@ -40,7 +40,7 @@ const IN_WORKERD = [
   "test/files/formats/binary/pem.test.ts",
   "test/base/hash_text.test.ts",
   "test/base/text/*.test.ts",
-  "test/api/http/json_body.test.ts",
+  "test/api/bodies/json_body.test.ts",
 ];
 
 /**

@@ -11,7 +11,7 @@ async function respond(request: Request, env: Bindings): Promise<Response> {
   if (!env.DRAIN_BODIES || response.ok || request.body === null || response.body === null) {
     return response;
   }
-  const { withDrainedBody } = await import("./http/drain.ts");
+  const { withDrainedBody } = await import("./bodies/drain.ts");
   return withDrainedBody(request.body, response);
 }
 

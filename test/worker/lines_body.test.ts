@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createLinesFeed } from "../../src/api/http/lines_body.ts";
+import { createLinesFeed } from "../../src/api/bodies/lines_body.ts";
 import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 

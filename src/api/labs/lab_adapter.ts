@@ -7,9 +7,9 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
+import type { PostedSubmission } from "../bodies/submission_body.ts";
 import type { CacheStatus } from "../http/expected_store.ts";
 import type { RangeQuery } from "../http/range.ts";
-import type { PostedSubmission } from "../http/submission_body.ts";
 import type { CaseMetadata, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
 
 /**

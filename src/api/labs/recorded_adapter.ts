@@ -20,6 +20,8 @@ import {
 import { describeCases, describeUnrecordedCases } from "../../recorded/unrecorded_cases.ts";
 import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/digests_report.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
+import { extractCustomLabHash } from "../bodies/submission_body.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
@@ -28,8 +30,6 @@ import { resolveStepRange } from "../http/range.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { LARGE_BODY } from "../http/respond.ts";
-import { extractCustomLabHash } from "../http/submission_body.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 import {

@@ -10,16 +10,16 @@ import { describeScenarioNames, lookUpScenario } from "../../labs/named_scenario
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
+import { createLinesFeed } from "../bodies/lines_body.ts";
+import { extractPostedHash } from "../bodies/submission_body.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { getExpectedDump } from "../http/expected_store.ts";
-import { createLinesFeed } from "../http/lines_body.ts";
 import { originOf } from "../http/origin.ts";
 import { invalidQueryParameter, type RangeQuery, resolveStepRange } from "../http/range.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { resolveQueryScenario, scenarioParameters } from "../http/scenario_query.ts";
-import { extractPostedHash } from "../http/submission_body.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummaryDocument } from "./documents.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 

@@ -10,14 +10,14 @@ import {
   bisectResponseSchema,
   renderBisectResponse,
 } from "../../report/runs/bisect_response.ts";
-import { parseJson } from "../http/json_body.ts";
-import { choiceOf, integer, listOf, objectShape, sentHash } from "../http/json_shape.ts";
+import { parseJson } from "../bodies/json_body.ts";
+import { choiceOf, integer, listOf, objectShape, sentHash } from "../bodies/json_shape.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { invalidQueryParameter } from "../http/range.ts";
 import { jsonOrText } from "../http/respond.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 

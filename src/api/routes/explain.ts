@@ -7,7 +7,7 @@ import {
   explainRequestSchema,
   explainResponseSchema,
 } from "../../report/explain/explain_schema.ts";
-import { parseJson } from "../http/json_body.ts";
+import { parseJson } from "../bodies/json_body.ts";
 import {
   choiceOf,
   either,
@@ -16,11 +16,11 @@ import {
   recordOf,
   sentHash,
   stringShape,
-} from "../http/json_shape.ts";
+} from "../bodies/json_shape.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText, NO_STORE_HEADERS, textResponse } from "../http/respond.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 

@@ -3,13 +3,13 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { ParameterType } from "../../labs/parts/parameter_types.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
+import { parseJson } from "../bodies/json_body.ts";
+import { listOf, objectShape, stringShape } from "../bodies/json_shape.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import type { AppContext } from "../http/app_env.ts";
-import { parseJson } from "../http/json_body.ts";
-import { listOf, objectShape, stringShape } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 

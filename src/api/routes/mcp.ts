@@ -1,11 +1,11 @@
 import { LIMITS } from "../../base/limits.ts";
 import { isObject } from "../../base/text/input_text.ts";
-import { parseJson } from "../http/json_body.ts";
-import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.ts";
+import { parseJson } from "../bodies/json_body.ts";
+import { anything, type BodyShape, listOf, recordOf } from "../bodies/json_shape.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { enforceRateLimit } from "../http/rate_limit.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 

@@ -1,10 +1,10 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { parseJson } from "../http/json_body.ts";
-import { either, integer, recordOf, stringShape } from "../http/json_shape.ts";
+import { parseJson } from "../bodies/json_body.ts";
+import { either, integer, recordOf, stringShape } from "../bodies/json_shape.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE, requireMediaType } from "../http/media_type.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
 
 const EXPECTED =

@@ -10,7 +10,7 @@ import {
   verdictsRequestSchema,
   verdictsSchema,
 } from "../../report/verdicts_schema.ts";
-import { parseJson } from "../http/json_body.ts";
+import { parseJson } from "../bodies/json_body.ts";
 import {
   choiceOf,
   either,
@@ -20,12 +20,12 @@ import {
   recordOf,
   sentHash,
   stringShape,
-} from "../http/json_shape.ts";
+} from "../bodies/json_shape.ts";
+import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../http/respond.ts";
 import { noScenarioProblem } from "../http/scenario_query.ts";
-import { readTextBody } from "../http/whole_body.ts";
 import { BODY_HEADERS, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 

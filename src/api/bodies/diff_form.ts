@@ -8,11 +8,11 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../engine/files/compare_options.ts";
-import { exampleDiffRequest } from "./diff_url.ts";
-import { MULTIPART_TYPE } from "./media_type.ts";
+import { exampleDiffRequest } from "../http/diff_url.ts";
+import { MULTIPART_TYPE } from "../http/media_type.ts";
+import { originOf } from "../http/origin.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
-import { originOf } from "./origin.ts";
-import type { RequestRunContext } from "./request_run_context.ts";
 import { readWholeBody } from "./whole_body.ts";
 
 /** How many form parts may share a name, and their maximum size. */

@@ -2,6 +2,7 @@ import { bytesOfBase64 } from "../../base/base64.ts";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { InputText, isObject } from "../../base/text/input_text.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { type HashField, SCENARIO_IN_URL } from "./hash_field.ts";
 import { parseJson } from "./json_body.ts";
 import {
@@ -12,7 +13,6 @@ import {
   sentHash,
   stringShape,
 } from "./json_shape.ts";
-import type { RequestRunContext } from "./request_run_context.ts";
 
 /** The contents of a form or JSON body: a dump, a lower-case hash, or both. */
 export type SubmissionFields =

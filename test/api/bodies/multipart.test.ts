@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { readParts } from "../../../src/api/http/multipart.ts";
+import { readParts } from "../../../src/api/bodies/multipart.ts";
 
 /** Random bytes with many boundaries and line breaks. */
 const bytes = fc

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { URL_ENCODED_HASH } from "../../../src/api/http/hash_field.ts";
+import { URL_ENCODED_HASH } from "../../../src/api/bodies/hash_field.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
 

@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { parseJson } from "../../../src/api/http/json_body.ts";
+import { parseJson } from "../../../src/api/bodies/json_body.ts";
 import {
   anything,
   type BodyShape,
   integer,
   objectShape,
-} from "../../../src/api/http/json_shape.ts";
+} from "../../../src/api/bodies/json_shape.ts";
 import { Problem, type ProblemItem } from "../../../src/base/errors.ts";
 
 function refusals(text: string, shape: BodyShape<unknown> = anything): readonly ProblemItem[] {

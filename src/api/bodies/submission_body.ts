@@ -4,11 +4,11 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { hashInFile, hashInsteadOf } from "../../base/text/sent_instead.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import type { ReferenceDump } from "../../labs/any_lab.ts";
+import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
+import { SMALL_BODY_BYTES } from "../http/memory_pools.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { announcedBytes, BODY_CHUNK_BYTES, planBody, readBody } from "./body.ts";
 import { type HashField, URL_ENCODED_HASH } from "./hash_field.ts";
-import { BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "./media_type.ts";
-import { SMALL_BODY_BYTES } from "./memory_pools.ts";
-import type { RequestRunContext } from "./request_run_context.ts";
 import { readSubmissionJson } from "./submission_json.ts";
 import { readWholeBody } from "./whole_body.ts";
 

@@ -1,9 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
+import { SMALL_BODY_BYTES } from "../http/memory_pools.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { announcedBytes, planBody, readBody } from "./body.ts";
-import { SMALL_BODY_BYTES } from "./memory_pools.ts";
-import type { RequestRunContext } from "./request_run_context.ts";
 
 /**
  * Feeds posted digests or an event log to a comparison. Comparing may take HEAVY_LOCK, so it starts

@@ -1,5 +1,10 @@
 import { Problem } from "../../base/errors.ts";
-import { checkDigest, type DeclaredDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
+import {
+  checkDigest,
+  type DeclaredDigest,
+  parseContentDigest,
+  StreamedDigest,
+} from "../http/digest.ts";
 
 /** The read size. The default reader's 4 KiB chunks make reading four times slower. */
 export const BODY_CHUNK_BYTES = 64 * 1024;
