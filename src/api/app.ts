@@ -1,6 +1,7 @@
 import { Hono } from "hono";
 import type { Registry } from "../labs/lab_entry.ts";
 import { REGISTRY } from "../labs/registry.ts";
+import { responseCache } from "./capacity/response_cache.ts";
 import type { AppContext, AppEnv } from "./http/app_env.ts";
 import { commonHeaders } from "./http/common_headers.ts";
 import { allowOrigin, type PathAccess, preflight } from "./http/cors.ts";
@@ -10,7 +11,6 @@ import { requireUrl } from "./http/origin.ts";
 import { MANUAL_FOLDERS, manualFile, PAGE_FILES, pageFile } from "./http/page.ts";
 import { rateLimit } from "./http/rate_limit.ts";
 import { requestLog } from "./http/request_log.ts";
-import { responseCache } from "./http/response_cache.ts";
 import { respondAsVersion02, VERSION_02 } from "./http/version_02.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
 import { ENDPOINTS } from "./routes/index.ts";

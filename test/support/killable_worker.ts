@@ -1,5 +1,5 @@
 import { createApp } from "../../src/api/app.ts";
-import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
+import { RequestRunContext } from "../../src/api/capacity/request_run_context.ts";
 
 /**
  * The oracle with a simulated CPU limit: the header `Kill-At: N` kills a request when it is granted

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { streamIfLarge, streamLazily } from "../../src/api/http/large_response.ts";
-import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
+import { streamIfLarge, streamLazily } from "../../src/api/capacity/large_response.ts";
+import { RequestRunContext } from "../../src/api/capacity/request_run_context.ts";
+import { Scheduler } from "../../src/api/capacity/scheduler.ts";
 import { LARGE_BODY, textResponse } from "../../src/api/http/respond.ts";
-import { Scheduler } from "../../src/api/http/scheduler.ts";
 
 function startRequest() {
   const runContext = new RequestRunContext(new AbortController().signal);

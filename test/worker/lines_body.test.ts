@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createLinesFeed } from "../../src/api/bodies/lines_body.ts";
-import { RequestRunContext } from "../../src/api/http/request_run_context.ts";
+import { RequestRunContext } from "../../src/api/capacity/request_run_context.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 
 const CHUNK_BYTES = 64 * 1024;

@@ -8,10 +8,10 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../engine/files/compare_options.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import { exampleDiffRequest } from "../http/diff_url.ts";
 import { MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";
 import { readWholeBody } from "./whole_body.ts";
 

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { SMALL_BODY_BYTES } from "../http/memory_pools.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
+import { SMALL_BODY_BYTES } from "../capacity/memory_pools.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import { announcedBytes, planBody, readBody } from "./body.ts";
 
 /**

@@ -2,7 +2,7 @@ import { bytesOfBase64 } from "../../base/base64.ts";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { InputText, isObject } from "../../base/text/input_text.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import { type HashField, SCENARIO_IN_URL } from "./hash_field.ts";
 import { parseJson } from "./json_body.ts";
 import {

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import { InputText } from "../../base/text/input_text.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import { announcedBytes, planBody, readBody } from "./body.ts";
 
 /** Initial buffer size for a body of unknown length. */

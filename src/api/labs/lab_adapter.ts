@@ -8,7 +8,7 @@ import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { PostedSubmission } from "../bodies/submission_body.ts";
-import type { CacheStatus } from "../http/expected_store.ts";
+import type { CacheStatus } from "../capacity/expected_store.ts";
 import type { RangeQuery } from "../http/range.ts";
 import type { CaseMetadata, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
 

@@ -22,13 +22,13 @@ import { partFilter, partQuery, recordedDigestsText } from "../../report/runs/di
 import { postCommand } from "../../report/text_parts/curl_command.ts";
 import { extractCustomLabHash } from "../bodies/submission_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { findOrThrow } from "../http/path_parameter.ts";
 import { resolveStepRange } from "../http/range.ts";
 import { openServedLab } from "../http/recorded_labs.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
 import { LARGE_BODY } from "../http/respond.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";

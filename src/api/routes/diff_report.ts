@@ -7,9 +7,9 @@ import { givenValues } from "../../engine/files/compare_options.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Report } from "../../report/schema.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../bodies/diff_form.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { diffUrl } from "../http/diff_url.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
 import { replacingLabs } from "../labs/replaced_lab.ts";
 
 /**

@@ -1,15 +1,15 @@
 import { Problem } from "../../base/errors.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn, type Registry } from "../../labs/lab_entry.ts";
+import { streamIfLarge } from "../capacity/large_response.ts";
+import { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
 import { readIndexFile } from "../http/index_files.ts";
-import { streamIfLarge } from "../http/large_response.ts";
 import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { RequestRunContext } from "../http/request_run_context.ts";
 import { NO_SCENARIO } from "../http/scenario_query.ts";
 import type { LabAdapter, RunAdapter } from "../labs/lab_adapter.ts";
 import { adaptSimulatedLab } from "../labs/simulated_adapter.ts";

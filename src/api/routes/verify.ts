@@ -14,7 +14,7 @@ import {
 } from "../../report/runs/scenario_messages.ts";
 import { sentHashSchema } from "../../report/schema.ts";
 import { extractPostedHash, readPostedSubmission } from "../bodies/submission_body.ts";
-import { getExpectedDump } from "../http/expected_store.ts";
+import { getExpectedDump } from "../capacity/expected_store.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { servedLabs } from "../http/recorded_labs.ts";

@@ -6,9 +6,9 @@ import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
 import { readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { withGuess } from "../../report/guessed_report.ts";
 import type { Report } from "../../report/schema.ts";
+import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { originOf } from "../http/origin.ts";
-import type { RequestRunContext } from "../http/request_run_context.ts";
 import {
   openLabAdapter,
   withLabFileProblems,

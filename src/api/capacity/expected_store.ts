@@ -8,9 +8,9 @@ import { unitsOfDump } from "../../base/work.ts";
 import { type Expected, simulateInSlices, toExpectedWithHash } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { estimateExpectedBytes } from "../../labs/memory_estimates.ts";
-import type { AppContext } from "./app_env.ts";
-import { deploymentOf } from "./conditional.ts";
-import { StreamedDigest } from "./digest.ts";
+import type { AppContext } from "../http/app_env.ts";
+import { deploymentOf } from "../http/conditional.ts";
+import { StreamedDigest } from "../http/digest.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Whether an expected dump was computed for this request or for an earlier one. */

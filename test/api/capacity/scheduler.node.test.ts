@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { ClockLag } from "../../../src/api/http/clock_lag.ts";
-import { Scheduler, SILENT_MS, Task } from "../../../src/api/http/scheduler.ts";
+import { ClockLag } from "../../../src/api/capacity/clock_lag.ts";
+import { Scheduler, SILENT_MS, Task } from "../../../src/api/capacity/scheduler.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

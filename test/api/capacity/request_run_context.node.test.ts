@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { STEADY_BYTES, TRANSFER_MS } from "../../../src/api/http/client_allowance.ts";
-import { LOCK_BYTES } from "../../../src/api/http/memory_pools.ts";
-import { RequestRunContext } from "../../../src/api/http/request_run_context.ts";
+import { STEADY_BYTES, TRANSFER_MS } from "../../../src/api/capacity/client_allowance.ts";
+import { LOCK_BYTES } from "../../../src/api/capacity/memory_pools.ts";
+import { RequestRunContext } from "../../../src/api/capacity/request_run_context.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 
 const MIB = 1024 * 1024;

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LruCache } from "../../base/lru_cache.ts";
-import type { AppContext, Middleware } from "./app_env.ts";
+import type { AppContext, Middleware } from "../http/app_env.ts";
 
 /** The cache's total size and maximum entry size. Frequently requested responses are small. */
 const CACHE_BYTES = 1024 * 1024;

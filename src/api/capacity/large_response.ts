@@ -1,7 +1,7 @@
 /** Sends large response bodies in chunks, and accounts for their memory while the client reads. */
 import { release, releaseLarge } from "../../base/memory.ts";
+import { LARGE_BODY, largeBodyOf } from "../http/respond.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
-import { LARGE_BODY, largeBodyOf } from "./respond.ts";
 
 const CHUNK_BYTES = 64 * 1024;
 const ENCODER = new TextEncoder();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { RequestRunContext } from "../../../src/api/http/request_run_context.ts";
+import { RequestRunContext } from "../../../src/api/capacity/request_run_context.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { SimulatedClock } from "../../support/simulated_clock.ts";
 
