@@ -13,7 +13,7 @@ const RUN_WHOLE = [
   "npm run deep",
   "npm run nightly",
   "npm run planted -- sample",
-  "node scripts/judge/main.ts",
+  "node scripts/diff_judge/main.ts",
 ];
 
 test("CI runs every script that CONTRIBUTING.md names", () => {

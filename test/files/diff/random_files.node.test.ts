@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { Choices } from "../../../scripts/judge/choices.ts";
+import { Choices } from "../../../scripts/diff_judge/choices.ts";
 import {
   checkSamples,
   describeSmallestSample,
   findFalseStatements,
-} from "../../../scripts/judge/run_samples.ts";
-import { SUBJECTS, type Subject } from "../../../scripts/judge/subjects.ts";
+} from "../../../scripts/diff_judge/run_samples.ts";
+import { SUBJECTS, type Subject } from "../../../scripts/diff_judge/subjects.ts";
 import { testRows } from "../../support/deep.ts";
 
 testRows(

@@ -1,8 +1,8 @@
 /**
- * `node scripts/judge/main.ts [count] [--seed N] [--only SUBJECT] [--sample N]` compares random
- * files, and checks Assay's reports against a slow, naive comparison. It prints its progress, then
- * the smallest sample for each kind of false statement. `--sample` starts at that sample; without a
- * count, only that sample is checked.
+ * `node scripts/diff_judge/main.ts [count] [--seed N] [--only SUBJECT] [--sample N]` compares
+ * random files, and checks Assay's reports against a slow, naive comparison. It prints its
+ * progress, then the smallest sample for each kind of false statement. `--sample` starts at that
+ * sample; without a count, only that sample is checked.
  */
 import { parseArgs } from "node:util";
 import { checkSamples, describeSmallestSample, SampleResults } from "./run_samples.ts";
@@ -19,7 +19,7 @@ const subjects = SUBJECTS.filter(({ name }) => values.only === undefined || name
 if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.length === 0) {
   const names = SUBJECTS.map(({ name }) => name).join(", ");
   console.error(
-    `usage: node scripts/judge/main.ts [count] [--seed N] [--only SUBJECT] [--sample N]; subjects: ${names}`,
+    `usage: node scripts/diff_judge/main.ts [count] [--seed N] [--only SUBJECT] [--sample N]; subjects: ${names}`,
   );
   process.exit(2);
 }
@@ -32,7 +32,7 @@ const runs = subjects.map((subject) => ({ subject, results: new SampleResults(),
 const sum = (part: (run: (typeof runs)[number]) => number) =>
   runs.reduce((total, run) => total + part(run), 0);
 const commandFor = ({ name }: { readonly name: string }, sample: number) =>
-  `node scripts/judge/main.ts --only ${name} --seed ${seed} --sample ${sample}`;
+  `node scripts/diff_judge/main.ts --only ${name} --seed ${seed} --sample ${sample}`;
 
 for (let at = 0; at < count; ) {
   at = Math.min(at + SAMPLES_PER_ROUND, count);
