@@ -31,7 +31,7 @@ for check; do
     startup) step "the Worker starts within its budget" node scripts/bench/main.ts startup ;;
     causes) step "the cause index is current" node scripts/causes/main.ts --check ;;
     judge) counted judge node scripts/diff_judge/main.ts 1000000 --seed "$seed" ;;
-    laws) counted laws node scripts/laws/main.ts 100000 --seed "$seed" ;;
+    laws) counted laws node scripts/diff_laws/main.ts 100000 --seed "$seed" ;;
     exhaustive) tests exhaustive core,package ;;
     sanitizers | mistakes) counted deep_exam node scripts/exam/deep_exam.ts "$check" ;;
     planted) step "all planted bugs" node scripts/planted/main.ts ;;

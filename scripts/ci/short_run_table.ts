@@ -17,7 +17,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "node scripts/worst/main.ts 'bisect of a gzip bomb'", prints: /gzip bomb/ },
   { command: "node scripts/worst/soak.ts 17", prints: /17 wrong submissions: at most [1-9]/ },
   { command: "npm run fuzz -- 30", prints: /30 bodies/ },
-  { command: "node scripts/laws/main.ts 2000", prints: /laws: 2000 passed/ },
+  { command: "node scripts/diff_laws/main.ts 2000", prints: /laws: 2000 passed/ },
   { command: "node scripts/measure/wrong_guesses.ts 100", prints: /random bytes \| 0/ },
   { command: "node scripts/package/pack_try.ts", prints: /to the first verdict/ },
   { command: "npm run planted -- kv/go/commit-index-big-endian", prints: /1 of 1: kv/ },

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { checkLaws } from "../../../scripts/laws/check.ts";
-import { LAW_FORMATS } from "../../../scripts/laws/formats.ts";
+import { checkLaws } from "../../../scripts/diff_laws/check.ts";
+import { LAW_FORMATS } from "../../../scripts/diff_laws/formats.ts";
 import { COMPARE_OPTIONS } from "../../../src/engine/files/compare_options.ts";
 import { verdictOn } from "../../support/binary.ts";
 import { testRows } from "../../support/deep.ts";
 
-// This checks a small sample. `node scripts/laws/main.ts` checks 100,000 pairs.
+// This checks a small sample. `node scripts/diff_laws/main.ts` checks 100,000 pairs.
 testRows(3, Object.keys(LAW_FORMATS))(
   "--only and --ignore obey their laws on random %s files",
   async (format) => {

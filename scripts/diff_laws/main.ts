@@ -1,5 +1,5 @@
 // Checks the laws of --ignore, --only and --tolerance on seeded pairs of files:
-// node scripts/laws/main.ts [PAIRS] [--seed N]
+// node scripts/diff_laws/main.ts [PAIRS] [--seed N]
 import { parseArgs } from "node:util";
 import { checkLaws } from "./check.ts";
 import { LAW_FORMATS } from "./formats.ts";
@@ -10,7 +10,7 @@ const { values, positionals } = parseArgs({
 });
 const [pairs, seed] = [Number(positionals[0] ?? 100_000), Number(values.seed)];
 if (!Number.isInteger(pairs) || pairs < 1 || !Number.isInteger(seed)) {
-  console.error("usage: node scripts/laws/main.ts [PAIRS] [--seed N]");
+  console.error("usage: node scripts/diff_laws/main.ts [PAIRS] [--seed N]");
   process.exit(2);
 }
 
