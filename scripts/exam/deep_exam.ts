@@ -5,6 +5,8 @@
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { examineUploads } from "../fuzz/broken_uploads.ts";
+import { sendFuzzRequests } from "../fuzz/fuzz_requests.ts";
 import { deployedSettings } from "../support/deployment.ts";
 import { examineBrokenPorts } from "./broken_ports.ts";
 import { examineChanges } from "./changed_specification.ts";
@@ -14,7 +16,6 @@ import { examineCurlJob } from "./curl_job.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { examineExampleLab } from "./example_lab.ts";
 import { examineExamples } from "./examples.ts";
-import { sendFuzzRequests } from "./fuzz_requests.ts";
 import { examineHashes } from "./hash_table.ts";
 import { examineKnownBugs } from "./known_bugs.ts";
 import { examineMistakes } from "./mistakes.ts";
@@ -25,7 +26,6 @@ import { recordedGroups } from "./recorded.ts";
 import { examineSharedRule } from "./shared_rule.ts";
 import { printRow, secondsSince } from "./table.ts";
 import { Tally } from "./tally.ts";
-import { examineUploads } from "./uploads.ts";
 
 const FUZZ_REQUESTS = 2000;
 const SEED = { hi: 0, lo: 20 };

@@ -5,7 +5,7 @@
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
-import { sendFuzzRequests } from "../exam/fuzz_requests.ts";
+import { sendFuzzRequests } from "./fuzz_requests.ts";
 
 const count = Number(process.argv[2] ?? 100_000);
 const seed = Number(process.argv[3] ?? 1);

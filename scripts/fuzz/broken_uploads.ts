@@ -1,7 +1,7 @@
 import { connect } from "node:net";
 import { LABS } from "../../src/labs/index.ts";
-import type { DeepRun } from "./deep_part.ts";
-import { printRow } from "./table.ts";
+import type { DeepRun } from "../exam/deep_part.ts";
+import { printRow } from "../exam/table.ts";
 
 /**
  * Sends a request as raw bytes, then closes the sending side. Returns the response's status line.

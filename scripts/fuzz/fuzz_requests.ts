@@ -4,9 +4,9 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Report } from "../../src/report/schema.ts";
-import { binaryFiles } from "../fuzz/binary_files.ts";
 import { randomFiles } from "../worst/random_files.ts";
 import { formOf } from "../worst/two_files.ts";
+import { binaryFiles } from "./binary_files.ts";
 
 interface FuzzRequest {
   readonly path: string;
