@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeWhole } from "../../src/build/write_whole.ts";
 import { PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { documentPaths, withExamples } from "../exam/examples.ts";
+import { documentPaths, withExamples } from "../examples/examples.ts";
 import { generatedDocuments, withGenerated } from "./generated.ts";
 import { LIBRARY_PAGE, updateExampleOutput } from "./library_example.ts";
 

@@ -5,22 +5,22 @@
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { examineChanges } from "../examples/changed_specification.ts";
+import { examineClients } from "../examples/clients.ts";
+import { examineExampleLab } from "../examples/example_lab.ts";
+import { examineExamples } from "../examples/examples.ts";
+import { findByRandomFlags } from "../examples/random_flags.ts";
 import { examineUploads } from "../fuzz/broken_uploads.ts";
 import { sendFuzzRequests } from "../fuzz/fuzz_requests.ts";
 import { deployedSettings } from "../support/deployment.ts";
 import { examineBrokenPorts } from "./broken_ports.ts";
-import { examineChanges } from "./changed_specification.ts";
 import { examineCheckedBuilds, examineCheckedPorts, examineUnitTests } from "./checked_ports.ts";
-import { examineClients } from "./clients.ts";
 import { examineCurlJob } from "./curl_job.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { examineExampleLab } from "./example_lab.ts";
-import { examineExamples } from "./examples.ts";
 import { examineHashes } from "./hash_table.ts";
 import { examineKnownBugs } from "./known_bugs.ts";
 import { examineMistakes } from "./mistakes.ts";
 import { build, missingTool, PORTS, type Port } from "./ports.ts";
-import { findByRandomFlags } from "./random_flags.ts";
 import { examineRandomRuns } from "./random_runs.ts";
 import { recordedGroups } from "./recorded.ts";
 import { examineSharedRule } from "./shared_rule.ts";

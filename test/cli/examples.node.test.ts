@@ -41,7 +41,7 @@ function repository(paths: { package: string; program: string }, damage?: Damage
   return folder;
 }
 
-// Tested elsewhere: depot and the clients by scripts/exam/, post_dumps.sh and its workflows by
+// Tested elsewhere: depot and the clients by scripts/examples/, post_dumps.sh and its workflows by
 // post_dumps.node.test.ts, three_ports.yml and oracle.test.mjs in packaged/.
 // docs/reference/layouts.md links to sketch.ksy.
 test("every example is tested", () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { wrongDumps } from "../../../scripts/bench/wrong_dumps.ts";
-import { withExamples } from "../../../scripts/exam/examples.ts";
+import { withExamples } from "../../../scripts/examples/examples.ts";
 import { SMALL_BUDGET } from "../../../scripts/support/small_budget.ts";
 import { sha256Hex } from "../../../src/base/sha256.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";

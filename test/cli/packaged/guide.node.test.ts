@@ -1,14 +1,14 @@
 import { copyFileSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
-import { withExamples } from "../../../scripts/exam/examples.ts";
-import { PATH_WITH_NODE, readInstallScript } from "../../../scripts/exam/installation.ts";
-import { withServer } from "../../../scripts/exam/with_server.ts";
+import { withExamples } from "../../../scripts/examples/examples.ts";
+import { PATH_WITH_NODE, readInstallScript } from "../../../scripts/examples/installation.ts";
+import { withServer } from "../../../scripts/examples/with_server.ts";
 import { shellWord } from "../../../src/base/text/shell_word.ts";
 import { ROOT, run, temporaryFolder } from "../support.ts";
 import { serveMiniflareRegistry } from "./fake_registry.ts";
 
-// scripts/exam/examples.ts runs the same examples from a clone.
+// scripts/examples/examples.ts runs the same examples from a clone.
 test("the guide's examples work as printed after installing the package", {
   tags: "deep",
   timeout: 1_200_000,

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
 import { beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
-import { installFromClone } from "../../../scripts/exam/installation.ts";
+import { installFromClone } from "../../../scripts/examples/installation.ts";
 import { install } from "../../../scripts/package/packed.ts";
 import { openPage, startBrowser } from "../../../scripts/support/browser.ts";
 import { simulate } from "../../../src/labs/expected.ts";

@@ -3,9 +3,9 @@ import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import type { DeepRun } from "./deep_part.ts";
+import type { DeepRun } from "../exam/deep_part.ts";
+import { formatScore, printRow } from "../exam/table.ts";
 import { installFromClone, PATH_WITH_NODE } from "./installation.ts";
-import { formatScore, printRow } from "./table.ts";
 import { withServer } from "./with_server.ts";
 
 /** The oracle's URL in the documents. */

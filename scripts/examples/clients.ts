@@ -3,10 +3,10 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import type { DeepRun } from "../exam/deep_part.ts";
+import { missingTool, PORTS, type Tool } from "../exam/ports.ts";
+import { formatScore, printRow } from "../exam/table.ts";
 import { BUILD_ENVIRONMENT } from "../support/build_environment.ts";
-import type { DeepRun } from "./deep_part.ts";
-import { missingTool, PORTS, type Tool } from "./ports.ts";
-import { formatScore, printRow } from "./table.ts";
 
 /** An example test in conformance/examples/clients that posts dump.bin. */
 interface Client {

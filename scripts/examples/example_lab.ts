@@ -3,9 +3,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { type Case, programsExamSchema } from "../../src/report/exam/exam.ts";
-import type { DeepRun } from "./deep_part.ts";
-import { runAssay } from "./run_assay.ts";
-import { formatScore, printPlanted, printRow } from "./table.ts";
+import type { DeepRun } from "../exam/deep_part.ts";
+import { runAssay } from "../exam/run_assay.ts";
+import { formatScore, printPlanted, printRow } from "../exam/table.ts";
 
 const LAB = "conformance/examples/life";
 const BUILD = join(PROJECT_ROOT, "build/life");
