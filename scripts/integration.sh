@@ -18,7 +18,7 @@ test_suites() {
 other_checks() {
   step "deployment dry run" node scripts/ci/dry_run.ts
   step "bindings" node scripts/ci/bindings.ts --check
-  counted deep_exam node scripts/exam/deep_exam.ts examples life depot vectors jobs cross
+  counted deep_exam node scripts/ci/deep_exam.ts examples life depot vectors jobs cross
 }
 
 shopt -s globstar
@@ -26,7 +26,7 @@ step "shellcheck" shellcheck .ci/run bin/assay scripts/**/*.sh conformance/examp
 # Build once, before the later steps need the result.
 step "build" node scripts/build.ts
 # Run this before the tests, because it builds the programs that they run.
-counted deep_exam node scripts/exam/deep_exam.ts unit
+counted deep_exam node scripts/ci/deep_exam.ts unit
 side_by_side test_suites other_checks
 echo "not run here: the tests tagged deep (npm run deep)"
 finish integration

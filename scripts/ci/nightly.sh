@@ -33,7 +33,7 @@ for check; do
     judge) counted judge node scripts/diff_judge/main.ts 1000000 --seed "$seed" ;;
     laws) counted laws node scripts/diff_laws/main.ts 100000 --seed "$seed" ;;
     exhaustive) tests exhaustive core,package ;;
-    sanitizers | mistakes) counted deep_exam node scripts/exam/deep_exam.ts "$check" ;;
+    sanitizers | mistakes) counted deep_exam node scripts/ci/deep_exam.ts "$check" ;;
     planted) step "all planted bugs" node scripts/planted/main.ts ;;
   esac
 done

@@ -1,10 +1,27 @@
 /**
- * `node scripts/exam/deep_exam.ts [PART...]` runs and times the checks that are too slow for
+ * `node scripts/ci/deep_exam.ts [PART...]` runs and times the checks that are too slow for
  * cross_test.ts, by default all of them. `.ci/run --all` runs every part except `mistakes`.
  * `npm run nightly` runs `mistakes`, and `sanitizers` on all recorded runs.
  */
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
+import { examineBrokenPorts } from "../exam/broken_ports.ts";
+import {
+  examineCheckedBuilds,
+  examineCheckedPorts,
+  examineUnitTests,
+} from "../exam/checked_ports.ts";
+import { examineCurlJob } from "../exam/curl_job.ts";
+import type { DeepRun } from "../exam/deep_part.ts";
+import { examineHashes } from "../exam/hash_table.ts";
+import { examineKnownBugs } from "../exam/known_bugs.ts";
+import { examineMistakes } from "../exam/mistakes.ts";
+import { build, missingTool, PORTS, type Port } from "../exam/ports.ts";
+import { examineRandomRuns } from "../exam/random_runs.ts";
+import { recordedGroups } from "../exam/recorded.ts";
+import { examineSharedRule } from "../exam/shared_rule.ts";
+import { printRow, secondsSince } from "../exam/table.ts";
+import { Tally } from "../exam/tally.ts";
 import { examineChanges } from "../examples/changed_specification.ts";
 import { examineClients } from "../examples/clients.ts";
 import { examineExampleLab } from "../examples/example_lab.ts";
@@ -13,19 +30,6 @@ import { findByRandomFlags } from "../examples/random_flags.ts";
 import { examineUploads } from "../fuzz/broken_uploads.ts";
 import { sendFuzzRequests } from "../fuzz/fuzz_requests.ts";
 import { deployedSettings } from "../support/deployment.ts";
-import { examineBrokenPorts } from "./broken_ports.ts";
-import { examineCheckedBuilds, examineCheckedPorts, examineUnitTests } from "./checked_ports.ts";
-import { examineCurlJob } from "./curl_job.ts";
-import type { DeepRun } from "./deep_part.ts";
-import { examineHashes } from "./hash_table.ts";
-import { examineKnownBugs } from "./known_bugs.ts";
-import { examineMistakes } from "./mistakes.ts";
-import { build, missingTool, PORTS, type Port } from "./ports.ts";
-import { examineRandomRuns } from "./random_runs.ts";
-import { recordedGroups } from "./recorded.ts";
-import { examineSharedRule } from "./shared_rule.ts";
-import { printRow, secondsSince } from "./table.ts";
-import { Tally } from "./tally.ts";
 
 const FUZZ_REQUESTS = 2000;
 const SEED = { hi: 0, lo: 20 };
