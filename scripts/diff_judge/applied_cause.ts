@@ -1,6 +1,6 @@
 import type { FilesCause } from "../../src/files/diff/layout/causes/files_cause.ts";
 import { isOrderCauseTrue } from "./applied_order.ts";
-import type { DumpPair } from "./file_check.ts";
+import type { DumpPair } from "./dump_pair.ts";
 import { typeName } from "./model.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
 import { encodeFloat, encodeInteger, NO_QUIRKS, writePattern } from "./write_values.ts";

@@ -15,9 +15,10 @@ import {
   type WrongField,
 } from "./correct_answer.ts";
 import { checkDifferences } from "./difference_check.ts";
+import type { DumpPair } from "./dump_pair.ts";
 import { isAtSite } from "./edit_check.ts";
 import { readFirstLine } from "./first_line.ts";
-import { type Layout, layoutText, type Values } from "./model.ts";
+import { type Layout, layoutText } from "./model.ts";
 import {
   countAcrossElements,
   countOf,
@@ -35,14 +36,6 @@ import {
 } from "./read_values.ts";
 import { haveSameValue, isShownAs } from "./shown_value.ts";
 import { isDivergenceOffset, isLonger, isStatementTrue } from "./true_statement.ts";
-
-export interface DumpPair {
-  readonly layout: Layout;
-  /** The values from which the expected file was written. */
-  readonly values: Values;
-  readonly files: TwoFiles;
-  readonly ignored: readonly string[];
-}
 
 let cachedLayout: { readonly text: string; readonly layout: LayoutFile } | null = null;
 

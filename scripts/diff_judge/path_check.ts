@@ -5,7 +5,8 @@ import type { Report } from "../../src/report/schema.ts";
 import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";
 import { findCorrectAnswer, isWithin } from "./correct_answer.ts";
-import { type DumpPair, layoutFile } from "./file_check.ts";
+import type { DumpPair } from "./dump_pair.ts";
+import { layoutFile } from "./file_check.ts";
 import { resolvePath } from "./named_elements.ts";
 import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 

@@ -1,7 +1,8 @@
 import type { FalseStatement } from "./assay_output.ts";
 import { makeActualFile } from "./change_values.ts";
 import type { Choices } from "./choices.ts";
-import { checkFiles, type DumpPair } from "./file_check.ts";
+import type { DumpPair } from "./dump_pair.ts";
+import { checkFiles } from "./file_check.ts";
 import { checkFolders, type FolderPair, makeFolders } from "./folder_check.ts";
 import { checkJson, type JsonPair } from "./json_check.ts";
 import {
