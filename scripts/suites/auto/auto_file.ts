@@ -22,20 +22,6 @@ import { STORE_RUNS } from "./store_runs.ts";
  * so that they also catch unknown bugs.
  */
 
-export interface RunDrawer {
-  /**
-   * Each probe is a query of extra parameters for one published scenario. A bug unrelated to those
-   * parameters therefore also fails that scenario.
-   */
-  readonly probes: readonly string[];
-  /** The id of the published scenario that the probes extend. */
-  readonly probed: string;
-  short(lab: Lab, draws: Draws): Scenario;
-  recovery(lab: Lab, draws: Draws): Scenario;
-  /** The runs that end when a cut has healed, if the lab can stop there. */
-  heal?(lab: Lab): Scenario[];
-}
-
 const SHORT_RUNS = 200;
 const RECOVERY_RUNS = 60;
 /** Larger runs would slow down programs, and the search for a cause. */

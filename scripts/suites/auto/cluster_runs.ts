@@ -7,7 +7,7 @@ import type { Draws } from "../../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { endedAfter } from "../basic/scenarios.ts";
 import { type Transition, transitionsOf } from "../basic/transitions.ts";
-import type { RunDrawer } from "./auto_file.ts";
+import type { RunDrawer } from "./run_drawer.ts";
 
 /** Long enough for a first election and two more. */
 const HORIZON = 900;

@@ -1,7 +1,7 @@
 import type { Draws } from "../../../src/labs/kernel/draws.ts";
 import { REPLICAS } from "../../../src/labs/kv/parameters.ts";
 import { parseQueryPairs } from "../../../src/labs/parts/suite_data.ts";
-import type { RunDrawer } from "./auto_file.ts";
+import type { RunDrawer } from "./run_drawer.ts";
 
 const HEAL_WORKLOADS = [
   // With few keys, a Del during the cut removes an older key.
