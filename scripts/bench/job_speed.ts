@@ -36,8 +36,7 @@ interface Round {
   /** The job's time, as a multiple of the bash loop's. */
   readonly ratio: number;
   /** The CPU time of each request. */
-  readonly outer: readonly number[];
-  readonly object: readonly number[];
+  readonly cpu: readonly number[];
   /** The size of all posts. */
   readonly bytes: number;
 }
@@ -87,34 +86,23 @@ async function measureRounds({ name, lab, program, suite, kind, passes }: Job): 
   const loop =
     'for flags; do for out in "" --dump --digests; do "$0" $flags $out >/dev/null; done; done';
   const command = asKind(lab, `./${basename(program)}`, kind);
-  const object = await startMeteredOracle(deployedSettings());
-  const inner = await startMeteringProxy(object);
-  const worker = await startMeteredOracle({
-    main: "scripts/bench/forwarding_worker.ts",
-    hasPage: false,
-    bindings: { OBJECT_PORT: Number(new URL(inner.url).port) },
-  });
-  const outer = await startMeteringProxy(worker, CONNECTION_MILLISECONDS);
+  const oracle = await startMeteredOracle(deployedSettings());
+  const proxy = await startMeteringProxy(oracle, CONNECTION_MILLISECONDS);
   const rounds: Round[] = [];
   try {
     for (let i = 0; i < ROUNDS; i++) {
       const bare = await timeOf(() => execFileSync("bash", ["-c", loop, program, ...flags]));
       const job = await timeOf(async () => {
-        const { code, log } = await runJob(outer.url, lab, dirname(program), command, suite);
+        const { code, log } = await runJob(proxy.url, lab, dirname(program), command, suite);
         if ((code === 0) !== passes)
           throw new Error(`the job (${name}) ended with ${code}:\n${log}`);
       });
-      const bytes = outer.posts.splice(0).reduce((sum, { body }) => sum + body.length, 0);
-      rounds.push({
-        bytes,
-        ratio: job / bare,
-        outer: outer.cpu.splice(0),
-        object: inner.cpu.splice(0),
-      });
+      const bytes = proxy.posts.splice(0).reduce((sum, { body }) => sum + body.length, 0);
+      rounds.push({ bytes, ratio: job / bare, cpu: proxy.cpu.splice(0) });
     }
   } finally {
-    for (const { server } of [outer, inner]) server.close();
-    await Promise.all([worker.stop(), object.stop()]);
+    proxy.server.close();
+    await oracle.stop();
   }
   return rounds;
 }
@@ -122,17 +110,12 @@ async function measureRounds({ name, lab, program, suite, kind, passes }: Job): 
 function printRounds({ name, suite, kind }: Job, rounds: readonly Round[]): void {
   const ratio = median(rounds.map((round) => round.ratio)).toFixed(1);
   console.log(
-    `  ${suite} with ${kind}, ${name}: ${rounds[0]?.outer.length} requests with ${rounds[0]?.bytes} bytes, ${ratio} times a bash loop with the starts of ${SUITE}`,
+    `  ${suite} with ${kind}, ${name}: ${rounds[0]?.cpu.length} requests with ${rounds[0]?.bytes} bytes, ${ratio} times a bash loop with the starts of ${SUITE}`,
   );
   const shown = (times: readonly number[]) => times.map((ms) => ms.toFixed(1)).join(", ");
-  for (const [part, where] of [
-    ["outer", "the outer Worker"],
-    ["object", "the Durable Object"],
-  ] as const) {
-    const cold = rounds[0]?.[part] ?? [];
-    const warm = cold.map((_, i) => median(rounds.map((round) => round[part][i] ?? 0)));
-    console.log(`    ms of CPU in ${where}: ${shown(warm)}; in a new isolate: ${shown(cold)}`);
-  }
+  const cold = rounds[0]?.cpu ?? [];
+  const warm = cold.map((_, i) => median(rounds.map(({ cpu }) => cpu[i] ?? 0)));
+  console.log(`    ms of CPU: ${shown(warm)}; in a new isolate: ${shown(cold)}`);
 }
 
 async function timeOf(work: () => unknown): Promise<number> {
