@@ -17,4 +17,5 @@ export function describeOtherLeader({ first_divergence: first }: Report): string
   return `Only the leader differs: it is node ${actual}, expected node ${expected}. Any change in order or timing can elect a different node.`;
 }
 
-export const ONLY_A_HASH = "A hash can't show the first wrong field, but the dump itself would.";
+export const ONLY_A_HASH =
+  "Assay didn't find the first wrong field from this hash. The dump would show it.";
