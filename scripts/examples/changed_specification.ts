@@ -153,14 +153,17 @@ function oracleRoutes(origin: string, folder: string): Route[] {
   if (changed === undefined) throw new Error("recording didn't change any dump");
   const { flags, query } = instantiateScenario(ZAB, changed);
   const dump = `bin/cpp ${flags} --dump > dump.bin`;
-  const byParameters = `labs/myzab/verify?${query.map((pair) => pair.join("=")).join("&")}&`;
+  const [curl = "", target = ""] = inManual("^(curl .*/v1/(.*scenario=A&).*)");
+  const post = (to: string): Route => [`${dump} && ${curl.replace(target, to)}`, CURL_FAILURE];
+  const parameters = query.map((pair) => pair.join("=")).join("&");
   const routes: Route[] = [
     [printed("assay exam --lab"), 1],
     [`${printed("assay exam --lab")} --suite thorough --endpoint "$ORACLE"`, 1],
     [`${dump} && assay verify --lab myzab --scenario ${changed.id} dump.bin`, 1],
     [printed("LAB="), 1],
-    [`${dump} && ${printed("curl")}`, CURL_FAILURE],
-    [`${dump} && ${printed("curl").replace("verify?", byParameters)}`, CURL_FAILURE],
+    post(target.replace("scenario=A", `scenario=${changed.id}`)),
+    post(target.replace("scenario=A", parameters)),
+    post("verify?"),
   ];
   return routes.map(([command, code]) => [`export ORACLE=${origin}; ${command}`, code]);
 }
