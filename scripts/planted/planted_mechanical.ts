@@ -25,6 +25,7 @@ import {
 } from "./planted_builds.ts";
 import { OTHER_RULES } from "./planted_course.ts";
 import {
+  findLabelled,
   type PlantedLog,
   runPlantedJob,
   savePlantedLogs,
@@ -189,8 +190,18 @@ function formatOutcomes(outcomes: readonly MutantOutcome[]): string {
       count(...SCORES),
       ...SCORES.map((score) => count(score)),
       String(group.filter(({ hashOnly }) => hashOnly?.result === "byte from hash").length),
+      // A `progress` line isn't scored as a lead, so these logs also count under one of SCORES.
+      String(group.filter(({ log }) => findLabelled(log, "progress").length > 0).length),
     ];
   });
-  const heading = ["lab", "mutants", ...WITHOUT_LOG, "wrong dump", ...SCORES, "byte from hash"];
+  const heading = [
+    "lab",
+    "mutants",
+    ...WITHOUT_LOG,
+    "wrong dump",
+    ...SCORES,
+    "byte from hash",
+    "progress line",
+  ];
   return columnLines([heading, ...rows]).join("\n");
 }
