@@ -9,6 +9,7 @@ import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
+import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_messages.ts";
 import type {
@@ -174,13 +175,14 @@ export interface SummaryOptions {
 }
 
 /**
- * Summarizes the report on a dump or hash. Leaves out the next step, which depends on the front
- * end.
+ * Summarizes the report on a dump or hash. A rebuilt hash gets the causes of its dump. Leaves out
+ * the next step, which depends on the front end.
  */
 export function summarizeReport(
-  report: Report,
+  submitted: Report,
   { isSubmission = false, keepsPartialBugs = false }: SummaryOptions = {},
 ): ReportSummary {
+  const report = withRebuiltDump(submitted);
   if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const fitting = causesOfDump(report);

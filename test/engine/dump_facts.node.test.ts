@@ -12,9 +12,10 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
+import { certaintyLabel } from "../../src/report/cause.ts";
 import { progressDocument } from "../../src/report/diagnosis/progress_messages.ts";
 import { reportSchema } from "../../src/report/schema.ts";
-import { renderText } from "../../src/report/text.ts";
+import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
 import { dumpWith, variants } from "../support/bugs.ts";
 import { servedCauseIndex } from "../support/cause_index.ts";
@@ -37,12 +38,22 @@ async function reportOn(scenario, actual, until = "diagnosis") {
   return reportSchema.parse(withAnswer(await verify(await expectedOf(scenario), actual, context)));
 }
 
-/** The law: a rebuilt hash gets the same comparison as the real dump. */
+function listCauses(report) {
+  const { causes, isAmbiguous } = summarizeWithNextStep(report);
+  return isAmbiguous ? "ambiguous" : causes.map((cause) => [certaintyLabel(cause), cause.id]);
+}
+
+/**
+ * The law: a rebuilt hash gets the same comparison and causes as the real dump. Only the dump can
+ * be diagnosed as cut off.
+ */
 async function expectRebuilt(scenario, dump) {
-  const { rebuilt, ...report } = await reportOn(scenario, sha256(dump));
+  const report = await reportOn(scenario, sha256(dump));
   const real = await reportOn(scenario, dump, "alignment");
+  if (real.verdict !== "truncated")
+    expect(listCauses(report)).toEqual(listCauses(await reportOn(scenario, dump)));
   const { verdict, first_divergence, differences, nodes, violations } = real;
-  const { alignment: _, alignment_skipped: __, ...compared } = rebuilt;
+  const { alignment: _, alignment_skipped: __, ...compared } = report.rebuilt;
   expect(compared).toEqual({
     ...{ verdict, first_divergence, differences, nodes, violations },
     size_bytes: dump.length,
@@ -57,7 +68,7 @@ async function expectRebuilt(scenario, dump) {
   expect(report.answer.split("\n")[0]).toBe(real.answer.split("\n")[0].replace(/\S+/, "MISMATCH"));
 }
 
-describe("a rebuilt hash has the divergence of the real dump", () => {
+describe("a rebuilt hash has the divergence and causes of the real dump", () => {
   for (const lab of LABS) {
     for (const [stride, options] of [
       [97, quickIf(lab.id === "kv")],
@@ -93,13 +104,29 @@ describe("a rebuilt hash has the divergence of the real dump", () => {
   ])("for %s", (_, scenario, dump) => expectRebuilt(scenario, dump()));
 });
 
-test("the report on a rebuilt hash says so, shows the bytes, and keeps the cause's label", async () => {
+test("the report on a rebuilt hash says so, shows the bytes, and has the dump's label", async () => {
   const { answer, cause } = await reportOn(A, sha256(dumpWith(A, COUNTER)));
   expect(answer).toContain(
     "\n  dump      Assay rebuilt your dump from its hash: these bytes have the same SHA-256.\n",
   );
   expect(answer).toMatch(/\^\^\n\n {2}runbook {3}Row "a node's last_zxid"/);
-  expect(cause).toMatchObject({ bug: COUNTER.bug, certainty: "likely" });
+  expect(cause).toMatchObject({ bug: COUNTER.bug, certainty: "found" });
+});
+
+test("a rebuilt hash in which only the leader differs gets no cause", {
+  tags: "integration",
+}, async () => {
+  const B = published(zab, "B");
+  const dump = simulate(B).slice();
+  // All five nodes have the same size, and a node's role follows its u32 id.
+  const roleOffsets = [0, 1, 2, 3, 4].map((node) => 16 + (node * (dump.length - 12)) / 5);
+  const leader = roleOffsets.find((offset) => dump[offset] === 2);
+  dump[leader] = 1;
+  dump[roleOffsets.findLast((offset) => offset !== leader)] = 2;
+  await expectRebuilt(B, dump);
+  const { cause, diagnosis } = await reportOn(B, sha256(dump));
+  expect(diagnosis.findings).not.toEqual([]);
+  expect(cause).toBeNull();
 });
 
 describe("nothing is rebuilt", () => {

@@ -1,6 +1,7 @@
 import { allOf } from "../../base/text/plural.ts";
 import { fromOneScenario } from "../cause.ts";
 import { bugOf } from "../diagnosis/findings.ts";
+import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
@@ -98,14 +99,13 @@ export function findDumpCause({ cases, conclusion }: Exam, failure?: Case): Repo
 function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary {
   const { diagnosis, in_common, first_fault: divergence = null } = conclusion;
   const isSingleScenario = countScenarios(exam) === 1;
+  const report = exam.cases.find((testCase) => testCase.report)?.report;
   const diagnosed = summarizeDiagnosis(
     diagnosis,
     describeEvidence(conclusion, exam),
     exam.program !== "",
     (causes) =>
-      isSingleScenario
-        ? fromOneScenario(causes, exam.cases.find(({ report }) => report)?.report)
-        : causes,
+      isSingleScenario ? fromOneScenario(causes, report && withRebuiltDump(report)) : causes,
   );
   const summary = { ...diagnosed, divergence, rule: divergence?.rule ?? null };
   // A bug below the protocol, such as wrong random numbers, affects all output. A cause that

@@ -3,8 +3,9 @@ import { type Block, block } from "../text_parts/block.ts";
 
 /**
  * Presents a report on a hash as one on the dump that was rebuilt from it. Any other report is
- * returned unchanged. Use this to describe the bytes, but not to choose a cause or a SARIF rule:
- * those have released values that depend only on what was submitted.
+ * returned unchanged. Use this to describe the bytes and to choose among the causes. Take the
+ * verdict, and the runbook row and field that identify a SARIF alert, from the submitted report:
+ * those have released values.
  */
 export function withRebuiltDump<R extends Pick<Report, "rebuilt" | "actual">>(report: R): R {
   if (report.rebuilt === undefined) return report;
