@@ -239,6 +239,21 @@ describe("a known-failing list", () => {
     ]);
   });
 
+  const actual = { ...mismatch.actual, size_bytes: null };
+  const hashReport = { ...mismatch, actual, first_divergence: null };
+  const crossOf = (...hashes: string[]) => ({ outputs: hashes.map((sha256) => ({ sha256 })) });
+  test.each([
+    ["a wrong hash", { report: hashReport }, true],
+    ["a rebuilt hash", { report: { ...hashReport, rebuilt: mismatch } }, true],
+    ["ports with different hashes", { report: null, cross: crossOf("a", "b") }, true],
+    ["wrong digests", { report: { ...hashReport, verdict: "match" } }, false],
+    ["ports with different digests", { report: null, cross: crossOf("a", "a") }, false],
+  ])("with a field asks for --dump only if that would help: %s", (_, fields, needsDump) => {
+    const { outcomes, notes } = check(`${B} ${FIELD}\n`, [caseOf(B, "failed", fields)]);
+    expect(outcomes).toEqual(["failed"]);
+    expect(notes[0].endsWith(", but an entry with a field needs --dump")).toBe(needsDump);
+  });
+
   test("keeps the entries of cases that weren't run", () => {
     const list = `${B} ${FIELD}\nzab/Z\n`;
     expect(check(list, [passed(A)], [B, C])).toMatchObject({
