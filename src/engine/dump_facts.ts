@@ -11,6 +11,7 @@ import type { Registry } from "../labs/lab_entry.ts";
 import { buildRebuiltDump } from "../report/build.ts";
 import { progressDocument } from "../report/diagnosis/progress_messages.ts";
 import type { Report } from "../report/schema.ts";
+import { expected as computeExpected } from "./expected.ts";
 
 /** The progress and dump recovered from a wrong hash. They hold even if the cause is unknown. */
 export interface DumpFacts {
@@ -51,7 +52,7 @@ export async function withStalledProgress(
   report: Report,
   scenario: Scenario,
   passed: readonly Scenario[],
-  expectedOf: (scenario: Scenario) => Promise<Expected>,
+  expectedOf = computeExpected,
 ): Promise<Report> {
   const { progress, actual } = report;
   if (progress === undefined) return report;

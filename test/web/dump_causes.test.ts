@@ -13,6 +13,7 @@ import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
+import { unfinishedDump } from "../support/unfinished_zab.ts";
 
 const scenario = scenarioById(findLab("raft"), "A");
 const subject = { lab: "raft", scenario: "A", parameters: {}, after: null };
@@ -122,6 +123,24 @@ test("no cause is certain if another dump in the set contradicts it", async () =
     "Assay found no single bug that reproduces both dumps, so it diagnosed this dump separately.",
   ]);
 });
+
+test.each([
+  ["A", true],
+  ["D", undefined],
+])(
+  "beside a correct dump of %s, an unfinished election has stalled: %s",
+  { tags: "integration" },
+  async (beside, isStalled) => {
+    const dump = unfinishedDump(scenarioById(findLab("zab"), "E"), 0, 0);
+    const { report } = await HANDLERS.explain({
+      subject: { ...subject, lab: "zab", scenario: "E" },
+      submission: { dump, sha256: null },
+      beside,
+      origin: null,
+    });
+    expect(report.progress.is_stalled).toBe(isStalled);
+  },
+);
 
 test("among equally good scenarios, a dump and its digests suggest the one that shows the likeliest cause", {
   tags: "deep",

@@ -127,13 +127,16 @@ export const HANDLERS = {
       input,
       exam?.diagnosis ? "alignment" : "diagnosis",
     );
+    const { findDumpFacts, withStalledProgress } = await import("../../engine/dump_facts.ts");
+    const passed = exam?.passed ?? [];
+    const weighInSet = (alone: Report) =>
+      withStalledProgress(alone, findings.expected.scenario, passed);
     if (exam?.diagnosis) {
       const dumpSetNote = `Assay assumes that one program wrote ${allOf(exam.dumps, "dumps")}, and diagnosed them together.`;
-      const { findDumpFacts } = await import("../../engine/dump_facts.ts");
       const { expected, submission } = findings;
       const facts = await findDumpFacts(expected, submission, exam.causes, { registry: REGISTRY });
       return {
-        report: { ...report, ...facts.fields, diagnosis: exam.diagnosis },
+        report: await weighInSet({ ...report, ...facts.fields, diagnosis: exam.diagnosis }),
         sides: facts.rebuilt && (await alignSides(expected, facts.rebuilt)),
         otherMatches: [],
         dumpSetNote,
@@ -144,7 +147,7 @@ export const HANDLERS = {
     const sides = rebuilt && (await alignSides(findings.expected, rebuilt));
     if (exam === null) return { report, sides, otherMatches, dumpSetNote: null };
     const dumpSetNote = `Assay found no single bug that reproduces ${allOf(exam.dumps, "dumps")}, so it diagnosed this dump separately.`;
-    return { report: withoutSureCause(report), sides, otherMatches, dumpSetNote };
+    return { report: await weighInSet(withoutSureCause(report)), sides, otherMatches, dumpSetNote };
   },
 
   events: lazyHandler(async () => (await import("./run_log_report.ts")).reportEventLog),

@@ -13,6 +13,8 @@ export interface SetDiagnosis {
   /** The causes that reproduce every dump; null if none does, or the search was incomplete. */
   readonly diagnosis: DiagnosisDocument | null;
   readonly causes: readonly Finding[];
+  /** The scenarios whose dumps are correct. */
+  readonly passed: readonly Scenario[];
 }
 
 /** Cached, so that switching between the dumps of a set doesn't repeat the search. */
@@ -51,7 +53,8 @@ export async function diagnoseDumpSet(
   // Replace the exam's wording, which covers all outputs: only dumps were compared here.
   for (const finding of diagnosis?.findings ?? [])
     finding.evidence = `reproduces your ${cases.length} dumps exactly`;
-  const exam = { dumps: cases.length, diagnosis, causes: suiteDiagnosis?.findings ?? [] };
+  const passed = others.flatMap(({ scenario, final }) => (final?.agrees ? scenario : []));
+  const exam = { dumps: cases.length, diagnosis, causes: suiteDiagnosis?.findings ?? [], passed };
   last = { key, exam };
   return exam;
 }
