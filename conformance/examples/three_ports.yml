@@ -33,15 +33,8 @@ jobs:
       - run: go build -C go -o build/ ./cmd/zabctl
       - run: cmake -S cpp -B cpp/build/release -DCMAKE_BUILD_TYPE=Release
       - run: cmake --build cpp/build/release --parallel
-      - name: The ports agree with each other
-        uses: OWNER/assay@COMMIT
-        with:
-          lab: zab
-          suite: auto
-          cross: true
-          programs: ${{ env.PORTS }}
-          names: rust,go,cpp
       - name: Each port has the published hashes
+        id: published
         uses: OWNER/assay@COMMIT
         with:
           lab: zab
@@ -49,3 +42,13 @@ jobs:
           programs: ${{ env.PORTS }}
           names: rust,go,cpp
           without: digests # The course publishes no digests; Assay's follow its own specification.
+      - name: The ports agree with each other
+        # Run even after a wrong hash, but not after a failed build, which skips the step above.
+        if: ${{ !cancelled() && steps.published.outcome != 'skipped' }}
+        uses: OWNER/assay@COMMIT
+        with:
+          lab: zab
+          suite: auto
+          cross: true
+          programs: ${{ env.PORTS }}
+          names: rust,go,cpp

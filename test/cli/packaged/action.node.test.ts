@@ -240,7 +240,9 @@ describe.concurrent("scripts/action.sh", () => {
     const { env, steps } = load(
       readFileSync(join(ROOT, "conformance/examples/three_ports.yml"), "utf8"),
     ).jobs.zab;
-    const [agreement, hashes] = steps.filter(({ uses }) => uses === "OWNER/assay@COMMIT");
+    const [hashes, agreement] = steps.filter(({ uses }) => uses === "OWNER/assay@COMMIT");
+    expect([hashes.with.suite, hashes.if]).toEqual(["published", undefined]);
+    expect(agreement.if).toContain(`!cancelled() && steps.${hashes.id}.outcome != 'skipped'`);
     const work = temporaryFolder();
     const paths = env.PORTS.trim()
       .split("\n")
