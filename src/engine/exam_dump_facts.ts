@@ -116,11 +116,18 @@ async function searchCase(
   { scenario, result }: ScenarioOutcome,
   context: ExamFactsContext,
 ): Promise<readonly Finding[]> {
-  const { registry, runContext } = context;
   const { sha256 } = (result.report as Report).actual;
+  return searchCauses(await context.expectedOf(scenario), sha256, context);
+}
+
+/** Searches for the causes of one wrong hash, in order to rebuild its dump. */
+export async function searchCauses(
+  expected: Expected,
+  sha256: string,
+  { registry, runContext }: FactsContext,
+): Promise<readonly Finding[]> {
   const mismatch = { sha256, bytes: null, isHash: true, row: null, shape: null };
-  const expected = await context.expectedOf(scenario);
-  const changes = !(await isAbsentFromIndex(scenario, sha256, runContext));
+  const changes = !(await isAbsentFromIndex(expected.scenario, sha256, runContext));
   const options = { runContext, changes, transportPairs: false };
   return (await diagnose(expected, mismatch, registry, options)).findings;
 }

@@ -6,11 +6,15 @@ import type { CrossExaminer } from "./cross_examiner.ts";
 import type { CrossFindings, DifferingPair } from "./cross_lab.ts";
 import { compareEventLogs, type LoggingProgram } from "./event_logs.ts";
 
-/** Explains why a cross exam's programs differ. May rerun them, but never changes an outcome. */
+/**
+ * Explains why a cross exam's programs differ. May rerun them, but never changes an outcome.
+ * `check` applies the known-failing list to a result.
+ */
 export async function explainCross<TCase extends NamedCase>(
   examiner: CrossExaminer<TCase>,
   results: ReadonlyMap<TCase, Case>,
   interruption: Interruption,
+  check = (result: Case) => result,
 ): Promise<CrossFindings> {
   const { lab, programs } = examiner;
   const isSteady = (name: string) => !examiner.differingRuns.some((runs) => runs.name === name);
@@ -36,8 +40,12 @@ export async function explainCross<TCase extends NamedCase>(
     for (const name of compared.lacking) lacking.add(name);
   }
   const lacks_dump = findProgramsWithoutDump(examiner, pairs);
+  const steady = programs.map(({ name }) => name).filter(isSteady);
+  const checked = new Map([...results].map(([testCase, result]) => [testCase, check(result)]));
+  const wrong_ports = (await lab.findWrongPorts?.(steady, checked, interruption)) ?? [];
   const cross = {
     ...labFindings?.cross,
+    ...(wrong_ports.length > 0 && { wrong_ports }),
     ...(logs.length > 0 && { logs }),
     ...(lacks_dump.length > 0 && { lacks_dump }),
     ...(lacking.size > 0 && { lacks_events: [...lacking] }),

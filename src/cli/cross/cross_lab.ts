@@ -7,7 +7,7 @@ import type { SuiteTally, SuiteVerdict } from "../../engine/verdict/decide_suite
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { Case, Cross, Exam, GroupDifference } from "../../report/exam/exam.ts";
+import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../report/exam/exam.ts";
 import type { Planner } from "../exam/planned_runs.ts";
 import type { NamedProgram } from "../exam/program_names.ts";
 import type { Interruption } from "../interruption.ts";
@@ -63,6 +63,12 @@ export interface CrossLab<TCase> {
     pairs: readonly DifferingPair<TCase>[],
     interruption: Interruption,
   ): Promise<CrossFindings>;
+  /** Explains these programs' wrong published hashes, without running them. */
+  findWrongPorts?(
+    names: readonly string[],
+    results: ReadonlyMap<TCase, Case>,
+    interruption: Interruption,
+  ): Promise<WrongPort[]>;
 }
 
 /** Adds `cross.invariants` to a case in which the programs agree. May run one of them again. */
@@ -101,7 +107,10 @@ export interface DifferingCase<TCase> extends GroupDifference {
 
 export interface CrossFindings
   extends Pick<Exam, "auto" | "untested_heal" | "untested_partition" | "shared_property"> {
-  readonly cross: Pick<NonNullable<Exam["cross"]>, "splits" | "logs" | "lacks_events" | "odd">;
+  readonly cross: Pick<
+    NonNullable<Exam["cross"]>,
+    "splits" | "logs" | "lacks_events" | "odd" | "wrong_ports"
+  >;
   readonly notes: readonly string[];
 }
 

@@ -13,6 +13,7 @@ import type { HashedScenario } from "../../engine/verdict/ignored_flags.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "../../engine/verdict/ignored_flags.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { givenOutput } from "../../engine/verdict/outputs.ts";
+import { findWrongPorts } from "../../engine/wrong_ports.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { computeVersions } from "../../labs/version.ts";
@@ -109,6 +110,13 @@ export async function simulatedCrossLab(
         }),
         ...summarizeCaseOutcomes(lab, [...results], runner.capabilities),
       };
+    },
+
+    async findWrongPorts(names, results, interruption) {
+      const outcomes = [...results].map(([{ scenario }, result]) => ({ scenario, result }));
+      const { runContext } = interruption;
+      const find = () => findWrongPorts(names, outcomes, { ...context, runContext });
+      return (await interruption.unlessInterrupted(find)) ?? [];
     },
 
     async compare(testCase, a, b) {

@@ -1,4 +1,4 @@
-import type { Exam, LogDifference, Split } from "../exam/exam.ts";
+import type { Exam, LogDifference, Split, WrongPort } from "../exam/exam.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import type { ReportSummary } from "../report_summary.ts";
@@ -91,6 +91,7 @@ export interface CrossAnswer {
   readonly leadingOdd: OddAnswer | undefined;
   readonly log: LogDifference | undefined;
   readonly split: Split | undefined;
+  readonly wrongPorts: readonly WrongPort[];
   readonly shared: SharedViolation | undefined;
 }
 

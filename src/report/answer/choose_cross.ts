@@ -18,7 +18,13 @@ type ChoosePlainAnswer = (exam: Exam, name: string) => Answer;
 /** Extends `plain`, which already has `failure` and `trouble`, with the cross exam's findings. */
 export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer): Answer {
   const { exam } = plain;
-  const { logs = [], splits = [], differing_runs, ignored_flags } = exam.cross ?? {};
+  const {
+    logs = [],
+    splits = [],
+    wrong_ports = [],
+    differing_runs,
+    ignored_flags,
+  } = exam.cross ?? {};
   const odd = chooseOddAnswers(exam, choosePlain);
   const broken = findBrokenPort(exam);
   const published = plain.isPublished ? plain.failure : undefined;
@@ -42,7 +48,14 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
     },
   });
   const shared = findSharedViolation(exam);
-  const baseCross = { odd, leadingOdd: undefined, log: undefined, split: undefined, shared };
+  const baseCross = {
+    odd,
+    leadingOdd: undefined,
+    log: undefined,
+    split: undefined,
+    wrongPorts: [],
+    shared,
+  };
   const answer = { ...plain, leadKind: kind, pattern, broken, cross: baseCross };
   if (kind === "odd-program" && leadingOdd !== undefined) {
     const { shownCase, next } = leadingOdd;
@@ -81,7 +94,7 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
     failure,
     isFailureShown,
     shownCase: isFailureShown ? failure?.name : exam.cases.find(isSplit)?.name,
-    cross: { ...baseCross, log, split },
+    cross: { ...baseCross, log, split, wrongPorts: wrong_ports },
   };
 }
 

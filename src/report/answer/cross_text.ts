@@ -1,4 +1,8 @@
+import { joinList } from "../../base/text/lists.ts";
+import { progressBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/field_hint.ts";
+import { chooseNodeTable, nodeTableBlock } from "../dump/node_table_text.ts";
+import { rebuiltBlock, withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { describeIgnoringPorts } from "../exam/advice.ts";
 import { baselineBlocks, groupBlock } from "../exam/cross_conclusion.ts";
 import {
@@ -9,8 +13,11 @@ import {
   differenceBlocks,
   differingCommands,
 } from "../exam/cross_messages.ts";
-import type { Exam, GroupDifference, LogDifference, Split } from "../exam/exam.ts";
+import type { Exam, GroupDifference, LogDifference, Split, WrongPort } from "../exam/exam.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
+import { renderVerdict } from "../exam/verdict_text.ts";
+import { EMPTY_SUMMARY } from "../report_summary.ts";
+import type { RunProgress } from "../schema.ts";
 import {
   asDetails,
   type Block,
@@ -78,7 +85,7 @@ function programFaultBlocks(exam: Exam): Block[] {
 
 function pairParagraphs(
   answer: Answer,
-  { log, split }: CrossAnswer,
+  { log, split, wrongPorts }: CrossAnswer,
   renderOptions: RenderOptions,
 ): string[][] {
   const { exam, leadKind, failure, isFailureShown, isPublished, broken } = answer;
@@ -97,9 +104,32 @@ function pairParagraphs(
   const failed = failure && isFailureShown ? failureLines(failure, answer, renderOptions) : [];
   // Identical event logs can't be the lead, but they tell the user where not to look.
   const [lead, equalLogs] = hasDifferingLogs ? [[...logs, invariant], []] : [[invariant], logs];
-  if (isPublished) return [lines(...faults), failed, lines(...lead, ...equalLogs, ...step)];
+  if (isPublished) {
+    const ports = wrongPorts.map((port) => wrongPortLines(port, answer, renderOptions));
+    const pair = lines(...lead, ...equalLogs, ...step);
+    return [lines(...faults), failed, ...(hasDifferingLogs ? [pair, ...ports] : [...ports, pair])];
+  }
   if (hasDifferingLogs) return [lines(...faults, ...lead), lines(...step), failed];
   return [lines(...faults, ...lead, ...step, ...equalLogs), failed];
+}
+
+/** Names a port with a wrong published hash, and shows its progress and its rebuilt dump. */
+function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOptions): string[] {
+  const { names, like, report } = port;
+  const why = `${like} has the published hash of scenario ${report.scenario}, so the bug is in ${joinList(names)}.`;
+  const progress = progressBlock({ progress: report.progress, causes: [] });
+  const opening = renderBlocks([block("port", why), progress], renderOptions);
+  if (report.rebuilt === undefined) return opening;
+  const dump = withRebuiltDump(report);
+  const blocks = [
+    rebuiltBlock(report),
+    nodeTableBlock(chooseNodeTable(dump, EMPTY_SUMMARY)),
+    // Omit the advice, which an exam of this port would weigh against its cause.
+    ...runbookBlocks(dump, { isBrief: true }),
+    block("rerun", port.case === answer.shownCase ? null : report.reproduce.command),
+  ];
+  const verdict = renderVerdict(report, renderOptions.paint).trimEnd();
+  return [...opening, verdict, ...indented(renderBlocks(blocks, renderOptions))];
 }
 
 /**
@@ -147,12 +177,16 @@ function splitBlocks(
 }
 
 /** Shows the runbook row, and any fields or elements that the two dumps order differently. */
-function dumpBlocks({ report }: GroupDifference, isBesideLead: boolean): Block[] {
+function dumpBlocks(
+  { report }: GroupDifference,
+  isBesideLead: boolean,
+  progress?: RunProgress,
+): Block[] {
   if (report === null) return [];
   const { reordered = [], swapped = [] } = report.alignment ?? {};
   const moved = [...reordered, ...swapped].map(({ description }) => description);
   return [
-    ...runbookBlocks(report, { isBesideLead: isBesideLead || moved.length > 0 }),
+    ...runbookBlocks({ ...report, progress }, { isBesideLead: isBesideLead || moved.length > 0 }),
     block("bytes", ...moved),
   ];
 }
@@ -176,9 +210,13 @@ function failureLines(
   const commands = report
     ? [report.reproduce.program, report.reproduce.assay]
     : differingCommands(cross, difference);
+  const wrongPort = answer.cross?.wrongPorts.find(
+    ({ names, case: name }) =>
+      name === failure.name && (names.includes(difference.from) || names.includes(difference.name)),
+  );
   const blocks = [
     ...differenceBlocks({ ...difference, report: null, note: undefined }),
-    ...dumpBlocks(difference, hasSuspect(answer)),
+    ...dumpBlocks(difference, hasSuspect(answer), wrongPort?.report.progress),
     block("rerun", ...commands),
   ];
   const lines = [

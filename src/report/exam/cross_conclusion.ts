@@ -84,9 +84,10 @@ export function baselineBlocks(exam: Exam): Block[] {
  * programs differ.
  */
 export function suggestDumps(exam: Exam): SuggestedStep | null {
-  const { lacks_dump: lacking, splits = [], logs = [] } = exam.cross ?? {};
+  const { lacks_dump: lacking, splits = [], logs = [], wrong_ports = [] } = exam.cross ?? {};
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
   if (splits[0]?.difference.report || logs.some(({ line }) => line !== null)) return null;
+  if (wrong_ports.some(({ report }) => report.rebuilt)) return null;
   const text = `Add --dump to ${joinList(lacking)} to see the first field in which the programs differ.`;
   return { text, command: null };
 }

@@ -1,0 +1,95 @@
+import type { Scenario } from "../labs/lab.ts";
+import { rankFailures } from "../report/answer/rank_failures.ts";
+import type { Case, WrongPort } from "../report/exam/exam.ts";
+import type { Report } from "../report/schema.ts";
+import { programLines } from "../report/text_parts/local_commands.ts";
+import type { ScenarioOutcome } from "./choose_cause.ts";
+import { findDumpFacts, withStalledProgress } from "./dump_facts.ts";
+import { searchCauses } from "./exam_dump_facts.ts";
+import { expected } from "./expected.ts";
+import { type VerifyContext, verify } from "./verify.ts";
+
+/**
+ * Finds the progress and the dump behind a wrong published hash in a cross exam. It uses no other
+ * scenario and names no cause, so its findings hold whichever rules the ports follow.
+ */
+
+/** Returns at most one finding for each group of ports that have the same published hashes. */
+export async function findWrongPorts(
+  names: readonly string[],
+  results: readonly ScenarioOutcome[],
+  context: VerifyContext,
+): Promise<WrongPort[]> {
+  const published = new Map(
+    results.flatMap(({ scenario, result }) => (scenario.published ? [[result, scenario]] : [])),
+  );
+  const listHashes = (name: string) =>
+    [...published.keys()].map((result) => outputOf(name, result)?.sha256).join();
+  const ports: WrongPort[] = [];
+  for (const group of Map.groupBy(names, listHashes).values()) {
+    const port = await explainGroup(group, published, context);
+    if (port !== null) ports.push(port);
+  }
+  return ports;
+}
+
+/** Tries the failed cases in the order in which the log prefers them. */
+async function explainGroup(
+  names: string[],
+  published: ReadonlyMap<Case, Scenario>,
+  context: VerifyContext,
+): Promise<WrongPort | null> {
+  const name = names[0] as string;
+  const passed = [...published].flatMap(([result, scenario]) =>
+    listCorrectPorts(result).includes(name) ? scenario : [],
+  );
+  for (const result of rankFailures([...published.keys()], { conclusion: null })) {
+    const scenario = published.get(result) as Scenario;
+    const output = outputOf(name, result);
+    const [like] = listCorrectPorts(result);
+    if (output === undefined || like === undefined || passed.includes(scenario)) continue;
+    const report = await checkHash(scenario, output, hasComparedDump(names, result), context);
+    if (report === null) continue;
+    const weighed = await withStalledProgress(report, scenario, passed);
+    return { names, like, case: result.name, report: weighed };
+  }
+  return null;
+}
+
+/** Builds the report on a wrong hash; null if it reveals neither progress nor a missing dump. */
+async function checkHash(
+  scenario: Scenario,
+  { sha256, command }: Record<"sha256" | "command", string>,
+  hasDump: boolean,
+  context: VerifyContext,
+): Promise<Report | null> {
+  const correct = await expected(scenario);
+  const submission = { kind: hasDump ? "dump" : "hash", sha256 } as const;
+  let { fields } = await findDumpFacts(correct, submission, [], context);
+  if (!hasDump && fields.rebuilt === undefined) {
+    const causes = await searchCauses(correct, sha256, context);
+    ({ fields } = await findDumpFacts(correct, submission, causes, context));
+  }
+  if (fields.progress === undefined && fields.rebuilt === undefined) return null;
+  const report = await verify(correct, sha256, { ...context, until: "place" });
+  const reproduce = { ...report.reproduce, ...programLines(command, null) };
+  return { ...report, ...fields, reproduce };
+}
+
+/** A port's output, unless it fails by itself, for example by hashing its dump incorrectly. */
+function outputOf(name: string, { cross }: Case) {
+  if (cross?.own_failures?.some((failure) => failure.name === name)) return undefined;
+  return cross?.outputs?.find((output) => output.name === name);
+}
+
+function listCorrectPorts({ cross }: Case): string[] {
+  const correct = cross?.outputs?.filter(({ sha256 }) => sha256 === cross.baseline?.sha256);
+  return correct?.map(({ name }) => name) ?? [];
+}
+
+/** Whether the case already shows a differing byte from a dump of one of these ports. */
+function hasComparedDump(names: readonly string[], { cross }: Case): boolean {
+  return (cross?.differences ?? []).some(
+    ({ from, name, report }) => report !== null && (names.includes(from) || names.includes(name)),
+  );
+}

@@ -1,0 +1,80 @@
+import { hash } from "node:crypto";
+import { expect, test } from "vitest";
+import { scenarioOfFlags } from "../../../src/labs/define.ts";
+import { simulate } from "../../../src/labs/expected.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { examSchema } from "../../../src/report/exam/exam.ts";
+import { dumpWith } from "../../support/bugs.ts";
+import { unfinishedDump } from "../../support/unfinished_zab.ts";
+import { servePrograms } from "../served_programs.ts";
+import { runCli, write } from "../support.ts";
+
+/** A port that is correct except in the given published scenarios. */
+function port(dumps = {}, hasDump = false) {
+  return (line: string) => {
+    const flags = hasDump ? line.replace(/ --dump$/, "") : line;
+    if (/--(?!seed|nodes|rounds|proposals|partition)/.test(flags)) return { code: 2 };
+    const scenario = scenarioOfFlags(zab, flags);
+    const dump = (dumps[scenario.published?.id] ?? simulate)(scenario);
+    return { stdout: flags === line ? hash("sha256", dump) : dump };
+  };
+}
+
+const idle = (scenario) => unfinishedDump(scenario, 3, 3);
+const miscounted = (scenario) => dumpWith(scenario, { bug: "counter-from-zero", variant: 0 });
+const damaged = (scenario) => simulate(scenario).with(12, 77);
+
+async function examine(ports, knownFailing = "") {
+  const cwd = await servePrograms(ports);
+  const programs = Object.keys(ports).map((name) => `--program=./${name}`);
+  const flags = ["--format=json", `--known-failing=${write(cwd, "known.txt", knownFailing)}`];
+  const { code, stdout } = await runCli(["exam", "--lab=zab", "--cross", ...programs, ...flags], {
+    cwd,
+  });
+  const { cross, answer } = examSchema.parse(JSON.parse(stdout));
+  const wrong = (cross.wrong_ports ?? []).map(({ names, like, report }) => [
+    names.join(),
+    like,
+    report.scenario,
+    report.rebuilt?.first_divergence.offset,
+  ]);
+  return { code, cross, answer, wrong, cwd };
+}
+
+test("ports with the same wrong hashes share a rebuilt byte, even in the majority", async () => {
+  const ports = { a: port({ D: miscounted }), b: port({ D: miscounted }), c: port() };
+  const { code, wrong, cross, answer } = await examine(ports);
+  expect([code, wrong, cross.odd]).toEqual([1, [["a,b", "c", "D", 29]], undefined]);
+  expect(answer).not.toContain("Add --dump");
+});
+
+test("another case is rebuilt if the shown one can't be, with its own command", async () => {
+  const { wrong, cross, answer } = await examine({ a: port(), b: port({ D: damaged, E: idle }) });
+  expect(wrong).toEqual([["b", "a", "E", 58]]);
+  expect(cross.wrong_ports[0].report.progress.is_stalled).toBe(true);
+  expect(answer).toMatch(/rerun +\.\/b .* --partition /);
+});
+
+test("a compared dump isn't rebuilt, and its progress withholds the runbook's advice", async () => {
+  const { wrong, answer } = await examine({ a: port({}, true), b: port({ A: idle }, true) });
+  expect(wrong).toEqual([["b", "a", "A", undefined]]);
+  expect(answer).toMatch(/runbooks\.md#zab\n.*^progress/ms);
+});
+
+test("a case that is known to fail isn't explained", async () => {
+  const { wrong } = await examine({ a: port(), b: port({ A: idle, D: idle }) }, "zab/A");
+  expect(wrong).toEqual([["b", "a", "D", 25]]);
+});
+
+let runs = 0;
+const varying = (scenario) => (runs++ === 0 ? idle(scenario) : Uint8Array.of(runs));
+
+test.each([
+  ["neither has the published hash", { D: idle }, { D: miscounted }, "Add --dump"],
+  ["the hash reveals nothing", {}, { D: damaged }, "Add --dump"],
+  ["its output varies", {}, { D: varying }, "run twice"],
+])("no port is explained if %s", async (_, a, b, advice) => {
+  const { code, wrong, answer } = await examine({ a: port(a), b: port(b) });
+  expect([code, wrong]).toEqual([1, []]);
+  expect(answer).toContain(advice);
+});
