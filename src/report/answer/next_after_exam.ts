@@ -13,7 +13,7 @@ import {
   suggestNextOutput,
 } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
-import { suggestDumps, suggestEventLogs } from "../exam/cross_conclusion.ts";
+import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
   nextStepAfterMatch,
@@ -45,11 +45,7 @@ export function suggestAfterExam(
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
   if (step === "fix") return [];
   if (step === "fix-first") return nextBlocks(suggestFoundation(lead));
-  if (cases[0]?.cross)
-    return [
-      ...nextBlocks(suggestDumps(exam) ?? suggestEventLogs(exam)),
-      ...largerSuiteBlocks([exam]),
-    ];
+  if (cases[0]?.cross) return suggestAfterCross(exam);
   if (step === "find-variation" && differing_runs !== undefined) {
     // Skip the advice for a custom lab, where a timestamp is as likely a cause as hash map order.
     const needsAdvice = folder === undefined && lead.causes.length === 0;
@@ -62,6 +58,15 @@ export function suggestAfterExam(
   if (suggestion !== null) return suggestion;
   const needsStep = failure !== undefined && !namedCauseOf(lead) && !namesNextStep(lead.progress);
   return needsStep ? nextBlocks(suggestLongerSearch(exam, failure)) : largerSuiteBlocks([exam]);
+}
+
+function suggestAfterCross(exam: Exam): Block[] {
+  const publishedExam = suggestPublishedExam(exam);
+  if (publishedExam !== null) return nextBlocks(publishedExam);
+  return [
+    ...nextBlocks(suggestDumps(exam) ?? suggestEventLogs(exam)),
+    ...largerSuiteBlocks([exam]),
+  ];
 }
 
 /** The last resort, once the program has no output flag left to add. */

@@ -1,5 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { examCommand } from "../next_step.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import {
@@ -77,6 +78,29 @@ export function baselineBlocks(exam: Exam): Block[] {
     // Skip this note for `auto`, where most cases never ask for digests.
     block("note", exam.auto ? null : describeUndigested(exam.cases)),
   ];
+}
+
+/**
+ * Suggests an exam of one port if the ports agree on a wrong published hash: comparing them further
+ * can't find a bug that they share. Returns null while a disagreement fails the exam.
+ */
+export function suggestPublishedExam(exam: Exam): SuggestedStep | null {
+  const { cases, cross: settings } = exam;
+  const hasDisagreement = cases.some(
+    ({ outcome, cross }) => outcome === "failed" && cross?.differences.length,
+  );
+  const [port] = settings?.programs ?? [];
+  if (port === undefined || hasDisagreement || !cases.some(agreeOnWrongHash)) return null;
+  return {
+    text: "The ports agree on a wrong published hash. Test one of them alone to look for the bug:",
+    command: examCommand(exam, [port.command], "published"),
+  };
+}
+
+function agreeOnWrongHash({ cross }: Case): boolean {
+  if (cross === undefined || !isPublished(cross) || cross.failures?.length) return false;
+  const hashes = new Set(hashesOf(cross));
+  return hashes.size === 1 && !hashes.has(cross.baseline?.sha256 ?? "");
 }
 
 /**

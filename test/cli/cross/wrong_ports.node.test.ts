@@ -38,7 +38,7 @@ async function examine(ports, knownFailing = "") {
     report.scenario,
     report.rebuilt?.first_divergence.offset,
   ]);
-  return { code, cross, answer, wrong, cwd };
+  return { code, cross, answer, wrong };
 }
 
 test("ports with the same wrong hashes share a rebuilt byte, even in the majority", async () => {
@@ -77,4 +77,13 @@ test.each([
   const { code, wrong, answer } = await examine({ a: port(a), b: port(b) });
   expect([code, wrong]).toEqual([1, []]);
   expect(answer).toContain(advice);
+});
+
+test("ports that share a wrong hash pass, and the suggested exam reports its byte", async () => {
+  const cwd = await servePrograms({ a: port({ D: idle }), b: port({ D: idle }) });
+  const run = (line: string) => runCli(line.split(" "), { cwd });
+  const cross = await run("exam --lab zab --cross --program ./a --program ./b");
+  expect(cross.code).toBe(0);
+  const alone = await run(/^next .*\n +assay (.*)/m.exec(cross.stdout)[1]);
+  expect(alone).toMatchObject({ code: 1, stdout: expect.stringContaining("(byte 25)") });
 });
