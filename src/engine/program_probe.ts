@@ -3,8 +3,8 @@ import type { DivergenceDescription } from "../report/exam/divergence_messages.t
 import type { EventDifferenceDocument, EventsReport } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 import type { HashProbe } from "./shorter_runs/wrong_length.ts";
-import { answersAsWithoutFlag, isSameOutput } from "./verdict/answers.ts";
 import { type Execution, sizeOfOutput } from "./verdict/outputs.ts";
+import { answersAsWithoutFlag, isSameOutput } from "./verdict/unsupported_flags.ts";
 
 /** Gets more output from a program, either by running it or by asking the curl job to. */
 export interface ProgramProbe extends HashProbe {

@@ -1,6 +1,6 @@
-import { isBinary } from "../../engine/verdict/answers.ts";
 import { initialCapabilities, updateCapabilities } from "../../engine/verdict/capabilities.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
+import { isBinary } from "../../engine/verdict/unsupported_flags.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { courseMarkOfState } from "../../labs/parts/course.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";

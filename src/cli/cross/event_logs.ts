@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { firstDifferentLine } from "../../engine/files/first_different_line.ts";
-import { answersAsWithoutFlag } from "../../engine/verdict/answers.ts";
+import { answersAsWithoutFlag } from "../../engine/verdict/unsupported_flags.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LogDifference } from "../../report/exam/exam.ts";
 import { longText } from "../long_files.ts";

@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
 import { DivergenceFinder } from "../../engine/divergence_finder.ts";
 import type { ProgramProbe } from "../../engine/program_probe.ts";
-import { isBinary } from "../../engine/verdict/answers.ts";
 import type { Capabilities, FlagSettings } from "../../engine/verdict/capabilities.ts";
+import { isBinary } from "../../engine/verdict/unsupported_flags.ts";
 import type { WrongRun } from "../../engine/wrong_runs.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { hashProbeOf } from "../program/hash_probe.ts";

@@ -1,5 +1,4 @@
 import { LIMITS } from "../../base/limits.ts";
-import { answersAsWithoutFlag } from "../../engine/verdict/answers.ts";
 import type { ExecutionResult, PlannedCase } from "../../engine/verdict/case_executions.ts";
 import { type Executor, OutputCollector } from "../../engine/verdict/execution_plan.ts";
 import {
@@ -14,6 +13,7 @@ import {
   readHash,
   readOptionalDump,
 } from "../../engine/verdict/read_outputs.ts";
+import { answersAsWithoutFlag } from "../../engine/verdict/unsupported_flags.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Effort } from "../effort.ts";

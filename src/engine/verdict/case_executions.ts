@@ -3,7 +3,6 @@ import { assayFlagsOf, optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import { needsDumpFlag, requiredOutput, writesFile } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
-import { isBinary, isPlainRefusal, isSameAnswer, isSameOutput } from "./answers.ts";
 import { mayBeMissingFlag } from "./former_rules.ts";
 import {
   badOutput,
@@ -16,6 +15,7 @@ import {
   type Output,
   sizeOfOutput,
 } from "./outputs.ts";
+import { isBinary, isPlainRefusal, isSameAnswer, isSameOutput } from "./unsupported_flags.ts";
 
 /** Derives a case's outputs from its executions, which execution_plan.ts chooses. */
 

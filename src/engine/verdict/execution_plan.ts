@@ -1,6 +1,5 @@
 import { bareFlagsOf } from "../../labs/scenario_flags.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
-import { UNKNOWN_FLAG } from "./answers.ts";
 import {
   type CaseExecutions,
   deriveCaseOutputs,
@@ -12,6 +11,7 @@ import {
   REPEATS,
 } from "./case_executions.ts";
 import { type CaseOutputs, hasState, isDeclined } from "./outputs.ts";
+import { UNKNOWN_FLAG } from "./unsupported_flags.ts";
 
 /**
  * Plans the executions that a case needs. The CLI runs them, and the Worker turns them into

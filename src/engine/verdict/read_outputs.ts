@@ -12,7 +12,6 @@ import {
   describeStepMismatch,
   readDigests,
 } from "../../recorded/digest_list.ts";
-import { hasPartOfOutput, isBinary, isPlainRefusal, isProse, outputHead } from "./answers.ts";
 import type { CaseKind } from "./ending.ts";
 import {
   badOutput,
@@ -27,6 +26,13 @@ import {
   type Output,
 } from "./outputs.ts";
 import { readPrintedHash } from "./printed_hash.ts";
+import {
+  hasPartOfOutput,
+  isBinary,
+  isPlainRefusal,
+  isProse,
+  outputHead,
+} from "./unsupported_flags.ts";
 
 /** Parses the output of an execution as a hash, a dump or digests. */
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { expectedHashIn, toExecution } from "../../../src/engine/suite/posted_executions.ts";
 import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
-import { isPlainRefusal, isSameAnswer } from "../../../src/engine/verdict/answers.ts";
 import {
   classifyLargeRun,
   decideSuite,
   EMPTY_TALLY,
 } from "../../../src/engine/verdict/decide_suite.ts";
+import { isPlainRefusal, isSameAnswer } from "../../../src/engine/verdict/unsupported_flags.ts";
 import { postedExecution } from "./played_job.ts";
 
 /** Checks that no shortcut or exemption in the verdict lets a wrong program pass. */
