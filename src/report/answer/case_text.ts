@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import { describeHints } from "../diagnosis/field_hint.ts";
+import { describeHints } from "../diagnosis/runbook_line.ts";
 import { describeGroups } from "../exam/cross_messages.ts";
 import type { Case } from "../exam/exam.ts";
 import { failedCheckOf } from "../exam/invariant_messages.ts";

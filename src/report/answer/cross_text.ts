@@ -1,6 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { progressBlock } from "../blocks.ts";
-import { runbookBlocks } from "../diagnosis/field_hint.ts";
+import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { chooseNodeTable, nodeTableBlock } from "../dump/node_table_text.ts";
 import { rebuiltBlock, withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { describeIgnoringPorts } from "../exam/advice.ts";

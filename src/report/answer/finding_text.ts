@@ -7,7 +7,7 @@ import {
   runBlocks,
   wrongBlock,
 } from "../blocks.ts";
-import { runbookBlocks } from "../diagnosis/field_hint.ts";
+import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
 import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";

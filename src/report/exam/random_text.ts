@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import { describeRunbook } from "../diagnosis/field_hint.ts";
+import { describeRunbook } from "../diagnosis/runbook_line.ts";
 import { renderBlocks } from "../text_parts/block.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 import { folderCommand } from "../text_parts/local_commands.ts";

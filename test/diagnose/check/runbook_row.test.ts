@@ -7,7 +7,7 @@ import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
-import { describeRunbook } from "../../../src/report/diagnosis/field_hint.ts";
+import { describeRunbook } from "../../../src/report/diagnosis/runbook_line.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
