@@ -7,8 +7,10 @@
 import { Problem } from "./base/errors.ts";
 import { hashInText } from "./base/hash_text.ts";
 import { checkedFile, checkedOptions, invalidArgument } from "./engine/checked_arguments.ts";
+import { expected as computeExpected } from "./engine/expected.ts";
+import { compare as compareFiles } from "./engine/files/compare.ts";
 import type { OptionsBy } from "./engine/files/compare_options.ts";
-import * as assay from "./index.ts";
+import { verify as verifySubmission } from "./engine/verify.ts";
 import type { Lab, Scenario } from "./labs/lab.ts";
 import { findLabIn } from "./labs/lab_entry.ts";
 import { resolveScenario } from "./labs/named_scenarios.ts";
@@ -70,7 +72,7 @@ export interface ExpectedDump {
 
 /** Computes the expected dump of a scenario. Throws a {@link Problem} if the request is invalid. */
 export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
-  const { sha256, dump, provenance } = await assay.expected(await resolveRequest(request));
+  const { sha256, dump, provenance } = await computeExpected(await resolveRequest(request));
   return { sha256, dump: dump.slice(), provenance };
 }
 
@@ -88,7 +90,7 @@ export async function verify(
     throw invalidArgument("submission", submission, "a Uint8Array, or 64 hex digits");
   }
   const actual = typeof submission === "string" ? parseHash(submission) : submission;
-  return withAnswer(await assay.verify(await assay.expected(scenario), actual, CONTEXT));
+  return withAnswer(await verifySubmission(await computeExpected(scenario), actual, CONTEXT));
 }
 
 /** A file to compare: its bytes, its text, or its bytes with a name for the report. */
@@ -116,7 +118,7 @@ export async function diff(
   options: DiffOptions = {},
 ): Promise<Report & { answer: string }> {
   const files = [checkedFile("expected", expected), checkedFile("actual", actual)] as const;
-  return withAnswer(await assay.compare(...files, checkedOptions(options), CONTEXT));
+  return withAnswer(await compareFiles(...files, checkedOptions(options), CONTEXT));
 }
 
 /**

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import { concatenated } from "../../src/base/bytes.ts";
-import { expected, verify } from "../../src/index.ts";
+import { expected } from "../../src/engine/expected.ts";
+import { verify } from "../../src/engine/verify.ts";
 import { instantiateScenario } from "../../src/labs/define.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
