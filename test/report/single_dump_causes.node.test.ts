@@ -52,7 +52,9 @@ describe("a dump that several causes reproduce", () => {
     expect(reportSchema.parse(report).cause).toMatchObject({ bug, certainty: "likely" });
     expect(report.cause.is_ambiguous ?? false).toBe(isAmbiguous);
     expect(report.answer.includes(bug)).toBe(!isAmbiguous);
-    expect(report.answer).toContain(report.first_divergence.culprit.text);
+    // Without Vote replies, the election is unfinished, which rules out the advice on discovery.
+    const hasAdvice = report.answer.includes(report.first_divergence.culprit.text);
+    expect(hasAdvice).toBe(bug !== "no-vote-reply");
     const details = renderText(report, undefined, true);
     for (const { title } of causes) expect(details).toContain(title);
   });
