@@ -48,7 +48,7 @@ test.each([
   "a.bin /dev/stdin < wrong.bin",
   "<(cat wrong.bin) a.bin",
   "a.bin wrong.hex --as hex",
-])("the command works as printed after diff %s", { tags: "integration" }, async (line) => {
+])("the command works as printed after diff %s", async (line) => {
   const shell = (command: string) =>
     run("bash", ["-c", `assay() { ${BIN_COMMAND} "$@"; }; ${command}`], {
       cwd,
