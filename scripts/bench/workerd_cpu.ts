@@ -4,6 +4,7 @@ import { compatibility, PROJECT_ROOT, startOracle } from "../../src/cli/oracles/
 import { type MiniflareOracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
 import { fullOrShort } from "./bench_size.ts";
 import { median } from "./median.ts";
+import { unlessExited, workerdPids } from "./workerd_process.ts";
 
 /**
  * Reads workerd's CPU time from the Linux scheduler. The same work takes more CPU time on a busy
@@ -12,16 +13,6 @@ import { median } from "./median.ts";
 
 /** Whether this system counts CPU time per thread. */
 export const CAN_MEASURE_CPU = existsSync("/proc/self/schedstat");
-
-/** The workerd processes that this process has started. */
-function workerdPids(): number[] {
-  return readdirSync("/proc").flatMap((name) => {
-    if (!/^\d+$/.test(name) || !existsSync(`/proc/${name}/stat`)) return [];
-    const [, command, parent] =
-      /^\d+ \((.*)\) \S (\d+)/.exec(readFileSync(`/proc/${name}/stat`, "utf8")) ?? [];
-    return command === "workerd" && Number(parent) === process.pid ? [Number(name)] : [];
-  });
-}
 
 /** How long one thread has run, and how long it has waited for a free core, in milliseconds. */
 function timesOf(pid: number, thread: number): { running: number; delayed: number } {
@@ -34,7 +25,8 @@ function timesOf(pid: number, thread: number): { running: number; delayed: numbe
 /** The CPU time of all threads of a process. */
 function processCpu(pid: number): number {
   const threads = readdirSync(`/proc/${pid}/task`).map(Number);
-  return threads.reduce((sum, thread) => sum + timesOf(pid, thread).running, 0);
+  const times = threads.map((thread) => unlessExited(() => timesOf(pid, thread).running) ?? 0);
+  return times.reduce((sum, time) => sum + time, 0);
 }
 
 /** CPU time in milliseconds. */

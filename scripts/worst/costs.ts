@@ -1,10 +1,10 @@
+import { cpuOf, megabytesOf } from "../bench/workerd_process.ts";
 import { poll } from "./poll.ts";
 import { prepareRequests } from "./prepared.ts";
 import type { RequestRow } from "./row.ts";
 import { send } from "./send.ts";
 import { type Latency, startSender } from "./small_requests.ts";
 import { withOracle } from "./started_oracle.ts";
-import { cpuOf, megabytesOf } from "./workerd_process.ts";
 
 export interface Cost {
   readonly status: string;

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { request } from "node:http";
 import { setTimeout as pause } from "node:timers/promises";
 import { type MessagePort, parentPort, Worker, workerData } from "node:worker_threads";
+import { cpuOf } from "../bench/workerd_process.ts";
 import type { PreparedRequest } from "./prepared.ts";
-import { cpuOf } from "./workerd_process.ts";
 
 /** How long a small request waited, and the CPU time of workerd meanwhile, in milliseconds. */
 export interface Latency {

@@ -1,7 +1,7 @@
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { workerdPids } from "../bench/workerd_process.ts";
 import { serveLargeLab } from "./large_lab.ts";
 import type { RequestRow } from "./row.ts";
-import { workerdPids } from "./workerd_process.ts";
 
 const HEALTH_TIMEOUT_MS = 2_000;
 

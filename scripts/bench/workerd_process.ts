@@ -2,20 +2,29 @@ import { readdirSync, readFileSync } from "node:fs";
 
 const TICKS_PER_SECOND = 100;
 
+/** Reads from /proc. Returns null if the process or thread has exited since it was listed. */
+export function unlessExited<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    // ESRCH means that it exited after the file was opened.
+    if (code === "ENOENT" || code === "ESRCH") return null;
+    throw error;
+  }
+}
+
 /** The process ids of workerd among the descendants of this process. */
 export function workerdPids(): number[] {
   const parents = new Map<number, number>();
   const names = new Map<number, string>();
   for (const entry of readdirSync("/proc")) {
     if (!/^\d+$/.test(entry)) continue;
-    try {
-      const stat = readFileSync(`/proc/${entry}/stat`, "utf8");
-      const end = stat.lastIndexOf(")");
-      names.set(Number(entry), stat.slice(stat.indexOf("(") + 1, end));
-      parents.set(Number(entry), Number(stat.slice(end + 2).split(" ")[1]));
-    } catch {
-      // The process has ended meanwhile.
-    }
+    const stat = unlessExited(() => readFileSync(`/proc/${entry}/stat`, "utf8"));
+    if (stat === null) continue;
+    const end = stat.lastIndexOf(")");
+    names.set(Number(entry), stat.slice(stat.indexOf("(") + 1, end));
+    parents.set(Number(entry), Number(stat.slice(end + 2).split(" ")[1]));
   }
   const isDescendant = (pid: number): boolean =>
     pid === process.pid || (pid > 1 && isDescendant(parents.get(pid) ?? 0));
