@@ -116,7 +116,8 @@ function pairParagraphs(
 /** Names a port with a wrong published hash, and shows its progress and its rebuilt dump. */
 function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOptions): string[] {
   const { names, like, report } = port;
-  const why = `${like} has the published hash of scenario ${report.scenario}, so the bug is in ${joinList(names)}.`;
+  const wrong = `${joinList(names)} ${names.length === 1 ? "is" : "are"} wrong`;
+  const why = `${like} has the published hash of scenario ${report.scenario}, so ${wrong} in that scenario.`;
   const progress = progressBlock({ progress: report.progress, causes: [] });
   const opening = renderBlocks([block("port", why), progress], renderOptions);
   if (report.rebuilt === undefined) return opening;
