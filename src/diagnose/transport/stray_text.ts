@@ -37,7 +37,7 @@ export function strayTextMatcher(output: Uint8Array): (dump: Uint8Array) => bool
     const end = start + dump.length;
     if (start < 0 || !areEqual(output.subarray(start, end), dump)) return false;
     const [before, after] = [output.subarray(0, start), output.subarray(end)];
-    // Text that only repeats the dump's start is a magic that was written twice.
+    // Text that only repeats the dump's start, such as its magic, was probably written twice.
     if (start > 0 && areEqual(before, dump.subarray(0, start))) return false;
     if (start > 0) return isMessage(before) && (after.length === 0 || isMessage(after));
     // A lone line ending is `trailing-newline` or `trailing-crlf` instead (transports.ts).

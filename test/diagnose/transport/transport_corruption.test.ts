@@ -144,6 +144,15 @@ describe("damage in transport is recognised by the received bytes", () => {
     );
   });
 
+  test.each([
+    ["DSEZAB01", []],
+    ["DSE", []],
+    ["DSEZAB01\n", ["debug-text"]],
+  ])("text that only repeats the dump's start isn't debug text: %j", async (before, ids) => {
+    const dump = bytes("DSEZAB01\0\0\0\0");
+    expect(await foundIn(concatenated([bytes(before), dump]), dump)).toEqual(ids);
+  });
+
   test("the table covers every corruption bug", () => {
     const ids = new Set(CARRIED.map(([id]) => id));
     expect(ids).toEqual(new Set(CORRUPTION_BUGS.map(({ id }) => id)));
