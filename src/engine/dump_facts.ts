@@ -45,8 +45,8 @@ export async function findDumpFacts(
 }
 
 /**
- * Marks a report's `progress` as stalled if its next step works in a published scenario that the
- * same program `passed`. That step is then written, and only this run doesn't get through it.
+ * Marks a report's `progress` as stalled if the program `passed` a published scenario that needs
+ * the next step. The program implements that step, so don't tell the user to write it.
  */
 export async function withStalledProgress(
   report: Report,

@@ -62,9 +62,9 @@ const CONFIRMING_STEPS = 2;
 
 /**
  * For a diagnosis without findings, adds the known bugs that reproduce one failing run and a
- * slightly longer one, and pass wherever the program passes. That is enough only if the course fixes
- * those dumps. Mutations and misreadings aren't tried, because they fit short runs by chance too
- * often. `observe` runs the program, and returns null if its hash isn't available.
+ * slightly longer one, and pass wherever the program passes. That is enough only if the course
+ * fixes those dumps. Mutations and misreadings aren't tried, because they fit short runs by chance
+ * too often. `observe` runs the program, and returns null if its hash isn't available.
  */
 export async function withBugOfRun<D extends Diagnosis>(
   diagnosis: D,
