@@ -148,7 +148,7 @@ describe("damage in transport is recognised by the received bytes", () => {
     ["DSEZAB01", []],
     ["DSE", []],
     ["DSEZAB01\n", ["debug-text"]],
-  ])("text that only repeats the dump's start isn't debug text: %j", async (before, ids) => {
+  ])("tells a dump's repeated start from debug text: %j", async (before, ids) => {
     const dump = bytes("DSEZAB01\0\0\0\0");
     expect(await foundIn(concatenated([bytes(before), dump]), dump)).toEqual(ids);
   });
