@@ -17,6 +17,8 @@ export interface SampleProgram {
   /** The bug that the program really has. */
   readonly title: string;
   readonly lacksEvents?: true;
+  /** Whether only the `auto` suite shows the bug. */
+  readonly needsAutoSuite?: true;
   /** Answers a command line. `outputs` lists the optional flags that the program supports. */
   run(line: string, outputs: Outputs): Answer;
 }
@@ -45,9 +47,15 @@ export async function createProgramFactory(lab: Lab) {
     mutationIds: shuffle(mutations.map(({ id }) => id)),
     describe,
     canCombine: (ids: readonly string[]) => runs.canCombine(ids.map(findChange)),
-    build(ids: readonly string[], title = describe(ids)): SampleProgram {
+    /** `edit` changes each run before its first step, to add a bug that has no id. */
+    build(ids: readonly string[], title = describe(ids), edit?): SampleProgram {
       const parts = ids.map(findChange);
-      return { lab, title, run: memoize((line, outputs) => answer(runs, parts, line, outputs)) };
+      const start = (scenario, options) => {
+        const run = runs.start(parts, scenario, options);
+        edit?.(run, scenario.values);
+        return run;
+      };
+      return { lab, title, run: memoize((line, outputs) => answer(lab, start, line, outputs)) };
     },
   };
 }
@@ -58,15 +66,15 @@ function shuffle(ids: readonly string[]): string[] {
   return [...byHash.keys()].sort().map((key) => byHash.get(key));
 }
 
-function answer(runs: MutationRuns, parts, line: string, outputs: Outputs): Answer {
+function answer(lab: Lab, start, line: string, outputs: Outputs): Answer {
   const output = outputs.find((name) => line.endsWith(` --${name}`));
   const flags = output ? line.slice(0, line.lastIndexOf(" ")) : line;
   const isPublished = (word: string) =>
-    Object.values(runs.lab.parameters).some(({ flag, extension }) => flag === word && !extension);
+    Object.values(lab.parameters).some(({ flag, extension }) => flag === word && !extension);
   if (!flags.match(/--\S+/g).every(isPublished)) return { code: 2, stderr: "unknown flag" };
 
-  const correct = scenarioOfFlags(runs.lab, flags);
-  const scenario = { ...correct, start: (options) => runs.start(parts, correct, options) };
+  const correct = scenarioOfFlags(lab, flags);
+  const scenario = { ...correct, start: (options) => start(correct, options) };
   try {
     if (output === "events") {
       const lines = streamEventLog(scenario, { from: 0, until: scenario.steps }, {});

@@ -29,6 +29,13 @@ export interface SimpleStore {
 interface Porting {
   /** splitmix64's two multipliers. */
   multipliers?: readonly [bigint, bigint];
+  /** Replaces splitmix64's shifts. */
+  shift?(value: bigint, bits: bigint): bigint;
+  /** Returns an operation's r1, r2 and r3. */
+  draws?(draw: () => bigint): bigint[];
+  /** Turns an operation's draws into a `[key, value]` log entry. A Del has the value null. */
+  decode?(draws: bigint[], keys: bigint): [string, bigint | null];
+  apply?(state: Map<string, bigint>, key: string, value: bigint | null): void;
   /** Changes a `[key, value]` log entry, given the leader's state. Returns null to skip it. */
   entry?(correct, state: Map<string, bigint>): [string, bigint | null] | null;
   number?(flag: string, text: string): bigint;
@@ -38,12 +45,18 @@ interface Porting {
   sha256?(dump: Buffer): string;
 }
 
+export function decodeDraws([r1, r2, r3]: bigint[], keys: bigint): [string, bigint | null] {
+  return [`k${r2 % keys}`, r1 >> 62n === 3n ? null : r3 % 10000n];
+}
+
+export function applyEntry(state: Map<string, bigint>, key: string, value: bigint | null) {
+  if (value === null) state.delete(key);
+  else state.set(key, value);
+}
+
 function commitTo(replica, index: number) {
-  for (; replica.commit < Math.min(index, replica.log.length); replica.commit++) {
-    const [key, value] = replica.log[replica.commit];
-    if (value === null) replica.state.delete(key);
-    else replica.state.set(key, value);
-  }
+  for (; replica.commit < Math.min(index, replica.log.length); replica.commit++)
+    replica.apply(replica.state, ...replica.log[replica.commit]);
 }
 
 function replay(replica, { log, commit }) {
@@ -108,6 +121,10 @@ export function runStore(store: SimpleStore, line: string) {
 
   const {
     multipliers = [0xbf58476d1ce4e7b5n, 0x94d049bb133111ebn],
+    shift = (value, bits) => value >> bits,
+    draws = (draw) => [draw(), draw(), draw()],
+    decode = decodeDraws,
+    apply = applyEntry,
     entry = (correct) => correct,
     number = (_, text) => BigInt(text),
     order,
@@ -117,11 +134,16 @@ export function runStore(store: SimpleStore, line: string) {
   let seed = number("seed", flags.seed);
   const draw = () => {
     seed = (seed + 0x9e3779b97f4a7c15n) & MASK;
-    const mixed = ((seed ^ (seed >> 30n)) * multipliers[0]) & MASK;
-    const last = ((mixed ^ (mixed >> 27n)) * multipliers[1]) & MASK;
-    return last ^ (last >> 31n);
+    const mixed = ((seed ^ shift(seed, 30n)) * multipliers[0]) & MASK;
+    const last = ((mixed ^ shift(mixed, 27n)) * multipliers[1]) & MASK;
+    return last ^ shift(last, 31n);
   };
-  const replicas = Array.from({ length: 5 }, () => ({ log: [], commit: 0, state: new Map() }));
+  const replicas = Array.from({ length: 5 }, () => ({
+    log: [],
+    commit: 0,
+    state: new Map(),
+    apply,
+  }));
   const [leader] = replicas;
   const [ops, isCut] = [Number(flags.ops), flags.scenario === "partition"];
   let away = [];
@@ -136,12 +158,7 @@ export function runStore(store: SimpleStore, line: string) {
       if (slip !== "the cut isn't cleared") away = [];
       if (flags.stop && slip !== "the stop comes after the proposal") break;
     }
-    const [kind, key, value] = [
-      draw() >> 62n,
-      draw() % number("keys", flags.keys),
-      draw() % 10000n,
-    ];
-    const proposed = entry([`k${key}`, kind === 3n ? null : value], leader.state);
+    const proposed = entry(decode(draws(draw), number("keys", flags.keys)), leader.state);
     if (proposed !== null) leader.log.push(proposed);
     const connected = replicas.filter((replica) => !away.includes(replica));
     if (slip === "proposals stop at a quorum") connected.length = 3;

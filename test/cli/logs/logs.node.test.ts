@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { formatLogs, LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
+import { loadAutoSuite } from "../../../src/engine/auto_suite.ts";
 import { expected } from "../../../src/engine/expected.ts";
 import { verify } from "../../../src/engine/verify.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
@@ -47,9 +48,10 @@ async function collectSubmissionLogs(program: SampleProgram) {
   return logs;
 }
 
-async function collectJobLog({ lab, title, lacksEvents, run }: SampleProgram, wanted: Outputs) {
+async function collectJobLog(program: SampleProgram, wanted: Outputs) {
+  const { lab, title, lacksEvents, needsAutoSuite, run } = program;
   const outputs = wanted.filter((name) => name !== "events" || !lacksEvents);
-  const job = { suite: lab.suites[0], context };
+  const job = { suite: needsAutoSuite ? await loadAutoSuite(lab) : lab.suites[0], context };
   const { log } = await examineProgram(lab, (line) => run(line, outputs), job);
   return { title: `${title} [curl job, ${formatOutputs(outputs)}]`, text: log };
 }

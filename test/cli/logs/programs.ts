@@ -8,6 +8,7 @@ import {
   type SampleProgram,
 } from "../../support/sample_programs.ts";
 import { runStore } from "../../support/simple_store.ts";
+import { UNPLANNED_REPLAYS, UNPLANNED_STORES, UNPLANNED_ZABS } from "./unplanned_bugs.ts";
 
 /** The programs whose logs are pinned. Some are chosen, and the rest are sampled by id. */
 
@@ -18,8 +19,8 @@ const [zabs, stores, rafts, paxoses] = await Promise.all(
 /** The course teaches or allows these differences from Assay's ZAB. */
 const COURSE_RULES = ["delay-by-tick", "links-not-fifo", "heartbeat-no-commit"];
 
-function buildCourseZab(ids: readonly string[], title = zabs.describe(ids)): SampleProgram {
-  return zabs.build([...COURSE_RULES, ...ids], `${title} It follows the course's rules.`);
+function buildCourseZab(ids: readonly string[], title = zabs.describe(ids), edit?): SampleProgram {
+  return zabs.build([...COURSE_RULES, ...ids], `${title} It follows the course's rules.`, edit);
 }
 
 function buildStore(title: string, porting): SampleProgram {
@@ -28,6 +29,17 @@ function buildStore(title: string, porting): SampleProgram {
     title,
     lacksEvents: true,
     run: (line, has) => runStore({ has, porting }, line),
+  };
+}
+
+/** Builds a store with a wrong heal(), which can also print a follower right after that call. */
+function buildReplayingStore(title: string, heal): SampleProgram {
+  return {
+    lab: kv,
+    title,
+    lacksEvents: true,
+    needsAutoSuite: true,
+    run: (line, has) => runStore({ has: [...has, "replica", "stop"], heal }, line),
   };
 }
 
@@ -99,6 +111,17 @@ export const STORES = {
 
 export const COUNTER_FROM_ZERO = buildCourseZab(["counter-from-zero"]);
 
+/** Programs that no known bug or mutation reproduces, so every guess about them can be wrong. */
+export const UNPLANNED = {
+  zab: Object.entries(UNPLANNED_ZABS).map(([title, edit]) =>
+    buildCourseZab([], title, ({ cluster }, parameters) => edit(cluster, parameters)),
+  ),
+  kv: [
+    ...Object.entries(UNPLANNED_STORES).map(([title, porting]) => buildStore(title, porting)),
+    ...Object.entries(UNPLANNED_REPLAYS).map(([title, heal]) => buildReplayingStore(title, heal)),
+  ],
+};
+
 const buildEach = (build, ids: string[]) => ids.values().map((id) => build([id]));
 
 /** Pairs changes that each fail alone. The cause index has none of these programs. */
@@ -126,15 +149,17 @@ export function listProgramsByFile(): Record<string, SampleProgram[]> {
     correct: Object.values(CORRECT),
     zab_unfinished: Object.values(UNFINISHED),
     zab_known: [COUNTER_FROM_ZERO, ...take(9, buildEach(zabs.build, zabs.bugIds))],
-    zab_course: take(12, buildEach(buildCourseZab, zabs.mutationIds.toReversed())),
-    zab_mutants: take(9, buildEach(zabs.build, zabs.mutationIds)),
-    zab_pairs: take(9, buildPairs(zabs, zabs.mutationIds)),
+    zab_unplanned: UNPLANNED.zab,
+    zab_course: take(9, buildEach(buildCourseZab, zabs.mutationIds.toReversed())),
+    zab_mutants: take(6, buildEach(zabs.build, zabs.mutationIds)),
+    zab_pairs: take(4, buildPairs(zabs, zabs.mutationIds)),
     kv_course: Object.values(STORES),
+    kv_unplanned: UNPLANNED.kv,
     kv_known: take(6, buildEach(stores.build, stores.bugIds)),
-    kv_mutants: take(6, buildEach(stores.build, stores.mutationIds)),
+    kv_mutants: take(4, buildEach(stores.build, stores.mutationIds)),
     kv_pairs: [
-      ...take(9, buildPairs(stores, stores.bugIds)),
-      ...take(9, buildPairs(stores, stores.mutationIds.toReversed())),
+      ...take(6, buildPairs(stores, stores.bugIds)),
+      ...take(3, buildPairs(stores, stores.mutationIds.toReversed())),
     ],
     raft_mutants: take(3, buildEach(rafts.build, rafts.mutationIds)),
     paxos_mutants: take(3, buildEach(paxoses.build, paxoses.mutationIds.toReversed())),
