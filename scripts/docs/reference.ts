@@ -29,10 +29,15 @@ const documentOf = (lab: Lab): LabDocument =>
   labDocument(lab, { engine: "", specification: lab.specification, suite_sha256: "" });
 
 function runbookTable(runbook: Lab["runbook"]): string {
-  const rows = runbook.map(({ where, culprit, source, exception }) => [
-    source === "published" ? `${where} (published)` : where,
-    exception ? `${culprit} Assay's advice: ${exception.advice}` : culprit,
-  ]);
+  const rows = runbook.map(({ where, culprit, published_text, source, exception }) => {
+    // Don't repeat advice that has a row of its own.
+    const isOwnRow = runbook.some((row) => row.culprit === exception?.advice);
+    const texts = [published_text, culprit, isOwnRow ? undefined : exception?.advice];
+    return [
+      source === "published" ? `${where} (published)` : where,
+      texts.filter((text) => text !== undefined).join(" Assay's advice: "),
+    ];
+  });
   return table(["first difference", "likely cause"], rows);
 }
 

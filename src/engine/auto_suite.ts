@@ -6,7 +6,7 @@ import { AUTO } from "../labs/parts/auto_data.ts";
 import { SURVIVES, type Suite, type SuiteScenario } from "../labs/parts/suite.ts";
 import { sliceKills } from "../labs/parts/suite_data.ts";
 import { AUTO_SUITES } from "../labs/registry.ts";
-import { assayFlagsOf, catchUpFlagsOf } from "../labs/scenario_flags.ts";
+import { assayFlagsOf, catchUpFlagsOf, partitionFlagsOf } from "../labs/scenario_flags.ts";
 import type { AutoChoice, AutoPart } from "../report/exam/exam.ts";
 import { casesOf, type LabCase, type ListedCase } from "./plan/suite_case.ts";
 import { type Capabilities, lacks } from "./verdict/capabilities.ts";
@@ -67,7 +67,7 @@ export async function loadProbes(lab: Lab): Promise<AutoCase[]> {
 
 /** Counts the chosen cases by part, and picks the unsupported flag that would be most useful. */
 export function describeChoice(
-  { cases }: AutoSuite,
+  { lab, cases }: AutoSuite,
   chosen: readonly LabCase[],
   capabilities: Capabilities,
   without: readonly string[] = [],
@@ -89,7 +89,13 @@ export function describeChoice(
   // Prefer a scenario flag, which catches more bugs. Then --dump, which only explains bugs but is
   // far less work than --digests.
   const next = mostNeeded?.[0] ?? ["dump", "digests"].find(isMissing);
-  return { parts, next_flag: next === undefined ? null : `--${next}` };
+  const forPartition = partitionFlagsOf(lab).filter((name) => capabilities[name] !== "offered");
+  const isWanted = forPartition.length > 0 && !forPartition.some((name) => without.includes(name));
+  return {
+    parts,
+    next_flag: next === undefined ? null : `--${next}`,
+    ...(isWanted && { partition_flags: forPartition.map((name) => `--${name}`) }),
+  };
 }
 
 /** The memory budget for cached suites. Each set of supported flags may select different cases. */

@@ -50,3 +50,9 @@ export function catchUpFlagsOf(
   const [replicaFlag = "", stopFlag = ""] = assayFlagsIn(lab, [replica, stop]);
   return { replica: replicaFlag, stop: stopFlag };
 }
+
+/** Lists the flags that it takes to dump a follower while it is cut off, without dashes. */
+export function partitionFlagsOf(lab: Lab): string[] {
+  const parameters = lab.catch_up?.parameters;
+  return parameters ? assayFlagsIn(lab, [parameters.replica, ...parameters.cut]) : [];
+}

@@ -16,11 +16,12 @@ interface DivergenceFacts extends Partial<EntryAndShift> {
   readonly published_row: Row | null;
   readonly underlying_row?: Row | undefined;
   readonly corrected_advice?: string | undefined;
+  readonly is_advice_one_sided?: boolean;
   readonly other_leader?: OtherLeader | null;
 }
 
-function rowDocument({ id, where, culprit, source }: Row) {
-  return { id, where, text: culprit, source };
+function rowDocument({ id, where, culprit, published_text, source }: Row) {
+  return { id, where, text: culprit, ...(published_text && { published_text }), source };
 }
 
 /** Builds a report's `first_divergence`. Pass `values` if the field is already decoded. */
@@ -31,6 +32,7 @@ export function divergenceDocument(
     published_row,
     underlying_row,
     corrected_advice,
+    is_advice_one_sided,
     other_leader,
     shift,
     entry,
@@ -61,6 +63,7 @@ export function divergenceDocument(
     published_row: published_row && rowDocument(published_row),
     ...(underlying_row && { underlying_row: rowDocument(underlying_row) }),
     ...(corrected_advice && { corrected_advice }),
+    ...(is_advice_one_sided && { is_advice_one_sided }),
     last_agreeing_field: first.last_agreeing_field,
     context: [...first.context],
   };

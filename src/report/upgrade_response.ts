@@ -90,20 +90,26 @@ export function asVersion02(response: Members): Members {
   ];
   const { diagnosis, ...rest } = without(response, ...later);
   const { part, reproduce, first_divergence: first } = rest;
-  // 0.2.0 knows `shift` in reports on digests, so strip it only from reports on dumps.
-  const laterInFirst =
-    "alignment" in rest
-      ? ["published_row", "underlying_row", "corrected_advice", "other_leader", "shift"]
-      : ["last_differing_step"];
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
-    ...(isObject(first) && { first_divergence: without(first, ...laterInFirst) }),
+    ...(isObject(first) && { first_divergence: downgradeDivergence(first, "alignment" in rest) }),
     ...(isObject(reproduce) && { reproduce: without(reproduce, "command", "origin", "arguments") }),
     // In 0.2.0, only reports on dumps have a diagnosis.
     ...("alignment" in rest && {
       diagnosis: isObject(diagnosis) ? downgradeDiagnosis(diagnosis) : null,
     }),
+  };
+}
+
+/** 0.2.0 knows `shift` in reports on digests, so this strips it only from reports on dumps. */
+function downgradeDivergence(first: Members, isOfDump: boolean): Members {
+  if (!isOfDump) return without(first, "last_differing_step");
+  const later = ["published_row", "underlying_row", "corrected_advice", "other_leader", "shift"];
+  const { culprit } = first;
+  return {
+    ...without(first, ...later),
+    ...(isObject(culprit) && { culprit: without(culprit, "published_text") }),
   };
 }
 

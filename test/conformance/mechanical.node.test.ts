@@ -52,7 +52,7 @@ test.each([
   expect(findBrokenRules("zab", { owner, before })).toEqual(rules);
 });
 
-const MUTATION = `cause     likely: A node starts following incorrectly
+const MUTATION = `cause     likely: A node doesn't start following correctly
 if so     follow: \`reset_timer(t)\` is left out. The cause may also be in try_elect.
 check     Check your program against zab.md, "Node state".
 or        become_leader is wrong`;

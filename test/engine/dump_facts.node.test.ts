@@ -186,42 +186,42 @@ describe("progress", () => {
     [
       0,
       1,
-      "the expected leader hasn't finished the election (role is Looking). The election comes next",
+      "the expected leader hasn't finished the election (role is Looking). The election didn't finish",
       "In words",
       false,
     ],
     [
       1,
       1,
-      "the roles are correct, but no node has accepted an epoch. Discovery comes next",
+      "the roles are correct, but no node has accepted an epoch. Discovery didn't finish",
       "In words",
       true,
     ],
     [
       4,
       2,
-      "the roles and accepted epochs are correct, but the followers haven't synchronized (current_epoch is 0). Synchronization comes next",
+      "the roles and accepted epochs are correct, but the followers haven't synchronized (current_epoch is 0). Synchronization didn't finish",
       "In words",
       false,
     ],
     [
       3,
       3,
-      "the roles and epochs are correct, but no node has stored a proposal. Broadcast comes next, starting with the command schedule and the choice of leader",
+      "the roles and epochs are correct, but no node has stored a proposal. Broadcast didn't finish; it starts with the command schedule and the choice of leader",
       "Cluster loop",
       false,
     ],
     [
       4,
       3,
-      "the roles and epochs are correct, but the followers haven't stored a proposal. Broadcast comes next",
+      "the roles and epochs are correct, but the followers haven't stored a proposal. Broadcast didn't finish",
       "In words",
       true,
     ],
     [
       4,
       5,
-      "the roles, epochs and histories are correct, but the leader hasn't committed a transaction. Committing comes next",
+      "the roles, epochs and histories are correct, but the leader hasn't committed a transaction. Committing didn't finish",
       "In words",
       true,
     ],
@@ -233,7 +233,28 @@ describe("progress", () => {
         const { answer } = await reportOn(A, actual);
         expect(answer).toContain(`  progress  In scenario A, ${text} (zab.md, "${section}").`);
         expect(answer).not.toMatch(/ambiguous|not found|suspect/);
-        expect(!answer.includes("runbooks.md"), answer).toBe(hasAdvice);
+        expect(!answer.includes("--details shows"), answer).toBe(hasAdvice);
+      }
+    },
+  );
+
+  test.each([
+    ["A", 0, 0, true],
+    ["A", 0, 1, false],
+    ["A", 1, 0, false],
+    ["A", 1, 1, false],
+    ["D", 0, null, false],
+  ])(
+    "in %s, a leader at stage %i and followers at %s suggest lost messages: %s",
+    (id, leader, followers, isSuggested) => {
+      for (const isStalled of [false, true]) {
+        const { sentence } = progressDocument(
+          published(zab, id),
+          { leader, followers },
+          "",
+          isStalled,
+        );
+        expect(sentence.endsWith(" Messages may not be arriving.")).toBe(isSuggested);
       }
     },
   );

@@ -118,7 +118,7 @@ describe.each([false, true])(
         .flatMap(({ report }) => report.progress ?? [])
         .map((progress) => progress.is_stalled === true);
       expect(new Set(marks)).toEqual(new Set([isStalled]));
-      expect(log.includes("comes next")).toBe(!isStalled);
+      expect(log.includes("didn't finish")).toBe(!isStalled);
     });
   },
 );

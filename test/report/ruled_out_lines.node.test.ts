@@ -14,7 +14,7 @@ import { renderExamText } from "../../src/report/exam/exam_text.ts";
 import { describeStateOnly } from "../../src/report/exam/state_only_messages.ts";
 import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
 import { renderText } from "../../src/report/text.ts";
-import { examineProgram } from "../engine/store_job.ts";
+import { examineProgram, examineStore } from "../engine/store_job.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { servedCauseIndex } from "../support/cause_index.ts";
 import { expectedOf } from "../support/diagnoses.ts";
@@ -104,7 +104,7 @@ describe("the runbook's advice for one dump", () => {
     ["stays if it is the course's", zab, (run) => simulate(run).with(0x25, 9), true],
   ])("%s", async (_, lab, dumpOf, hasAdvice) => {
     const [line] = renderText(await reportOn(lab, "A", dumpOf, "bugs")).match(/runbook .*/);
-    expect(!line.includes("runbooks.md"), line).toBe(hasAdvice);
+    expect(!line.includes("--details shows"), line).toBe(hasAdvice);
   });
 });
 
@@ -142,6 +142,26 @@ describe("kv's partition counts as tested only if a follower is seen to lag", ()
       isTested ? {} : { untested_partition: true },
     );
   });
+});
+
+describe("a passing auto exam names every flag that the partition still needs", () => {
+  const LINK = "http://127.0.0.1:8787/specification/kv#Parameters";
+  test.each([
+    [["replica", "stop"], {}, "--cut, --cut-from and --cut-until"],
+    [[], {}, "--replica, --cut, --cut-from and --cut-until"],
+    [["replica", "stop", "digests"], {}, null],
+    [["replica", "stop"], { without: ["cut-until"] }, null],
+  ])(
+    "for a program with %j and the options %j",
+    { tags: "integration" },
+    async (has, options, flags) => {
+      const { exam, log } = await examineStore({ has }, { options });
+      expect(exam.totals.passed).toBe(exam.cases.length);
+      const [, named = null, link] =
+        /To test the partition, add (.*) to your program .*\n +(.*)/.exec(log) ?? [];
+      expect([named, link]).toEqual([flags, flags === null ? undefined : LINK]);
+    },
+  );
 });
 
 describe("only the details repeat", () => {

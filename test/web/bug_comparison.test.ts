@@ -164,7 +164,7 @@ describe("a bug's invariant violation", () => {
     const { harm } = await compareRuns("paxos", "K06", "recovery-without-own");
     expect(harm).toMatchObject({
       isHere: true,
-      sentence: expect.stringContaining("in the final dump"),
+      sentence: expect.stringContaining("In the final dump, "),
     });
   });
 });

@@ -164,7 +164,7 @@ describe("from the verdict to the run", () => {
   }, async () => {
     const bug = "node.Node.onRequestVote:operand-left-out:0dvkyye";
     const page = await open(`#explore?lab=raft&scenario=A&bug=${bug}`);
-    await page.getByText("The wrong votes are granted or denied.").waitFor();
+    await page.getByText("Votes aren't granted or denied correctly.").waitFor();
     const code = page.locator(".departure-head code:visible");
     expect(await code.count()).toBe(0);
     await page.getByText("What the change does").click();

@@ -80,7 +80,7 @@ testRows(1, [
     "0.0 (1.5)",
     "0 (5)",
   ]);
-  expect(await shortReport(page)).toMatch(/The election comes next/);
+  expect(await shortReport(page)).toMatch(/The election didn't finish/);
   expect(await overflowsWindow(page)).toBe(false);
   expect(await violations(page)).toEqual([]);
 });

@@ -38,7 +38,7 @@ test("the command decides the scenario, even if the hash is correct in another",
   const page = await open();
   await fieldOf(page).fill(`${A.command}\n${published(zab, "C").listed?.sha256}`);
   await page.locator(".verdict.mismatch").waitFor();
-  await page.getByText("comes next").first().waitFor();
+  await page.getByText("didn't finish").first().waitFor();
   await paste(page, CORRECT);
   await page.locator(".verdict.match").waitFor();
   expect(await page.getByLabel("You ran").count()).toBe(0);

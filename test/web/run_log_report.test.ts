@@ -74,7 +74,7 @@ describe("an event log", () => {
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));
     const { causes } = (await reported(text)).answer;
-    expect(causes[0]?.title).toBe("The election timer expires in the wrong tick");
+    expect(causes[0]?.title).toBe("The election timer doesn't expire in the correct tick");
     for (const name of causes.flatMap(({ findings }) => findings.map(runnableBugId))) {
       expect(linesOf(await withBug(name))).toBe(text);
     }

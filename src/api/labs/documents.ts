@@ -124,6 +124,10 @@ export const labSchema = z
         id: z.string(),
         where: z.string(),
         culprit: z.string(),
+        published_text: z
+          .string()
+          .optional()
+          .describe("The course's text, present if `culprit` is Assay's rewording"),
         source: z.enum(["published", "assay"]),
       }),
     ),
@@ -297,7 +301,13 @@ export function labDocument(lab: Lab, versions: Versions): LabDocument {
         description,
       })),
     },
-    runbook: lab.runbook.map(({ id, where, culprit, source }) => ({ id, where, culprit, source })),
+    runbook: lab.runbook.map(({ id, where, culprit, published_text, source }) => ({
+      id,
+      where,
+      culprit,
+      ...(published_text && { published_text }),
+      source,
+    })),
     invariants: lab.invariants.map(({ id, statement }) => ({
       id,
       statement,

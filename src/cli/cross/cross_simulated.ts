@@ -120,7 +120,7 @@ export async function simulatedCrossLab(
     },
 
     async compare(testCase, a, b) {
-      const [first, second] = [dumpOf(a), dumpOf(b)];
+      const [first, second] = [dumpOf(a, testCase), dumpOf(b, testCase)];
       if (a.sha256 === b.sha256 && first.sha256 === second.sha256) return null;
       const note = joinedNotes(first.note, second.note);
       const byHash = { report: null, is_swapped: false, ...(note !== null && { note }) };
@@ -189,12 +189,16 @@ async function areBuiltInDigests(scenario: Scenario, text: string): Promise<bool
 
 /**
  * Returns a program's dump and its hash, or else its printed hash and a note on the missing dump.
+ * Only a published hash makes a dump known to be correct, since ports needn't follow Assay's rules.
  */
-function dumpOf(output: ProgramOutput) {
+function dumpOf(output: ProgramOutput, { scenario }: SuiteCase) {
   const { name, outputs, dump: bytes, sha256 } = output;
   const dumpOutput = givenOutput(outputs, "dump");
-  if (dumpOutput && bytes)
-    return { file: { name: dumpFileOf(output), bytes }, sha256: dumpOutput.sha256, note: null };
+  if (dumpOutput && bytes) {
+    const isKnownCorrect = dumpOutput.sha256 === scenario.published?.sha256;
+    const file = { name: dumpFileOf(output), bytes, isKnownCorrect };
+    return { file, sha256: dumpOutput.sha256, note: null };
+  }
   const why = outputs.dump?.kind === "failed" ? `: ${outputs.dump.failure.message}` : "";
   return { file: null, sha256, note: `${name} wrote no dump${why}` };
 }

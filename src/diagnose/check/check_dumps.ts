@@ -78,9 +78,7 @@ export async function checkDumps(
         ? { right_in: secondScenario }
         : null;
   const [expected, actual] = swapped === null ? [first, second] : [second, first];
-  const comparator = new Comparator(lab.field_map, expected.bytes);
-  comparator.push(actual.bytes);
-  const comparison = comparator.finish();
+  const { comparison, rows } = locate(lab, expected.bytes, actual.bytes);
   const limits = alignmentLimits(runContext?.diagnosis_work);
   const dumps = { map: lab.field_map, expected: expected.bytes, actual: actual.bytes, comparison };
   const alignment = await runInSlices(
@@ -99,13 +97,34 @@ export async function checkDumps(
     swapped,
     right_in: (swapped === null ? firstScenario : secondScenario) ?? null,
     comparison,
-    ...findRunbookRows(lab, expected.bytes, comparison, {
-      actual: actual.bytes,
-      kinds: differencesByKind(lab, expected.bytes, actual.bytes),
-    }),
+    ...rows,
     alignment,
     ...(shift === null ? entryAndShift : { shift, entry: null }),
   };
+}
+
+function locate(lab: Lab, expected: Uint8Array, actual: Uint8Array) {
+  const comparator = new Comparator(lab.field_map, expected);
+  comparator.push(actual);
+  const comparison = comparator.finish();
+  const kinds = differencesByKind(lab, expected, actual);
+  return { comparison, rows: findRunbookRows(lab, expected, comparison, { actual, kinds }) };
+}
+
+/**
+ * Whether swapping the dumps would change the runbook's advice. False if the actual dump doesn't
+ * parse, because it could never be the expected side.
+ */
+export function isAdviceOneSided(findings: DumpPairFindings): boolean {
+  const { lab, expected, actual, row } = findings;
+  if (row === null || !isDumpOf(lab, actual.bytes)) return false;
+  return (
+    chosenAdviceOf(findings) !== chosenAdviceOf(locate(lab, actual.bytes, expected.bytes).rows)
+  );
+}
+
+function chosenAdviceOf({ row, underlying_row, corrected_advice }: RunbookRows) {
+  return underlying_row?.culprit ?? corrected_advice ?? row?.culprit;
 }
 
 async function withHash(bytes: Uint8Array): Promise<HashedDump> {

@@ -18,12 +18,14 @@ export interface Harm {
   readonly query: Scenario["query"];
   readonly isHere: boolean;
   readonly step: number;
+  /** Whether only the final dump was checked, so the violation may have begun before `step`. */
+  readonly isFinal?: true;
   /** The invariant's id, and a clause that describes the violation. */
   readonly invariant: string;
   readonly how: string;
 }
 
-type InvariantViolation = Pick<Harm, "step" | "invariant" | "how">;
+type InvariantViolation = Pick<Harm, "step" | "isFinal" | "invariant" | "how">;
 
 /** Checking the invariants of a step takes as long as handling this many messages. */
 const UNITS_PER_CHECK = 20;
@@ -70,8 +72,8 @@ function* findFirstViolation(
     // Check the final dump too: some invariants apply only to dumps, and mutants check none.
     const [broken] = findDumpViolations(scenario.lab, run.dump());
     if (broken === undefined) return null;
-    const how = `${broken.details[0]} (in the final dump)`;
-    return { step: run.steps - 1, invariant: broken.invariant, how };
+    const [how = ""] = broken.details;
+    return { step: run.steps - 1, isFinal: true, invariant: broken.invariant, how };
   } finally {
     run.release?.();
   }

@@ -284,10 +284,11 @@ export class Comparer {
       );
     const isOrdered =
       (!context.isUnordered && !context.arePeers) || this.replacementOf(lab) !== null;
+    const areKnownCorrect = [a.isKnownCorrect, b.isKnownCorrect];
     const { compareInLab } = await import("./compare_in_lab.ts");
     const labComparison = await compareInLab(
       lab,
-      { names, dumps, spans, isOrdered, commandFor },
+      { names, dumps, spans, isOrdered, areKnownCorrect, commandFor },
       runContext,
     );
     const apart = this.lab === null ? differingLabs(context.registry, dumps) : null;

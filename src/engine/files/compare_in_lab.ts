@@ -3,6 +3,7 @@ import type { RunContext } from "../../base/run_context.ts";
 import {
   checkDumps,
   type DumpPairFindings,
+  isAdviceOneSided,
   UnreadableDumps,
 } from "../../diagnose/check/check_dumps.ts";
 import { maskIgnoredSpans, withOriginalBytes } from "../../files/diff/compare_files.ts";
@@ -20,6 +21,8 @@ interface LabDumps {
   readonly spans: readonly ByteSpan[];
   /** If false, a known correct dump becomes the expected side even if it comes second. */
   readonly isOrdered: boolean;
+  /** Each file's `isKnownCorrect`. */
+  readonly areKnownCorrect: readonly (boolean | undefined)[];
   commandFor(isSwapped: boolean): string;
 }
 
@@ -29,7 +32,7 @@ interface LabDumps {
  */
 export async function compareInLab(
   lab: Lab,
-  { names, dumps, spans, isOrdered, commandFor }: LabDumps,
+  { names, dumps, spans, isOrdered, areKnownCorrect, commandFor }: LabDumps,
   runContext?: RunContext,
 ): Promise<{ readonly findings: DumpPairFindings; readonly report: Report }> {
   const [a, b] = names;
@@ -41,9 +44,14 @@ export async function compareInLab(
   });
   const { swapped } = whole;
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
-  const { findings, ignored, isAllIgnored } = await excludeSpans(spans, whole, runContext);
+  const { findings, compared, ignored, isAllIgnored } = await excludeSpans(
+    spans,
+    whole,
+    runContext,
+  );
+  const isExpectedCorrect = areKnownCorrect[swapped === null ? 0 : 1] ?? whole.right_in !== null;
   const report = buildDumpPairReport(
-    findings,
+    { ...findings, is_advice_one_sided: !isExpectedCorrect && isAdviceOneSided(compared) },
     await computeVersions(lab),
     commandFor(swapped !== null),
   );
@@ -73,8 +81,8 @@ export async function compareInLab(
 }
 
 /**
- * Removes the differences within `spans` from the findings. Also returns the spans that had
- * differences.
+ * Removes the differences within `spans` from the findings. Also returns the findings on
+ * the masked dump that was `compared`, and the spans that had differences.
  */
 async function excludeSpans(
   spans: readonly ByteSpan[],
@@ -83,11 +91,13 @@ async function excludeSpans(
 ) {
   const { lab, expected, actual, swapped } = whole;
   const masked = maskIgnoredSpans([expected.bytes, actual.bytes], spans, 0);
-  if (masked.differing.length === 0) return { findings: whole, ignored: [], isAllIgnored: false };
+  if (masked.differing.length === 0)
+    return { findings: whole, compared: whole, ignored: [], isAllIgnored: false };
   const rest = await checkDumps(lab, [expected.bytes, masked.actual], true, runContext);
   const comparison = withOriginalBytes(rest.comparison, 0, actual.bytes);
   return {
     findings: { ...rest, actual, swapped, comparison },
+    compared: rest,
     ignored: masked.differing,
     isAllIgnored: masked.isAllIgnored,
   };

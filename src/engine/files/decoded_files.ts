@@ -12,6 +12,11 @@ export interface NamedFile {
   readonly isPasted?: boolean;
   /** Whether a later command couldn't read these bytes from `name`, as with a pipe. */
   readonly hasNoPath?: boolean;
+  /**
+   * Whether this is known to be the correct dump of its run. By default, any expected dump of a
+   * built-in suite is.
+   */
+  readonly isKnownCorrect?: boolean | undefined;
 }
 
 export interface DecodedFile extends Omit<NamedFile, "isPasted"> {
@@ -47,8 +52,8 @@ export async function decodeFiles<const Files extends readonly NamedFile[]>(
   return decoded as { readonly [I in keyof Files]: DecodedFile };
 }
 
-function undecoded({ name, bytes, hasNoPath }: NamedFile): DecodedFile {
-  return { name, bytes, form: null, ...(hasNoPath && { hasNoPath }) };
+function undecoded({ isPasted: _, ...file }: NamedFile): DecodedFile {
+  return { ...file, form: null };
 }
 
 async function decode(

@@ -68,13 +68,14 @@ function judgeDump({ lab, steps }: Scenario, dump: Uint8Array, command: string):
   if (parseError !== null)
     return { result: "bad-dump", detail: `the dump can't be parsed: ${parseError}`, command };
   if (dump.length > LIMITS.weighed_dump_bytes) return { result: "skipped", why: "too-large" };
-  const excused = [...(lab.course?.may_break ?? []), ...(lab.course?.all_ports_may_break ?? [])];
-  const broken = findDumpViolations(lab, dump).find(
-    ({ invariant }) => !excused.includes(invariant),
-  );
-  if (broken === undefined) return { result: "held" };
+  const excusable = [...(lab.course?.may_break ?? []), ...(lab.course?.all_ports_may_break ?? [])];
+  const violations = findDumpViolations(lab, dump);
+  const ids = violations.map(({ invariant }) => invariant).filter((id) => excusable.includes(id));
+  const excused = ids.length > 0 ? { excused: ids } : {};
+  const broken = violations.find(({ invariant }) => !excusable.includes(invariant));
+  if (broken === undefined) return { result: "held", ...excused };
   const [detail = ""] = broken.details;
-  return { result: "broken", invariant: broken.invariant, detail, command, steps };
+  return { result: "broken", ...excused, invariant: broken.invariant, detail, command, steps };
 }
 
 /** Whether a case's extra run was cut off or never started. */

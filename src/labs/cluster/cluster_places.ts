@@ -2,7 +2,7 @@ import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.
 
 export const WRONG_COMMAND_ROUTING = "Commands are lost, mistimed or sent to the wrong leader";
 export const WRONG_HEARTBEATS = "Heartbeats aren't sent when they are due";
-const WRONG_TIMER = "The election timer expires in the wrong tick";
+const WRONG_TIMER = "The election timer doesn't expire in the correct tick";
 
 /**
  * Describes the simulation code that all clusters share. `arrival` is the specification section on
@@ -11,7 +11,7 @@ const WRONG_TIMER = "The election timer expires in the wrong tick";
 export function clusterPlaces(lab: string, arrival: string, fields: readonly string[]): Places {
   const arrives: RulePlace = {
     about: "the timing and order of message delivery",
-    wrong: "Messages arrive in the wrong tick or in the wrong order",
+    wrong: "Messages don't arrive in the correct tick and order",
     section: arrival,
     word: "splitmix64",
   };
@@ -29,7 +29,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
   const loop: RulePlace = {
     about: "the sequence of steps in a tick",
-    wrong: "The steps of a tick are wrong, or in the wrong order",
+    wrong: "The steps of a tick are wrong, missing or out of order",
     section: `${lab}.md, "Cluster loop"`,
     word: "Schedule",
   };
@@ -62,13 +62,13 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     "u64.ts": timer,
     "links.ts": {
       about: "the rule for dropping messages",
-      wrong: "The wrong messages are lost",
+      wrong: "Messages are lost or delivered when they shouldn't be",
       section: `${lab}.md, "Cluster loop"`,
       word: "Discard",
     },
     "schedule.ts": {
       about: "the command schedule",
-      wrong: "Commands are scheduled for the wrong tick",
+      wrong: "Commands aren't scheduled for the correct tick",
       section: `${lab}.md, "Cluster loop"`,
       word: "Schedule",
     },
@@ -86,14 +86,14 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     send: {
       isCalledByAll: true,
       about: "a message's contents or recipient",
-      wrong: "Messages carry wrong values, or go to the wrong node",
+      wrong: "Messages carry wrong values, go to the wrong node or aren't sent",
       section: `${lab}.md, "Handlers"`,
       word: "carries",
     },
     broadcast: {
       isCalledByAll: true,
       about: "the recipients of a broadcast",
-      wrong: "Broadcasts go to the wrong nodes, or in the wrong order",
+      wrong: "Broadcasts don't go to the correct nodes in the correct order",
       section: 'kernel.md, "Ticks and messages"',
       word: "Broadcast.",
     },
@@ -116,7 +116,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
 /** Adds the symptoms that all clusters share to a lab's own. */
 export function clusterRules(labRules: BrokenRules): BrokenRules {
   return {
-    start_election: "A node starts its election incorrectly",
+    start_election: "A node doesn't start its election correctly",
     ...labRules,
   };
 }

@@ -11,11 +11,11 @@ type Numbers = Pick<KvParameters, "ops" | "replica" | "stop"> & {
 /** Describes heal() for diagnosis; see docs/specification/kv.md, "Operations". */
 export const catchUp: CatchUp = {
   procedure: "heal()",
-  parameters: { replica: "replica", stop: "stop" },
+  parameters: { replica: "replica", stop: "stop", cut: ["cut", "cut_from", "cut_until"] },
   progress: "commit_index",
   bugs: ["heal-forgotten", "heal-live-log", "heal-aliased-log", "gap-refused"],
   advice:
-    "heal() must call truncate_and_replay on each follower that was cut off: copy the leader's log, clear the state, and apply every entry that the leader has committed.",
+    "heal() must call truncate_and_replay on each follower that was cut off: copy the leader's log, clear the state, reset commit_index to 0, and apply every entry that the leader has committed.",
   laterAdvice:
     "Check that propose() reaches every connected follower, that heal() clears the partition, and that truncate_and_replay leaves the correct log, which isn't in the snapshot.",
   replayAdvice:

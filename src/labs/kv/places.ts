@@ -6,17 +6,17 @@ const workload = placesIn('kv.md, "Workload"');
 const state = placesIn('kv.md, "State"');
 const cut: RulePlace = {
   about: "the timing of the partition",
-  wrong: "The partition has the wrong replicas or the wrong timing",
+  wrong: "The partition is missing, or has the wrong replicas or timing",
   section: 'kv.md, "Parameters"',
   word: "ops/4",
 };
 
 export const brokenRules: BrokenRules = {
-  try_append: "A follower appends an entry incorrectly",
-  commit_to: "A replica commits the wrong entries",
-  truncate_and_replay: "A replica replays the leader's log incorrectly",
-  propose: "The leader miscounts acknowledgements, or commits too early or late",
-  heal: "Replicas that were cut off are healed incorrectly",
+  try_append: "A follower doesn't append entries correctly",
+  commit_to: "A replica doesn't commit the correct entries",
+  truncate_and_replay: "A replica doesn't replay the leader's log correctly",
+  propose: "The leader miscounts acknowledgements, or commits too early, too late or not at all",
+  heal: "Replicas that were cut off aren't healed correctly",
   current_term: "Replicas start with the wrong current_term",
   commit_index: "Replicas start with the wrong commit_index",
 };
@@ -24,18 +24,18 @@ export const brokenRules: BrokenRules = {
 const stateMachine = state(
   "state machine",
   "the state machine",
-  "Committed operations are applied incorrectly",
+  "Committed operations aren't applied correctly",
 );
 const value = workload("r3", "the generation of values", "The wrong values are generated");
 const drawn = workload(
   "Draw",
   "the generation of operations",
-  "The wrong operations are generated",
+  "Operations aren't generated correctly",
 );
 const acknowledged = operations(
   "propose",
   "the rule for acknowledging an operation",
-  "The wrong replicas acknowledge an operation",
+  "An operation isn't acknowledged by the correct replicas",
 );
 
 export const places: Places = {
@@ -63,7 +63,7 @@ export const places: Places = {
   firstDeletingKind: workload(
     "Kind 3",
     "the choice between Put and Del",
-    "The wrong operations are Del",
+    "The choice between Put and Del is wrong",
   ),
   isHeard: acknowledged,
   acknowledges: acknowledged,

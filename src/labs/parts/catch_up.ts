@@ -2,8 +2,12 @@
 export interface CatchUp {
   /** The procedure that ends a cut, such as `heal()`. */
   readonly procedure: string;
-  /** The parameters that select the replica, and that stop the run when `procedure` returns. */
-  readonly parameters: { readonly replica: string; readonly stop: string };
+  /** The parameters that select the replica, stop the run after `procedure`, and set the cut. */
+  readonly parameters: {
+    readonly replica: string;
+    readonly stop: string;
+    readonly cut: readonly string[];
+  };
   /** The field that shows how far a replica has got, such as `commit_index`. */
   readonly progress: string;
   /** The ids of the known catch-up bugs, which affect only followers. */

@@ -5,7 +5,7 @@
 export interface Stage {
   /** The node fields that the step sets. A list, such as `history[]`, includes its count. */
   readonly fields: readonly string[];
-  /** The step's name, as the subject of "… comes next". */
+  /** The step's name, as the subject of "… didn't finish". */
   readonly step: string;
   /** The specification section that describes the step. */
   readonly section: string;
@@ -13,7 +13,7 @@ export interface Stage {
   readonly action: string;
   /** Names the values that are correct after this step, such as "roles and epochs". */
   readonly correct: string;
-  /** The runbook rows whose advice is about this step, so it applies only if that comes next. */
+  /** The runbook rows whose advice is about this step, so it needs the earlier steps done. */
   readonly rows?: readonly string[];
   /** Runbook rows whose advice is about followers, and assumes that the leader did this step. */
   readonly follower_rows?: readonly string[];

@@ -6,45 +6,45 @@ const state = placesIn('paxos.md, "Node state"');
 const PROMISE = 'paxos.md, "Promise{b, a}"';
 
 export const brokenRules: BrokenRules = clusterRules({
-  learn: "A node learns the wrong values",
-  obey: "A node handles a ballot incorrectly",
-  win: "A new leader re-proposes the wrong values",
-  propose: "A leader gives a new value the wrong slot",
-  propose_at: "A leader proposes a value incorrectly",
+  learn: "A node doesn't learn the correct values",
+  obey: "A node mishandles a ballot",
+  win: "A new leader doesn't re-propose the correct values",
+  propose: "A leader doesn't give a new value the correct slot",
+  propose_at: "A leader doesn't propose values correctly",
   try_decide: "A value is decided too early, too late or not at all",
   on_tick: "Heartbeats or elections don't start on time",
-  Prepare: "The wrong ballots are promised or rejected",
-  Promise: "A candidate counts or merges promises incorrectly",
-  Accept: "The wrong values are accepted or rejected",
+  Prepare: "Ballots aren't promised or rejected correctly",
+  Promise: "A candidate doesn't count or merge promises correctly",
+  Accept: "Values aren't accepted or rejected correctly",
   Accepted: "A leader miscounts a value's acceptors",
-  Decided: "A node learns the wrong values",
+  Decided: "A node doesn't learn the correct values",
   Heartbeat: "A follower mishandles heartbeats",
-  CatchUp: "A lagging node is sent the wrong values",
-  Nack: "A node steps down incorrectly after a Nack",
+  CatchUp: "A lagging node isn't sent the correct values",
+  Nack: "A node doesn't step down correctly after a Nack",
 });
 
 const merged: RulePlace = {
   about: "the choice of value when merging promises",
-  wrong: "A candidate counts or merges promises incorrectly",
+  wrong: "A candidate doesn't count or merge promises correctly",
   section: PROMISE,
   word: "merged",
 };
 const repeated: RulePlace = {
   about: "the choice of Accepts to resend",
-  wrong: "A leader resends the wrong Accepts",
+  wrong: "A leader doesn't resend the correct Accepts",
   section: 'paxos.md, "on_tick"',
   word: "slot",
 };
 const granted: RulePlace = {
   about: "the check of incoming ballots",
-  wrong: "The wrong ballots are promised or rejected",
+  wrong: "Ballots aren't promised or rejected correctly",
   section: 'paxos.md, "Prepare{b}"',
   word: "promised",
 };
 const accepts = state(
   "accepts",
   "the storage of accepted values",
-  "A node keeps the wrong accepted values",
+  "A node doesn't keep the correct accepted values",
 );
 
 export const places: Places = {
@@ -54,13 +54,13 @@ export const places: Places = {
   merge: merged,
   countPromise: {
     about: "the counting of promises",
-    wrong: "A candidate counts or merges promises incorrectly",
+    wrong: "A candidate doesn't count or merge promises correctly",
     section: PROMISE,
     word: "promises",
   },
   beat: {
     about: "a leader's actions in a tick",
-    wrong: "A leader sends the wrong heartbeats",
+    wrong: "A leader doesn't send the correct heartbeats",
     section: 'paxos.md, "on_tick"',
     word: "Heartbeat",
   },
@@ -76,12 +76,16 @@ export const places: Places = {
   fillGap: state(
     "win",
     "a new leader's proposals for empty slots",
-    "A new leader re-proposes the wrong values",
+    "A new leader doesn't re-propose the correct values",
   ),
-  stepDown: state("obey", "the rule for stepping down", "A node steps down incorrectly"),
+  stepDown: state("obey", "the rule for stepping down", "A node doesn't step down correctly"),
   "accepts.ts": accepts,
   "pvalues.ts": accepts,
-  "learned.ts": state("learn", "the rule for learning values", "A node learns the wrong values"),
+  "learned.ts": state(
+    "learn",
+    "the rule for learning values",
+    "A node doesn't learn the correct values",
+  ),
   "proposals.ts": state(
     "try_decide",
     "the counting of acceptors",
@@ -89,7 +93,7 @@ export const places: Places = {
   ),
   "ballots.ts": {
     about: "the comparison of ballots",
-    wrong: "Ballots are compared incorrectly",
+    wrong: "Ballots aren't compared correctly",
     section: 'paxos.md, "Canonical dump"',
     word: "_ballot_",
   },

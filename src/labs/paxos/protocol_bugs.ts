@@ -414,7 +414,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
       "The node's next round may be too low and be rejected again, so the cluster stays without a leader for longer.",
     cause: "In the course, a rejection doesn't contain the promised ballot.",
     runbook: "promised",
-    fix: "Set promised = max(promised, p) on a Nack of my_ballot.",
+    fix: "Send Nack{b, p} with p set to the sender's promised ballot. On a Nack of my_ballot, set promised = max(promised, p).",
     variants: correctExcept({ nackRaisesPromised: false }),
   },
   {

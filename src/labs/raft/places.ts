@@ -11,13 +11,13 @@ const state = placesIn('raft.md, "Node state"');
 const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
 
 export const brokenRules: BrokenRules = clusterRules({
-  become_follower: "A node steps down incorrectly",
-  become_leader: "A new leader is initialised incorrectly",
-  replicate: "A leader sends the wrong AppendEntries",
-  propose: "A leader appends or sends a command incorrectly",
-  advance_commit: "A leader commits the wrong entries",
+  become_follower: "A node doesn't step down correctly",
+  become_leader: "A new leader isn't initialised correctly",
+  replicate: "A leader doesn't send the correct AppendEntries",
+  propose: "A leader doesn't append or send a command correctly",
+  advance_commit: "The quorum check for commits is wrong or missing",
   on_tick: "Heartbeats or elections don't start on time",
-  RequestVote: "The wrong votes are granted or denied",
+  RequestVote: "Votes aren't granted or denied correctly",
   RequestVoteReply: "A candidate miscounts its votes",
   AppendEntries: "A follower mishandles AppendEntries",
   AppendReply: "A leader mishandles AppendReply",
@@ -26,7 +26,7 @@ export const brokenRules: BrokenRules = clusterRules({
 const committed = state(
   "advance_commit",
   "the quorum check for commits",
-  "A leader commits the wrong entries",
+  "The quorum check for commits is wrong or missing",
 );
 const noOp: RulePlace = {
   about: "the rule for appending a no-op",
@@ -36,7 +36,7 @@ const noOp: RulePlace = {
 };
 const merged: RulePlace = {
   about: "the merging of entries into the log",
-  wrong: "A follower stores the wrong entries in its log",
+  wrong: "A follower doesn't store the correct entries in its log",
   section: APPEND,
   word: "For the k-th carried entry",
 };
@@ -57,23 +57,23 @@ export const places: Places = {
   append: state(
     "Append the entry",
     "the appending of commands",
-    "A leader appends or sends a command incorrectly",
+    "A leader doesn't append or send a command correctly",
   ),
   compareLog: {
     about: "the log comparison before a vote",
-    wrong: "The wrong votes are granted or denied",
+    wrong: "Votes aren't granted or denied correctly",
     section: 'raft.md, "RequestVote{term, last_index, l}"',
     word: "last_term",
   },
   continues: {
     about: "the check of prev_index and prev_term",
-    wrong: "The wrong AppendEntries are accepted or rejected",
+    wrong: "AppendEntries isn't accepted or rejected correctly",
     section: APPEND,
     word: "prev_term",
   },
   refuse: {
     about: "the rejection of entries",
-    wrong: "The wrong AppendEntries are accepted or rejected",
+    wrong: "AppendEntries isn't accepted or rejected correctly",
     section: APPEND,
     word: "prev_term",
   },

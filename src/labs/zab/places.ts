@@ -14,23 +14,23 @@ const FIELDS = ["current_epoch", "accepted_epoch", "max_seen"];
 
 export const brokenRules: BrokenRules = clusterRules({
   clear_leading: "A leader's state isn't reset correctly",
-  follow: "A node starts following incorrectly",
+  follow: "A node doesn't start following correctly",
   try_elect: "An election ends too early, too late or not at all",
-  become_leader: "A new leader is initialised incorrectly",
+  become_leader: "A new leader isn't initialised correctly",
   check_discovery: "A new leader ends discovery too early, too late or not at all",
   check_sync: "A new leader is established too early, too late or not at all",
-  propose: "A leader proposes a transaction incorrectly",
-  try_commit: "A leader commits the wrong transactions",
-  advance_commit: "A follower commits the wrong transactions",
+  propose: "A leader doesn't propose transactions correctly",
+  try_commit: "The quorum check for commits is wrong or missing",
+  advance_commit: "A follower doesn't advance last_committed correctly",
   on_tick: "Votes or elections don't start on time",
-  LookForLeader: "Votes are compared or counted incorrectly",
-  Vote: "The reply to a vote is mishandled",
-  NewEpoch: "The wrong epochs are accepted or rejected",
+  LookForLeader: "Votes aren't compared or counted correctly",
+  Vote: "The reply to a vote is missing or mishandled",
+  NewEpoch: "Epochs aren't accepted or rejected correctly",
   AckEpoch: "A leader miscounts the nodes that accepted its epoch",
   RejectEpoch: "A leader mishandles the rejection of its epoch",
-  NewLeader: "A follower adopts its leader's history incorrectly",
+  NewLeader: "A follower doesn't adopt its leader's history correctly",
   AckLeader: "A leader miscounts the nodes that have its history",
-  Propose: "A follower accepts or drops the wrong transactions",
+  Propose: "A follower mishandles a proposed transaction",
   Ack: "A leader miscounts acknowledgements",
   Commit: "A follower mishandles Commit",
   Heartbeat: "A follower mishandles heartbeats",
@@ -40,7 +40,7 @@ export const brokenRules: BrokenRules = clusterRules({
 const committed = state(
   "try_commit",
   "the quorum check for commits",
-  "A leader commits the wrong transactions",
+  "The quorum check for commits is wrong or missing",
 );
 const freshness = state(
   "freshness",
@@ -49,21 +49,25 @@ const freshness = state(
 );
 const gap: RulePlace = {
   about: "the detection of missing transactions",
-  wrong: "A follower accepts or drops the wrong transactions",
+  wrong: "A follower mishandles a proposed transaction",
   section: 'zab.md, "Propose{x}"',
   word: "gap",
 };
 const epoch = state(
   "become_leader",
   "a new leader's choice of epoch",
-  "A new leader picks the wrong epoch",
+  "A new leader doesn't pick the correct epoch",
 );
 
 export const places: Places = {
   ...clusterPlaces("zab", 'kernel.md, "Ticks and messages"', FIELDS),
   acknowledgements: committed,
   highestAcknowledgedBy: committed,
-  "history.ts": state("history", "the storage of the history", "Nodes keep the wrong history"),
+  "history.ts": state(
+    "history",
+    "the storage of the history",
+    "Nodes don't store their history correctly",
+  ),
   highestAtMost: committed,
   raiseAcked: {
     about: "the tracking of acknowledgements",
@@ -75,13 +79,13 @@ export const places: Places = {
   yieldsTo: freshness,
   isBetterVote: {
     about: "the comparison of votes",
-    wrong: "Votes are compared or counted incorrectly",
+    wrong: "Votes aren't compared or counted correctly",
     section: VOTE,
     word: "> vote",
   },
   recordVote: {
     about: "the counting of votes",
-    wrong: "Votes are compared or counted incorrectly",
+    wrong: "Votes aren't compared or counted correctly",
     section: VOTE,
     word: "vote_view",
   },
@@ -103,18 +107,18 @@ export const places: Places = {
   leaderIsOwnAcceptedFrom: state(
     "accepted_from = self",
     "a new leader's accepted_from",
-    "A new leader is initialised incorrectly",
+    "A new leader isn't initialised correctly",
   ),
   firstCounter: state(
     "next_counter",
     "the counter of an epoch's first transaction",
-    "A leader proposes a transaction incorrectly",
+    "A leader doesn't propose transactions correctly",
   ),
   askForHistory: { ...gap, about: "the request for the leader's history" },
   succeedsLastZxid: gap,
   onTickLeading: {
     about: "a leader's actions in a tick",
-    wrong: "A leader sends the wrong heartbeats, or steps down incorrectly",
+    wrong: "A leader doesn't send heartbeats or step down correctly",
     section: 'zab.md, "on_tick"',
     word: "Leading",
   },

@@ -349,9 +349,9 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
         ? "reproduces every line of your output"
         : `reproduces your output before ${lab.step_name} ${support.until}, including its first wrong line${support.isCutShort ? `; later ${lab.step_name}s were not compared` : ", but not the rest"}`;
     case "short-runs":
-      return `reproduces your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${describeFailures(support.wrong_runs, support.runs)}. Longer runs have other differences too`;
+      return `reproduces your output in all ${support.runs} runs of up to ${plural(support.steps, lab.step_name)}, ${describeFailures(support.wrong_runs, support.runs)}. It doesn't reproduce every longer run`;
     case "one-run":
-      return `reproduces your output in a failing run of ${plural(support.steps, lab.step_name)}. Other runs have other differences too`;
+      return `reproduces your output in a failing run of ${plural(support.steps, lab.step_name)}. It doesn't reproduce every run`;
     case "published":
       return support.missed.length === 0
         ? `reproduces your hashes in the ${plural(support.scenarios, "published scenario")}, ${describeFailures(support.wrong_scenarios, support.scenarios)}`

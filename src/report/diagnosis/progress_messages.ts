@@ -4,9 +4,9 @@ import type { Stage } from "../../labs/parts/stages.ts";
 import type { RunProgress } from "../schema.ts";
 
 /**
- * Says how far a run got (diagnose/dump/staged_dumps.ts). It names the next step without blaming
- * it, because an earlier step may have stalled it. With `isStalled`, the program is known to have
- * that step, so the sentence doesn't say that it comes next.
+ * Says how far a run got (diagnose/dump/staged_dumps.ts). It names the step that didn't finish
+ * without blaming it: the step may be unwritten, wrong, or stalled by other code. With `isStalled`,
+ * that step works in other scenarios, so the sentence doesn't point to its rules.
  */
 export function progressDocument(
   { lab, published }: Scenario,
@@ -24,9 +24,10 @@ export function progressDocument(
   const last = completed.at(-1);
   const correct = last ? `the ${last.correct} are correct, but ` : "";
   const missing = `${describeWhoLags(...reached)} ${next.action}`;
-  const step = `${next.step} comes next${trigger ? `, starting with ${trigger.name}` : ""}`;
+  const step = `${next.step} didn't finish${trigger ? `; it starts with ${trigger.name}` : ""}`;
   const sentences = [`In scenario ${published?.id}, ${correct}${missing}.`];
   if (!isStalled) sentences.push(`${step} (${section}).`);
+  if (leader === 0 && followers === 0) sentences.push("Messages may not be arriving.");
   // After the first stage, followers advance only on the leader's messages. A message that is never
   // sent leaves the same dump as one that is ignored.
   if (leader > Math.max(completed.length, 1))

@@ -52,12 +52,14 @@ interface RunbookOptions {
   readonly needsAdvice?: boolean | undefined;
   /** Whether to name the row without advice. */
   readonly isBrief?: boolean;
+  /** Whether --details would show advice that this line withholds. */
+  readonly isInDetails?: boolean;
 }
 
 /**
  * Formats the `runbook` line; null if no row covers the first wrong byte. The line names the
- * published row (or else Assay's), and gives the advice of the most specific matching row, or a
- * link if the advice is withheld.
+ * published row (or else Assay's), and gives the advice of the most specific matching row. If
+ * the advice is withheld, it says where to find it.
  */
 export function describeRunbook(report: HintSource, options: RunbookOptions = {}): string | null {
   if (hasCustomLayout(report)) return describeCustomRow(report);
@@ -67,30 +69,44 @@ export function describeRunbook(report: HintSource, options: RunbookOptions = {}
   if (hasOnlyMoved(report))
     return visible(`${nameOf(named)} covers this offset, but the fields have shifted`);
   if (!mayAdvise(report, specific, options))
-    return visible(`${nameOf(named)} in ${linkToRunbook(report)}`);
-  if (specific === named) return visible(describeRow(named, report));
-  const source =
-    specific.source === "published" ? `From row "${specific.where}"` : "Assay's advice";
-  return visible(`${nameOf(named)}. ${source}: ${specific.text}`);
+    return visible(describeWithheld(named, report, options));
+  const { advice, published } = adviceOf(specific, report);
+  if (specific === named && published === undefined) return visible(`${nameOf(named)}: ${advice}`);
+  const isOfCourse = specific.source === "published" && published === undefined;
+  const source = isOfCourse ? `From row "${specific.where}"` : ASSAYS_ADVICE;
+  return visible(`${nameOf(named)}. ${source}: ${advice}`);
 }
 
-const RUNBOOKS_PAGE = "reference/runbooks";
+const ASSAYS_ADVICE = "Assay's advice";
 
-/**
- * Links to the table with the row that the `runbook` line names: on the oracle at `origin` or,
- * without one, in the manual's files.
- */
-export function linkToRunbook(report: HintSource, origin = report.reproduce.origin): string {
-  const page = origin ? origin + manualPageOf(RUNBOOKS_PAGE) : `docs/${RUNBOOKS_PAGE}.md`;
-  return `${page}#${isOnlyHint(rowsOf(report)[0] ?? null) ? report.lab : "all-labs"}`;
+/** Names a row, and where to read its advice. Without an oracle, the reader has no manual URL. */
+function describeWithheld(row: Row, report: HintSource, { isInDetails }: RunbookOptions): string {
+  const { origin } = report.reproduce;
+  if (origin) return `${nameOf(row)} in ${linkToRunbook(report, origin)}`;
+  return isInDetails
+    ? `${nameOf(row)}; --details shows its advice`
+    : `${nameOf(row)} on the manual's "Runbooks" page`;
 }
 
-/** Formats a row's name and advice, and says so if Assay has corrected a published row's advice. */
-function describeRow(row: Row, report: HintSource): string {
-  const corrected = correctedAdviceOf(row, report);
-  return corrected !== undefined && row.source === "published"
-    ? `${nameOf(row)}. Assay's advice: ${corrected}`
-    : `${nameOf(row)}: ${corrected ?? row.text}`;
+/** Links to the table with the row that the `runbook` line names, on the oracle at `origin`. */
+export function linkToRunbook(report: HintSource, origin: string): string {
+  const table = isOnlyHint(rowsOf(report)[0] ?? null) ? report.lab : "all-labs";
+  return `${origin}${manualPageOf("reference/runbooks")}#${table}`;
+}
+
+/** A row's advice for this dump, and the course's text if Assay's advice replaces it. */
+function adviceOf(row: Row, report: HintSource) {
+  const advice = correctedAdviceOf(row, report) ?? row.text;
+  const published = row.source === "published" ? (row.published_text ?? row.text) : advice;
+  return { advice, published: published === advice ? undefined : published };
+}
+
+/** Formats a row for --details, which keeps the course's text beside Assay's advice. */
+function describeWholeRow(row: Row, report: HintSource): string[] {
+  const { advice, published } = adviceOf(row, report);
+  return published === undefined
+    ? [`${nameOf(row)}: ${advice}`]
+    : [`${nameOf(row)}: ${published}`, `${ASSAYS_ADVICE}: ${advice}`];
 }
 
 /** Formats a custom lab's row. The advice always appears, since no simulation can rule it out. */
@@ -126,7 +142,8 @@ function mayAdvise(
   row: Row,
   { cause, isBesideLead, needsAdvice, isBrief }: RunbookOptions,
 ): boolean {
-  if (isBrief || !isOnlyHint(row) || report.progress?.withheld_rows.includes(row.id)) return false;
+  if (isBrief || isOneSided(report) || !isOnlyHint(row)) return false;
+  if (report.progress?.withheld_rows.includes(row.id)) return false;
   if (needsAdvice) return true;
   const ofBug = cause?.findings[0]?.runbook_row;
   const isBroken = report.violations.length > 0 && !(cause && isReproducing(cause));
@@ -134,6 +151,11 @@ function mayAdvise(
   if (!isBesideLead && isDoubted && isOwnGuess(row, report)) return false;
   const isDecided = isBesideLead || (cause !== undefined && isSure(cause) && ofBug !== undefined);
   return !isDecided || row.id === ofBug;
+}
+
+/** Whether the advice assumes that the expected dump is correct, although that isn't known. */
+function isOneSided({ first_divergence: first }: HintSource): boolean {
+  return first?.is_advice_one_sided === true;
 }
 
 /** The catch-up row is no guess: the diagnosis replaces it if another cause explains the dump. */
@@ -148,10 +170,11 @@ function correctedAdviceOf(row: Row, { first_divergence: first }: HintSource): s
 
 /** Builds the `runbook` blocks: one line, or every matching row with --details. */
 export function runbookBlocks(report: HintSource, options: RunbookOptions = {}): Block[] {
-  const line = describeRunbook(report, options);
   const isSeen = !isOnlyHint(report.first_divergence?.culprit ?? null) || hasOnlyMoved(report);
-  if (isSeen || options.isBrief || hasCustomLayout(report)) return [block("runbook", line)];
-  const all = rowsOf(report).map((row) => describeRow(row, report));
+  if (isSeen || options.isBrief || isOneSided(report) || hasCustomLayout(report))
+    return [block("runbook", describeRunbook(report, options))];
+  const line = describeRunbook(report, { ...options, isInDetails: true });
+  const all = rowsOf(report).flatMap((row) => describeWholeRow(row, report));
   return [
     { ...block("runbook", line), isSummary: true },
     { ...block("runbook", ...all), isDetail: true },
@@ -174,7 +197,7 @@ function nameOf({ source, where }: Row): string {
  */
 export function describeHints(report: Report, isBrief: boolean): string[] {
   const culprit = report.first_divergence?.culprit ?? null;
-  if (culprit === null || report.files === undefined || isBrief || hasCustomLayout(report))
+  if (culprit === null || !comparesUserFiles(report) || isBrief || hasCustomLayout(report))
     return runbookNote(report, { isBrief });
   return [`hint: ${visible(unwrapped(culprit.text))}`];
 }

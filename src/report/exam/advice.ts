@@ -13,7 +13,12 @@ import { EXPLANATION } from "../text_parts/local_commands.ts";
 import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
-import { describeUntestedHeal, describeUntestedPartition, suggestHealTest } from "./heal_advice.ts";
+import {
+  describeUntestedHeal,
+  describeUntestedPartition,
+  suggestHealTest,
+  suggestPartitionTest,
+} from "./heal_advice.ts";
 import { describeInvariantCoverage } from "./invariant_messages.ts";
 
 /** Advice about a program as a whole, shared by all report formats. */
@@ -97,7 +102,7 @@ export function remarkBlocks(exam: Exam): Block[] {
     block("ran", decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null),
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
-    block("compared", compared, compared && describeInvariantCoverage(exam)),
+    block("compared", compared, ...(compared ? describeInvariantCoverage(exam) : [])),
     block("untested", describeUntestedHeal(exam), describeUntestedPartition(exam)),
   ];
 }
@@ -156,8 +161,8 @@ const SMALLER_SUITES = ["published", "catalogue", "basic"];
 /** Suggests a stronger suite if all programs passed a small one, or a flag to add after `auto`. */
 export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   if (!exams.every((exam) => decideExamStatus(exam) === "passed")) return [];
-  const heal = suggestHealTest(exams);
-  if (heal !== null) return [block("next", heal)];
+  const recovery = block("next", suggestHealTest(exams), ...suggestPartitionTest(exams));
+  if (recovery.lines.length > 0) return [recovery];
   const flag = exams.find((exam) => exam.auto?.next_flag)?.auto?.next_flag;
   if (flag) return [block("next", adviseFlag(flag))];
   const isBuiltIn = ({ score, cases }: Exam) =>

@@ -1,5 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
+import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { autoCommand, crossCommand } from "../course/next_steps.ts";
+import { linkToRule } from "../diagnosis/specification_address.ts";
 import type { Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 
@@ -37,9 +39,8 @@ export function suggestHealTest(exams: readonly Exam[]): string | null {
   const flags = [...new Set(open.flatMap(({ untested_heal }) => untested_heal?.needs_flags ?? []))];
   if (first.untested_heal.flag_names?.some((flag) => first.without?.includes(flag))) return null;
 
-  const programs =
-    first.cross?.programs.map(({ command }) => command) ?? open.map(({ program }) => program);
-  const who = programs.length > 1 ? "your programs" : "your program";
+  const programs = listPrograms(open);
+  const who = describePrograms(open);
   const goal = `To test ${first.untested_heal.procedure}`;
   if (open.every(({ untested_heal }) => untested_heal?.followers_seen === "unknown"))
     return `${goal}, make ${who} support ${joinList(flags)} and reject unknown flags.`;
@@ -49,4 +50,29 @@ export function suggestHealTest(exams: readonly Exam[]): string | null {
   const needs = flags.length > 0 ? ` (it needs ${joinList(flags)})` : "";
   const command = first.cross ? crossCommand(first, programs) : autoCommand(first, programs);
   return `${goal}, run the auto suite${needs}: ${command}`;
+}
+
+/** Names every flag that `auto` still needs to test the partition, and links to their meaning. */
+export function suggestPartitionTest(exams: readonly Exam[]): (string | null)[] {
+  const open = exams.filter(
+    ({ untested_partition, auto }) => untested_partition && auto?.partition_flags,
+  );
+  const [first] = open;
+  if (first === undefined) return [];
+  const flags = [...new Set(open.flatMap(({ auto }) => auto?.partition_flags ?? []))];
+  const section = `${first.lab}.md, "Parameters"`;
+  const origin = first.cases[0]?.report?.reproduce.origin;
+  return [
+    `To test the partition, add ${joinList(flags)} to ${describePrograms(open)} (${section}):`,
+    linkToRule(ruleOfSection(section) as RuleId, origin, section),
+  ];
+}
+
+function listPrograms(exams: readonly Exam[]): string[] {
+  const ports = exams[0]?.cross?.programs.map(({ command }) => command);
+  return ports ?? exams.map(({ program }) => program);
+}
+
+function describePrograms(exams: readonly Exam[]): string {
+  return listPrograms(exams).length > 1 ? "your programs" : "your program";
 }

@@ -6,12 +6,20 @@ const findingFields = {
   fails_case: z.literal(true).optional().describe("Present with --invariants"),
 };
 
+const excused = z
+  .array(z.string())
+  .optional()
+  .describe(
+    "The ids of violated invariants that don't affect `result`, because a port that follows the course can violate them. Absent if there are none",
+  );
+
 /** The result of checking the dump that all programs in a cross exam agree on. */
 export const invariantCheckSchema = z
   .discriminatedUnion("result", [
-    z.strictObject({ result: z.literal("held") }),
+    z.strictObject({ result: z.literal("held"), excused }),
     z.strictObject({
       result: z.literal("broken"),
+      excused,
       invariant: z.string(),
       steps: z.int().describe("The length of the run"),
       ...findingFields,

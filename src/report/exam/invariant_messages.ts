@@ -1,3 +1,4 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
 
@@ -35,15 +36,34 @@ export function describeFailedCheckCounts(cases: readonly Case[]): string[] {
   );
 }
 
-/** Counts the cases that were and weren't checked. Returns null if the exam has no such check. */
-export function describeInvariantCoverage({ cross, cases }: Exam): string | null {
-  if (cross?.invariants === undefined) return null;
+/**
+ * Counts the cases that were and weren't checked, and those with an excused violation. Returns no
+ * lines if the exam has no such check.
+ */
+export function describeInvariantCoverage({ cross, cases }: Exam): string[] {
+  if (cross?.invariants === undefined) return [];
   const reasons = cases.flatMap((testCase) => describeUnchecked(testCase) ?? []);
   const counts = [...Map.groupBy(reasons, (reason) => reason)].map(
     ([reason, { length }]) => `${length} ${reason}`,
   );
   const checked = `invariants checked in ${plural(cases.length - reasons.length, "case")}`;
-  return counts.length === 0 ? checked : `${checked}; not checked: ${counts.join(", ")}`;
+  const unchecked = counts.length === 0 ? "" : `; not checked: ${counts.join(", ")}`;
+  return [checked + unchecked, ...describeExcused(cases)];
+}
+
+function describeExcused(cases: readonly Case[]): string[] {
+  const idsByCase = cases
+    .map(({ cross }) =>
+      cross?.invariants && "excused" in cross.invariants ? (cross.invariants.excused ?? []) : [],
+    )
+    .filter((ids) => ids.length > 0);
+  if (idsByCase.length === 0) return [];
+  const counts = [...Map.groupBy(idsByCase.flat(), (id) => id)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([id, { length }]) => `${id} (${length})`);
+  return [
+    `violated in ${plural(idsByCase.length, "case")}, but excused: ${joinList(counts)}; a port that follows the course can violate ${counts.length === 1 ? "it" : "these"} too`,
+  ];
 }
 
 function describeUnchecked({ cross }: Case): string | null {

@@ -58,7 +58,8 @@ export function fieldName({ scope }: Lab, { node, name }: DifferingField): strin
 }
 
 export function describeHarm({ step_name }: Lab, harm: Harm, noun = "bug"): string {
-  const { scenario, isHere, step, invariant, how } = harm;
+  const { scenario, isHere, step, isFinal, invariant, how } = harm;
   const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;
-  return `In ${step_name} ${step}${run}, this ${noun} violates the ${invariant} invariant: ${how}.`;
+  const when = isFinal ? "the final dump" : `${step_name} ${step}`;
+  return `In ${when}${run}, this ${noun} violates the ${invariant} invariant: ${how}.`;
 }

@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { formatLogs, LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
@@ -9,6 +9,7 @@ import { verify } from "../../../src/engine/verify.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { examineProgram } from "../../engine/store_job.ts";
+import { expectCommandsToParse, renderEveryFormat } from "../../report/answer/command_law.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";
@@ -52,7 +53,8 @@ async function collectJobLog(program: SampleProgram, wanted: Outputs) {
   const { lab, title, lacksEvents, needsAutoSuite, run } = program;
   const outputs = wanted.filter((name) => name !== "events" || !lacksEvents);
   const job = { suite: needsAutoSuite ? await loadAutoSuite(lab) : lab.suites[0], context };
-  const { log } = await examineProgram(lab, (line) => run(line, outputs), job);
+  const { exam, log } = await examineProgram(lab, (line) => run(line, outputs), job);
+  await expectCommandsToParse(...renderEveryFormat(exam));
   return { title: `${title} [curl job, ${formatOutputs(outputs)}]`, text: log };
 }
 
@@ -63,7 +65,11 @@ async function collectExamLog(ports: Record<string, SampleProgram>, outputs: Out
   );
   const command = `exam --lab ${entries[0][1].lab.id} ${flags}`.trim();
   const programs = entries.map(([name]) => `--program=./${name}`);
-  const { code, stdout } = await runCli([...command.split(" "), ...programs, "--jobs=1"], { cwd });
+  const formats = ["--format=text", "--format=json", "--output=exam.json"];
+  const args = [...command.split(" "), ...programs, ...formats, "--jobs=1"];
+  const { code, stdout } = await runCli(args, { cwd });
+  const exam = JSON.parse(readFileSync(join(cwd, "exam.json"), "utf8"));
+  await expectCommandsToParse(...renderEveryFormat(exam));
   const bugs = entries.map(([name, { title }]) => `${name}: ${title}`).join(" ");
   return {
     title: `${bugs} [${command}, ${formatOutputs(outputs)}]`,

@@ -3,11 +3,12 @@ import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
+import { Comparer } from "../../../src/engine/files/compare.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
-import { describeRunbook } from "../../../src/report/diagnosis/runbook_line.ts";
+import { describeHints, describeRunbook } from "../../../src/report/diagnosis/runbook_line.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
@@ -152,7 +153,9 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
         const named = published_row ?? culprit;
         const details = renderText(report, undefined, true);
         for (const row of [culprit, named])
-          expect(details.includes(`"${row.where}": ${row.text}\n`)).toBe(!corrected_advice);
+          if (row.source === "published" || !corrected_advice)
+            expect(details).toContain(`"${row.where}": ${row.published_text ?? row.text}\n`);
+        expect(details).toContain(`: ${corrected_advice ?? culprit.text}\n`);
         // The short report cites one row, preferably the published one, but gives the advice of the
         // most specific row.
         const short = renderText(withoutViolations(report));
@@ -227,11 +230,88 @@ test("history entries in a different order have only the published row", async (
   expect(describeRunbook(report)).toMatch(/^Row "inside a history entry": Broadcasts must go/);
 });
 
-test("if the bytes show the cause, the row gets a link instead of advice", async () => {
+test("if the bytes show the cause, the line says where the row's advice is", async () => {
   const scenario = await scenarioOf("zab");
   const report = await reportOn(scenario, scenario.dump.subarray(0, 0x21));
   expect(describeRunbook(report)).toBe(
-    `Row "a node's last_committed" in docs/reference/runbooks.md#zab`,
+    `Row "a node's last_committed" on the manual's "Runbooks" page`,
+  );
+  const served = { ...report, reproduce: { ...report.reproduce, origin: "http://127.0.0.1:1" } };
+  expect(describeRunbook(served)).toBe(
+    `Row "a node's last_committed" in http://127.0.0.1:1/docs/reference/runbooks#zab`,
+  );
+});
+
+test("withheld advice points to --details, which shows it", async () => {
+  const report = await reportOnChange("zab", "nodes[].current_epoch", 1);
+  expect(renderText(report)).toContain('accepted_epoch"; --details shows its advice\n');
+  expect(renderText(report, undefined, true)).toContain(report.first_divergence.corrected_advice);
+});
+
+test("a reworded row keeps the course's text for the details, and isn't withheld as a guess", async () => {
+  const scenario = await scenarioOf("kv");
+  const report = await reportOn(scenario, scenario.dump.slice().fill(0, 8, 16));
+  const { text: advice, published_text } = report.first_divergence.culprit;
+  expect(report.violations).not.toEqual([]);
+  expect(describeRunbook(report)).toBe(`Row "commit_index". Assay's advice: ${advice}`);
+  expect(renderText(report, undefined, true)).toContain(`"commit_index": ${published_text}\n`);
+  expect(asVersion02(report).first_divergence.culprit).not.toHaveProperty("published_text");
+});
+
+/** A's roles are 1, 1 and 2. */
+test.each([
+  ["no node has a role yet", [0, 0, 0], {}, "role", false],
+  ["another node leads", [2, 1, 1], {}, "role-state", false],
+  ["every role is renumbered", [2, 2, 1], {}, "role", true],
+  ["one role is renumbered", [0, 0, 2], {}, "role-state", true],
+  ["an epoch is wrong too", [2, 2, 1], { "nodes[2].accepted_epoch": 7 }, "role", false],
+  ["the first role is out of range", [3, 1, 2], {}, "role", true],
+  ["a later role is out of range", [0, 1, 3], {}, "role-state", true],
+])("if %s, the advice blames the enum only if that fits", async (_, roles, more, id, isBlamed) => {
+  const scenario = await scenarioOf("zab");
+  const values = {
+    ...more,
+    ...Object.fromEntries(roles.map((role, i) => [`nodes[${i}].role`, role])),
+  };
+  const wrong = scenario.dump.slice();
+  for (const { path, offset } of scenario.fields) wrong[offset] = values[path] ?? wrong[offset];
+  const report = await reportOn(scenario, wrong);
+  expect(idsOf(report)).toEqual([id, "role"]);
+  expect(describeRunbook(withoutViolations(report))).toMatch(
+    isBlamed ? /: Check the enum values/ : /: The enum values look correct/,
+  );
+});
+
+describe("a comparison of two dumps", () => {
+  const EPOCH = "nodes[].current_epoch";
+  /** Each side is scenario A's dump with an amount added to one field. 0 leaves it correct. */
+  test.each([
+    ["an epoch is higher", EPOCH, [1, 2], undefined, false],
+    ["an epoch is lower", EPOCH, [2, 1], undefined, false],
+    ["the expected dump is correct", EPOCH, [0, 1], undefined, true],
+    ["only the actual dump is correct", EPOCH, [1, 0], undefined, false],
+    ["the expected dump is correct only in another run", EPOCH, [0, 1], false, false],
+    ["the caller knows that the expected dump is correct", EPOCH, [1, 2], true, true],
+    ["both orders get the same advice", "nodes[].last_committed.counter", [1, 2], undefined, true],
+  ])(
+    "gives advice only if it holds when %s",
+    async (_, kind, amounts, isKnownCorrect, hasAdvice) => {
+      const scenario = await scenarioOf("zab");
+      const [a, b] = amounts.map((by) => ({
+        name: `${by}.bin`,
+        bytes: changed(scenario, kind, by),
+      }));
+      for (const ignore of [undefined, ["0..7"]]) {
+        const comparer = await Comparer.of({ lab: "zab", ignore }, { registry: REGISTRY });
+        const { report } = await comparer.compare({ ...a, isKnownCorrect }, b);
+        const { culprit, corrected_advice } = report.first_divergence;
+        const texts = [false, true].map((isDetailed) => renderText(report, undefined, isDetailed));
+        for (const output of [...texts, describeHints(report, false).join()]) {
+          expect(output.includes(corrected_advice ?? culprit.text), output).toBe(hasAdvice);
+          expect(output.includes('"Runbooks" page')).toBe(!hasAdvice);
+        }
+      }
+    },
   );
 });
 
@@ -245,7 +325,7 @@ test("advice cites its source if it comes from Assay, or from a later wrong fiel
   const both = await reportOn(scenario, changed({ ...scenario, dump }, "nodes[].history_len", -1));
   expect(idsOf(both)).toEqual(["last_zxid", "last_zxid"]);
   expect(describeRunbook(both)).toMatch(
-    /^Row "a node's last_zxid". From row "a node's history_len": A follower/,
+    /^Row "a node's last_zxid". Assay's advice: The history has too few or too many entries/,
   );
 });
 
@@ -267,7 +347,7 @@ test("an HTML report names the published row", async () => {
 });
 
 test("an old report without published_row is parsed, and gives the same text", async () => {
-  const report = await reportOnChange("zab", "nodes[].history_len");
+  const report = await reportOnChange("zab", "nodes[].last_committed.counter", -1);
   const { first_divergence } = asVersion02(report);
   expect(first_divergence).not.toHaveProperty("published_row");
   const { value } = parseResponse(reportSchema, { ...report, first_divergence });

@@ -15,6 +15,7 @@ import { simulate } from "../../../src/labs/expected.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { crossCase } from "../../../src/report/exam/cross_case.ts";
 import type { Case, RunFailure } from "../../../src/report/exam/exam.ts";
+import { describeInvariantCoverage } from "../../../src/report/exam/invariant_messages.ts";
 import { published } from "../../support/scenarios.ts";
 
 const A = published(zab, "A");
@@ -124,7 +125,22 @@ test.each([
   ],
 ])("ports of the course may violate %s", async (invariant, state) => {
   expect(findDumpViolations(zab, state)).toContainEqual(expect.objectContaining({ invariant }));
-  expect((await check({ state })).verdict).toEqual(HELD);
+  const { result, verdict } = await check({ state });
+  expect(verdict).toEqual({ ...HELD, excused: expect.arrayContaining([invariant]) });
+  expect(enforceInvariants(result).outcome).toBe("passed");
+});
+
+test("the coverage counts the cases with an excused violation, if there are any", async () => {
+  const contiguous = OWN.with(49, 0);
+  const states = [SAFE, contiguous, contiguous];
+  const cases = await Promise.all(states.map(async (state) => (await check({ state })).result));
+  const describe = (some) =>
+    describeInvariantCoverage({ cross: { invariants: "warn" }, cases: some });
+  expect(describe(cases.slice(0, 1))).toEqual(["invariants checked in 1 case"]);
+  expect(describe(cases)).toEqual([
+    "invariants checked in 3 cases",
+    "violated in 2 cases, but excused: history-contiguous (2) and committed-prefixes-agree (2); a port that follows the course can violate these too",
+  ]);
 });
 
 test("extra runs stop after too many timeouts", async () => {

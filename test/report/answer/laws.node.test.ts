@@ -12,6 +12,7 @@ import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { DEEP_SEED, integrationRows } from "../../support/deep.ts";
+import { expectCommandsToParse, renderEveryFormat } from "./command_law.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
 import { expectOneRunAndStep } from "./one_run_law.ts";
 
@@ -280,6 +281,11 @@ const LAWS = {
     }
   },
 
+  async "the command line's parser accepts every assay command, in every format"(_, exam) {
+    const outputs = formatsOf(exam).map(([, output]) => output);
+    await expectCommandsToParse(...outputs, ...renderEveryFormat(exam));
+  },
+
   "no line says what the program's code does"(_, __, log: string) {
     expect(log).not.toMatch(
       /your program (did|does(?!n't support)|reset|sets)|everything your program printed/i,
@@ -335,6 +341,18 @@ describe("a failing exam's report satisfies every law", () => {
     const exam = await examByJob({ rules: "one of the course", mistake: "none", outputs: [] });
     const isExcused = (variant) => chooseAnswer(variant).lead.mayFollowCourse;
     expect([exam, { ...exam, ignored_flags: ["--outage"] }].map(isExcused)).toEqual([true, false]);
+  });
+
+  test("the law on commands rejects an unknown flag, a repeated one and a stray word", async () => {
+    expect(await expectCommandsToParse("rerun  assay diff a.bin b.bin --lab zab\n")).toHaveLength(
+      1,
+    );
+    for (const command of [
+      "assay diff a.bin b.bin --lab zab --no-cause",
+      "assay verify --lab zab --scenario A --scenario B dump.bin",
+      "assay exam --lab kv --program ./clusterctl workload",
+    ])
+      await expect(expectCommandsToParse(command), command).rejects.toThrow();
   });
 
   const jobs = fc.constantFrom({}, DEPLOYED);

@@ -73,7 +73,7 @@ types:
         type: nodes_last_committed
       - id: history_len
         type: u4
-        -assay-culprit: A follower doesn't drop a Propose with an out-of-order zxid, or NewLeader doesn't adopt the leader's history.
+        -assay-culprit: The history has too few or too many entries. Check the schedule of proposals, propose(), a follower's filter for Propose, and what happens when the leader changes.
       - id: history
         type: nodes_history
         repeat: expr

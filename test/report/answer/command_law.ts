@@ -1,0 +1,58 @@
+import { expect } from "vitest";
+import { splitWords } from "../../../src/base/text/split_words.ts";
+import { FULL_EFFORT } from "../../../src/cli/effort.ts";
+import { renderExamText } from "../../../src/report/exam/exam_text.ts";
+import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
+import { HTML } from "../../../src/report/formats/html.ts";
+
+/** The law that the command line's parser accepts every `assay` command that a report prints. */
+
+const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", "#39": "'" };
+
+/** Undoes the escaping of each format, and puts each JSON string or HTML element on its own line. */
+function toPlainText(output: string): string {
+  if (output.startsWith("{")) {
+    const strings = [];
+    JSON.parse(output, (_, value) => typeof value === "string" && strings.push(value));
+    return strings.join("\n");
+  }
+  return output
+    .replace(/<\/?\w[^>]*>|%0A|`|\\n/g, "\n")
+    .replace(/"$/gm, "")
+    .replace(/&(#?\w+);/g, (entity, name) => ENTITIES[name] ?? entity);
+}
+
+/** A command ends with its line, or at a shell operator. A mere mention of one has no --lab. */
+const COMMAND = /\bassay (\w+ (?:(?! [>|&]|; ).)*)/g;
+
+/**
+ * The parser checks for extra arguments last, so it complains about these only if it has accepted
+ * the rest, and the command never runs. `diff` takes any number, and then fails to read its files.
+ */
+const EXTRA_ARGUMENTS = ["EXTRA", "EXTRA"];
+
+const accepted = new Set<string>();
+
+/** Checks the commands in these outputs, and returns them. */
+export async function expectCommandsToParse(...outputs: string[]): Promise<string[]> {
+  const lines = outputs.flatMap((output) =>
+    [...toPlainText(output).matchAll(COMMAND)].map(([, line]) => line),
+  );
+  const commands = [...new Set(lines.filter((line) => line.includes("--lab ")))];
+  for (const command of commands.filter((line) => !accepted.has(line))) {
+    const [name, ...args] = splitWords(command);
+    const { run } = await import(`../../../src/cli/commands/${name}.ts`);
+    const call = { assay: "assay", args: [...args, ...EXTRA_ARGUMENTS], effort: FULL_EFFORT };
+    await expect(run(call), command).rejects.toThrow(
+      name === "diff" ? /no such file/ : /^unexpected arguments? "EXTRA"/,
+    );
+    accepted.add(command);
+  }
+  return commands;
+}
+
+/** Renders an exam in every format, and as text with --details. */
+export function renderEveryFormat(exam): string[] {
+  const formats = [...Object.values(REPORT_FORMATS), HTML];
+  return [...formats.map(({ render }) => render(exam)), renderExamText(exam, { isDetailed: true })];
+}
