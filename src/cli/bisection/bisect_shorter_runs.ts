@@ -1,6 +1,5 @@
 import { initialCapabilities, updateCapabilities } from "../../engine/verdict/capabilities.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
-import { isBinary } from "../../engine/verdict/unsupported_flags.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { courseMarkOfState } from "../../labs/parts/course.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
@@ -11,21 +10,11 @@ import type { Paint } from "../../report/text_parts/labelled.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
-import { lacksFlag } from "../program/collect_scenario.ts";
+import { describeMissingDumpAfter } from "../program/collect_scenario.ts";
 import { findDifferingRuns, hashesOfOutputs } from "../program/differing_runs.ts";
-import { runProgram } from "../program/program.ts";
 import { type BisectResult, matchResult } from "./bisection.ts";
 
 /** `assay bisect` for a program without --dump-after. */
-
-export async function lacksDumpAfter(
-  examConfig: ExamConfig,
-  { flags }: Scenario,
-): Promise<boolean> {
-  const flag = "--dump-after 0";
-  const execution = await runProgram(examConfig, `${flags} ${flag}`);
-  return !isBinary(execution) && lacksFlag(examConfig, flags, flag, execution);
-}
 
 export async function bisectByShorterRuns(
   examConfig: ExamConfig,
@@ -78,7 +67,7 @@ export async function bisectByShorterRuns(
   const blocks = diagnosisBlocks(
     withCourseVerdict({ ...EMPTY_SUMMARY, divergence, rule: divergence.rule }, courseFacts),
   );
-  const why = isLeftOut ? "--dump-after is excluded" : "the program doesn't support --dump-after";
+  const why = describeMissingDumpAfter(examConfig);
   const text = (paint: Paint) =>
     `${paint("bad", "MISMATCH")}  ${why}, so Assay shortened this or another failing run\n${renderParagraphs([blocks], { paint })}`;
   return { ...result, note: `with ${divergence.command}: ${divergence.sentence}`, text };

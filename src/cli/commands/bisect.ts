@@ -4,7 +4,7 @@ import { buildExam } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { BISECTION } from "../../report/text_parts/local_commands.ts";
 import { findArtifact } from "../artifact.ts";
-import { bisectByShorterRuns, lacksDumpAfter } from "../bisection/bisect_shorter_runs.ts";
+import { bisectByShorterRuns } from "../bisection/bisect_shorter_runs.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { type BisectResult, bisectCase } from "../bisection/bisection.ts";
 import { buildExamConfig, oracleVersions } from "../exam/examine_scenario.ts";
@@ -20,6 +20,7 @@ import {
 } from "../options.ts";
 import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
+import { lacksDumpAfter } from "../program/collect_scenario.ts";
 import { programOf } from "../program/program_command.ts";
 import { checkScenarioFlags, invocationFields, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../base/limits.ts";
 import { labNames } from "../options.ts";
 import type { CommandHelp } from "./command_help.ts";
 import { EXAMPLE_LAB, SHARED } from "./shared_options.ts";
@@ -24,13 +25,18 @@ const EPISODES: CommandHelp = {
 
 const TRACE: CommandHelp = {
   name: "trace",
-  summary: "Show a correct run tick by tick, as a table or a diagram",
+  summary: "Show a correct run, or your program's, tick by tick",
   usage: ["--lab LAB (--scenario ID | parameters) [options]"],
-  paragraphs: ["Shows the state of every node after each tick or operation of a correct run."],
+  paragraphs: [
+    "Shows the state of every node after each tick or operation of a correct run.",
+    "With `--program`, it shows your program's states instead, in the columns that a dump holds. The lab must have elections, and the program must support `--dump`. There is no verdict, because a correct program's timing may differ from Assay's. `--events`, `--fields all`, `--mark` and svg aren't available.",
+    `Assay runs the program once per tick, up to ${LIMITS.trace_runs} times. If it doesn't support \`--dump-after\`, Assay passes fewer \`--rounds\` and no proposals, and says so above the table (for ndjson, on stderr). If a run fails, the trace stops there and exits with 2.`,
+  ],
   options: {
     Options: [
       SHARED.builtInLab,
       SHARED.scenario,
+      SHARED.program,
       SHARED.from,
       SHARED.until,
       ["--step N", "Show every Nth tick."],
@@ -45,6 +51,9 @@ const TRACE: CommandHelp = {
         "--format FORMAT",
         "The output format: text (a table, the default), ndjson, or svg (a diagram of a few ticks).",
       ],
+      SHARED.without,
+      SHARED.jobs,
+      SHARED.timeout,
       SHARED.output,
     ],
   },

@@ -13,7 +13,7 @@ import {
   readHash,
   readOptionalDump,
 } from "../../engine/verdict/read_outputs.ts";
-import { answersAsWithoutFlag } from "../../engine/verdict/unsupported_flags.ts";
+import { answersAsWithoutFlag, isBinary } from "../../engine/verdict/unsupported_flags.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Effort } from "../effort.ts";
@@ -97,6 +97,21 @@ export function lacksFlag(
     flag,
     execution,
   );
+}
+
+export async function lacksDumpAfter(
+  timed: TimedProgram,
+  { flags }: Pick<Scenario, "flags">,
+): Promise<boolean> {
+  const flag = "--dump-after 0";
+  const execution = await runProgram(timed, `${flags} ${flag}`);
+  return !isBinary(execution) && lacksFlag(timed, flags, flag, execution);
+}
+
+export function describeMissingDumpAfter({ without }: TimedProgram): string {
+  return without.includes("dump-after")
+    ? "--dump-after is excluded"
+    : "the program doesn't support --dump-after";
 }
 
 /** Shortens the timeout for the large run, which a slow program may skip. */

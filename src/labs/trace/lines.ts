@@ -37,7 +37,7 @@ export function tracedColumns({ columns, hidden = [] }: Scope, fields: TracedFie
 }
 
 /** One row per node, in column order. */
-type TracedRows = readonly (readonly ScopeValue[])[];
+export type TracedRows = readonly (readonly ScopeValue[])[];
 
 export function tracedRows(run: Run, fields: TracedFields): TracedRows {
   const rows = run.scope();
@@ -107,7 +107,7 @@ function* describeSteps(
       yield;
     if (!isReported) continue;
     const rows = reuseUnchangedRows(tracedRows(run, fields), before);
-    const changed = rows.flatMap((row, node) => (row === before[node] ? [] : [node]));
+    const changed = findChangedNodes(before, rows);
     before = rows;
     if (selection.changes && changed.length === 0) continue;
     rowCount += rows.length;
@@ -128,6 +128,10 @@ export function traceOf(
   return finished(traceLines(scenario, range, selection));
 }
 
+export function findChangedNodes(before: TracedRows, after: TracedRows): number[] {
+  return after.flatMap((row, node) => (isEqual(row, before[node] ?? []) ? [] : [node]));
+}
+
 /** Shares unchanged rows with the previous line, to save memory. */
 function reuseUnchangedRows(rows: TracedRows, before: TracedRows): TracedRows {
   return rows.map((row, node) => {
@@ -137,7 +141,7 @@ function reuseUnchangedRows(rows: TracedRows, before: TracedRows): TracedRows {
 }
 
 function isEqual(row: readonly ScopeValue[], other: readonly ScopeValue[]): boolean {
-  return row.every((value, i) => value === other[i]);
+  return row === other || row.every((value, i) => value === other[i]);
 }
 
 function checkLimit(what: string, count: number, limit: number, step: number): void {

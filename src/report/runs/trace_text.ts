@@ -1,14 +1,16 @@
-import type { Lab, ScopeValue } from "../../labs/lab.ts";
+import type { Lab, ScopeColumn, ScopeValue } from "../../labs/lab.ts";
 import { type TraceLine, tracedColumns } from "../../labs/trace/lines.ts";
 import { eventAsRow } from "./event_messages.ts";
 
-/** Serializes a trace line as JSON that matches `traceLineSchema(lab)`. */
+/**
+ * Serializes a trace line as JSON, which by default matches `traceLineSchema(lab)`. A row may have
+ * only the first few `columns`.
+ */
 export function traceLineAsJson(
   { scope }: Lab,
   { step, rows, changed, events }: TraceLine,
+  columns = tracedColumns(scope, "all"),
 ): string {
-  // A row has only the requested columns, which are always a prefix of all columns.
-  const columns = tracedColumns(scope, "all");
   const nodes = rows.map((row, node) => ({
     node,
     ...Object.fromEntries(row.map((value, i) => [columns[i]?.name, value])),
@@ -37,48 +39,84 @@ export function traceAsText(lab: Lab, lines: readonly TraceLine[]): string {
   return [...renderTraceChunks(lab, lines)].join("");
 }
 
-/**
- * Renders a trace as a table with a row for each step and node. `*` marks the nodes that changed,
- * and each step is followed by its events. Ends with a newline.
- */
+/** Renders a trace as a table that is as wide as its values. Ends with a newline. */
 export function* renderTraceChunks(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
-  const { scope, step_name } = lab;
+  const { scope } = lab;
   const columns = tracedColumns(scope, "all").slice(
     0,
     lines[0]?.rows[0]?.length ?? scope.columns.length,
   );
-  const places = new Columns([
-    { name: step_name, type: "integer" },
-    { name: scope.row_name, type: "integer" },
-    { name: " ", type: "text" },
-  ]);
-  const values = new Columns(columns);
-  // An unchanged row is the same array as in the previous step, so it needn't be measured or
-  // formatted again.
-  const measured: Row[] = [];
+  const table = new TraceTable(lab, columns);
   for (const chunk of splitIntoChunks(lines)) {
-    for (const { step, rows } of chunk) {
-      places.widenFor([step, rows.length - 1]);
-      for (const [node, row] of rows.entries()) {
-        if (measured[node] !== row) values.widenFor(row);
-        measured[node] = row;
-      }
-    }
+    for (const line of chunk) table.widenFor(line);
     yield "";
   }
-  yield lineOf(places.head(), values.head());
-  const formatted: { readonly row: Row; readonly text: string }[] = [];
+  yield table.head();
   for (const chunk of splitIntoChunks(lines)) {
-    let text = "";
-    for (const { step, rows, changed, events } of chunk) {
-      for (const [node, row] of rows.entries()) {
-        if (formatted[node]?.row !== row) formatted[node] = { row, text: values.format(row) };
-        const place = places.format([step, node, changed.includes(node) ? "*" : ""]);
-        text += lineOf(place, formatted[node].text);
-      }
-      for (const event of events ?? []) text += `    ${eventAsRow(lab, event)}\n`;
+    yield chunk.map((line) => table.format(line)).join("");
+  }
+}
+
+/**
+ * A table with a row for each step and node. `*` marks the nodes that changed, and each step is
+ * followed by its events. Widen it before formatting anything.
+ */
+export class TraceTable {
+  private readonly lab: Lab;
+  private readonly columns: readonly ScopeColumn[];
+  private readonly places: Columns;
+  private readonly values: Columns;
+  // An unchanged row is usually the same array as in the previous step, so it needn't be measured
+  // or formatted again.
+  private readonly measured: Row[] = [];
+  private readonly formatted: { readonly row: Row; readonly text: string }[] = [];
+
+  constructor(lab: Lab, columns: readonly ScopeColumn[]) {
+    this.lab = lab;
+    this.columns = columns;
+    this.places = new Columns([
+      { name: lab.step_name, type: "integer" },
+      { name: lab.scope.row_name, type: "integer" },
+      { name: " ", type: "text" },
+    ]);
+    this.values = new Columns(columns);
+  }
+
+  widenFor({ step, rows }: TraceLine): void {
+    this.places.widenFor([step, rows.length - 1]);
+    for (const [node, row] of rows.entries()) {
+      if (this.measured[node] !== row) this.values.widenFor(row);
+      this.measured[node] = row;
     }
-    yield text;
+  }
+
+  /**
+   * Makes room for lines that aren't known yet: for every step, and every named value. Any other
+   * value that is wider than its heading shifts the rest of its row.
+   */
+  widenInAdvance(lastStep: number): void {
+    this.places.widenFor([lastStep]);
+    this.values.widenFor(
+      this.columns.map(
+        ({ values = [] }) => values.toSorted((a, b) => b.length - a.length)[0] ?? "",
+      ),
+    );
+  }
+
+  head(): string {
+    return lineOf(this.places.head(), this.values.head());
+  }
+
+  format({ step, rows, changed, events }: TraceLine): string {
+    const { formatted } = this;
+    let text = "";
+    for (const [node, row] of rows.entries()) {
+      if (formatted[node]?.row !== row) formatted[node] = { row, text: this.values.format(row) };
+      const place = this.places.format([step, node, changed.includes(node) ? "*" : ""]);
+      text += lineOf(place, formatted[node].text);
+    }
+    for (const event of events ?? []) text += `    ${eventAsRow(this.lab, event)}\n`;
+    return text;
   }
 }
 
