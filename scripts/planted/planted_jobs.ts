@@ -88,7 +88,9 @@ export function classifyLog(
   { rules, is }: Pick<PlantedBug, "rules" | "is">,
   log: string,
 ): JobOutcome["result"] {
-  const textOf = (labels: string): string => findLabelled(log, labels).join("\n");
+  // The `check` of an `origin` line names no rule. Like the runbook's advice, it isn't scored.
+  const scored = log.replace(/^ +origin .*\n.*\n +check .*/gm, "");
+  const textOf = (labels: string): string => findLabelled(scored, labels).join("\n");
   const isNamedIn = (labels: string): boolean =>
     [...rules, ...is].some((name) => textOf(labels).includes(name));
   if (textOf("cause|rule|check") !== "")

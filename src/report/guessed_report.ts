@@ -15,7 +15,11 @@ import { parameterOptions } from "./text_parts/local_commands.ts";
  */
 export function withGuess(report: Report, guess: ScenarioGuess | undefined): Report {
   if (guess === undefined) return report;
-  const guessed = { ...report, guess: { others: guess.others } };
+  const guessed = {
+    ...withoutOrigin(report),
+    ...(report.rebuilt && { rebuilt: withoutOrigin(report.rebuilt) }),
+    guess: { others: guess.others },
+  };
   const { diagnosis } = report;
   if (diagnosis === null) return guessed;
   if (guess.healed !== undefined && report.scenario !== null) {
@@ -27,6 +31,10 @@ export function withGuess(report: Report, guess: ScenarioGuess | undefined): Rep
   const dropped: Certainty[] = mayBeOtherRun(guessed) ? ["consistent", "likely"] : ["consistent"];
   const findings = diagnosis.findings.filter(({ certainty }) => !dropped.includes(certainty));
   return { ...guessed, diagnosis: { ...diagnosis, findings } };
+}
+
+function withoutOrigin<Fields extends Pick<Report, "origin">>({ origin: _, ...rest }: Fields) {
+  return rest;
 }
 
 function buildHealedFinding(

@@ -81,6 +81,8 @@ export function asVersion02(response: Members): Members {
     "cause",
     "step_name",
     "nodes",
+    "leaders",
+    "origin",
     "rebuilt",
     "progress",
     "violations",

@@ -13,6 +13,7 @@ import type { Expected } from "../../labs/expected.ts";
 import { isHealedFollower } from "../../labs/healed.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
+import type { Origin } from "../../labs/parts/origin.ts";
 import {
   type DifferenceShape,
   detectDifferenceShape,
@@ -31,6 +32,7 @@ import {
   wrongLabRow,
 } from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
+import { findValueOrigin } from "./value_origin.ts";
 import { findDumpViolations, type Violation } from "./violations.ts";
 
 /**
@@ -64,6 +66,8 @@ export interface Findings extends RunbookRows {
   readonly other_leader: OtherLeader | null;
   /** Each node's state in a cluster's final dump; null if the nodes can't be compared. */
   readonly nodes: readonly NodeStates[] | null;
+  /** Where the dump's values come from; null if the lab can't tell. */
+  readonly origin: Origin | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
   /** The invariants that the dump violates. Empty for a hash or an unbuffered dump. */
@@ -89,7 +93,7 @@ export async function checkSubmission(
 ): Promise<Findings> {
   const findings = locateDifference(expected, submission, registry);
   return runRemainingStages(
-    await addNodeStates(
+    await addStateFacts(
       await addEntryAndShift(findings, findEntryAndShift, runContext),
       runContext,
     ),
@@ -124,7 +128,7 @@ export async function checkByIndex(
       located = await addAlignment(located, runContext);
   } else {
     located = await addEntryAndShift(located, findEntry, runContext);
-    located = await addNodeStates(located, runContext);
+    located = await addStateFacts(located, runContext);
   }
   const findings = await addDiagnosis(located, "diagnosis", registry, runContext);
   return findings.diagnosis?.findings.some(isReproducing) ? findings : null;
@@ -195,6 +199,7 @@ function locateDifference(
     shift: null,
     entry: null,
     nodes: null,
+    origin: null,
     stage: "place",
     alignment: null,
     diagnosis: null,
@@ -221,27 +226,30 @@ async function addEntryAndShift(
   );
 }
 
-async function addNodeStates(
+/** Adds what the dump shows beyond its first difference: the nodes' states or the values' origin. */
+async function addStateFacts(
   findings: Findings,
   runContext: RunContext | undefined,
 ): Promise<Findings> {
-  const { lab, after } = findings.expected.scenario;
+  const { scenario } = findings.expected;
   const dumps = comparedDumps(findings);
-  const isFinalCluster = lab.leadership !== undefined && after === null;
-  if (dumps === null || !isFinalCluster || findings.shift !== null) return findings;
-  const nodes = await runInSlices(readNodeStates(dumps, runContext?.diagnosis_work), runContext);
-  return { ...findings, nodes };
+  if (dumps === null || findings.shift !== null) return findings;
+  const work = runContext?.diagnosis_work;
+  const isFinalCluster = scenario.lab.leadership !== undefined && scenario.after === null;
+  const nodes = isFinalCluster ? await runInSlices(readNodeStates(dumps, work), runContext) : null;
+  const origin = await runInSlices(findValueOrigin(scenario, dumps, work), runContext);
+  return { ...findings, nodes, origin };
 }
 
 /**
  * Adds the wrong entry and the shift. A shift garbles later values, so it clears `shape`,
- * `violations` and `nodes`.
+ * `violations`, `nodes` and `origin`.
  */
 function withShift(findings: Findings, entryAndShift: EntryAndShift): Findings {
   return {
     ...findings,
     ...entryAndShift,
-    ...(entryAndShift.shift && { shape: null, violations: [], nodes: null }),
+    ...(entryAndShift.shift && { shape: null, violations: [], nodes: null, origin: null }),
   };
 }
 

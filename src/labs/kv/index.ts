@@ -14,6 +14,7 @@ import { layout } from "./layout.ts";
 import { layoutChanges } from "./map_orders.ts";
 import { misreadings } from "./misreadings.ts";
 import { narration, tracking } from "./narration.ts";
+import { findOrigin } from "./origin_messages.ts";
 import { declaration, type KvParameters, REPLICAS, resolve, stepsOf } from "./parameters.ts";
 import { brokenRules, places, sameRules } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
@@ -66,6 +67,7 @@ export const kv = defineLab({
   steps: stepsOf,
   start,
   shortening,
+  findOrigin,
   // Each operation needs memory for a log entry, a key and an entry of the snapshot. A run with
   // many distinct keys gets a margin, because it doesn't fit beside the very largest transfers.
   weigh: ({ ops, keys }) => ops * 50 + Math.min(ops, keys) * 5,

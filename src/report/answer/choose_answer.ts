@@ -25,6 +25,7 @@ import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
 import { collectCourseFacts, findDecidingHarm } from "./course_verdict.ts";
 import { collectFindings } from "./exam_findings.ts";
+import { withLeaderStep } from "./leader_step.ts";
 import { chooseLead, hasPart } from "./leads.ts";
 import { suggestAfterExam } from "./next_after_exam.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
@@ -32,7 +33,9 @@ import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 /** Chooses a program's answer using only its report, so a saved report gets the same answer. */
 export function chooseAnswer(exam: Exam, name = ""): Answer {
   const answer = choosePlainAnswer(exam, name);
-  return exam.cases[0]?.cross ? chooseCrossAnswer(answer, choosePlainAnswer) : answer;
+  return exam.cases[0]?.cross
+    ? chooseCrossAnswer(answer, choosePlainAnswer)
+    : withLeaderStep(answer);
 }
 
 function choosePlainAnswer(exam: Exam, name: string): Answer {

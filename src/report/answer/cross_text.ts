@@ -2,6 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { progressBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { chooseNodeTable, nodeTableBlock } from "../dump/node_table_text.ts";
+import { originBlocks } from "../dump/origin_text.ts";
 import { rebuiltBlock, withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { describeIgnoringPorts } from "../exam/advice.ts";
 import { baselineBlocks, groupBlock } from "../exam/cross_conclusion.ts";
@@ -125,7 +126,8 @@ function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOp
   const blocks = [
     rebuiltBlock(report),
     nodeTableBlock(chooseNodeTable(dump, EMPTY_SUMMARY)),
-    // Omit the advice, which an exam of this port would weigh against its cause.
+    // Omit all advice, which an exam of this port would weigh against its cause.
+    ...originBlocks(dump.origin ? { ...dump.origin, check: [] } : null),
     ...runbookBlocks(dump, { isBrief: true }),
     block("rerun", port.case === answer.shownCase ? null : report.reproduce.command),
   ];

@@ -2,6 +2,7 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 import { type Cause, isSure } from "../cause.ts";
+import { chooseOrigin } from "../dump/origin_text.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import { manualPageOf } from "../manual_address.ts";
@@ -31,6 +32,8 @@ type HintSource = Pick<
   | "reproduce"
   | "progress"
   | "violations"
+  | "origin"
+  | "guess"
 >;
 
 /**
@@ -135,7 +138,8 @@ function hasOnlyMoved(report: HintSource): boolean {
 /**
  * Whether to show a row's advice. The advice depends only on the bytes, so it is withheld beside
  * the log's leading finding, or a confirmed bug from another row. Assay's own advice also yields to
- * an unconfirmed cause, and to a broken invariant that the cause doesn't explain.
+ * an unconfirmed cause, and to a broken invariant that the cause doesn't explain. The `check`
+ * of an `origin` line replaces any row's advice.
  */
 function mayAdvise(
   report: HintSource,
@@ -144,6 +148,7 @@ function mayAdvise(
 ): boolean {
   if (isBrief || isOneSided(report) || !isOnlyHint(row)) return false;
   if (report.progress?.withheld_rows.includes(row.id)) return false;
+  if (chooseOrigin(report, cause)?.check.length) return false;
   if (needsAdvice) return true;
   const ofBug = cause?.findings[0]?.runbook_row;
   const isBroken = report.violations.length > 0 && !(cause && isReproducing(cause));
@@ -181,10 +186,16 @@ export function runbookBlocks(report: HintSource, options: RunbookOptions = {}):
   ];
 }
 
-/** Returns {@link describeRunbook} as zero or one labelled lines, for condensed formats. */
-export function runbookNote(report: Report, options: RunbookOptions = {}): string[] {
-  const line = describeRunbook(withRebuiltDump(report), options);
-  return line === null ? [] : [`runbook: ${line}`];
+/** Labels {@link describeRunbook}, and any `check` that replaces its advice, for condensed formats. */
+export function runbookNote(submitted: Report, options: RunbookOptions = {}): string[] {
+  const report = withRebuiltDump(submitted);
+  const line = describeRunbook(report, options);
+  const isOnlyNamed = options.isBrief || options.isBesideLead;
+  const check = isOnlyNamed ? [] : (chooseOrigin(report, options.cause)?.check ?? []);
+  return [
+    ...(line === null ? [] : [`runbook: ${line}`]),
+    ...(check.length === 0 ? [] : [`check: ${check.join(" ")}`]),
+  ];
 }
 
 function nameOf({ source, where }: Row): string {

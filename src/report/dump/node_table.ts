@@ -1,7 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Findings } from "../../diagnose/check/check_submission.ts";
 import { type NodeStates, nodeFieldName } from "../../diagnose/check/node_states.ts";
-import type { NodeTable } from "../schema.ts";
+import type { FieldMap } from "../../dumps/layout/field_map.ts";
+import type { Leadership } from "../../labs/lab.ts";
+import type { NodeTable, Report } from "../schema.ts";
 
 type Row = NodeTable["rows"][number];
 
@@ -21,14 +23,33 @@ export function buildNodeTable({ expected, nodes, comparison }: Findings): NodeT
   const role = nodeFieldName(leadership.role);
   const shownFields = new Set([role, ...nodes.flatMap(listWrongFields)]);
   const columns = [...(nodes[0]?.expected.keys() ?? [])].filter((name) => shownFields.has(name));
-  const roles = field_map.leaves.find(({ kind }) => kind === leadership.role)?.names;
-  const leader = roles?.[leadership.leader];
+  const leader = roleNamesOf(field_map, leadership)[leadership.leader];
   const roleColumn = columns.indexOf(role);
   const rows = chooseRows(
     mergeEqualNodes(nodes, columns),
     (row) => row.actual[roleColumn] === leader || row.expected[roleColumn] === leader,
   );
   return { columns, rows, nodes_left_out: nodes.length - rows.flatMap(({ ids }) => ids).length };
+}
+
+/**
+ * Builds a report's `leaders` field. Returns null if exactly the expected nodes lead, or if a role
+ * is out of range, since the dump's numbers may then mean other roles.
+ */
+export function buildWrongLeaders({ expected, nodes }: Findings): Report["leaders"] | null {
+  const { field_map, leadership, course } = expected.scenario.lab;
+  if (nodes === null || leadership === undefined) return null;
+  const [role, names] = [nodeFieldName(leadership.role), roleNamesOf(field_map, leadership)];
+  if (!nodes.every(({ actual }) => names.includes(actual.get(role) ?? ""))) return null;
+  const listLeaders = (side: keyof NodeStates) =>
+    nodes.flatMap((node, id) => (node[side].get(role) === names[leadership.leader] ? id : []));
+  const leaders = { expected: listLeaders("expected"), actual: listLeaders("actual") };
+  if (leaders.expected.join() === leaders.actual.join()) return null;
+  return { ...leaders, ...(course?.election_help && { help: course.election_help }) };
+}
+
+function roleNamesOf({ leaves }: FieldMap, { role }: Leadership): readonly string[] {
+  return leaves.find(({ kind }) => kind === role)?.names ?? [];
 }
 
 function listWrongFields({ expected, actual }: NodeStates): string[] {

@@ -36,7 +36,7 @@ export interface RenderOptions {
   readonly needsAdvice?: boolean;
   /** Whether to omit a case's cause, because the log shows it elsewhere. */
   readonly hidesCause?: boolean;
-  /** Whether to omit a case's table of nodes, because the log already says what the bug is. */
+  /** Whether to omit a case's `nodes` and `origin`, because the log says what the bug is. */
   readonly hidesNodes?: boolean;
 }
 

@@ -46,7 +46,7 @@ export function settingsOptions({ required, without, timeout_seconds }: RunSetti
 }
 
 /** The `assay` commands that reports suggest with a --program option. */
-export type ProgramCommand = "exam" | "random" | "bisect" | "explain";
+export type ProgramCommand = "exam" | "random" | "bisect" | "explain" | "trace";
 
 /** Drops the settings that a command doesn't support: only `exam` has --require. */
 export function settingsFor(name: ProgramCommand, settings: RunSettings): RunSettings {
