@@ -16,6 +16,19 @@ export function showProgress(done: number, total: number): void {
   process.stderr.write(done === total ? "\r\u001b[K" : `\r${done}/${total}\u001b[K`);
 }
 
+/** Runs a task that calls `advance` after each step, and shows its progress towards `total`. */
+export async function countProgress<T>(
+  total: number,
+  run: (advance: () => void) => Promise<T>,
+): Promise<T> {
+  let done = 0;
+  try {
+    return await run(() => showProgress(++done, total));
+  } finally {
+    showProgress(total, total);
+  }
+}
+
 /** Runs a command, logging its progress every `seconds` unless stderr is a terminal. */
 export async function withLoggedProgress<T>(
   command: string,

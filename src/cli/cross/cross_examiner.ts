@@ -27,7 +27,7 @@ import type { CommandLine } from "../options.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { showProgress } from "../progress.ts";
+import { countProgress } from "../progress.ts";
 import { UsageError } from "../usage.ts";
 import type { CrossLab, CrossRunner, InvariantChecker, ProgramRun } from "./cross_lab.ts";
 
@@ -111,14 +111,23 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
   }
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
-  async examineAll(suite: SuitePlan<TCase>, schedule: ExamSchedule): Promise<Map<TCase, Case>> {
+  examineAll(suite: SuitePlan<TCase>, schedule: ExamSchedule): Promise<Map<TCase, Case>> {
+    return countProgress(suite.size, (advance) => this.examineBatch(suite, schedule, advance));
+  }
+
+  /** Like `examineAll`, for a part of a longer run. Calls `advance` after each case. */
+  async examineBatch(
+    suite: SuitePlan<TCase>,
+    schedule: ExamSchedule,
+    advance: () => void,
+  ): Promise<Map<TCase, Case>> {
     const { jobs, interruption, shouldStopAfter, onRow } = schedule;
     const isInterrupted = () => interruption?.isOver === true;
     const cases = [...suite];
     // Defer --require to the end: only the whole suite shows whether it is met.
     for (const participant of this.programs)
       participant.tally = { ...participant.tally, required: [] };
-    let [done, isStopped] = [0, false];
+    let isStopped = false;
     const all = await inParallel(cases, jobs, async ([testCase, plan]) => {
       const collected = isStopped ? null : await this.collect(testCase, plan);
       if (collected === null) return [];
@@ -128,7 +137,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
         result = afterSecondRun(result, await this.examine(testCase, WITH_DUMP));
       onRow?.([result]);
       isStopped ||= shouldStopAfter?.([result]) === true;
-      showProgress(++done, cases.length);
+      advance();
       return { testCase, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
     });
     const ran = all.flat();
@@ -165,7 +174,6 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       const collected = await this.collect(run.testCase, run.plan, run.outputs);
       if (collected !== null) run.result = await this.group(run.testCase, collected);
     });
-    showProgress(cases.length, cases.length);
     return new Map(ran.map(({ testCase, result }) => [testCase, result]));
   }
 

@@ -3,7 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";
-import { joinedNotes } from "../exam/examine.ts";
+import { joinedNotes, type ResultRow } from "../exam/examine.ts";
 import { customLabPlanner, type Planner, withEveryOutput } from "../exam/planned_runs.ts";
 import { notesOnUndrawnFlags } from "../exam/random_planner.ts";
 import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
@@ -87,14 +87,17 @@ export async function crossRandomFlags(
   });
   const results = new Map<DrawnCase, Case>();
   const refused: Case[] = [];
+  const logFailure = createFirstFailureLogger("random");
+  const onRow = (row: ResultRow) =>
+    logFailure(row.filter((result) => result && !isRefusedByAll(result)));
+  const schedule = { jobs, interruption, shouldStopAfter, onRow };
   clearOutputs(context.commandLine);
-  await forEachBatch(plan, async (batch) => {
-    const batchResults = await examiner.examineAll(withEveryOutput(batch.map(caseOf)), {
-      jobs,
-      interruption,
-      shouldStopAfter,
-    });
+  await forEachBatch(plan, async (batch, advance) => {
+    const suite = withEveryOutput(batch.map(caseOf));
+    const batchResults = await examiner.examineBatch(suite, schedule, advance);
     for (const [testCase, result] of batchResults) {
+      // Some failures show only once the whole batch is decided.
+      onRow([result]);
       if (isRefusedByAll(result)) refused.push(result);
       else results.set(testCase, result);
     }

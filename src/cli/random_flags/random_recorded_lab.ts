@@ -75,7 +75,8 @@ export async function randomRecordedLab(
     return crossRandomFlags(plan, interruption);
   }
   clearOutputs(commandLine);
-  const randomRuns = await runRandomFlags(plan);
+  const names = programs.length > 1 ? programs.map(({ name }) => name) : [];
+  const randomRuns = await runRandomFlags(plan, names);
   const exams: Exam[] = [];
   for (const i of programs.keys()) {
     exams.push(await examOfRuns(plan, randomRuns, i, commandLine.text("seed") ?? "1"));

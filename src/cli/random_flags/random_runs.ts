@@ -1,20 +1,20 @@
 import { errorSummary } from "../../base/text/error_output.ts";
 import type { ProgramTraits } from "../../engine/verdict/decide_case.ts";
-import { decideCase } from "../../engine/verdict/decide_case.ts";
+import { decideCase, verdictToCase } from "../../engine/verdict/decide_case.ts";
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
 import { createTally, decideSuite } from "../../engine/verdict/decide_suite.ts";
 import { type CaseOutputs, uncheckedOutput } from "../../engine/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
+import type { Case, RunFailure } from "../../report/exam/exam.ts";
 import { collectAndCompare } from "../exam/exam_recorded_lab.ts";
 import { inParallel } from "../in_parallel.ts";
 import { expectationFrom } from "../lab_folder/expectation.ts";
 import { describeReferenceFailure, type ExpectedOutput } from "../lab_folder/expected_dumps.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
-import { caseOfFlags } from "../lab_folder/lab_context.ts";
+import { caseOfFlags, folderCase } from "../lab_folder/lab_context.ts";
 import type { UserProgram } from "../program/user_program.ts";
-import { showProgress } from "../progress.ts";
+import { countProgress, createFirstFailureLogger } from "../progress.ts";
 import { UsageError } from "../usage.ts";
 import { type DrawnFlags, drawFlags, flagText } from "./drawn_flags.ts";
 import type { FlagPattern } from "./flag_pattern.ts";
@@ -65,9 +65,15 @@ const BATCH_SIZE = 64;
 /** After this many duplicate draws in a row, the pattern counts as exhausted. */
 const MAX_REPEATS = 1_000;
 
-/** Runs the reference and the programs with random flags, `jobs` runs at a time. */
-export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
-  const { programs, count, jobs } = plan;
+/**
+ * Runs the reference and the programs with random flags, `jobs` runs at a time. `names` labels the
+ * programs in the progress log, and is empty for a single program.
+ */
+export async function runRandomFlags(
+  plan: RandomPlan,
+  names: readonly string[],
+): Promise<RandomRuns> {
+  const { programs, jobs } = plan;
   const results = programs.map(
     (): ProgramRuns => ({
       groups: [],
@@ -77,11 +83,19 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
       tally: createTally(plan.context.programSettings),
     }),
   );
+  const logFailure = createFirstFailureLogger("random", names);
+  const logRow = (flags: DrawnFlags, row: readonly RandomRun[]) =>
+    logFailure(
+      results.map(({ tally }, i) => failedCaseOf(plan, flags, row[i] as RandomRun, tally)),
+    );
   let runs = 0;
-  const isWhole = await forEachBatch(plan, async (batch) => {
+  const isWhole = await forEachBatch(plan, async (batch, advance) => {
     const collected = await inParallel(batch, jobs, async (flags) => {
       const row = await collectRun(plan, programs, flags);
-      return row === null ? [] : { flags, row };
+      if (row === null) return [];
+      logRow(flags, row);
+      advance();
+      return { flags, row };
     });
     const finished = collected.flat();
     for (const [program, result] of results.entries()) {
@@ -96,10 +110,10 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
       for (const run of programRuns) tallyRun(result, run);
     }
     runs += finished.length;
-    showProgress(Math.min(runs, count - 1), count);
+    // Some failures show only once the whole batch is decided.
+    for (const { flags, row } of finished) logRow(flags, row);
     return !plan.isInterrupted();
   });
-  showProgress(count, count);
   return {
     runs,
     isWhole,
@@ -111,21 +125,23 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
 }
 
 /**
- * Passes batches of untried flags to `run` until it returns false or the plan is done. Returns
- * whether the pattern seems exhausted.
+ * Passes batches of untried flags to `run` until it returns false or the plan is done. `run` calls
+ * `advance` after each set of flags. Returns whether the pattern seems exhausted.
  */
-export async function forEachBatch(
+export function forEachBatch(
   plan: Pick<RandomPlan, "pattern" | "draws" | "count" | "isOver">,
-  run: (batch: readonly DrawnFlags[]) => Promise<boolean>,
+  run: (batch: readonly DrawnFlags[], advance: () => void) => Promise<boolean>,
 ): Promise<boolean> {
-  const known = new Set<string>();
-  while (known.size < plan.count && !plan.isOver()) {
-    const size = Math.min(BATCH_SIZE, plan.count - known.size);
-    const batch = drawNewFlags(plan, known, size);
-    if (!(await run(batch))) return false;
-    if (batch.length < size) return true;
-  }
-  return false;
+  return countProgress(plan.count, async (advance) => {
+    const known = new Set<string>();
+    while (known.size < plan.count && !plan.isOver()) {
+      const size = Math.min(BATCH_SIZE, plan.count - known.size);
+      const batch = drawNewFlags(plan, known, size);
+      if (!(await run(batch, advance))) return false;
+      if (batch.length < size) return true;
+    }
+    return false;
+  });
 }
 
 /** Failures at more offsets than this likely come from one field that moves or is in a list. */
@@ -202,11 +218,28 @@ export async function collectRun(
   return isInterrupted() ? null : row;
 }
 
-function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnFlags }): void {
-  const { flags, referenceFailure } = run;
-  const outputs: CaseOutputs = referenceFailure
+/** The outputs that a report on the run shows. They are unchecked if the reference failed. */
+function reportedOutputs({ outputs, referenceFailure }: RandomRun): CaseOutputs {
+  return referenceFailure
     ? { required: "dump", dump: uncheckedOutput(describeReferenceFailure(referenceFailure)) }
-    : run.outputs;
+    : outputs;
+}
+
+/** Converts a run to a case for the progress log; null unless it counts as a mismatch. */
+function failedCaseOf(
+  { context: { lab } }: RandomPlan,
+  flags: DrawnFlags,
+  run: RandomRun,
+  traits: ProgramTraits,
+): Case | null {
+  if (classifyRun(run, traits).kind !== "differ") return null;
+  const { name } = folderCase(lab, caseOfFlags(flagText(flags)));
+  return verdictToCase(name, "", decideCase(reportedOutputs(run), traits));
+}
+
+function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnFlags }): void {
+  const { flags } = run;
+  const outputs = reportedOutputs(run);
   const comparison = classifyRun(run, result.tally);
   if (comparison.kind === "agree") result.agreed++;
   else if (comparison.kind === "both-failed") {

@@ -56,7 +56,8 @@ test.each([
   ["only a comment", utf8, "# cases\n", "--n 1\trandom-1\n"],
 ])("--keep extends a table with %s", async (_, encode, table, added) => {
   const lab = await recordLab(encode(table));
-  expect(await keep(lab)).toMatchObject({ code: 1, stderr: "" });
+  const onlyProgress = expect.stringMatching(/^# assay random: first failure: .*\n$/);
+  expect(await keep(lab)).toMatchObject({ code: 1, stderr: onlyProgress });
   expect(readFileSync(join(lab, "cases.tsv"))).toEqual(encode(table + added));
   expect(await runCli(["exam", "--lab", lab, "--program", programWith(CORRECT)])).toMatchObject({
     code: 0,
