@@ -17,6 +17,7 @@ import {
 import type { Bug } from "../labs/parts/bug.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
+import { CONFIG_FILE } from "../recorded/lab_files.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
 import { withRunbookAndDamage } from "../report/files/custom_lab_report.ts";
@@ -24,6 +25,12 @@ import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 
 export const BYTE_UNKNOWN = `the wrong byte can't be located: ${ONLY_HASHES}`;
+
+/** The notes on a wrong hash for which the lab has no dump. */
+export function notesOnUnknownByte({ printsHash }: RecordedLab): string[] {
+  const mode = `to record or compare dumps, remove "output: hash" from ${CONFIG_FILE}`;
+  return printsHash ? [BYTE_UNKNOWN, mode] : [BYTE_UNKNOWN];
+}
 
 export function recordedVersions({ sha256 }: RecordedLab): Versions {
   return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
@@ -172,7 +179,7 @@ export function checkRecordedHash(
       doc: null,
       other_order: null,
       ignored: [],
-      notes: expected.isHash && !isMatch ? [BYTE_UNKNOWN] : [],
+      notes: expected.isHash && !isMatch ? notesOnUnknownByte(lab) : [],
     },
     reproduce: expected.isHash ? { ...reproduce, expected_dump: null } : reproduce,
   };

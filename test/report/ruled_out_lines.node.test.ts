@@ -83,6 +83,10 @@ test.each([
   [{ provenance: "published", agreeing: ["a"] }, false],
   [{ provenance: "published", agreeing: ["a", "b"] }, true],
   [{ provenance: "computed", agreeing: ["a"] }, true],
+  [{ provenance: "recorded", agreeing: ["a"] }, true],
+  [{ provenance: "recorded", is_listed: true, agreeing: ["b"] }, false],
+  [{ provenance: "recorded", is_listed: true, agreeing: ["c"] }, true],
+  [{ provenance: "recorded", is_listed: true, agreeing: [] }, true],
 ])("with the baseline %j, either port may be wrong: %s", (baseline, isOpen) => {
   const blocks = differenceBlocks({ name: "a", from: "b", report: {} }, baseline);
   expect(blocks.at(-1).lines[0].endsWith("Either may be wrong.")).toBe(isOpen);

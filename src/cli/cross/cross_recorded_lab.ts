@@ -1,5 +1,10 @@
+import { joinList } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
-import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../engine/check_recorded.ts";
+import {
+  checkRecorded,
+  notesOnUnknownByte,
+  recordedVersions,
+} from "../../engine/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../engine/files/compare_peers.ts";
 import { ignoresNothing } from "../../engine/lab_settings.ts";
 import { firstDifferentStep } from "../../engine/verdict/decide_cross.ts";
@@ -41,8 +46,14 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
 
     async compare({ recordedCase }, a, b) {
       if (a.sha256 === b.sha256) return null;
-      if ([a, b].some((output) => printedHashOf(recordedCase, dumpOf(output)) !== null))
-        return { report: null, is_swapped: false, note: BYTE_UNKNOWN };
+      const hashing = [a, b].filter(
+        (output) => printedHashOf(recordedCase, dumpOf(output)) !== null,
+      );
+      if (hashing.length > 0) {
+        const needed = `--cross needs a dump from ${joinList(hashing.map(({ name }) => name))}`;
+        const note = [...notesOnUnknownByte(lab), needed].join("; ");
+        return { report: null, is_swapped: false, note };
+      }
       const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;
@@ -105,7 +116,13 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
         if (!advised.has(advice)) warn(`assay: ${advice}`);
         advised.add(advice);
       }
-      return { provenance: "recorded", sha256: dump.sha256, agreeing };
+      return {
+        provenance: "recorded",
+        sha256: dump.sha256,
+        agreeing,
+        ...(recordedCase.sha256 === dump.sha256 && { is_listed: true }),
+        ...(dump.isHash && { is_hash: true }),
+      };
     },
   };
 }

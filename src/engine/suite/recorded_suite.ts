@@ -15,7 +15,7 @@ import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
-import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
+import { checkRecorded, notesOnUnknownByte, recordedVersions } from "../check_recorded.ts";
 import { ignoresNothing, labSettings } from "../lab_settings.ts";
 import {
   type CaseExecutions,
@@ -285,7 +285,7 @@ class CaseReader {
       doc: null,
       other_order: null,
       ignored: [],
-      notes: !this.hasDump(testCase) && !isExpected ? [BYTE_UNKNOWN] : [],
+      notes: !this.hasDump(testCase) && !isExpected ? notesOnUnknownByte(lab) : [],
     };
     return {
       ...dump,

@@ -4,6 +4,7 @@ import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
 import { decideExamStatus, listExamFailures } from "../exam/exam_status.ts";
+import type { Programs } from "../exam/programs_exam.ts";
 import {
   isBad,
   isDigestsFailure,
@@ -28,17 +29,21 @@ import { collectFindings } from "./exam_findings.ts";
 import { withLeaderStep } from "./leader_step.ts";
 import { chooseLead, hasPart } from "./leads.ts";
 import { suggestAfterExam } from "./next_after_exam.ts";
+import { suggestPassingPeer } from "./passing_peer.ts";
 import { hasWrongPublishedHash, rankFailures } from "./rank_failures.ts";
 
-/** Chooses a program's answer using only its report, so a saved report gets the same answer. */
-export function chooseAnswer(exam: Exam, name = ""): Answer {
-  const answer = choosePlainAnswer(exam, name);
+/**
+ * Chooses a program's answer using only the report, so a saved report gets the same answer.
+ * `programs` lists all programs if several were examined.
+ */
+export function chooseAnswer(exam: Exam, name = "", programs: Programs = []): Answer {
+  const answer = choosePlainAnswer(exam, name, programs);
   return exam.cases[0]?.cross
     ? chooseCrossAnswer(answer, choosePlainAnswer)
     : withLeaderStep(answer);
 }
 
-function choosePlainAnswer(exam: Exam, name: string): Answer {
+function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): Answer {
   const [topFailure] = rankFailures(exam.cases, exam);
   const publishedFailure = topFailure && hasWrongPublishedHash(topFailure) ? topFailure : undefined;
   const caseCauses = topFailure ? reportSummaryOf(topFailure).causes : [];
@@ -48,7 +53,9 @@ function choosePlainAnswer(exam: Exam, name: string): Answer {
   const courseFacts = collectCourseFacts(exam, { ...findings, broken: brokenDump });
   const causes = hasCaseCause ? caseCauses : summary.causes;
   const judgedSummary = withCourseVerdict(summary, courseFacts, causes);
-  const cases = exam.cases.map((testCase) => withCaseSummary(testCase, exam, judgedSummary));
+  const cases = exam.cases.map((testCase) =>
+    withCaseSummary(testCase, exam, judgedSummary, programs),
+  );
   const findFailedCase = (caseName?: string) =>
     cases.find((testCase) => testCase.name === caseName && testCase.outcome === "failed");
 
@@ -147,14 +154,19 @@ function isRunOf({ command }: Case, run: string): boolean {
 }
 
 export function chooseAnswers({ programs }: ProgramsExam): Answer[] {
-  return programs.map(({ name, exam }) => chooseAnswer(exam, name));
+  return programs.map(({ name, exam }) => chooseAnswer(exam, name, programs));
 }
 
 /**
  * Attaches a summary to a mismatching case, using the exam-wide cause if there is one. The summary
  * has no `course` line, because that verdict is given once for the whole exam.
  */
-function withCaseSummary(testCase: Case, exam: Exam, lead: ReportSummary): SummarizedCase {
+function withCaseSummary(
+  testCase: Case,
+  exam: Exam,
+  lead: ReportSummary,
+  programs: Programs,
+): SummarizedCase {
   const { report } = testCase;
   if (report === null || report.verdict === "match") return testCase;
   if (isSingleReport(exam))
@@ -164,5 +176,6 @@ function withCaseSummary(testCase: Case, exam: Exam, lead: ReportSummary): Summa
   const causes = hasOneCause(exam.conclusion)
     ? lead.causes
     : caseSummary.causes.map((cause) => ({ ...cause, mayFollowCourse }));
-  return { ...testCase, summary: withoutCourseLine({ ...caseSummary, causes }) };
+  const next = suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next;
+  return { ...testCase, summary: withoutCourseLine({ ...caseSummary, causes, next }) };
 }

@@ -3,6 +3,7 @@ import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
 import { namesNextStep } from "../diagnosis/progress_messages.ts";
+import { lacksExpectedDump, suggestExpectedDump } from "../files/unknown_byte.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
   formatAssayCommand,
@@ -50,6 +51,7 @@ export function suggestAfterDump(
   const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;
   if (verdict === "trailing-bytes" && isLabDump && isUnexplained)
     return textStep("Write only the dump to stdout, and all other output to stderr.");
+  if (lacksExpectedDump(report)) return suggestExpectedDump(report);
   if (!isFromBuiltInLab(report)) {
     const mayLocate =
       divergence === null && report.expected.size_bytes !== null && !reader.bisected;

@@ -20,6 +20,12 @@ const BASELINES = {
   recorded: { source: "the recorded dump", hash: "the recorded dump" },
 };
 
+/** Names what the programs were checked against, as a whole and as a hash. */
+function nameBaseline({ provenance, is_listed, is_hash }: NonNullable<Cross["baseline"]>) {
+  const hash = is_listed ? "the listed hash" : "the recorded hash";
+  return is_hash ? { source: hash, hash } : BASELINES[provenance];
+}
+
 export const INDIVIDUAL_FAILURES = {
   "other-hash": "prints a hash that doesn't match its dump",
   "ignored-flag": "ignores a required flag",
@@ -89,11 +95,11 @@ function describeLargest(groups: Cross["groups"]): string[] {
 
 export function describeBaseline({ baseline, groups }: Cross): string[] {
   if (baseline === undefined || groups.length === 0) return [];
-  const { agreeing, provenance, scenario } = baseline;
+  const { agreeing, scenario } = baseline;
   const where = scenario === undefined ? "" : `, in scenario ${scenario}`;
   const who = agreeing.length === 0 ? "none" : joinList(agreeing);
   return [
-    `${who} ${agreeing.length > 1 ? "agree" : "agrees"} with ${BASELINES[provenance].source}${where}`,
+    `${who} ${agreeing.length > 1 ? "agree" : "agrees"} with ${nameBaseline(baseline).source}${where}`,
   ];
 }
 
@@ -151,10 +157,10 @@ export function differenceBlocks(
   baseline?: Cross["baseline"],
 ): Block[] {
   const { name, from, report, digests, note, broken } = difference;
-  const missesPublishedHash =
-    baseline?.provenance === "published" &&
-    ![name, from].every((side) => baseline.agreeing.includes(side));
-  const doubt = missesPublishedHash || broken ? "" : " Either may be wrong.";
+  const agreeingCount = [name, from].filter((side) => baseline?.agreeing.includes(side)).length;
+  const missesPublishedHash = baseline?.provenance === "published" && agreeingCount < 2;
+  const isSettledByList = baseline?.is_listed && agreeingCount === 1;
+  const doubt = missesPublishedHash || isSettledByList || broken ? "" : " Either may be wrong.";
   const [expected, actual] = sidesOfDifference(difference);
   const step = digests && `${digests.step_name} ${digests.first_step}`;
   return [
@@ -217,7 +223,7 @@ export function crossTable(cases: readonly Case[]): string[][] {
 /** Says how the output that all programs share differs from the lab's; null if it doesn't. */
 export function describeChange({ baseline, groups, outputs = [] }: Cross): string | null {
   if (baseline === undefined || baseline.agreeing.length === groups.flat().length) return null;
-  const { hash } = BASELINES[baseline.provenance];
+  const { hash } = nameBaseline(baseline);
   const isSame = outputs.every(({ sha256 }) => sha256 === baseline.sha256);
   return isSame ? `${hash}, but the digests differ` : `differs from ${hash}`;
 }

@@ -17,7 +17,7 @@ export const PROGRAMS_FORMATS: Readonly<
   json(value) {
     const programs = value.programs.map((program) => ({
       ...program,
-      exam: withExamAnswer(program.exam),
+      exam: withExamAnswer(program.exam, value.programs),
     }));
     return `${JSON.stringify({ ...value, programs }, null, 2)}\n`;
   },

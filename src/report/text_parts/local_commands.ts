@@ -106,14 +106,18 @@ export function referenceToBisect(
 
 /**
  * Formats the `assay NAME` command for one case of a custom lab. `reference` is the program that
- * writes the expected dump; null to use the recorded dump.
+ * writes the expected dump; null to use the recorded dump. `more` has further formatted options.
  */
 export function folderCommand(
   name: "exam" | "bisect",
   exam: Pick<Exam, "assay" | "program"> & RunSettings,
   { path, flags, suite, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
   scenario: string,
-  { reference, steps = null }: { reference: string | null; steps?: string | null },
+  {
+    reference,
+    steps = null,
+    more = [],
+  }: { reference: string | null; steps?: string | null; more?: readonly string[] },
 ): string {
   const { assay = "assay", program } = exam;
   const options = [
@@ -127,5 +131,5 @@ export function folderCommand(
     ...others.map(({ name, value }) => [name, value]),
   ].map(([option = "", value = ""]) => quotedOption(option, value));
   const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();
-  return `${assay} ${name} ${options.join(" ")}${settingsOptions(settingsFor(name, exam))}${end}`;
+  return `${assay} ${name} ${[...options, ...more].join(" ")}${settingsOptions(settingsFor(name, exam))}${end}`;
 }
