@@ -5,6 +5,8 @@ import type { Lab } from "./lab.ts";
 /** A lab that is loaded on demand, since most requests need only one. */
 export interface LabEntry {
   readonly id: string;
+  /** The course's name for the lab, if it has one. Only errors use it: it doesn't select the lab. */
+  readonly courseId?: string;
   /** A copy of the lab's name, so that labs can be listed without loading them. */
   readonly name: string;
   /** The magic that the lab's dumps start with; null if there is none. */
@@ -37,13 +39,19 @@ export function findLabByMagic(registry: Registry, dump: Uint8Array): LabEntry |
   return registry.find(hasMagic) ?? null;
 }
 
+export type LabIds = Pick<LabEntry, "id" | "courseId">;
+
 /** Finds a lab or a registry entry by id. Throws a Problem that lists the valid ids. */
-export function findLabIn<T extends { readonly id: string }>(all: readonly T[], id: string): T {
+export function findLabIn<T extends LabIds>(all: readonly T[], id: string): T {
   const match = all.find((lab) => lab.id === id);
   if (match !== undefined) return match;
-  const known = all.map((lab) => lab.id);
-  const shown = JSON.stringify(id.slice(0, 80));
-  throw new Problem("not-found", [
-    { parameter: "lab", detail: `unknown lab ${shown}; expected one of ${known.join(", ")}` },
-  ]);
+  throw new Problem("not-found", [{ parameter: "lab", detail: describeUnknownLab(all, id) }]);
+}
+
+export function describeUnknownLab(all: readonly LabIds[], id: string): string {
+  const unknown = `unknown lab ${JSON.stringify(id.slice(0, 80))}`;
+  const meant = all.find(({ courseId }) => courseId === id.toLowerCase());
+  if (meant) return `${unknown}; use ${meant.id}, which is Assay's name for that lab`;
+  const known = all.map((lab) => lab.id).join(", ");
+  return `${unknown}; expected one of ${known}. For any other lab, create a custom lab's folder: see docs/course.md#test-the-other-labs`;
 }

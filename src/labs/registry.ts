@@ -4,10 +4,10 @@ import type { AutoSuiteData } from "./parts/auto_data.ts";
 // biome-ignore format: a lab is one line.
 /** All built-in labs. To add one, add a folder next to this file and a line here. */
 export const REGISTRY: Registry = [
-  { id: "zab", name: "ZAB", magic: "DSEZAB01", load: async () => (await import("./zab/index.ts")).zab },
-  { id: "kv", name: "Key/value store", magic: "DSEDKV20", load: async () => (await import("./kv/index.ts")).kv },
-  { id: "raft", name: "Raft", magic: "DSERAFT1", load: async () => (await import("./raft/index.ts")).raft },
-  { id: "paxos", name: "Multi-Paxos", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
+  { id: "zab", courseId: "db-19", name: "ZAB", magic: "DSEZAB01", load: async () => (await import("./zab/index.ts")).zab },
+  { id: "kv", courseId: "db-20", name: "Key/value store", magic: "DSEDKV20", load: async () => (await import("./kv/index.ts")).kv },
+  { id: "raft", courseId: "db-17", name: "Raft", magic: "DSERAFT1", load: async () => (await import("./raft/index.ts")).raft },
+  { id: "paxos", courseId: "db-18", name: "Multi-Paxos", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
 
 /** Loads the scenarios that only the `auto` suite has, by lab id. */

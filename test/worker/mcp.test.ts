@@ -3,6 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { describeUnknownLab } from "../../src/labs/lab_entry.ts";
+import { REGISTRY } from "../../src/labs/registry.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
 const MCP = "https://oracle.test/mcp";
@@ -124,8 +126,16 @@ describe("an MCP client", () => {
     expect(then.isError).toBe(false);
   });
 
+  test.each(["db-17", "db-06"])("gets the API's error for the unknown lab %s", async (lab) => {
+    const text = describeUnknownLab(REGISTRY, lab);
+    expect(await use("expected", { lab, scenario: "A" })).toEqual({ isError: true, text });
+    expect(await (await call(`/v1/labs/${lab}`)).json()).toMatchObject({
+      status: 404,
+      detail: text,
+    });
+  });
+
   test.each<[string, string, Record<string, unknown>, RegExp]>([
-    ["an unknown lab", "expected", { lab: "nosuch", scenario: "A" }, /lab/],
     ["an unknown scenario", "expected", { lab: "zab", scenario: "Z9" }, /Z9.*expected one of/s],
     ["no scenario", "expected", { lab: "zab" }, /missing scenario/],
     [

@@ -28,7 +28,7 @@ test.each(["/", "/v1/labs", "/healthz", `/v1/labs/${only.id}`])(
 test("a lab outside the app's registry is 404", async () => {
   for (const id of others) {
     const problem = JSON.parse(await text(`/v1/labs/${id}`, 404)) as ProblemBody;
-    expect(problem.detail).toBe(`unknown lab "${id}"; expected one of ${only.id}`);
+    expect(problem.detail).toContain(`unknown lab "${id}"; expected one of ${only.id}. `);
   }
 });
 

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { isObject } from "../../base/text/input_text.ts";
+import { describeUnknownLab, type LabIds } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type ApiRequest, type Tool, toolsOf } from "./tools.ts";
@@ -40,11 +41,11 @@ type ToolResult = { content: { type: "text"; text: string }[]; isError?: true };
 export function handleMcp(
   { headers }: Request,
   body: RpcBody,
-  labs: readonly string[],
+  labs: readonly LabIds[],
   callApi: CallApi,
 ): Promise<Response> {
   return handleRpcBody(headers, body, async (request) => {
-    const result = await resultOf(request, toolsOf(labs), callApi);
+    const result = await resultOf(request, labs, callApi);
     if (!request.isModern) return result;
     return { ...result, resultType: "complete", _meta: { [`${META_PREFIX}serverInfo`]: SERVER } };
   });
@@ -52,9 +53,10 @@ export function handleMcp(
 
 async function resultOf(
   { method, params, isModern }: RpcRequest,
-  tools: readonly Tool[],
+  labs: readonly LabIds[],
   callApi: CallApi,
 ): Promise<object> {
+  const tools = toolsOf(labs.map(({ id }) => id));
   if (method === "tools/list") {
     const listed = tools.map(({ name, title, description, input }) => {
       return { name, title, description, inputSchema: input, annotations: ANNOTATIONS };
@@ -64,7 +66,7 @@ async function resultOf(
   if (method === "tools/call") {
     const { name, arguments: args = {} } = params;
     const tool = tools.find((candidate) => candidate.name === name);
-    if (tool !== undefined && isObject(args)) return callTool(tool, args, callApi);
+    if (tool !== undefined && isObject(args)) return callTool(tool, args, labs, callApi);
     const names = tools.map((candidate) => candidate.name).join(", ");
     throw new RpcError("params", `name must be one of ${names}, and arguments must be an object`);
   }
@@ -85,7 +87,15 @@ async function resultOf(
   throw new RpcError("method", "Method not found");
 }
 
-async function callTool(tool: Tool, args: Arguments, callApi: CallApi): Promise<ToolResult> {
+async function callTool(
+  tool: Tool,
+  args: Arguments,
+  labs: readonly LabIds[],
+  callApi: CallApi,
+): Promise<ToolResult> {
+  const lab = tool.input.properties?.["lab"] && args["lab"];
+  if (typeof lab === "string" && !labs.some(({ id }) => id === lab))
+    return failure(describeUnknownLab(labs, lab));
   try {
     checkArgument(tool.input, args);
     const response = await callApi(tool.toRequest(args));

@@ -58,7 +58,7 @@ export const mcp = defineEndpoint({
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await enforceRateLimit(c);
     // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
     runContext.end();
-    const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
+    const labs = [...registry, ...(await servedLabs(c))];
     const api = c.get("api");
     // Imported on demand to keep Worker startup fast.
     const { handleMcp } = await import("../mcp/server.ts");

@@ -12,8 +12,8 @@ import { testRows } from "../../support/deep.ts";
 
 /** Compares our server with one built on the MCP SDK, and our argument validation with Ajv. */
 
-const LABS = ["zab", "kv"];
-const TOOLS = toolsOf(LABS);
+const LABS = [{ id: "zab" }, { id: "kv" }];
+const TOOLS = toolsOf(LABS.map(({ id }) => id));
 const byAssay = (request: Request, message: Arguments | Arguments[]) =>
   handleMcp(request, message, LABS, async ({ path }) => new Response(path));
 
