@@ -66,15 +66,22 @@ describe("the served index", () => {
     ["/v1/diff", "/docs/reference/http#post-v1diff"],
     ["exit code 2", "/docs/reference/commands#exit-codes"],
     ["How do I deploy to Cloudflare?", "/docs/deploy#deploy-an-oracle"],
+    ["Hash doesn't match", "/docs/diagnosis#from-a-hash-alone"],
+    ["endianness", "/docs/diagnosis#from-a-hash-alone"],
+    ["Windows", "/docs/start#install"],
+    ["bad-output: the program printed binary data", "/docs/reference/passing#trouble-messages"],
     ["protobuf xylophone", "/docs/reference/formats#protobuf"],
   ])("for %s, ranks %s among the first three", (query, url) => {
     const urls = search(query).map(({ entry }) => entry.url);
     expect(urls.slice(0, 3)).toContain(url);
   });
 
-  test.each(["xylophone", "418", "--", "(.*["])("finds nothing for %s", (query) => {
-    expect(search(query)).toEqual([]);
-  });
+  test.each(["xylophone", "xylophone: zebra", "418", "--", "(.*["])(
+    "finds nothing for %s",
+    (query) => {
+      expect(search(query)).toEqual([]);
+    },
+  );
 });
 
 test("the keyboard can open the search, close it, select a result and follow it", async () => {

@@ -50,7 +50,7 @@ export async function createManualSearch(entries: readonly ManualEntry[]): Promi
   // Add the entries in chunks, so that the reader can keep typing.
   await index.addAllAsync(entries.map((entry, id) => ({ ...entry, id })));
   const texts = entries.map(({ heading, prose }) => normalisePhrase(`${heading} ${prose}`));
-  return (query) => {
+  const searchWords: ManualSearch = (query) => {
     const phrase = normalisePhrase(query);
     const weights = texts.map((text) => (text.includes(phrase) ? PHRASE_WEIGHT : 1));
     const boostDocument = (id: number) => weights[id] ?? 1;
@@ -61,6 +61,23 @@ export async function createManualSearch(entries: readonly ManualEntry[]): Promi
     }
     return [];
   };
+  return (query) => {
+    const defining = findDefinitions(entries, query);
+    const isNew = ({ entry }: ManualMatch) => !defining.some((match) => match.entry === entry);
+    return [...defining, ...searchWords(query).filter(isNew)];
+  };
+}
+
+/**
+ * Finds the sections that define the label of a pasted message, such as `crashed: …`. The rest of
+ * the message has the user's paths and numbers, which match other sections by chance.
+ */
+function findDefinitions(entries: readonly ManualEntry[], query: string): ManualMatch[] {
+  const [, label] = /^([a-z-]+): /.exec(query) ?? [];
+  if (label === undefined) return [];
+  return entries
+    .filter(({ keywords }) => keywords.split(/\n|, /).includes(label))
+    .map((entry) => ({ entry, terms: [label] }));
 }
 
 function normalisePhrase(text: string): string {
