@@ -4,6 +4,7 @@
  * docs/images. Arguments filter by name: `explore dark` takes only the screenshots whose names
  * contain both words. No test compares the images, because fonts differ between machines.
  */
+import { hash } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
@@ -51,6 +52,13 @@ const dropDump =
     await dropFile(page, "dump.bin", dump);
     await waitFor(selector)(page);
   };
+const pasteText = (text: string, selector: string) => async (page: Page) => {
+  await page.getByLabel("Paste your flags").fill(text);
+  await waitFor(selector)(page);
+};
+const [hashA, hashB, wrongHash] = [dumpA, dumpB, dumpA.with(29, 4)].map((dump) =>
+  hash("sha256", dump),
+);
 /** Cuts node 4 off from all others in both directions. */
 const OUTAGE = [0, 1, 2, 3].flatMap((other) => [`700,1500,4,${other}`, `700,1500,${other},4`]);
 
@@ -58,12 +66,25 @@ const STATES: Readonly<Record<string, State>> = {
   "verify-empty": { address: "", reach: waitFor(".welcome") },
   "verify-flags": {
     address: "",
-    async reach(page) {
-      await page
-        .getByLabel("Paste your flags")
-        .fill("--seed 5 --nodes 3 --rounds 700 --proposals 4");
-      await waitFor(".expected-hash")(page);
-    },
+    reach: pasteText("--seed 5 --nodes 3 --rounds 700 --proposals 4", ".expected-hash"),
+  },
+  "verify-log": {
+    address: "",
+    reach: pasteText(`zab_test.go:41: got ${wrongHash}, want ${hashA}`, ".why[aria-busy=false]"),
+  },
+  "verify-log-choices": {
+    address: "",
+    reach: pasteText(
+      `scenario A\nrust: ${hashA}\ngo: ${wrongHash}\nscenario B\nrust: ${hashB}\ngo: ${hashB}`,
+      ".hash-choices",
+    ),
+  },
+  "verify-short-listing": {
+    address: "",
+    reach: pasteText(
+      `00000000: ${Buffer.from(dumpA.subarray(0, 40)).toString("hex").replace(/.{4}/g, "$& ")}`,
+      ".result .verdict",
+    ),
   },
   "verify-example": {
     address: "",

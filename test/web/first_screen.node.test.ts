@@ -30,6 +30,11 @@ const WRONG = dumpWith(published(raft, "B"), { bug: "heartbeat-no-commit", varia
 
 const seen = (of: { innerText(): Promise<string> }): Promise<string> => of.innerText();
 
+const edgesOf = (page: Page, selector: string) =>
+  page
+    .locator(selector)
+    .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON()));
+
 /** Opens a page whose scripts don't load until `run` is called. */
 async function openWaiting(): Promise<{ page: Page; run(): void }> {
   const { promise, resolve: run } = Promise.withResolvers<void>();
@@ -154,13 +159,11 @@ describe("the first screen", () => {
     await page.setViewportSize({ width: 1280, height: 800 });
     expect(await page.locator(".door h2").allInnerTexts()).toEqual([
       "Test in CI",
-      "Look up or check a hash",
+      "Expected hashes",
       "Test locally",
     ]);
-    await page.getByLabel("Paste your flags").fill(published(zab, "A").flags);
     for (const part of [
       page.locator(".ci").getByText("SUITE=auto"),
-      page.locator(".expected-hash"),
       page.locator(".ci").getByText("--suite auto --cross"),
       page.getByText("LAB=zab PROGRAM=./zabctl"),
       page.getByText("assay exam --lab zab --program ./zabctl"),
@@ -178,7 +181,7 @@ describe("the first screen", () => {
     [1280, 800],
     [390, 844],
   ])(
-    "puts the drop zone first at %i by %i, both visually and in tab order",
+    "puts the drop zone first at %i by %i, also in tab order, and the labs and the box next to it",
     async (width, height) => {
       const page = await open();
       await page.setViewportSize({ width, height });
@@ -188,25 +191,23 @@ describe("the first screen", () => {
       await page.keyboard.press("Tab");
       expect(await page.locator(".dropzone input:focus").count()).toBe(1);
       expect(await page.locator("main [tabindex]").count()).toBe(0);
-      const [zone, next] = [page.locator(".dropzone"), page.locator(".labs")];
-      const bottom = await zone.evaluate((element) => element.getBoundingClientRect().bottom);
-      expect(bottom).toBeLessThan((height * 2) / 3);
-      expect((await next.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
+      const [zone, labs, box] = await edgesOf(page, ".dropzone, .labs, .own-flags textarea");
+      expect(zone.bottom).toBeLessThan((height * 2) / 3);
+      expect(Math.max(labs.bottom, box.bottom)).toBeLessThan(height * 0.8);
+      if (width > height) expect(box.left).toBeGreaterThan(zone.right);
+      else expect(labs.top).toBeGreaterThan(zone.bottom);
     },
   );
 
-  test("has both examples beside the drop zone, or right below it on a phone", async () => {
+  test("has both examples beside the box, or right below it on a phone", async () => {
     const page = await open();
-    const edges = (selector: string) =>
-      page
-        .locator(selector)
-        .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON()));
-    const [zone] = await edges(".dropzone");
-    const examples = await edges(".example");
-    expect(examples.map(({ top }) => top)).toEqual([zone.top, zone.top]);
-    for (const { left } of examples) expect(left).toBeGreaterThan(zone.right);
+    const [box, ...examples] = await edgesOf(page, ".paste, .example");
+    expect(examples.map(({ left, top }) => left > box.right && top < box.bottom)).toEqual([
+      true,
+      true,
+    ]);
     await page.setViewportSize({ width: 390, height: 844 });
-    const tops = (await edges(".dropzone, .example, .labs")).map(({ top }) => top);
+    const tops = (await edgesOf(page, ".dropzone, .paste, .example, .ci")).map(({ top }) => top);
     expect(tops).toEqual([...new Set(tops)].sort((a, b) => a - b));
     expect(await overflowsWindow(page)).toBe(false);
   });
@@ -603,6 +604,4 @@ test("axe finds nothing on the first screen of a dark phone", { tags: "deep" }, 
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await violations(page)).toEqual([]);
-  // The drop zone and the examples come first.
-  expect((await page.locator(".ci").boundingBox())?.y).toBeLessThan(844);
 });

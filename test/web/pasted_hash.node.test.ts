@@ -51,7 +51,6 @@ test("a table row is a lookup, and an invalid command gets no verdict", async ()
   for (const [text, error] of [
     [`${A.command} --partiton 0,1\n${CORRECT}`, "did you mean --partition?"],
     [`${A.command.replace("42", "'<b>'")}\n${CORRECT}`, 'seed is "<b>"'],
-    [`${A.command}\n${CORRECT}\n${TRANSCRIPT}`, "several runs"],
   ]) {
     await fieldOf(page).fill(text);
     expect(await page.locator(".own-flags .error").innerText()).toContain(error);

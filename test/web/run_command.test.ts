@@ -27,6 +27,7 @@ const flags = "--seed 5 --nodes 5 --rounds 1200 --proposals 8";
 
 test.each([
   `raftctl ${flags} --dump > x.bin`,
+  `--- scenario A: ${flags}`,
   `$ ./target/release/raftctl ${flags} --dump 2>errors >x.bin`,
   `cd raft && cargo run --release -- ${flags} --dump | sha256sum`,
   `python3 -u "my raft.py" --dump --seed=5 '--nodes=5' --rounds "1200" --proposals '8'`,
@@ -62,7 +63,7 @@ test("an unknown scenario, or one with other flags, is an error instead of using
 });
 
 test("each invalid part of a command gets an error", () => {
-  const command = read("raftctl --rouds 12 --seed 5 6 --seed 7 --nodes --verbose");
+  const command = read("raftctl --rouds 12 --seed 5 6 more words --seed 7 --nodes --verbose");
   expect(command?.parameters).toEqual({ seed: "5" });
   expect(command?.errors).toEqual([
     "raftctl doesn't support --rouds; did you mean --rounds?",

@@ -92,6 +92,8 @@ export const HANDLERS = {
 
   hash_of_flags: lazyHandler(async () => (await import("./run_hash.ts")).hashOfFlags),
 
+  resolve_paste: lazyHandler(async () => (await import("./resolve_paste.ts")).resolvePaste),
+
   recognise: lazyHandler(async () => (await import("./recognised_run.ts")).recogniseRun),
 
   dump_set: lazyHandler(async () => (await import("./dump_set.ts")).recogniseDumpSet),

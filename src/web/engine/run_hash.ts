@@ -1,10 +1,10 @@
 import { expected } from "../../engine/expected.ts";
-import type { Lab } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
 import { courseMarkOfDump } from "../../labs/parts/course.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import type { ServedPreview } from "../../report/exam/lab_previews.ts";
-import { defaultSubject, type Subject } from "../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
+import { defaultSubject, type Subject, scenarioToSubject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
 import type { RunQuery } from "../model/oracle_commands.ts";
 import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
@@ -17,14 +17,40 @@ export async function hashOfRun({
   subject,
 }: RunInput): Promise<RunHash & { readonly command: string }> {
   const scenario = await scenarioOfSubject(subject);
-  const { lab, after, command } = scenario;
-  const step = after === null ? "" : `, after ${lab.step_name} ${after}`;
+  const { after, command } = scenario;
   return {
     sha256: (await expected(scenario)).sha256,
-    run: `${lab.name}, ${describeRun(scenario)}${step}`,
+    run: formatRunTitle(scenario),
     ...courseMarkOfDump(scenario),
     command: dumpToFileCommand(command, after),
   };
+}
+
+function formatRunTitle(scenario: Scenario): string {
+  const { lab, after } = scenario;
+  const step = after === null ? "" : `, after ${lab.step_name} ${after}`;
+  return `${lab.name}, ${describeRun(scenario)}${step}`;
+}
+
+/** Flags that specify no run. The message is for the user. */
+export class FlagsError extends Error {}
+
+export interface NamedRun {
+  readonly subject: Subject;
+  readonly title: string;
+}
+
+/** Finds the run that flags specify, without simulating it. Equal runs get equal subjects. */
+export async function runOfFlags(lab: LabPreview | ServedPreview, text: string): Promise<NamedRun> {
+  if ("total" in lab) {
+    const { subject } = recordedHash(lab, text);
+    return { subject, title: `${lab.name}, case ${subject.scenario}` };
+  }
+  const scenario = await scenarioOfSubject(await parseFlags(lab.id, text));
+  const subject = scenarioToSubject(scenario);
+  const isListed = subject.scenario !== null && subject.after === null;
+  const title = isListed ? `${lab.name}, scenario ${subject.scenario}` : formatRunTitle(scenario);
+  return { subject, title };
 }
 
 /** An expected hash, its run, and the query that gets the same hash from the API. */
@@ -42,21 +68,25 @@ export async function hashOfFlags({
   readonly text: string;
 }): Promise<HashWithQuery> {
   if (typeof lab !== "string") return recordedHash(lab, text);
+  const subject = await parseFlags(lab, text);
+  const { scenario, parameters, after } = subject;
+  const query = {
+    ...(scenario !== null && { scenario }),
+    ...parameters,
+    ...(after !== null && { after }),
+  };
+  return { ...(await hashOfRun({ subject })), subject, query };
+}
+
+async function parseFlags(lab: string, text: string): Promise<Subject> {
   const parse = async (id: string) =>
     parseRunCommand(text, await labSummary(await loadLabById(id)));
   const command = await parse(lab);
-  if (command === null) throw new Error(NO_FLAGS);
+  if (command === null) throw new FlagsError(NO_FLAGS);
   const { errors, ...run } = command;
   if (errors.length === 0) {
     if (run.scenario === null) requireFlags(await loadLabById(lab), run.parameters);
-    const { scenario, parameters, after } = run;
-    const query = {
-      ...(scenario !== null && { scenario }),
-      ...parameters,
-      ...(after !== null && { after }),
-    };
-    const subject = { lab, ...run };
-    return { ...(await hashOfRun({ subject })), subject, query };
+    return { lab, ...run };
   }
   const fitting: string[] = [];
   for (const { id, name } of REGISTRY) {
@@ -64,8 +94,8 @@ export async function hashOfFlags({
     // Suggest a lab only if several flags fit it: in some labs, --scenario is a plain parameter.
     if (other?.errors.length === 0 && Object.keys(other.parameters).length > 1) fitting.push(name);
   }
-  if (fitting.length === 0) throw new Error(errors.join(" "));
-  throw new Error(`${errors[0]} If you meant ${fitting.join(" or ")}, choose that lab above.`);
+  if (fitting.length === 0) throw new FlagsError(errors.join(" "));
+  throw new FlagsError(`${errors[0]} If you meant ${fitting.join(" or ")}, choose that lab above.`);
 }
 
 /** Throws if required flags are missing. The lab's own error would name parameters, not flags. */
@@ -73,19 +103,19 @@ function requireFlags(lab: Lab, flagValues: Readonly<Record<string, string>>): v
   const missing = Object.entries(lab.parameters)
     .filter(([name, { required }]) => required && flagValues[name] === undefined)
     .map(([, { flag, example }]) => `${flag} (such as ${example})`);
-  if (missing.length > 0) throw new Error(`${lab.program} also needs ${missing.join(", ")}.`);
+  if (missing.length > 0) throw new FlagsError(`${lab.program} also needs ${missing.join(", ")}.`);
 }
 
 function recordedHash({ id, scenarios, total }: ServedPreview, text: string): HashWithQuery {
   const [firstMatch, secondMatch] = casesOfCommand(text, scenarios);
   if (firstMatch === undefined) {
     const which = total > scenarios.length ? `first ${scenarios.length} cases` : "cases";
-    throw new Error(
+    throw new FlagsError(
       `None of the ${which} in ${id} uses these flags. This lab has no simulation, so Assay can't compute other hashes.`,
     );
   }
   if (secondMatch !== undefined) {
-    throw new Error(
+    throw new FlagsError(
       `These flags match several cases in ${id}, such as ${firstMatch.id} and ${secondMatch.id}.`,
     );
   }

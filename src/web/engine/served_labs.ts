@@ -1,3 +1,5 @@
+import { textIn } from "../../base/pasted/read_pasted.ts";
+import { sha256Hex } from "../../base/sha256.ts";
 import { isDumpInHex } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
@@ -8,6 +10,7 @@ import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
+  expectationOf,
   openRecordedLab,
   type RecordedLab,
   readGoldenDump,
@@ -70,6 +73,22 @@ export async function recogniseServedRun(input: {
       scenario: recognition.testCase?.name ?? null,
     }
   );
+}
+
+/**
+ * Finds out whether any case expects exactly these bytes. `sample` is the expected dump of `run`,
+ * or of its lab's first case; null unless that is a custom lab's text.
+ */
+export async function inspectServedDumps(ids: readonly string[], run: Subject, bytes: Uint8Array) {
+  const [labs, sha256] = await Promise.all([openUsableLabs(ids), sha256Hex(bytes)]);
+  const isExpected = labs.some((lab) =>
+    lab.cases.some((testCase) => expectationOf(lab, testCase)?.sha256 === sha256),
+  );
+  const lab = labs.find(({ id }) => id === run.lab);
+  const cases = lab?.cases.filter((testCase) => expectationOf(lab, testCase)?.size_bytes) ?? [];
+  const testCase = cases.find(({ name }) => name === run.scenario) ?? cases[0];
+  const sample = lab && testCase ? textIn((await readGoldenDump(lab, testCase)).dump) : null;
+  return { isExpected, sample };
 }
 
 export async function verifyServedRun(input: {

@@ -52,11 +52,14 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
   const flagValues = new Map<string, string>();
   const errors: string[] = [];
   let hasListedFlags = false;
+  let hasStrayWord = false;
   for (let i = 0; i < words.length; ) {
     const word = words[i++] as string;
     if (OUTPUT_FLAGS.includes(word)) continue;
     if (!isFlag(word)) {
-      errors.push(`${JSON.stringify(word)} isn't a flag or a flag's value.`);
+      // Report only the first, because the rest may be a whole log.
+      if (!hasStrayWord) errors.push(`${JSON.stringify(word)} isn't a flag or a flag's value.`);
+      hasStrayWord = true;
       continue;
     }
     const next = words[i];
@@ -129,6 +132,22 @@ export function listFlags(text: string): string[] {
   return splitCommands(text).flat().flatMap(splitFlag).filter(isFlag);
 }
 
+/** Matches the quotes, brackets and punctuation that a log puts around a command's words. */
+const PUNCTUATION = /["'`()[\]]|[,:;.](?=["'`)\]\s]|$)/g;
+
+/** Finds each unbroken sequence of flags and their values in a line that may have other words. */
+export function listFlagGroups(line: string): string[][] {
+  const groups: string[][] = [[]];
+  for (const word of line.replace(PUNCTUATION, " ").trim().split(/\s+/).flatMap(splitFlag)) {
+    const group = groups.at(-1) as string[];
+    const previous = group.at(-1) ?? "";
+    const isValue = isFlag(previous) && !OUTPUT_FLAGS.includes(previous) && !isFlag(word);
+    if (isValue || /^--[a-z]/i.test(word)) group.push(word);
+    else if (group.length > 0) groups.push([]);
+  }
+  return groups.filter((group) => group.length > 0);
+}
+
 /** Splits shell input into commands and their words, dropping redirections. */
 function splitCommands(text: string): string[][] {
   const commands: string[][] = [[]];
@@ -170,8 +189,9 @@ function splitFlag(word: string): string[] {
   return value === undefined ? [`--${name}`] : [`--${name}`, value];
 }
 
+/** Logs use `---` as a rule. */
 function isFlag(word: string): boolean {
-  return word.startsWith("--");
+  return word.startsWith("--") && !word.startsWith("---");
 }
 
 /** Finds the lab whose program name appears in a command. */

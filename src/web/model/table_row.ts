@@ -17,4 +17,14 @@ export function parseTableRow(text: string): string | null {
   return `${front.split(CELL_EDGE).at(-1)} ${flags.split(CELL_EDGE)[0]}`.trim();
 }
 
+/** Whether the text is a row with only flags and values before its hash, unlike a log's line. */
+export function isTableRow(text: string): boolean {
+  const row = parseTableRow(text);
+  if (row === null) return false;
+  const words = row.slice(row.search(/--[a-z]/i)).split(/\s+/);
+  const isValue = (word: string, i: number) =>
+    words[i - 1]?.startsWith("--") === true && !/[:)\]]$/.test(word);
+  return words.every((word, i) => word.startsWith("--") || isValue(word, i));
+}
+
 const CELL_EDGE = /[|`#]|\t(?!\s*--)/;

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { LabPreview } from "../../report/exam/lab_previews.ts";
 import { Frame } from "./frame.tsx";
-import { FlagsField } from "./verify/flags_field.tsx";
+import { PasteField } from "./verify/paste_field.tsx";
 import { initialSubject, Welcome } from "./verify/welcome.tsx";
 
 const noop = (): void => {};
@@ -25,7 +25,7 @@ export function firstScreen(labs: readonly LabPreview[]): VNode {
             Copy<span class="unseen"> {label}</span>
           </Button>
         )}
-        flagsField={(lab, renderCurl) => <FlagsField lab={lab} curl={renderCurl()} onText={noop} />}
+        pasteBox={(lab, renderCurl) => <PasteField lab={lab} curl={renderCurl()} />}
         onLab={noop}
         onFiles={noop}
         onExample={noop}

@@ -7,9 +7,10 @@ import { expect, inject, onTestFinished, test } from "vitest";
 import { install } from "../../../scripts/package/packed.ts";
 import { openPage, startBrowser } from "../../../scripts/support/browser.ts";
 import { dumpWith } from "../../support/bugs.ts";
+import { xxd } from "../../support/xxd.ts";
 import { published, ROOT, temporaryFolder } from "../support.ts";
 
-test("the installed web UI reports the wrong byte behind a pasted hash", async () => {
+test("the installed web UI reports the wrong byte behind a pasted hash, log or listing", async () => {
   const cwd = install(inject("tarball"), temporaryFolder());
   symlinkSync(join(ROOT, "node_modules/miniflare"), join(cwd, "node_modules/miniflare"));
   const args = ["node_modules/assay/dist/assay.js", "serve", "--port", "0"];
@@ -26,8 +27,10 @@ test("the installed web UI reports the wrong byte behind a pasted hash", async (
   await browser.context.grantPermissions(["clipboard-read", "clipboard-write"]);
 
   const scenario = published("A");
-  const sha256 = hash("sha256", dumpWith(scenario, { bug: "counter-from-zero", variant: 0 }));
-  for (const text of [sha256, `$ ${scenario.command}\n${sha256}$ `]) {
+  const dump = dumpWith(scenario, { bug: "counter-from-zero", variant: 0 });
+  const sha256 = hash("sha256", dump);
+  const log = `zab_test.go:41: got ${sha256}, want ${scenario.listed?.sha256}`;
+  for (const text of [sha256, `$ ${scenario.command}\n${sha256}$ `, log, xxd(dump)]) {
     const { page, complaints, elsewhere } = await openPage(browser, url);
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
     await page.getByLabel("a hash to check").press("ControlOrMeta+V");

@@ -8,6 +8,7 @@ import {
   possibleCorruptions,
   printedByPowerShell,
 } from "../../../src/diagnose/transport/transport_corruption.ts";
+import { xxd } from "../../support/xxd.ts";
 
 type Carry = (dump: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
@@ -36,13 +37,6 @@ const rows = (dump: Uint8Array): [offset: string, digits: string[], text: string
     const part = dump.subarray(16 * i, 16 * i + 16);
     return [row(16 * i), hex(part).match(/../g) ?? [], latin1(part).replace(/[^ -~]/g, ".")];
   });
-const xxd = (dump: Uint8Array): string =>
-  rows(dump)
-    .map(([offset, digits, text]) => {
-      const pairs = digits.join("").replace(/.{4}(?!$)/g, "$& ");
-      return `${offset}: ${pairs.padEnd(39)}  ${text}\n`;
-    })
-    .join("");
 /** The output of hexdump -C, which leaves out repeated rows. */
 const hexdump = (dump: Uint8Array): string => {
   let before = "";

@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import { LIMITS } from "../../../base/limits.ts";
-import type { InputText } from "../../../base/text/input_text.ts";
 import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
 import type { RunLogFile } from "../../engine/protocol.ts";
+import { detectRunLog } from "../../model/run_log.ts";
 
 /** A submitted file: a dump, digests, an event log or a hash, or else why it was rejected. */
 export type FileContent =
@@ -13,15 +13,6 @@ export type FileContent =
 
 /** Matches the event logs that dumps.sh saves. */
 export const EVENTS_FILE = /\.events$/;
-
-/** Recognises digests or an event log by the first line; null for any other file. */
-function detectRunLog(beginning: InputText): RunLogFile["of"] | null {
-  const [first] = beginning.lines();
-  const line = first?.text ?? "";
-  if (/^\{.*"kind"\s*:/.test(line)) return "events";
-  const isDigest = /^\d+ [0-9a-f]{64}$/i.test(line) || /^\{\s*"step"\s*:.*"sha256"\s*:/.test(line);
-  return isDigest ? "digests" : null;
-}
 
 export async function readSubmittedFile(file: File): Promise<FileContent> {
   if (file.size > LIMITS.body_bytes) {

@@ -7,7 +7,7 @@ import { describeVerdict } from "./result.tsx";
 import type { SubmissionCheck } from "./submission_check.ts";
 
 const labelOf = (verdict: string): string => `${capitalise(verdict).replaceAll("-", " ")}.`;
-export const NO_ANNOUNCEMENT = { verdict: null, cause: null };
+const NO_ANNOUNCEMENT = { verdict: null, cause: null };
 
 /** Builds the screen reader announcement. The cause is added once the search has finished. */
 export function announcementOf(

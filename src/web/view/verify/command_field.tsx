@@ -4,8 +4,8 @@ import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
+import { readPaste } from "../../model/paste/read_paste.ts";
 import { labOfCommand, NO_FLAGS, parseRunCommand } from "../../model/run_command.ts";
-import { parseTerminalOutput } from "../../model/terminal_output.ts";
 
 /**
  * Parses a command into a subject, which is null on any error. Uses `lab` unless the command runs
@@ -50,8 +50,8 @@ export function CommandField({
   const latest = useRef("");
   const read = async (text: string) => {
     latest.current = text;
-    const output = parseTerminalOutput(text, labs);
-    const command = output?.sha256 === sha256 && !output.isAmbiguous ? output.command : null;
+    const paste = readPaste(text, labs);
+    const command = paste.kind === "hash" && paste.sha256 === sha256 ? paste.command : null;
     const { subject, errors: parseErrors } = await readCommand(command ?? text, labs, lab);
     if (latest.current !== text) return;
     setErrors(parseErrors);

@@ -6,6 +6,7 @@ import type { FileContent } from "../parts/drop.tsx";
 import type { DumpFile } from "../parts/props.ts";
 import { startsWithMagic } from "./dropped_set.ts";
 import { dumpForLink } from "./held_files.ts";
+import type { PasteOrigin } from "./paste_origin.ts";
 
 /** A submission that replaces the current one. */
 export interface NewSubmission {
@@ -13,6 +14,8 @@ export interface NewSubmission {
   readonly runLog: RunLogFile | null;
   /** Changes to the URL state. A null subject means that Assay must recognise the run. */
   readonly address: Partial<PageState>;
+  /** Set if the hash or dump was extracted from pasted text. */
+  readonly origin?: PasteOrigin | undefined;
 }
 
 export interface Refusal {
@@ -34,7 +37,7 @@ export function runLogSubmission(runLog: RunLogFile, subject: Subject | null): N
   return { held: null, runLog, address: { subject } };
 }
 
-export function hashSubmission(text: string, subject: Subject | null): NewSubmission | Refusal {
+function hashSubmission(text: string, subject: Subject | null): NewSubmission | Refusal {
   const sha256 = hashInText(text);
   if (sha256 === null) return { error: `That is not a SHA-256; expected ${HASH_EXPECTED}.` };
   return { held: null, runLog: null, address: { subject, sha256 } };

@@ -4,9 +4,10 @@ import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { LabSummary, VerifyResult } from "../../engine/protocol.ts";
 import type { ViewProps } from "../parts/props.ts";
 import { withLink } from "../parts/share.tsx";
-import { announcementOf, NO_ANNOUNCEMENT } from "./announcement.ts";
+import { announcementOf } from "./announcement.ts";
 import { type DumpInSet, hasRun } from "./dropped_set.ts";
 import { UnknownRunFindings } from "./intake.tsx";
+import { describeWithheld, WithheldVerdict } from "./paste_notes.tsx";
 import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpDetails, DumpResult } from "./result.tsx";
 import { LikelyScenarios } from "./run_choice.tsx";
@@ -40,13 +41,15 @@ export function OutcomeView({
     LogResult: typeof RunLogResult | null;
   }) {
   const { held, runLog, recognised, choose, isTooLarge } = submission;
-  const { guess, ofDump, ofLog } = check;
+  const { guess, origin, ofDump, ofLog } = check;
   const { verified, otherMatches, isDiagnosing, dumpSetNote } = ofDump;
   const { reported } = ofLog;
   // A rebuilt dump shows the first difference itself, so the link needn't be quoted.
   const claim = verified?.report.rebuilt ? null : check.claim;
   // Show no verdict until the run is known: the dump may be correct for other parameters.
-  const isShown = !form.isTyping && check.run === "known";
+  const isKnown = !form.isTyping && check.run === "known";
+  const withheld = isKnown ? describeWithheld(origin, verified?.report ?? null) : null;
+  const isShown = isKnown && withheld === null;
   const isReported = reported !== null && LogResult !== null;
   // Match by scenario where possible, because a dump restored from the browser's history is a copy.
   const inSet = submission.set.find((setDump) =>
@@ -68,7 +71,9 @@ export function OutcomeView({
   return (
     <>
       <DumpSet {...submission} shown={inSet} />
-      <Announcement {...(isShown ? announcementOf(ofDump, ofLog) : NO_ANNOUNCEMENT)} />
+      <Announcement
+        {...(isShown ? announcementOf(ofDump, ofLog) : { verdict: withheld, cause: null })}
+      />
       <div class="result">
         {check.error === null && (
           <Progress form={form} hasResult={verified !== null || isReported} />
@@ -78,6 +83,13 @@ export function OutcomeView({
         )}
         {(check.run === "sought" ? !form.isTyping : form.isAsking && !form.isChecking) && (
           <UnknownRunFindings run={check.run} what={check.what} report={verified?.report ?? null} />
+        )}
+        {origin !== null && withheld !== null && (
+          <WithheldVerdict
+            {...{ origin }}
+            sentence={withheld}
+            onHash={(confirmed) => submission.takeLoggedHash(confirmed, subject)}
+          />
         )}
         {verified !== null && isShown && (
           <DumpResult

@@ -37,7 +37,9 @@ export function RunChoice({
       isGuess={needsGuessNote(check) && !recognition?.is_right}
       isOpen={error !== null || isTyping}
     >
-      {isAsking && <RunQuestion {...{ what, lab, recognised }} />}
+      {isAsking && (
+        <RunQuestion {...{ what, lab, recognised }} isListing={check.origin?.kind === "listing"} />
+      )}
       {isAsking && (recognition !== null || what === "hash") && (
         <LikelyScenarios {...{ lab, guess, recognised }} choose={form.takeCommand} />
       )}

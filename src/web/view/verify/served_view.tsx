@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
 import {
   defaultSubject,
@@ -16,9 +16,12 @@ import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
 import { CopyLine } from "../parts/copy.tsx";
 import type { DumpFile, ViewProps } from "../parts/props.ts";
 import { ExpectedHashView } from "./expected_hash.tsx";
+import { describeWithheld, OriginNote, WithheldVerdict } from "./paste_notes.tsx";
+import { findOrigin } from "./paste_origin.ts";
 import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 import type { SubmissionProps } from "./submission.ts";
+import { useResettingState } from "./verification.ts";
 import { FileDropPanel } from "./welcome.tsx";
 
 /** The Verify tab for a custom lab. It shows the same text report as the API. */
@@ -37,6 +40,11 @@ export function ServedView({
   const scenario = report?.scenario ?? subject.scenario ?? "";
   const listed = lab.scenarios.find(({ id }) => id === scenario);
   const guess = guessIn(state);
+  const origin = findOrigin(
+    held === null ? state.sha256 : (report?.actual.sha256 ?? null),
+    held !== null,
+  );
+  const withheld = describeWithheld(origin, report);
   const showBytes = async ({ name, dump }: DumpFile) => {
     const { bytes, ...rules } = await fetchRecordedDump(lab.id, scenario);
     setFilesToCompare({
@@ -85,7 +93,8 @@ export function ServedView({
         checksEvents={false}
         shown={submission.set.find(({ dump }) => dump === submitted)}
       />
-      <Announcement verdict={report && renderText(report)} cause={null} />
+      <OriginNote {...{ origin, subject }} />
+      <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
       <div class="result">
         {runLog !== null && (
           <p class="error" role="alert">
@@ -96,7 +105,14 @@ export function ServedView({
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
         )}
         {submitted !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
-        {report !== null && (
+        {origin !== null && withheld !== null && (
+          <WithheldVerdict
+            {...{ origin }}
+            sentence={withheld}
+            onHash={(confirmed) => submission.takeLoggedHash(confirmed, subject)}
+          />
+        )}
+        {report !== null && withheld === null && (
           <>
             <VerdictHeading
               verdict={report.verdict}
@@ -117,10 +133,10 @@ export function ServedView({
   );
 }
 
+/** Never returns an earlier submission's report, which would be shown as the new one's. */
 function useServedReport(subject: Subject, submission: Uint8Array | string | null) {
-  const [result, setResult] = useState<Report | Error | null>(null);
+  const [result, setResult] = useResettingState<Report | Error | null>(null, [subject, submission]);
   useEffect(() => {
-    setResult(null);
     if (submission === null) return;
     let isCurrent = true;
     const settle = (next: Report | Error) => isCurrent && setResult(next);

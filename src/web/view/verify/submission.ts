@@ -1,4 +1,4 @@
-import { useCallback, useState } from "preact/hooks";
+import { useCallback, useEffect, useState } from "preact/hooks";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { isSameRun, type PageState, type Subject } from "../../../report/page_url.ts";
 import type { RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
@@ -8,14 +8,15 @@ import { useChosenSubject } from "./chosen_subject.ts";
 import type { DumpInSet } from "./dropped_set.ts";
 import { useHeldFiles } from "./held_files.ts";
 import { dumpSubmission, type NewSubmission, NO_SUBMISSION } from "./new_submission.ts";
-import type { PastedHash } from "./pasted_hash.ts";
+import { type PasteInput, usePasteInput } from "./paste_input.ts";
+import { noteOrigin } from "./paste_origin.ts";
 import { inServedLab } from "./recognise_submission.ts";
 import { useRecognition } from "./recognition.ts";
 import { useSubmittedSet } from "./submitted_set.ts";
 import { useUserInput } from "./user_input.ts";
 
 /** The submitted dump, hash, digests or event log, its recognised run, and ways to replace it. */
-export interface SubmissionState {
+export interface SubmissionState extends PasteInput {
   readonly held: DumpFile | null;
   readonly runLog: RunLogFile | null;
   /** Dumps of several scenarios that were submitted together; may be empty. */
@@ -40,9 +41,6 @@ export interface SubmissionState {
    * files for Compare.
    */
   takeFiles(files: readonly File[]): Promise<void>;
-  /** Takes a pasted hash, command or dump. */
-  takeText(text: string): void;
-  takeHash(hash: PastedHash): void;
   /** Checks a dump whose subject is known. */
   submitDump(name: string, dump: Uint8Array, subject: Subject): void;
   /** Checks the submission against another subject. */
@@ -81,6 +79,7 @@ export function useSubmission(
   change: ChangeState,
 ): SubmissionState {
   const [error, setError] = useState<string | null>(null);
+  const [navigations, setNavigations] = useState(0);
   const { hold, follow: followFiles, ...files } = useHeldFiles(state, change, setError);
   const { remember, ...chosen } = useChosenSubject(state, served, change);
   const { recognised, forgetRecognised } = useRecognition({
@@ -95,6 +94,7 @@ export function useSubmission(
   const showInVerify = useCallback(
     (address: Partial<PageState>) => {
       setError(null);
+      setNavigations((count) => count + 1);
       forgetRecognised();
       change({ tab: "verify", ...address }, "push");
     },
@@ -108,7 +108,8 @@ export function useSubmission(
     [remember, showInVerify],
   );
   const show = useCallback(
-    ({ held, runLog, address }: NewSubmission) => {
+    ({ held, runLog, address, origin }: NewSubmission) => {
+      noteOrigin(address.sha256 ?? null, origin ?? null);
       hold(held, runLog);
       showInVerify({ sha256: null, ...NO_DUMP, ...address });
     },
@@ -127,18 +128,29 @@ export function useSubmission(
     [keepOnlyWith, show],
   );
   const input = useUserInput({
-    ...{ labs, served, remember },
-    currentLab: state.subject?.lab ?? homeLab,
+    ...{ labs, served },
     chosen: chosen.subject,
     onSubmission: submit,
     onSubject: choose,
     onSeveral: takeSet,
     onError: setError,
   });
+  const pasteInput = usePasteInput({
+    ...{ labs, served, homeLab, remember },
+    openLab: state.subject?.lab ?? null,
+    chosen: chosen.subject,
+    submit: input.submit,
+    onCommand: input.takeCommand,
+    onSubject: choose,
+    onError: setError,
+  });
+  // A question about pasted text is obsolete once the user submits something or leaves the view.
+  useEffect(pasteInput.dismissPaste, [navigations]);
 
   return {
     ...files,
-    ...input,
+    ...pasteInput,
+    takeFiles: input.takeFiles,
     ...{ set, isCheckingFiles, recognised, error, choose },
     open: (setDump) => open(setDump, set),
     openEvents: (setDump) => open(setDump, set, true),
@@ -154,6 +166,7 @@ export function useSubmission(
     follow(next) {
       chosen.follow(next, isProposed(next.subject, shown, recognised));
       followFiles(next);
+      setNavigations((count) => count + 1);
     },
   };
 }

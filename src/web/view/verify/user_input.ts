@@ -1,25 +1,16 @@
 import { useCallback } from "preact/hooks";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { chooseLabForText, labOfCommand } from "../../model/run_command.ts";
-import { parseTerminalOutput } from "../../model/terminal_output.ts";
+import { labOfCommand } from "../../model/run_command.ts";
 import { readSubmittedFile } from "../parts/drop.tsx";
-import {
-  fileSubmission,
-  hashSubmission,
-  type NewSubmission,
-  type Refusal,
-} from "./new_submission.ts";
-import { type PastedHash, resolvePastedHash } from "./pasted_hash.ts";
+import { fileSubmission, type NewSubmission, type Refusal } from "./new_submission.ts";
 import { inServedLab } from "./recognise_submission.ts";
 
-/** Classifies dropped files and pasted text as a submission, a command, or a group of files. */
+/** Classifies dropped files as a submission, a command, or a group of files. */
 export function useUserInput({
   labs,
   served,
-  currentLab,
   chosen,
-  remember,
   onSubmission,
   onSubject,
   onSeveral,
@@ -27,12 +18,8 @@ export function useUserInput({
 }: {
   labs: readonly LabPreview[];
   served: readonly ServedPreview[];
-  /** The id of the lab on screen, for a command that doesn't identify its lab. */
-  currentLab: string;
   /** The subject that a new submission is checked against; null if it has to be recognised. */
   chosen: Subject | null;
-  /** Makes a subject the `chosen` one, without showing it. */
-  remember(subject: Subject): void;
   onSubmission(next: NewSubmission): void;
   /** Receives the run that a command specifies. */
   onSubject(subject: Subject): void;
@@ -72,23 +59,7 @@ export function useUserInput({
     },
     [labs, takeFile, takeCommand, onSeveral],
   );
-  const takeHash = ({ sha256, subject }: PastedHash) => {
-    if (subject !== null) remember(subject);
-    submit(hashSubmission(sha256, subject ?? chosen));
-  };
-  const takeText = (text: string) => {
-    const allLabs = [...served, ...labs];
-    const output = parseTerminalOutput(text, allLabs);
-    if (output !== null) {
-      const current = allLabs.find(({ id }) => id === currentLab) ?? (labs[0] as LabPreview);
-      resolvePastedHash(output, chooseLabForText(text, current, allLabs)).then(
-        takeHash,
-        ({ message }: Error) => onError(message),
-      );
-    } else if (labOfCommand(text, labs) !== undefined) takeCommand(text);
-    else if (text !== "") takeFile(new File([text], "the pasted text"));
-  };
-  return { takeFiles, takeHash, takeText };
+  return { takeFiles, takeCommand, submit };
 }
 
 /** Larger files aren't searched for a command. */

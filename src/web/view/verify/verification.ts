@@ -30,7 +30,7 @@ const NO_VERIFICATION: Verification = {
 };
 
 /** Like useState, but resets as soon as a dependency changes, so no render shows a stale result. */
-function useResettingState<T>(
+export function useResettingState<T>(
   initial: T,
   dependencies: readonly unknown[],
 ): [T, (answer: T) => void] {

@@ -24,8 +24,8 @@ type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 export type RenderCurl = (query?: RunQuery) => ComponentChildren;
 
 /**
- * The home page: a drop zone, examples, and panels for CI, hashes and local tests. It is stateless,
- * because the build prerenders it.
+ * The home page: a drop zone, a box to paste into, examples, and panels for CI, hashes and local
+ * tests. It is stateless, because the build prerenders it.
  */
 export function Welcome({
   labs,
@@ -34,7 +34,7 @@ export function Welcome({
   origin,
   error,
   Copy,
-  flagsField,
+  pasteBox,
   onLab,
   onFiles,
   onExample,
@@ -48,8 +48,8 @@ export function Welcome({
   /** The oracle's origin, for the curl commands. */
   origin: string;
   Copy: CopyButton;
-  /** Renders the field that looks up the hash for any flags. It is a prop because it has state. */
-  flagsField(lab: LabPreview | ServedPreview, renderCurl: RenderCurl): ComponentChildren;
+  /** Renders the box to paste into. It is a prop because it has state. */
+  pasteBox(lab: LabPreview | ServedPreview, renderCurl: RenderCurl): ComponentChildren;
   onLab(id: string): void;
   onExample(): void;
   /** Saves the script that writes the dumps of all scenarios of the chosen lab. */
@@ -66,7 +66,6 @@ export function Welcome({
       Copy={Copy}
     />
   );
-  const hasFlags = !customLab || customLab.scenarios.some(({ flags }) => flags !== "");
   return (
     <div class="welcome">
       <h1>Find where your program goes wrong</h1>
@@ -78,27 +77,31 @@ export function Welcome({
         <DropZone
           {...{ error, onFiles }}
           label="Choose a dump, or drop it here"
-          what="A dump is your program's final state. You can also paste its hash below, or drop a folder of dumps or two files to compare."
+          what="A dump is your program's final state. You can also drop a folder of dumps or two files to compare."
         />
-        <Example onClick={onExample} title="A ZAB with a bug">
-          <b>node 0, last_zxid.counter is 4, expected 5</b>
-          Cause: <span>Counters begin at 0 instead of 1</span>.
-        </Example>
-        <TwoFilesExample onClick={onTwoFiles} />
+        <div class="paste">
+          <p class="actions labs">
+            {[...served, ...labs].map(({ id, name }) => (
+              <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
+                {name}
+              </button>
+            ))}
+            {!customLab && <a href={specificationOf(lab.id)}>Specification</a>}
+          </p>
+          {pasteBox(lab, renderCurl)}
+        </div>
+        <div class="examples">
+          <Example onClick={onExample} title="A ZAB with a bug">
+            <b>node 0, last_zxid.counter is 4, expected 5</b>
+            Cause: <span>Counters begin at 0 instead of 1</span>.
+          </Example>
+          <TwoFilesExample onClick={onTwoFiles} />
+        </div>
       </div>
-      <p class="actions labs">
-        {[...served, ...labs].map(({ id, name }) => (
-          <button key={id} type="button" aria-pressed={id === chosen} onClick={() => onLab(id)}>
-            {name}
-          </button>
-        ))}
-        {!customLab && <a href={specificationOf(lab.id)}>Specification</a>}
-      </p>
       <div class="doors">
         <CiJob {...{ lab, origin, Copy }} />
         <section class="door" aria-labelledby="hashes">
-          <h2 id="hashes">Look up or check a hash</h2>
-          {hasFlags ? flagsField(lab, renderCurl) : renderCurl()}
+          <h2 id="hashes">Expected hashes</h2>
           <Hashes {...{ lab, Copy }} />
           {customLab && <ServedHint lab={customLab} />}
         </section>

@@ -1,29 +1,28 @@
-import type { ComponentChildren, Ref } from "preact";
+import type { ComponentChildren, ComponentProps } from "preact";
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 
-/** The home page's flags field and its result. It is stateless, because the build prerenders it. */
-export function FlagsField({
+/** The home page's box and its result. It is stateless, because the build prerenders it. */
+export function PasteField({
   lab,
-  field = null,
   isInvalid = false,
   children = null,
   curl,
-  onText,
+  textarea = {},
 }: {
   lab: Pick<LabPreview, "scenarios">;
-  field?: Ref<HTMLTextAreaElement>;
   isInvalid?: boolean;
   children?: ComponentChildren;
   /** The curl command that returns the same hash. */
   curl: ComponentChildren;
-  onText(text: string): void;
+  textarea?: Pick<ComponentProps<"textarea">, "ref" | "onInput" | "onKeyDown" | "onPaste">;
 }) {
   return (
     <div class="own-flags">
-      <label for="own-flags">Paste your flags, a hash to check, or a command and its output</label>
+      <label for="own-flags">
+        Paste your flags, a hash to check, a failing test's output or a hex listing
+      </label>
       <textarea
         id="own-flags"
-        ref={field}
         rows={2}
         autocomplete="off"
         autocapitalize="off"
@@ -31,7 +30,7 @@ export function FlagsField({
         placeholder={lab.scenarios[0]?.flags}
         aria-invalid={isInvalid}
         aria-describedby="own-hash"
-        onInput={({ currentTarget }) => onText(currentTarget.value)}
+        {...textarea}
       />
       <div id="own-hash" aria-live="polite">
         {children}

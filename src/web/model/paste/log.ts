@@ -1,0 +1,107 @@
+import { findLeadingHash, type RunFlags } from "./terminal_lines.ts";
+
+/**
+ * Finds the hashes in a test's output. A log is split into sections, one per run: a section starts
+ * at the first line after a hash that has flags, or names another scenario.
+ */
+
+export interface LoggedCommand {
+  readonly flags: string;
+  readonly line: string;
+}
+
+export interface LoggedHash {
+  /** In lower case. */
+  readonly sha256: string;
+  /** The first few lines of its section that contain it, shortened for quoting. */
+  readonly lines: readonly string[];
+  readonly section: number;
+  /** The index of its first line. */
+  readonly at: number;
+  /** The last command above it in its section. */
+  readonly command: LoggedCommand | null;
+}
+
+export interface Log {
+  /** One entry for each hash and section, in the log's order. */
+  readonly hashes: readonly LoggedHash[];
+  readonly commands: readonly LoggedCommand[];
+  /** Whether the words name several scenarios, as in `scenario A` and `TestScenarioB`. */
+  readonly namesSeveral: boolean;
+}
+
+/** Matches exactly 64 hex digits. After `sha256:`, they are a container image's digest. */
+const HASH = /(?<![0-9a-f]|sha256:)[0-9a-f]{64}(?![0-9a-f])/gi;
+const SCENARIO_NAME = /scenario[ _/]?(?!s\b)([a-z]\d{0,3})(?![a-z\d])/i;
+const MAX_QUOTED_LINES = 3;
+/** How much of a long line is quoted on each side of the hash. */
+const QUOTED_CHARACTERS = 120;
+
+export function readLog(lines: readonly string[], runFlags: RunFlags): Log {
+  const hashes: LoggedHash[] = [];
+  const commands: LoggedCommand[] = [];
+  const names = new Set<string>();
+  let lastName: string | null = null;
+  let section = newSection(0);
+  for (const [at, line] of lines.entries()) {
+    const flags = runFlags.find(line);
+    const name = SCENARIO_NAME.exec(line)?.[1]?.toUpperCase() ?? null;
+    const isOtherName = name !== null && name !== lastName;
+    if ((flags !== null || isOtherName) && section.quotes.size > 0) {
+      section = newSection(section.index + 1);
+    }
+    // A command above another scenario's name may be the hint for rerunning the previous one.
+    if (isOtherName && lastName !== null) section.command = null;
+    if (flags !== null) {
+      section.command = { flags, line };
+      commands.push(section.command);
+    }
+    lastName = name ?? lastName;
+    if (name !== null) names.add(name);
+    for (const [sha256, column] of findHashes(line)) {
+      if (runFlags.isValue(sha256)) continue;
+      const quotes = section.quotes.get(sha256) ?? [];
+      if (quotes.length === 0) {
+        section.quotes.set(sha256, quotes);
+        hashes.push({
+          sha256,
+          lines: quotes,
+          section: section.index,
+          at,
+          command: section.command,
+        });
+      }
+      if (quotes.length < MAX_QUOTED_LINES) quotes.push(quoteAround(line, column));
+    }
+  }
+  return {
+    hashes,
+    commands,
+    namesSeveral: names.size > 1,
+  };
+}
+
+interface Section {
+  readonly index: number;
+  command: LoggedCommand | null;
+  /** The quoted lines of each hash. */
+  readonly quotes: Map<string, string[]>;
+}
+
+function newSection(index: number): Section {
+  return { index, command: null, quotes: new Map() };
+}
+
+/** Maps each hash in a line to its column. */
+function findHashes(line: string): Map<string, number> {
+  const leading = findLeadingHash(line);
+  const columns = new Map(leading === null ? [] : [[leading, 0]]);
+  for (const { 0: digits, index } of line.matchAll(HASH)) columns.set(digits.toLowerCase(), index);
+  return columns;
+}
+
+function quoteAround(line: string, column: number): string {
+  const [start, end] = [column - QUOTED_CHARACTERS, column + 64 + QUOTED_CHARACTERS];
+  const quote = line.slice(Math.max(0, start), end);
+  return `${start > 0 ? "…" : ""}${quote}${end < line.length ? "…" : ""}`;
+}

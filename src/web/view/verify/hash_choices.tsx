@@ -1,0 +1,93 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { plural } from "../../../base/text/plural.ts";
+import { isSameRun } from "../../../report/page_url.ts";
+import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
+
+/** Lists the hashes of a pasted log, for the user to choose their program's. */
+export function HashChoiceList({
+  choices: { hashes, omitted, runs },
+  onChoose,
+}: {
+  choices: HashChoices;
+  onChoose(hash: HashChoice): void;
+}) {
+  const question = useRef<HTMLParagraphElement>(null);
+  // The user may have pasted while scrolled far down.
+  useEffect(() => {
+    question.current?.scrollIntoView({ block: "nearest" });
+  }, [hashes]);
+  return (
+    <div class="hash-choices">
+      <p ref={question}>
+        <b>
+          {runs === null
+            ? "Which hash did your program print?"
+            : "This text has several scenarios. Which hash and scenario should Assay check?"}
+        </b>
+      </p>
+      <ul>
+        {hashes.map((hash, i) => (
+          <Choice key={`${i} ${hash.sha256} ${hash.run?.title}`} {...{ hash, runs, onChoose }} />
+        ))}
+      </ul>
+      {omitted > 0 && (
+        <p class="hint">
+          Not shown: {plural(omitted, "more hash", "more hashes")}. Paste a shorter part to see
+          them.
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Choice({
+  hash,
+  runs,
+  onChoose,
+}: Pick<HashChoices, "runs"> & { hash: HashChoice; onChoose(hash: HashChoice): void }) {
+  const [run, setRun] = useState(hash.run);
+  const selected = runs?.findIndex(({ subject }) => isSameRun(subject, run?.subject ?? null));
+  return (
+    <li>
+      <QuotedLines {...hash} />
+      <div class="actions">
+        <button type="button" onClick={() => onChoose({ ...hash, run })}>
+          Check <code>{hash.sha256.slice(0, 8)}…</code>
+        </button>
+        {runs === null ? (
+          run !== null && <span class="hint">as {run.title}</span>
+        ) : (
+          <select
+            aria-label={`Scenario of ${hash.sha256.slice(0, 8)}`}
+            value={selected}
+            onChange={({ currentTarget }) => setRun(runs[Number(currentTarget.value)] ?? null)}
+          >
+            {runs.map(({ title }, i) => (
+              <option key={title} value={i}>
+                {title}
+              </option>
+            ))}
+            <option value={-1}>Let Assay infer the scenario</option>
+          </select>
+        )}
+        <span class="hint">
+          {hash.published === null ? "Not published" : `Published for ${hash.published}`}
+        </span>
+      </div>
+    </li>
+  );
+}
+
+/** Quotes a log's lines, and marks the hash in them. */
+export function QuotedLines({ sha256, lines }: Pick<HashChoice, "sha256" | "lines">) {
+  const hash = new RegExp(`(${sha256})`, "i");
+  return (
+    <blockquote class="quoted-lines">
+      {lines.map((line, i) => (
+        <code key={i}>
+          {line.split(hash).map((part, j) => (j % 2 === 1 ? <mark key={j}>{part}</mark> : part))}
+        </code>
+      ))}
+    </blockquote>
+  );
+}
