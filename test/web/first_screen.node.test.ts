@@ -142,7 +142,7 @@ describe("the first screen", () => {
     await page.getByText(ORACLE).first().waitFor();
     await page.getByText("Check a dump or compare two files with curl").click();
     const commands = await page
-      .locator(".door:not(.ci) .copy code", { hasText: "curl" })
+      .locator(":is(.paste, .door:not(.ci)) .copy code", { hasText: "curl" })
       .allInnerTexts();
     const answers = commands.map((line) =>
       spawnSync("sh", ["-c", line], { cwd, encoding: "utf8" }),
