@@ -64,6 +64,8 @@ const hashesOf = (text: string) => parse(text).hashes?.map(({ sha256 }) => sha25
 test.each([
   ["a label", `go: ${HASH}`, [HASH]],
   ["a label on the line above", `${COMMAND}\nexpected:\n${HASH}`, [HASH]],
+  ["a label without a colon", `${COMMAND}\nwant\n${HASH}`, [HASH]],
+  ["a label after the hash", `${COMMAND}\n${HASH} expected`, [HASH]],
   ["other words", `FAIL TestZab\n${HASH}`, [HASH]],
   ["Go", `zab_test.go:41: got ${HASH}, want ${OTHER}`, [HASH, OTHER]],
   ["Rust", `assertion failed\n  left: "${HASH}"\n right: "${OTHER}"`, [HASH, OTHER]],

@@ -189,7 +189,7 @@ function splitFlag(word: string): string[] {
   return value === undefined ? [`--${name}`] : [`--${name}`, value];
 }
 
-/** Logs use `---` as a rule. */
+/** A word that starts with `---` is a log's separator, not a flag. */
 function isFlag(word: string): boolean {
   return word.startsWith("--") && !word.startsWith("---");
 }

@@ -74,11 +74,7 @@ export function readLog(lines: readonly string[], runFlags: RunFlags): Log {
       if (quotes.length < MAX_QUOTED_LINES) quotes.push(quoteAround(line, column));
     }
   }
-  return {
-    hashes,
-    commands,
-    namesSeveral: names.size > 1,
-  };
+  return { hashes, commands, namesSeveral: names.size > 1 };
 }
 
 interface Section {

@@ -12,6 +12,9 @@ export interface PrintedHash {
 /** Longer text is a log, even if it has a command and a hash. */
 const MAX_CHARACTERS = 8_192;
 
+/** Matches a line that may introduce a test's expected value, rather than a program's output. */
+const LABEL = /:$|(?:^|\s)(?:want|expected)(?:\s|$)/i;
+
 /** Matches a typed command: it follows a prompt, starts with a path, or runs a hash tool. */
 const TYPED_COMMAND = /^\.{0,2}[/\\]|^(?:\S+ ){0,3}\S*[$%>❯] |^[#➜λ] |\bsha(?:256)?sum\b|\bdgst\b/;
 
@@ -39,7 +42,10 @@ export function findPrintedHash(
   const command = commands.at(-1) ?? null;
   if (commands.length > 1 && command !== above.at(-1)) return null;
   if (sha256 === ofTool) return { sha256, command };
-  const isLabelled = above.at(-1)?.endsWith(":") || (logged?.lines.length ?? 1) > 1;
+  const isLabelled =
+    LABEL.test(above.at(-1) ?? "") ||
+    LABEL.test(lines[index] ?? "") ||
+    (logged?.lines.length ?? 1) > 1;
   const isAlone =
     logged !== undefined &&
     lines.every((line, i) => i === index || isBarePrompt(line) || TYPED_COMMAND.test(line));
