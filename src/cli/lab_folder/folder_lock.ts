@@ -1,9 +1,19 @@
 import { randomUUID } from "node:crypto";
-import { readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { RunContext } from "../../base/run_context.ts";
+import { withCleanUp } from "../clean_up.ts";
 import { notice } from "../usage.ts";
 
 const LOCK_FILE = ".assay-record";
@@ -26,35 +36,54 @@ interface LockOptions {
  * Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record`
  * holds it. Removes stale locks.
  */
-export async function withFolderLock<T>(
+export function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
-  { staleMilliseconds = STALE_MILLISECONDS, runContext }: LockOptions = {},
+  options: LockOptions = {},
 ): Promise<T> {
   const file = join(folder, LOCK_FILE);
   const lockText = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
+  let heartbeatTimer: NodeJS.Timeout | undefined;
+  const lockAndWork = async (): Promise<T> => {
+    if (await acquire(folder, lockText, options)) heartbeatTimer = startHeartbeat(file);
+    return work();
+  };
+  return withCleanUp(lockAndWork, () => {
+    clearInterval(heartbeatTimer);
+    remove(file, lockText);
+  });
+}
+
+/** Waits until the lock file can be created. Returns false if the folder is unwritable. */
+async function acquire(
+  folder: string,
+  lockText: string,
+  { staleMilliseconds = STALE_MILLISECONDS, runContext }: LockOptions,
+): Promise<boolean> {
+  const file = join(folder, LOCK_FILE);
   let known = { heartbeat: "", since: 0, isReported: false };
   for (;;) {
     const created = create(file, lockText);
-    if (created === "unwritable") return work();
-    if (created === "new") break;
+    if (created !== "known") return created === "new";
     const owner = readLock(file);
-    if (owner === null) continue;
-    if (owner.heartbeat !== known.heartbeat)
+    if (owner !== null && owner.heartbeat !== known.heartbeat)
       known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
     const isStale = performance.now() - known.since > staleMilliseconds;
-    if (isStale || isDead(owner.text)) {
+    if (owner !== null && (isStale || isDead(owner.text))) {
       remove(file, owner.text);
-      continue;
-    }
-    if (!known.isReported) {
-      notice(`assay record: waiting for ${nameOf(owner.text)} to finish recording ${folder}`);
+    } else if (!known.isReported) {
+      const name = nameOf(owner?.text ?? "");
+      notice(`assay record: waiting for ${name} to finish recording ${folder}`);
       known.isReported = true;
     }
+    // Wait on every path: a lock may be impossible to read or remove, and signals must get through.
     await runContext?.pause();
     await setTimeout(POLL_MILLISECONDS);
   }
-  const heartbeatTimer = setInterval(() => {
+}
+
+function startHeartbeat(file: string): NodeJS.Timeout {
+  return setInterval(() => {
     const now = new Date();
     try {
       utimesSync(file, now, now);
@@ -62,27 +91,34 @@ export async function withFolderLock<T>(
       // The next heartbeat may succeed.
     }
   }, HEARTBEAT_MILLISECONDS).unref();
-  const end = (): void => remove(file, lockText);
-  process.on("exit", end);
-  try {
-    return await work();
-  } finally {
-    clearInterval(heartbeatTimer);
-    process.off("exit", end);
-    end();
-  }
 }
 
 /**
- * Creates the lock file. Returns `known` if it exists, or `unwritable` for a read-only folder,
- * where nothing can change, so no lock is needed.
+ * Creates the lock file. Returns `known` if it exists, or `unwritable` for a read-only folder or a
+ * full disk, where nothing can change, so no lock is needed.
  */
 function create(file: string, text: string): "new" | "known" | "unwritable" {
+  // Create the file before writing it, to be sure that a file left empty is this process's own.
+  let descriptor: number;
   try {
-    writeFileSync(file, text, { flag: "wx" });
-    return "new";
+    descriptor = openSync(file, "wx");
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "EEXIST" ? "known" : "unwritable";
+  }
+  try {
+    writeAndClose(descriptor, text);
+    return "new";
+  } catch {
+    rmSync(file, { force: true });
+    return "unwritable";
+  }
+}
+
+function writeAndClose(descriptor: number, text: string): void {
+  try {
+    writeFileSync(descriptor, text);
+  } finally {
+    closeSync(descriptor);
   }
 }
 

@@ -1,0 +1,139 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import {
+  BIN,
+  BIN_COMMAND,
+  COMPILE_CACHE_ENV,
+  expectEnded,
+  ROOT,
+  readFolder,
+  run,
+  runCli,
+  script,
+  temporaryFolder,
+  waitForPid,
+  write,
+} from "../support.ts";
+
+/** Tests that a command that ends early removes its own lock, and no other. */
+
+function createLab(): string {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", "--n 9\tnine\n");
+  write(lab, "lab.yaml", "assay: 1\noutput: stdout\n");
+  return lab;
+}
+
+const programWith = (body: string) => script(temporaryFolder(), "program.sh", body);
+const recordArgs = (lab: string, body: string) => [
+  "record",
+  `--lab=${lab}`,
+  `--program=${programWith(body)}`,
+];
+
+/** Starts Node. `signal` resolves to the signal that killed it, or null if it exited. */
+function startNode(args: readonly string[], env = {}) {
+  const child = spawn(process.execPath, args, {
+    env: { ...process.env, ...COMPILE_CACHE_ENV, ...env },
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  return { child, signal: once(child, "exit").then(([, signal]) => signal) };
+}
+
+/** Sends a signal once a program has written its pid to `pidFile`. The lab must not change. */
+async function expectCleanDeath(
+  lab: string,
+  args: string[],
+  pidFile: string,
+  sent: NodeJS.Signals,
+) {
+  const before = readFolder(lab);
+  const { child, signal } = startNode([BIN, ...args]);
+  const pid = await waitForPid(pidFile);
+  expect(readFolder(lab)).toHaveProperty([".assay-record"]);
+  child.kill(sent);
+  expect(await signal).toBe(sent);
+  expect(readFolder(lab)).toEqual(before);
+  await expectEnded(pid);
+}
+
+test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
+  "assay record dies of %s, and leaves no lock, recording or program",
+  async (signal) => {
+    const [lab, pidFile] = [createLab(), join(temporaryFolder(), "pid")];
+    const args = recordArgs(lab, `echo $$ >${pidFile}; exec sleep 600`);
+    await expectCleanDeath(lab, args, pidFile, signal);
+  },
+);
+
+test.each(["SIGTERM", "SIGHUP"] as const)(
+  "assay random --keep dies of %s, and leaves no lock, case or program",
+  async (signal) => {
+    const [lab, pidFile] = [createLab(), join(temporaryFolder(), "pid")];
+    await runCli(recordArgs(lab, 'echo "$2"'));
+    const hang = `echo $$ >${pidFile}; exec sleep 600`;
+    const reference = programWith(`[ ! -e ${lab}/.assay-record ] || { ${hang}; }; echo "$2"`);
+    const programs = ["--reference", reference, "--program", programWith("echo x")];
+    const args = ["random", "--lab", lab, ...programs, "--keep", "--", "--n", "1..2"];
+    await expectCleanDeath(lab, args, pidFile, signal);
+  },
+);
+
+test("a signal that arrives after the last run, while Assay is busy, records nothing", async () => {
+  const [lab, tools] = [createLab(), temporaryFolder()];
+  const before = readFolder(lab);
+  // Assay waits synchronously for the revision, just before it writes.
+  writeFileSync(join(tools, "git"), "#!/bin/sh\nkill -INT $PPID\n", { mode: 0o755 });
+  const PATH = `${tools}:${process.env["PATH"]}`;
+  const { signal } = startNode([BIN, ...recordArgs(lab, "echo x")], { PATH });
+  expect(await signal).toBe("SIGINT");
+  expect(readFolder(lab)).toEqual(before);
+});
+
+test.each([
+  ["just before the work ends", "await withFolderLock(lab, async () => terminate());"],
+  [
+    "before the lock is taken, by a command that then runs out of time",
+    `const interruption = new Interruption(Date.now);
+    terminate();
+    while (!interruption.isOver) await new Promise(setImmediate);
+    await withFolderLock(lab, async () => process.exit());`,
+  ],
+])("SIGTERM kills, and leaves no lock, if it is received %s", async (_, body) => {
+  const lab = temporaryFolder();
+  const source = `import { withFolderLock } from "${ROOT}/src/cli/lab_folder/folder_lock.ts";
+    import { Interruption } from "${ROOT}/src/cli/interruption.ts";
+    const lab = process.argv[1];
+    const terminate = () => process.kill(process.pid, "SIGTERM");
+    ${body}`;
+  expect(await startNode(["--input-type=module", "-e", source, lab]).signal).toBe("SIGTERM");
+  expect(readFolder(lab)).toEqual({});
+});
+
+test.each([
+  ["a lock", JSON.stringify({ pid: 1, host: "elsewhere" })],
+  ["an empty lock", ""],
+  ["an unreadable lock", null],
+])("a signal ends the wait for %s of another process, and leaves it", async (_, text) => {
+  const lab = createLab();
+  if (text === null) mkdirSync(join(lab, ".assay-record"));
+  else write(lab, ".assay-record", text);
+  const before = readFolder(lab);
+  const { child, signal } = startNode([BIN, ...recordArgs(lab, "echo x")]);
+  expect(`${await once(child.stderr, "data")}`).toContain("waiting for");
+  child.kill("SIGINT");
+  expect(await signal).toBe("SIGINT");
+  expect(readFolder(lab)).toEqual(before);
+});
+
+test("a lock that can't be written is removed", async () => {
+  const lab = createLab();
+  // A file size limit of 0 acts like a full disk.
+  const line = `ulimit -f 0; exec ${BIN_COMMAND} "$@"`;
+  const result = await run("sh", ["-c", line, "sh", ...recordArgs(lab, "echo x")]);
+  expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining("can't write") });
+  expect(readFolder(lab)).not.toHaveProperty([".assay-record"]);
+});
