@@ -8,6 +8,7 @@ import type { ProcessEnd } from "../../engine/verdict/ending.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
 import { type LauncherEvent, type LaunchRequest, runLauncher } from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
+import { findDescendantGroups } from "./process_groups.ts";
 import { plainWords } from "./program_command.ts";
 
 /**
@@ -103,20 +104,33 @@ export class StartedProgram {
 
   /** Kills the program and its background processes. */
   kill(): void {
-    try {
-      process.kill(-this.group, "SIGKILL");
-    } catch {
-      // The group has already ended.
-    }
+    killGroup(this.group);
     // Close the streams, which a child that left the group could otherwise hold open forever.
     this.stdout.destroy();
     this.stderr.destroy();
+  }
+
+  /**
+   * Like {@link kill}, but also kills descendants in other process groups. Finding them means
+   * listing every process, which is too slow to do after each run.
+   */
+  killWithDescendants(): void {
+    for (const group of findDescendantGroups(this.group)) killGroup(group);
+    this.kill();
   }
 
   /** Frees the program's resources. Call this once its result is known. */
   release(): void {
     this.kill();
     this.forget();
+  }
+}
+
+function killGroup(group: number): void {
+  try {
+    process.kill(-group, "SIGKILL");
+  } catch {
+    // The group has already ended.
   }
 }
 

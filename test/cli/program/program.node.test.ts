@@ -262,6 +262,19 @@ test("a child that a program leaves in the background is ended after it", async 
   await expectEnded(pid);
 });
 
+/** A command that writes its pid to the file `$1`, and hangs. */
+const HANG = "sh -c 'echo $$ > $0; exec sleep 600' $1";
+
+test("a child in another process group isn't ended after a run that finishes", async () => {
+  const folder = temporaryFolder();
+  const parent = `(timeout 600 ${HANG}; :) >/dev/null 2>&1 &`;
+  const body = `${parent} until [ -s $1 ]; do sleep 0.01; done; printf x`;
+  const result = await runProgram(timed(script(folder, "p.sh", body)), `${folder}/pid`);
+  const pid = await waitForPid(`${folder}/pid`);
+  onTestFinished(() => void process.kill(pid));
+  expect([result.kind, isRunning(pid)]).toEqual(["output", true]);
+});
+
 describe("a program that times out", () => {
   test.concurrent.each([
     ["it sleeps", "exec sleep 60"],
@@ -283,9 +296,24 @@ describe("a program that times out", () => {
   });
 
   test("leaves no process of its group", async () => {
-    const { pid } = await timeOut(`trap '' TERM; sh -c 'echo $$ > $0; exec sleep 600' $1 & wait`);
+    const { pid } = await timeOut(`trap '' TERM; ${HANG} & wait`);
     expect(pid).toBeGreaterThan(1);
     await expectEnded(pid);
+  });
+
+  test.each([
+    ["under timeout", "timeout 600 HANG; :"],
+    ["under two timeouts", `timeout 600 sh -c 'timeout 600 "$@"; :' sh HANG; :`],
+  ])("is ended if it runs %s, in another process group", async (_, body) => {
+    const { pid } = await timeOut(body.replace("HANG", HANG));
+    await expectEnded(pid);
+  });
+
+  test("leaves a process that outlived its parent in another group", async () => {
+    const orphan = `(timeout 600 ${HANG}.orphan &); until [ -s $1.orphan ]; do sleep 0.01; done`;
+    const { pid } = await timeOut(`${orphan}; cp $1.orphan $1; exec sleep 600`);
+    onTestFinished(() => void process.kill(pid));
+    expect(isRunning(pid)).toBe(true);
   });
 
   test("is reported without waiting for a child in another session", async () => {
