@@ -610,6 +610,7 @@ describe_problem() {
 describe_answer() {
   local type none='no response from the oracle'
   local remedy='check ORACLE, or log in with ASSAY_HEADERS'
+  local bots='On Cloudflare, also check Bot Fight Mode and Browser Integrity Check.'
   type=$(header '[Cc]ontent-[Tt]ype' 2>/dev/null)
   # Cloudflare's errors come as text, HTML or JSON.
   if [[ $status == 5* ]] && grep -q -E '([Ee]rror|code)[^0-9]{1,12}1102([^0-9]|$)' "$1"; then
@@ -620,6 +621,7 @@ describe_answer() {
     000:*) echo "$none: $(head -n 1 "$work/curl"); check ORACLE, or start the oracle" ;;
     *problem+json*) describe_problem "$1" ;;
     3*) echo "$none: HTTP $status redirect to $(header '[Ll]ocation' | cut -d '?' -f 1); $remedy" ;;
+    403:text/html*) echo "$none: HTTP $status with $type; $remedy. $bots" ;;
     429:* | 5*) echo "$none: HTTP $status; try again later" ;;
     *) echo "$none: HTTP $status with ${type:-no content type}; $remedy" ;;
   esac

@@ -297,6 +297,13 @@ test.each([
 test.each([
   [302, { Location: "/login?token=1" }, "", "HTTP 302 redirect to /login;"],
   [200, { "Content-Type": "text/html" }, "<p>", "HTTP 200 with text/html"],
+  [401, { "Content-Type": "text/html" }, "<p>", "or log in with ASSAY_HEADERS\n"],
+  [
+    403,
+    { "Content-Type": "text/html; charset=UTF-8" },
+    "<p>",
+    "ASSAY_HEADERS. On Cloudflare, also check Bot Fight Mode and Browser Integrity Check.\n",
+  ],
   [200, { "Assay-Verdict": "matching" }, "", "no response from the oracle"],
   [400, { "Content-Type": "application/problem+json" }, 'no lab "zap"', 'says: no lab "zap"\n'],
   [

@@ -178,7 +178,12 @@ describe("an oracle over HTTP", () => {
     [
       "HTML",
       (_, __, response) => response.setHeader("Content-Type", "text/html").write("<h1>"),
-      "returned an HTML page (HTTP 200), not an oracle response",
+      /returned an HTML page \(HTTP 200\), not an oracle response\. [^.]+\.$/,
+    ],
+    [
+      "HTML with status 403",
+      (_, __, response) => response.writeHead(403, { "Content-Type": "text/html" }).write("<h1>"),
+      "it needs. On Cloudflare, also check Bot Fight Mode and Browser Integrity Check.",
     ],
   ])("that answers %s is an error", async (_, handler, message) => {
     const { url } = await serve(handler);
