@@ -53,9 +53,11 @@ export function isOwnOrigin(origin: string, url: string): boolean {
 }
 
 /**
- * Throws `origin-not-allowed` unless Origin is absent, local or the oracle's own. MCP requires this
- * check to prevent DNS rebinding
- * (https://modelcontextprotocol.io/specification/2026-07-28/basic/transports).
+ * Throws `origin-not-allowed` unless Origin is absent, local or the oracle's own. MCP requires an
+ * Origin check (https://modelcontextprotocol.io/specification/2026-07-28/basic/transports).
+ *
+ * This doesn't stop DNS rebinding: `url` is built from Host, which then names the same site as
+ * Origin. A tunnel sends the same headers, so such requests are allowed. MCP's tools only read.
  */
 export function requireOwnOrigin(origin: string | undefined, url: string): void {
   if (origin === undefined || isOwnOrigin(origin, url)) return;
