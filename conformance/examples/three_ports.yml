@@ -29,6 +29,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: stable
+          cache: false # The cache looks for go.mod in the repository's root, and warns without it.
       - run: cargo build --release --manifest-path rust/Cargo.toml
       - run: go build -C go -o build/ ./cmd/zabctl
       - run: cmake -S cpp -B cpp/build/release -DCMAKE_BUILD_TYPE=Release
