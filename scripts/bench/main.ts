@@ -178,7 +178,7 @@ async function benchSimulation(client: Client, builtPorts: readonly Port[]): Pro
   const large = await client.dumpOf(LARGE_QUERY);
   const verify = await measure(RUNS, () => client.verify(LARGE_QUERY, large));
   printRow(
-    "verify that dump (the expected one is cached)",
+    "verify that dump (too large to stay cached)",
     verify,
     `${(large.length / verify.median / 1000).toFixed(0)} MB/s`,
   );
