@@ -15,11 +15,12 @@ import {
   type ReferenceDump,
 } from "../labs/any_lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
+import { ENGINE_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
 import { CONFIG_FILE } from "../recorded/lab_files.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
+import { buildHashFields } from "../report/common_fields.ts";
 import { withRunbookAndDamage } from "../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
@@ -154,24 +155,17 @@ export function checkRecordedHash(
     const detail = `a wrong hash isn't conclusive, because ${describeIgnoredFields(lab)}; send the dump instead`;
     throw new Problem("invalid-parameters", [{ parameter: "sha256", detail }]);
   }
-  return {
-    schema_version: SCHEMA_VERSION,
-    verdict: isMatch ? "match" : "mismatch",
+  const subject = {
     lab: lab.id,
     scenario: testCase.name,
     parameters: {},
     after: expected.after ?? null,
     provenance: expected.provenance,
-    expected: { sha256: expected.sha256, size_bytes: expectedDumpSize(expected) },
-    actual: { sha256, size_bytes: null },
-    first_divergence: null,
-    differences: null,
-    violations: [],
-    alignment: null,
-    alignment_skipped: null,
-    diagnosis: null,
-    unseen: null,
     versions: recordedVersions(lab),
+  };
+  const expectedDump = { sha256: expected.sha256, size_bytes: expectedDumpSize(expected) };
+  return {
+    ...buildHashFields(subject, expectedDump, sha256),
     files: {
       expected: expectedDumpName(testCase, expected),
       actual: "the hash",

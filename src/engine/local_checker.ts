@@ -9,9 +9,9 @@ import type { SuiteScenario } from "../labs/parts/suite.ts";
 import { REGISTRY } from "../labs/registry.ts";
 import { computeVersions, type Versions } from "../labs/version.ts";
 import { buildReproduceCommands, buildUndetectedBugs } from "../report/build.ts";
+import { buildHashFields, subjectOfScenario } from "../report/common_fields.ts";
 import type { Report } from "../report/schema.ts";
 import { expected } from "./expected.ts";
-import { hashReport, subjectOfScenario } from "./suite/hash_report.ts";
 import type { VerifyOptions } from "./verify_options.ts";
 
 interface NamedOracle {
@@ -59,14 +59,11 @@ export class LocalChecker {
   async onKnownHash(scenario: Scenario, listed: SuiteScenario): Promise<Report> {
     const { assay = "assay", oracle } = this;
     const submission = { kind: "hash", sha256: listed.sha256 } as const;
-    const subject = {
-      ...subjectOfScenario(scenario),
-      versions: oracle?.versions ?? (await computeVersions(scenario.lab)),
-      reproduce: buildReproduceCommands(scenario, submission, null, oracle?.origin ?? null, assay),
-    };
+    const versions = oracle?.versions ?? (await computeVersions(scenario.lab));
     return {
-      ...hashReport(subject, listed, listed.sha256),
+      ...buildHashFields(subjectOfScenario(scenario, versions), listed, listed.sha256),
       unseen: buildUndetectedBugs(scenario),
+      reproduce: buildReproduceCommands(scenario, submission, null, oracle?.origin ?? null, assay),
     };
   }
 }

@@ -17,7 +17,7 @@ import type { Report } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { testRows } from "../support/deep.ts";
-import { program, published, temporaryFolder } from "./support.ts";
+import { program, published, runCli, script, temporaryFolder } from "./support.ts";
 
 /**
  * The HTTP API, the CLI (with and without an oracle), an exam and the web UI must give the same
@@ -111,6 +111,20 @@ test("every report says that a byte was inserted", async () => {
   const report = await expectOneReport(A, inserted(simulate(A), 20, [0]));
   expect(report.alignment?.edits_total).toBe(1);
   expect(report.diagnosis?.findings.filter(({ certainty }) => certainty === "likely")).toEqual([]);
+});
+
+// An exam builds a passing case's report without simulating, so it could miss a field.
+test.each(LABS)("a passing case of $id has the report that verify gives its hash", async (lab) => {
+  const { id, sha256 } = lab.scenarios[0];
+  const command = script(temporaryFolder(), "right.sh", `printf ${sha256}`);
+  const args = ["--lab", lab.id, "--scenario", id, "--program", command, "--format", "json"];
+  const [{ report }] = JSON.parse((await runCli(["exam", ...args])).stdout).cases;
+  const verified = await new LocalChecker().verify(published(id, lab.id), sha256, {
+    until: "diagnosis",
+  });
+  expect(report.verdict).toBe("match");
+  // Compare entries, so that the order of the fields counts too.
+  expect(Object.entries(comparable(report))).toEqual(Object.entries(comparable(verified)));
 });
 
 /** Scenarios whose dumps exceed every limit in `BOUNDS` except `kept_submission_bytes`. */

@@ -11,6 +11,7 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
+import { buildHashFields } from "../../report/common_fields.ts";
 import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
 import type { Report } from "../../report/schema.ts";
@@ -38,7 +39,6 @@ import {
   readState,
   requireDump,
 } from "../verdict/read_outputs.ts";
-import { hashReport, type KnownDump } from "./hash_report.ts";
 import {
   dumpRequest,
   expectedHashIn,
@@ -63,7 +63,7 @@ type SuiteCase = RecordedCase & NumberedCase;
 export async function verifyRecordedSuite(
   lab: RecordedLab,
   suite: string,
-  known: ReadonlyMap<string, KnownDump>,
+  known: ReadonlyMap<string, Report["expected"]>,
   context: SuiteContext,
 ): Promise<Exam | null> {
   const { posted, located, diagnoses, runContext } = context;
@@ -114,13 +114,13 @@ export async function verifyRecordedSuite(
  */
 class CaseReader {
   private readonly lab: RecordedLab;
-  private readonly known: ReadonlyMap<string, KnownDump>;
+  private readonly known: ReadonlyMap<string, Report["expected"]>;
   private readonly settings: CompareSettings;
   private readonly context: SuiteContext;
 
   constructor(
     lab: RecordedLab,
-    known: ReadonlyMap<string, KnownDump>,
+    known: ReadonlyMap<string, Report["expected"]>,
     settings: CompareSettings,
     context: SuiteContext,
   ) {
@@ -274,10 +274,11 @@ class CaseReader {
       lab: lab.id,
       scenario: testCase.name,
       parameters: {},
+      after: null,
       provenance: "recorded",
       versions: recordedVersions(lab),
-      reproduce: this.reproduce(testCase, output),
     } as const;
+    const reproduce = this.reproduce(testCase, output);
     const files = {
       expected: testCase.name,
       actual: "the hash",
@@ -290,7 +291,7 @@ class CaseReader {
     return {
       ...dump,
       isExpected,
-      report: { ...hashReport(subject, expected, dump.sha256, isExpected), files },
+      report: { ...buildHashFields(subject, expected, dump.sha256, isExpected), reproduce, files },
     };
   }
 

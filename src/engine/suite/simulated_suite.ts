@@ -4,6 +4,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { computeVersions, ENGINE_VERSION, suiteSha256, type Versions } from "../../labs/version.ts";
+import { buildHashFields, subjectOfScenario } from "../../report/common_fields.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
@@ -31,7 +32,6 @@ import {
   summarizeTally,
 } from "../verdict/decide_suite.ts";
 import { type CaseOutputs, type Output, withReport } from "../verdict/outputs.ts";
-import { hashReport, subjectOfScenario } from "./hash_report.ts";
 import { formatExecutionCommand } from "./posted_executions.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";
 import { type ReadCase, type ScenarioCase, ScenarioReader } from "./scenario_outputs.ts";
@@ -134,18 +134,15 @@ function attachReports(
   { posted, origin }: SimulatedContext,
 ): CaseOutputs {
   const { listed, scenario } = testCase;
-  const subject = {
-    ...subjectOfScenario(scenario),
-    versions,
-    reproduce: {
-      ...buildDumpCommands(scenario, origin),
-      ...programLines(formatExecutionCommand(posted, testCase), null),
-      expected_dump: null,
-    },
-  } as const;
+  const subject = subjectOfScenario(scenario, versions);
+  const reproduce = {
+    ...buildDumpCommands(scenario, origin),
+    ...programLines(formatExecutionCommand(posted, testCase), null),
+    expected_dump: null,
+  };
   const attachReport = (output: Output | undefined) =>
     output?.kind === "given"
-      ? withReport(output, hashReport(subject, listed, output.sha256))
+      ? withReport(output, { ...buildHashFields(subject, listed, output.sha256), reproduce })
       : output;
   return { ...outputs, hash: attachReport(outputs.hash), dump: attachReport(outputs.dump) };
 }

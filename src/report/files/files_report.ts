@@ -2,7 +2,8 @@ import { hexOffset } from "../../base/hex.ts";
 import type { FilesFindings } from "../../files/diff/files_findings.ts";
 import type { KeyedDifferences } from "../../files/diff/layout/keyed_differences.ts";
 import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts";
-import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
+import { ENGINE_VERSION } from "../../labs/version.ts";
+import { buildPairReport } from "../common_fields.ts";
 import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../text_parts/phrases.ts";
@@ -47,19 +48,9 @@ export function reportOfFiles(
 ): Report {
   const { comparison, alignment, base, left_out, ignored, text, binary, doubts = [] } = findings;
   const { cause = null, wrong, has_ignored, parseResults } = findings.layout ?? {};
-  const { lab, versions } = labOfFiles(layout);
   const aligned = alignmentDocument(alignment);
   const first = firstDivergence(findings);
-  const report = {
-    schema_version: SCHEMA_VERSION,
-    verdict: comparison.verdict,
-    lab,
-    scenario: null,
-    parameters: {},
-    after: null,
-    provenance: "given",
-    expected: { sha256: findings.expected.sha256, size_bytes: findings.expected.bytes.length },
-    actual: { sha256: findings.actual.sha256, size_bytes: findings.actual.bytes.length },
+  const compared = {
     first_divergence: first,
     differences: movedDifferences(differencesDocument(comparison), base),
     violations: [],
@@ -73,10 +64,9 @@ export function reportOfFiles(
       equal_bytes: aligned.equal_bytes + left_out,
     },
     alignment_skipped: skippedDocument(alignment),
-    diagnosis: null,
-    unseen: null,
-    versions,
-    reproduce: { program: command, curl: null, expected_dump: null, page: null },
+  };
+  const report = {
+    ...buildPairReport(labOfFiles(layout), findings, compared, command),
     files: {
       expected,
       actual,
