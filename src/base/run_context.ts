@@ -1,8 +1,12 @@
+import { LIMITS } from "./limits.ts";
 import { finished, type Work, type YieldCounter } from "./work.ts";
 
 /** Gives a long computation its budgets, and lets it yield to other work. */
 export interface RunContext {
-  /** The work budget of a diagnosis; LIMITS.diagnosis_work by default. */
+  /**
+   * The work budget of a diagnosis. LIMITS.diagnosis_work is the default and the maximum. A lower
+   * value also switches searches off: see {@link hasSmallBudget}.
+   */
   readonly diagnosis_work?: number | undefined;
   /** Whether the work shares a Worker with other requests, in which case lower limits apply. */
   readonly isServed?: true;
@@ -26,6 +30,21 @@ export interface RunContext {
   pause(): Promise<void>;
   /** Replaces `pause` for work that needs little memory: see {@link lightRunContext}. */
   giveWay?(): Promise<void>;
+}
+
+type BudgetSetting = Pick<RunContext, "diagnosis_work"> | undefined;
+
+/** The work budget that applies to a diagnosis. */
+export function workBudgetOf(runContext: BudgetSetting): number {
+  return Math.min(runContext?.diagnosis_work ?? LIMITS.diagnosis_work, LIMITS.diagnosis_work);
+}
+
+/**
+ * Whether the budget is below the default, by however little. A diagnosis then skips the searches
+ * that take many runs, such as the one for mutations, and relies on the cause index instead.
+ */
+export function hasSmallBudget(runContext: BudgetSetting): boolean {
+  return workBudgetOf(runContext) < LIMITS.diagnosis_work;
 }
 
 /** Thrown by `pause` if the user interrupts the work to get the results so far. */

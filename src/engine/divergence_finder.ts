@@ -12,6 +12,7 @@
  */
 
 import { LIMITS } from "../base/limits.ts";
+import { hasSmallBudget } from "../base/run_context.ts";
 import { type CaseEvidence, caseEvidence } from "../diagnose/program/evidence.ts";
 import { likeliestRules } from "../diagnose/rules/suspect.ts";
 import { afterStep } from "../labs/define.ts";
@@ -235,7 +236,7 @@ export class DivergenceFinder {
       this.hasOwnLog = await printsOwnLog(this.probe, searched[0].scenario);
     for (const run of isPending() ? [] : observed)
       this.group(run, await this.findRunDivergences(run));
-    if (!isPending() && runContext?.diagnosis_work === undefined)
+    if (!isPending() && !hasSmallBudget(runContext))
       await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
     // Request a job's shorter runs right away, unless pending digests or events are likely to
     // identify the step.

@@ -1,4 +1,5 @@
 import { LIMITS } from "../base/limits.ts";
+import { hasSmallBudget } from "../base/run_context.ts";
 import { isAbsentFromIndex } from "../diagnose/cause_index/look_up.ts";
 import { diagnose } from "../diagnose/dump/diagnose.ts";
 import { isRebuildable } from "../diagnose/dump/rebuild_dump.ts";
@@ -55,7 +56,7 @@ export async function rebuildOneFailure(
   for (const failure of failures.filter(mayBeStaged))
     if (await addFacts(failure, "hash", [], context)) return;
   // A small budget covers the whole request, and one case may use it all.
-  const tried = context.runContext?.diagnosis_work === undefined ? failures : failures.slice(0, 1);
+  const tried = hasSmallBudget(context.runContext) ? failures.slice(0, 1) : failures;
   for (const failure of tried) if (await addFacts(failure, "hash", causes, context)) return;
   for (const failure of tried)
     if (await addFacts(failure, "hash", await searchCase(failure, context), context)) return;

@@ -1,4 +1,4 @@
-import type { RunContext } from "../base/run_context.ts";
+import { hasSmallBudget, type RunContext } from "../base/run_context.ts";
 import { compareByCut } from "../labs/healed.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Case, DigestsCheck } from "../report/exam/exam.ts";
@@ -57,7 +57,7 @@ export function searchedRuns<Run extends WrongRun>(
   runContext: RunContext | undefined,
   max = SEARCHED_RUNS,
 ): Run[] {
-  const count = runContext?.diagnosis_work === undefined ? max.count : 1;
+  const count = hasSmallBudget(runContext) ? 1 : max.count;
   let size = 0;
   return wrong
     .filter(({ scenario }) => scenario.steps > 0)

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { ClientAllowance, DOWNLOAD_PAUSE_MS, TRANSFER_MS } from "./client_allowance.ts";
@@ -129,7 +129,7 @@ export class RequestRunContext implements RunContext {
 
   /** Acquires HEAVY_LOCK, unless a reduced diagnosis budget keeps the request light. */
   async queue(): Promise<void> {
-    if (this.diagnosis_work !== undefined) return;
+    if (hasSmallBudget(this)) return;
     this.isHeavy = true;
     await this.begin();
   }

@@ -1,4 +1,4 @@
-import { LIMITS } from "../../base/limits.ts";
+import { workBudgetOf } from "../../base/run_context.ts";
 import type { AppContext, Bindings } from "./app_env.ts";
 
 /** Returns the bindings, or none if the app is called outside a Worker. */
@@ -7,12 +7,12 @@ export function bindingsOf(c: AppContext): Bindings {
 }
 
 /**
- * Reads the configured work budget for a diagnosis; undefined unless it is below the one in LIMITS.
- * Dashboard variables arrive as strings.
+ * Reads the work budget for a diagnosis. A missing or invalid setting gives the default. Dashboard
+ * variables arrive as strings.
  */
-export function diagnosisWorkOf(c: AppContext): number | undefined {
+export function diagnosisWorkOf(c: AppContext): number {
   const work = Number(bindingsOf(c).DIAGNOSIS_WORK ?? Number.NaN);
-  return work >= 0 && work < LIMITS.diagnosis_work ? Math.floor(work) : undefined;
+  return workBudgetOf({ diagnosis_work: work >= 0 ? Math.floor(work) : undefined });
 }
 
 /** Returns the Durable Object namespace, or undefined if the Worker runs the app itself. */

@@ -50,7 +50,7 @@ export const listProblems = defineEndpoint({
   responses: { 200: { description: "The error codes and limits", content: json(tableSchema) } },
   handle({ c }) {
     const problems = codes.map((code) => ({ code, ...PROBLEMS[code] }));
-    const diagnosis_work = diagnosisWorkOf(c) ?? LIMITS.diagnosis_work;
+    const diagnosis_work = diagnosisWorkOf(c);
     return jsonResponse({ problems, limits: { ...LIMITS, diagnosis_work } }, 200, DOCUMENT_CACHE);
   },
 });

@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { hasSmallBudget } from "../../base/run_context.ts";
 import { loadAutoSuite } from "../../engine/auto_suite.ts";
 import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
 import { listCandidateCases } from "../../engine/plan/plan_suite.ts";
@@ -76,10 +77,10 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
         });
   if (results.program !== null && !results.replacesInArguments) requireNoPlaceholder(lab);
 
-  const hasSmallBudget = runContext.diagnosis_work !== undefined;
+  const isBudgetSmall = hasSmallBudget(runContext);
   const readsFiles = lab.simulation === null;
-  const posted = new PostedSuite(results, hasSmallBudget || (readsFiles && hasFewSubrequests(c)));
-  const showsMore = query.details === true || (query.format !== "text" && !hasSmallBudget);
+  const posted = new PostedSuite(results, isBudgetSmall || (readsFiles && hasFewSubrequests(c)));
+  const showsMore = query.details === true || (query.format !== "text" && !isBudgetSmall);
   const exam = await verify({
     posted,
     ...settings,

@@ -10,7 +10,7 @@
 
 import { LIMITS } from "../../base/limits.ts";
 import { LruCache } from "../../base/lru_cache.ts";
-import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { type RunContext, runInSlices, workBudgetOf } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { instantiateScenario } from "../../labs/define.ts";
@@ -174,7 +174,7 @@ async function isRefuted(
   sha256: string,
   runContext: RunContext | undefined,
 ): Promise<boolean> {
-  let budget = runContext?.diagnosis_work ?? LIMITS.changed_work;
+  let budget = Math.min(workBudgetOf(runContext), LIMITS.changed_work);
   for (const hypothesis of hypotheses.filter(({ part }) => part.of !== "simulation")) {
     const { dump, work } = changesEncoding(hypothesis)
       ? await dumpOfHypothesis(

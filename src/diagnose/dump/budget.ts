@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { hasSmallBudget, workBudgetOf } from "../../base/run_context.ts";
 
 /** A part of the search that was skipped or cut short. */
 export type SearchPart =
@@ -69,9 +70,9 @@ export class Budget {
   private readonly cutShort = new Set<string>();
 
   /** `work` counts messages and steps. The byte budget is proportional to it. */
-  constructor(work: number = LIMITS.diagnosis_work) {
-    const share = Math.min(1, work / LIMITS.diagnosis_work);
-    this.isSmall = share < 1;
+  constructor(work?: number) {
+    const share = workBudgetOf({ diagnosis_work: work }) / LIMITS.diagnosis_work;
+    this.isSmall = hasSmallBudget({ diagnosis_work: work });
     this.work = Math.floor(LIMITS.diagnosis_work * share);
     this.bytes = Math.floor(LIMITS.diagnosis_bytes * share);
   }

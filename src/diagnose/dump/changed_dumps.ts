@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
-import type { RunContext } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { type Expected, workOf } from "../../labs/expected.ts";
@@ -51,7 +51,7 @@ export class ChangedDumps {
       return { matching, tried, leftOut: [{ what, why }] };
     };
     // Skip the search on a reduced budget, because it takes hundreds of runs.
-    if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
+    if (hasSmallBudget(runContext)) return stopEarly("every-change", "small-budget");
     const budgetFactor = runContext?.budgetFactor ?? 1;
     let work = budgetFactor * LIMITS.changed_work;
     let bytes = budgetFactor * LIMITS.changed_bytes;

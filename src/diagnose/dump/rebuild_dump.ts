@@ -6,7 +6,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import { bytesOfHex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { lightRunContext, type RunContext } from "../../base/run_context.ts";
+import { lightRunContext, type RunContext, workBudgetOf } from "../../base/run_context.ts";
 import { instantiateScenario } from "../../labs/define.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -53,7 +53,7 @@ async function* simulateFindings(
   runContext: RunContext | undefined,
 ): AsyncGenerator<Uint8Array> {
   const runs = await MutationRuns.of(scenario.lab);
-  let budget = runContext?.diagnosis_work ?? LIMITS.diagnosis_work;
+  let budget = workBudgetOf(runContext);
   for (const finding of findings) {
     const otherRun = findOtherRun(scenario, finding);
     // A known bug needs little memory, so it needn't wait for other requests.

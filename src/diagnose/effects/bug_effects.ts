@@ -1,5 +1,4 @@
-import { LIMITS } from "../../base/limits.ts";
-import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { runScenario } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -66,10 +65,8 @@ export async function withEffects<D extends Diagnosis>(
 ): Promise<D> {
   const [first, ...others] = diagnosis.findings;
   const name = first && isReproducing(first) ? changeNameOf(first) : null;
-  const isSmall =
-    (options.runContext?.diagnosis_work ?? Number.POSITIVE_INFINITY) < LIMITS.diagnosis_work;
   if (name === null) return diagnosis;
-  if (isSmall) {
+  if (hasSmallBudget(options.runContext)) {
     return {
       ...diagnosis,
       left_out: [...diagnosis.left_out, { what: "effects", why: "small-budget" }],

@@ -1,5 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import {
+  hasSmallBudget,
+  type RunContext,
+  runInSlices,
+  workBudgetOf,
+} from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -34,8 +39,9 @@ export async function diagnoseEvents(
   // hitting the limit looks like a mismatch.
   const highLimits = scaledLimits(correctWork + observedEvents.events.count, HIGH_BUDGET_FACTOR);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
-  const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
+  const share = workBudgetOf(runContext) / LIMITS.diagnosis_work;
   let work = share * (runContext?.budgetFactor ?? 1) * LIMITS.changed_work;
+  const whySpent = hasSmallBudget(runContext) ? "small-budget" : "work-spent";
   const counter = runContext?.counter ?? new YieldCounter();
   function* compareFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
     // Yield between runs: there are thousands, and most are too short to reach a yield point.
@@ -103,7 +109,6 @@ export async function diagnoseEvents(
     foretold: null,
     next: null,
     tried: { bugs: tried.bugs.size, changes: tried.changes, pairs: 0, scenarios: 0, steps: 0 },
-    left_out:
-      work < 0 ? [{ what: "more-hypotheses", why: share < 1 ? "small-budget" : "work-spent" }] : [],
+    left_out: work < 0 ? [{ what: "more-hypotheses", why: whySpent }] : [],
   };
 }

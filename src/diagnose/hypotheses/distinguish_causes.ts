@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
+import { type RunContext, workBudgetOf } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { instantiateScenario, listedScenarios } from "../../labs/define.ts";
 import { simulate } from "../../labs/expected.ts";
@@ -48,7 +48,7 @@ export async function bestDistinguishingScenario(
       return { listed, max: scoreDistinctPairs(letters, known.length) };
     })
     .toSorted((a, b) => b.max - a.max);
-  let steps = BUDGET_SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
+  let steps = BUDGET_SHARE * workBudgetOf(runContext);
   let best = { id: null as string | null, pairs: 0 };
   for (const { listed, max } of ranked) {
     if (max <= best.pairs) break;

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isFixedByCourse } from "../../labs/parts/course.ts";
@@ -30,7 +30,7 @@ export async function withFirstBug<D extends Diagnosis>(
   evidence: Evidence,
   runContext: RunContext | undefined,
 ): Promise<D> {
-  if (runContext?.diagnosis_work !== undefined) return diagnosis;
+  if (hasSmallBudget(runContext)) return diagnosis;
   const search = new PrefixSearch(evidence, await MutationRuns.of(evidence.lab), runContext);
   let fitted: readonly CaseEvidence[] = [];
   const bugs = new Set<Bug>();
@@ -75,7 +75,7 @@ export async function withBugOfRun<D extends Diagnosis>(
 ): Promise<D> {
   const { lab, steps } = failing.scenario;
   const isFixed = lab.course?.fixes === "published-flags" && isFixedByCourse(failing.scenario);
-  if (!isFixed || runContext?.diagnosis_work !== undefined) return diagnosis;
+  if (!isFixed || hasSmallBudget(runContext)) return diagnosis;
   const search = new PrefixSearch(evidence, await MutationRuns.of(lab), runContext);
   const runs = [failing, ...allRunsOf(evidence).filter((run) => !hasWrongHash(run))];
   const fitting = await search.selectFitting((await hypothesesOf(lab)).bugs, runs);

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { diagnoseSuite } from "../check/check_program.ts";
 import { type Diagnosis, type Finding, isReproducing } from "../findings.ts";
@@ -95,7 +95,7 @@ async function findBugsInPart(
 ): Promise<Finding[]> {
   const wrong = cases.filter(hasWrongHash).length;
   let maxMissed = wrong - Math.max(MIN_HASHES_IN_PART, Math.floor(wrong / 2) + 1);
-  if (maxMissed < 1 || runContext?.diagnosis_work !== undefined) return [];
+  if (maxMissed < 1 || hasSmallBudget(runContext)) return [];
   const context = {
     runs: await MutationRuns.of(lab),
     budget: new WorkBudget(LIMITS.changed_work),

@@ -10,7 +10,7 @@
  */
 
 import { LIMITS } from "../../base/limits.ts";
-import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { StateKind } from "../../labs/digests/search.ts";
 import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
 import { runScenario, workOf } from "../../labs/expected.ts";
@@ -181,7 +181,7 @@ async function reproduceByIndex(
     messages: "unseen",
   } as const;
   if (certain.length === fitting.length && !evidence.timer_fits?.length) return answer;
-  if (runContext?.diagnosis_work === undefined) return null;
+  if (!hasSmallBudget(runContext)) return null;
   // If no final dump is wrong, only precomputed outcomes support a mutation. Keep it as a rival to
   // a known bug, but not as a cause by itself.
   const hasWrongDump = cases.some(({ final }) => final?.agrees === false);
@@ -236,7 +236,7 @@ class Reproducer {
   }
 
   async run(indexed?: readonly Hypothesis[] | null): Promise<Reproduction> {
-    if (this.runContext?.diagnosis_work !== undefined) {
+    if (hasSmallBudget(this.runContext)) {
       return { ...NOT_TRIED, on: this.evidence };
     }
     const { bugs, changes } = await hypothesesOf(this.evidence.lab);
@@ -305,7 +305,7 @@ class Reproducer {
     const { further = [] } = this.evidence;
     if (further.length === 0 || reproduction.reproducing.length === 0) return reproduction;
     const on = { ...reproduction.on, further: [] };
-    if (this.runContext?.diagnosis_work !== undefined) return { ...reproduction, on };
+    if (hasSmallBudget(this.runContext)) return { ...reproduction, on };
     const cases = await this.sortCases(further);
     const reproducing: Hypothesis[] = [];
     const confirmed = new Set<Bug>();

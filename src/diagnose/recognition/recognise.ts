@@ -10,7 +10,7 @@
 import { areEqual, concatenated } from "../../base/bytes.ts";
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
@@ -169,8 +169,7 @@ export async function recogniseDump(
   );
   const { lab, scenario, is_guess } = recognition;
   // On a reduced budget, skip the extra run that checks for the healed state.
-  if (scenario === null || !is_guess || runContext?.diagnosis_work !== undefined)
-    return recognition;
+  if (scenario === null || !is_guess || hasSmallBudget(runContext)) return recognition;
   const healed = await matchHealedState(lab, scenario, await sha256Hex(dump), runContext);
   return healed === null ? recognition : { ...recognition, healed };
 }
@@ -240,24 +239,19 @@ async function recogniseInLab(
   const compatible = listed.filter((candidate) => fitsParameters(candidate, shown));
   const staged = await findStagedScenarios(lab, compatible, sha256);
   const possible = staged.length > 0 ? staged : compatible;
-  const isTruncated = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
+  const isTruncated = !hasSmallBudget(runContext) && endsEarly(lab.field_map, dump);
   const whole = isTruncated
     ? await scenarioByPrefix(lab, possible, dump, runContext)
     : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...common, scenario: whole, is_right: false, is_guess: false };
   // On a reduced budget, use the cause index instead of the simulations below.
-  const indexed =
-    runContext?.diagnosis_work === undefined
-      ? null
-      : await recogniseByIndex(lab, possible, sha256, runContext);
+  const indexed = hasSmallBudget(runContext)
+    ? await recogniseByIndex(lab, possible, sha256, runContext)
+    : null;
   if (indexed !== null) return { ...common, ...indexed, is_right: false };
   const similar = await mostSimilar(lab, possible, dump, isTruncated ? null : shown, runContext);
   const fitting: SuiteScenario[] = [];
-  if (
-    is_certain &&
-    runContext?.diagnosis_work === undefined &&
-    dump.length <= LIMITS.weighed_dump_bytes
-  ) {
+  if (is_certain && !hasSmallBudget(runContext) && dump.length <= LIMITS.weighed_dump_bytes) {
     // Always try the published scenarios, since a bug may change a dump beyond recognition. They
     // come first, because more people run them.
     const tried = possible.filter(
@@ -306,7 +300,7 @@ async function recogniseByIndex(
   lab: Lab,
   possible: readonly SuiteScenario[],
   sha256: string,
-  runContext: RunContext,
+  runContext: RunContext | undefined,
 ): Promise<Pick<Recognition, "scenario" | "others" | "is_guess" | "is_fitting"> | null> {
   const { lookUpScenarios } = await import("../cause_index/look_up.ts");
   const { byBug, byMutation } = await lookUpScenarios(lab, possible, sha256, runContext);
@@ -394,7 +388,7 @@ async function mostSimilar(
       return { scenario, max: maxSimilarity(actualChunks.total, total) + bonusOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
-  if (runContext?.diagnosis_work !== undefined)
+  if (hasSmallBudget(runContext))
     return candidates.slice(0, 1).map((candidate) => candidate.scenario);
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, max } of candidates) {

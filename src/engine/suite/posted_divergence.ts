@@ -1,4 +1,5 @@
 import { Problem } from "../../base/errors.ts";
+import { hasSmallBudget } from "../../base/run_context.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -117,7 +118,7 @@ export function createPostedProbe(
     async remember(key, find) {
       // With a full budget, don't cache the result: the diagnosis needs the search's runs as
       // evidence.
-      if (runContext.diagnosis_work === undefined) return find();
+      if (!hasSmallBudget(runContext)) return find();
       const name = `${textKey(key)}.found`;
       const note = posted.note(name) ?? "";
       const remembered = /^\d{1,4}$/.test(note) ? Number(note) : await find();

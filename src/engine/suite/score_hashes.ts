@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext, runInSlices } from "../../base/run_context.ts";
 import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
 import { checkSubmission, type Findings } from "../../diagnose/check/check_submission.ts";
 import {
@@ -59,7 +59,7 @@ export async function checkHashes(
   let diagnosed = 0;
   // A small platform budget covers the whole request, so diagnose only one case: each may use it
   // all.
-  const max = runContext?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
+  const max = hasSmallBudget(runContext) ? 1 : LIMITS.diagnosed_cases;
   for (const scenario of suite.scenarios) {
     const submitted = hashes.get(scenario.id) ?? null;
     const actual = submitted?.sha256 ?? null;
