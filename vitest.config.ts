@@ -84,7 +84,8 @@ export default defineConfig({
       },
       {
         name: "deep",
-        description: "A slow test. Only npm run deep and .ci/run --all run it.",
+        description:
+          "A slow test. Only npm run deep and .ci/run --all run it, whatever its other tags.",
       },
       {
         name: "exhaustive",

@@ -11,7 +11,7 @@ bash scripts/ci/setup_tools.sh
 . scripts/ci/steps.sh
 
 test_suites() {
-  tests quick shells,alone,package page
+  tests not_deep shells,alone,package page
   tests integration core worker commands
 }
 

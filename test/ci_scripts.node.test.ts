@@ -1,8 +1,8 @@
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { SHORT_RUNS } from "../scripts/ci/short_run_table.ts";
-import { findUnrunTests } from "../scripts/ci/test_reports.ts";
+import { findUnrunTests, matchesTagsFilter } from "../scripts/ci/test_reports.ts";
 
 /** The CI stages, and the scripts that they call. */
 const RUN_WHOLE = [
@@ -31,6 +31,40 @@ test.each([
 ])("%s is rejected before anything runs", (line, message) => {
   const result = spawnSync("bash", `scripts/ci/${line}`.split(" "), { encoding: "utf8" });
   expect(result).toMatchObject({ status: 2, stdout: "", stderr: expect.stringContaining(message) });
+});
+
+describe("the stages", () => {
+  const [tagNames, projects] = readFileSync("vitest.config.ts", "utf8")
+    .split("projects: [")
+    .map((part) => part.match(/(?<=\bname: ")\w+/g));
+  const tagSets = tagNames.reduce((sets, tag) => sets.flatMap((set) => [set, [...set, tag]]), [[]]);
+  const filterOf = (kind: string) =>
+    execFileSync("bash", ["-c", `. scripts/ci/steps.sh; tags_filter ${kind}`], {
+      encoding: "utf8",
+    }).trim();
+  const listRuns = (stage: string) =>
+    [...readFileSync(`scripts/${stage}.sh`, "utf8").matchAll(/^ *tests (\S+) (.*)/gm)].flatMap(
+      ([, kind, groups]) => {
+        const filter = filterOf(kind);
+        return groups.split(" ").map((group) => ({ stage, filter, group }));
+      },
+    );
+  const runs = ["verify", "integration", "deep"].flatMap(listRuns);
+
+  test.each(projects)("run each test of the %s project once, whatever its tags", (project) => {
+    const projectRuns = runs.filter(({ group }) => group.split(",").includes(project));
+    const isInVerify = ["core", "worker", "commands"].includes(project);
+    expect(tagSets).toContainEqual(["integration", "deep"]);
+    for (const tags of tagSets) {
+      const early = isInVerify && !tags.includes("integration") ? "verify" : "integration";
+      const selecting = projectRuns.filter(({ filter }) => matchesTagsFilter(filter, tags));
+      expect(
+        selecting.map(({ stage }) => stage),
+        `tags: ${tags}`,
+      ).toEqual([tags.includes("deep") ? "deep" : early]);
+    }
+    expect(new Set(projectRuns.map(({ group }) => group)).size).toBe(1);
+  });
 });
 
 test("finds the tests and files that ran in no stage", () => {

@@ -29,16 +29,26 @@ plain_unless_terminal() {
   if [ -t 1 ]; then cat; else LC_ALL=C sed -u $'s/\e\\[[0-9;]*m//g'; fi
 }
 
-# tests quick|TAG GROUP...: runs the tests of that kind, counting each as one check. A group is a
-# comma-separated list of vitest projects. List the slowest group first.
+# tags_filter KIND: prints the vitest filter for a kind of test. Whatever its tags, a test is exactly
+# one of quick, integration and deep. not_deep is the first two together.
+tags_filter() {
+  case $1 in
+    quick) echo '!deep && !integration' ;;
+    integration) echo '!deep && integration' ;;
+    not_deep) echo '!deep' ;;
+    *) echo "$1" ;;
+  esac
+}
+
+# tests KIND GROUP...: runs the tests of that kind, counting each as one check. A group is a
+# comma-separated list of vitest projects. List the slowest group first. Group a project alike in
+# every stage, because unrun_tests.ts pairs the stages' reports by group.
 tests() {
-  local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
+  local kind=$1 start=$SECONDS filter tests_passed tests_failed failure group project pids=() reports=()
   local folder="build/tests/$kind" options=(--reporter=./scripts/ci/progress_reporter.ts --reporter=json)
   shift
-  case $kind in
-    quick) options+=(--tags-filter='!deep && !integration') ;;
-    *) options+=(--tags-filter="$kind") ;;
-  esac
+  filter=$(tags_filter "$kind")
+  options+=(--tags-filter="$filter")
   echo "--- $kind tests: $*"
   mkdir -p "$folder"
   # Run the groups in parallel. The first gets one worker per core. The others get fewer, because
@@ -58,7 +68,7 @@ tests() {
   {
     read -r tests_passed tests_failed
     while IFS= read -r failure; do failures+=("$failure"); done
-  } < <(node scripts/ci/totals.ts "$kind" "${reports[@]}")
+  } < <(node scripts/ci/totals.ts "$filter" "${reports[@]}")
   passed=$((passed + tests_passed))
   failed=$((failed + tests_failed))
   echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"

@@ -26,6 +26,13 @@ export function readReport(file: string): VitestReport {
   return JSON.parse(readFileSync(file, "utf8")) as VitestReport;
 }
 
+/** Evaluates a filter from steps.sh: tags that may be negated with `!`, joined by `&&`. */
+export function matchesTagsFilter(filter: string, tags: readonly string[]): boolean {
+  return filter
+    .split(" && ")
+    .every((term) => (term.startsWith("!") ? !tags.includes(term.slice(1)) : tags.includes(term)));
+}
+
 /**
  * Lists test files that appear in no report, and tests that never ran unless they have
  * `excusedTag`. Each group holds the reports for the same projects.
