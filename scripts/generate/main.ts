@@ -25,12 +25,7 @@ import {
   listBrokenIds,
 } from "./fork_messages.ts";
 import { describeStaleness, findChangedHashes } from "./lab_state.ts";
-import {
-  describeBrokenIds,
-  listCurrentIds,
-  readReleasedIds,
-  writeReleasedIds,
-} from "./released_ids.ts";
+import { checkReleasedIds, listCurrentIds, writeReleasedIds } from "./released_ids.ts";
 import { DOCS_STEP, dataSteps, goldenStep, LOGS_STEP, type StaleLab, type Step } from "./steps.ts";
 import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";
 
@@ -75,7 +70,7 @@ async function findChangedLabs(): Promise<Map<string, string[]>> {
 async function findBrokenIds(): Promise<Map<string, string[]>> {
   const broken = new Map<string, string[]>();
   for (const { id, load } of REGISTRY) {
-    const lines = describeBrokenIds(readReleasedIds(id), await listCurrentIds(await load()));
+    const lines = await checkReleasedIds(await load());
     if (lines.length > 0) broken.set(id, lines);
   }
   return broken;

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { DATA } from "../../src/build/build_cause_index.ts";
 import { writeWhole } from "../../src/build/write_whole.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { mutationsOf } from "../../src/labs/mutations/index.ts";
+import { type Mutation, mutationsOf } from "../../src/labs/mutations/index.ts";
 import { formatIdTable, type IdTable, isRuleOrStep, ownerOf, parseIdTable } from "./id_table.ts";
 
 /** Lists a lab's ids, including the kernel's, from the output of `buildMutants`. */
@@ -17,11 +17,21 @@ export async function listCurrentIds(lab: Lab): Promise<IdTable> {
   // Import this late, because the module is missing or stale until the build has run.
   const { RULES } = await import("../../src/labs/mutations/generated/rules.js");
   const rules = RULES.filter(({ id }) => id.startsWith("kernel#") || id.startsWith(`${lab.id}#`));
-  const mutations = (await (await mutationsOf(lab))?.describe()) ?? [];
+  const mutations = await describeMutations(lab);
   return new Map([
     ...rules.flatMap((rule) => [rule, ...rule.steps].map(({ id }) => [id, rule.section] as const)),
     ...mutations.map(({ id, section }) => [id, section] as const),
   ]);
+}
+
+/** Compares a lab's ids with the released ones: see {@link describeBrokenIds}. */
+export async function checkReleasedIds(lab: Lab): Promise<string[]> {
+  const current = await listCurrentIds(lab);
+  return describeBrokenIds(readReleasedIds(lab.id), current, await describeMutations(lab));
+}
+
+async function describeMutations(lab: Lab): Promise<readonly Mutation[]> {
+  return (await (await mutationsOf(lab))?.describe()) ?? [];
 }
 
 /** A new lab has no file yet, and so no released ids. */
@@ -33,12 +43,18 @@ export function writeReleasedIds(lab: string, ids: IdTable): void {
   writeWhole(fileOf(lab), formatIdTable(ids));
 }
 
+type DescribedId = Pick<Mutation, "id" | "sentence">;
+
 /**
- * Returns one line for each released id that is lost or has moved to another section, and for each
- * released rule that has gained or lost steps.
+ * Describes each released id that is lost or has moved to another section, and each released rule
+ * that has gained or lost steps. `mutations` are the current ones.
  */
-export function describeBrokenIds(released: IdTable, current: IdTable): string[] {
-  const added = [...current.keys()].filter((id) => !released.has(id));
+export function describeBrokenIds(
+  released: IdTable,
+  current: IdTable,
+  mutations: readonly DescribedId[],
+): string[] {
+  const added = mutations.filter(({ id }) => !released.has(id));
   const lines = [...released].flatMap(([id, before]) => {
     const now = current.get(id);
     if (now === undefined) return [describeLostId(id, added)];
@@ -48,19 +64,21 @@ export function describeBrokenIds(released: IdTable, current: IdTable): string[]
   return [...lines, ...describeResizedRules(released, current)];
 }
 
-function describeLostId(id: string, added: readonly string[]): string {
-  const successors = isRuleOrStep(id) ? [] : findSuccessors(id, added);
-  return successors.length === 0 ? `${id} is lost` : `${id} is lost; new: ${successors.join(", ")}`;
+function describeLostId(lost: string, added: readonly DescribedId[]): string {
+  const successors = isRuleOrStep(lost) ? [] : findSuccessors(lost, added);
+  if (successors.length === 0) return `${lost} is lost`;
+  const lines = successors.map(({ id, sentence }) => `  ${id}: ${sentence}`);
+  return [`${lost} is lost; its new id may be:`, ...lines].join("\n");
 }
 
 /**
  * Lists the new ids that may replace a lost `function:mutator:hash`. They have the same mutator,
  * and the same function unless the code has moved.
  */
-function findSuccessors(lost: string, added: readonly string[]): string[] {
+function findSuccessors(lost: string, added: readonly DescribedId[]): DescribedId[] {
   const mutatorOf = (id: string) => id.split(":")[1];
-  const similar = added.filter((id) => mutatorOf(id) === mutatorOf(lost));
-  const inSameFunction = similar.filter((id) => ownerOf(id) === ownerOf(lost));
+  const similar = added.filter(({ id }) => mutatorOf(id) === mutatorOf(lost));
+  const inSameFunction = similar.filter(({ id }) => ownerOf(id) === ownerOf(lost));
   return inSameFunction.length > 0 ? inSameFunction : similar;
 }
 

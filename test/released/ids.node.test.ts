@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { formatIdTable, parseIdTable } from "../../scripts/generate/id_table.ts";
 import {
+  checkReleasedIds,
   describeBrokenIds,
-  listCurrentIds,
   readReleasedIds,
 } from "../../scripts/generate/released_ids.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -11,9 +11,8 @@ import { LABS } from "../../src/labs/index.ts";
 test.each(LABS)(
   "$id has every released mutation, rule and step id, in its section",
   async (lab) => {
-    const released = readReleasedIds(lab.id);
-    expect(released.size).toBeGreaterThan(0);
-    expect(describeBrokenIds(released, await listCurrentIds(lab))).toEqual([]);
+    expect(readReleasedIds(lab.id).size).toBeGreaterThan(0);
+    expect(await checkReleasedIds(lab)).toEqual([]);
   },
 );
 
@@ -39,7 +38,7 @@ describe("a table of ids", () => {
     current.delete("kv#State.a");
     current.delete("log.Log.at:logic:1x2y3z4");
     current.set("log.Log.at:comparison:0q9r8s7", null);
-    expect(describeBrokenIds(table, current)).toEqual([
+    expect(describeBrokenIds(table, current, [])).toEqual([
       "kv#State.a is lost",
       'log.Log.at:comparison:0q9r8s7 moved from kv.md, "State" to no section',
       "log.Log.at:logic:1x2y3z4 is lost",
@@ -49,7 +48,7 @@ describe("a table of ids", () => {
   test("is broken by a new step in a released rule, but not by a new rule", () => {
     const current = new Map(table).set("kv#State.b", STATE);
     current.set("kv#compact", STATE).set("kv#compact.a", STATE);
-    expect(describeBrokenIds(table, current)).toEqual([
+    expect(describeBrokenIds(table, current, [])).toEqual([
       "kv#State went from 2 to 3 steps, so its step ids may point to other text",
     ]);
   });
@@ -57,10 +56,13 @@ describe("a table of ids", () => {
   test.each([
     ["edited", ["log.Log.at:logic:a", "log.Log.at:boolean:b", "log.find:logic:c"]],
     ["moved", ["log.find:logic:a", "log.find:boolean:b"]],
-  ])("shows the new id beside a lost mutation id, for %s code", (_, added) => {
+  ])("describes the new id below a lost mutation id, for %s code", (_, added) => {
     const lost = "log.Log.at:logic:1x2y3z4";
     const current = new Map([...table, ...added.map((id) => [id, null])]);
     current.delete(lost);
-    expect(describeBrokenIds(table, current)).toEqual([`${lost} is lost; new: ${added[0]}`]);
+    const mutations = added.map((id, i) => ({ id, sentence: `Change ${i}.` }));
+    expect(describeBrokenIds(table, current, mutations)).toEqual([
+      `${lost} is lost; its new id may be:\n  ${added[0]}: Change 0.`,
+    ]);
   });
 });
