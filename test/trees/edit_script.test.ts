@@ -26,11 +26,13 @@ const ROOMY = {
 
 /** A naive reference: the whole table of the edit distance with affine gaps (Gotoh). */
 function distance(a: Uint8Array, b: Uint8Array, { substitution, gap }: Costs): number {
-  const far = Number.MAX_SAFE_INTEGER / 2;
+  const unreachable = Number.MAX_SAFE_INTEGER / 2;
   const table = (): number[][] =>
-    Array.from({ length: a.length + 1 }, () => Array.from({ length: b.length + 1 }, () => far));
+    Array.from({ length: a.length + 1 }, () =>
+      Array.from({ length: b.length + 1 }, () => unreachable),
+    );
   const [any, inserting, removing] = [table(), table(), table()];
-  const at = (of: number[][], i: number, j: number): number => of[i]?.[j] ?? far;
+  const at = (of: number[][], i: number, j: number): number => of[i]?.[j] ?? unreachable;
   for (let i = 0; i <= a.length; i++) {
     for (let j = 0; j <= b.length; j++) {
       const insertion = Math.min(at(any, i, j - 1) + gap, at(inserting, i, j - 1)) + 1;

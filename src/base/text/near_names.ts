@@ -7,10 +7,10 @@ function nearNames(text: string, names: readonly string[]): string[] {
   return names
     .map((name) => {
       const known = name.toLowerCase();
-      return { name, far: known.includes(wanted) ? 0 : editDistance(wanted, known) };
+      return { name, distance: known.includes(wanted) ? 0 : editDistance(wanted, known) };
     })
-    .filter(({ name, far }) => far <= Math.max(wanted.length, name.length) / 3)
-    .toSorted((a, b) => a.far - b.far)
+    .filter(({ name, distance }) => distance <= Math.max(wanted.length, name.length) / 3)
+    .toSorted((a, b) => a.distance - b.distance)
     .slice(0, MAX_SUGGESTIONS)
     .map(({ name }) => name);
 }

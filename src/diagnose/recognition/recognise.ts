@@ -270,8 +270,8 @@ async function recogniseInLab(
     if (fitting.length === 0 && possible.length > 0) {
       const { fittingScenarios } = await import("./fitting_scenarios.ts");
       const likeliest = [...new Set([...similar, ...possible])];
-      const far = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, runContext);
-      const [scenario, ...others] = possible.filter((candidate) => far.includes(candidate));
+      const matches = await fittingScenarios(lab, likeliest, tried, { dump, sha256 }, runContext);
+      const [scenario, ...others] = possible.filter((candidate) => matches.includes(candidate));
       if (scenario !== undefined) {
         return { ...common, scenario, others, is_right: false, is_guess: true, is_fitting: true };
       }

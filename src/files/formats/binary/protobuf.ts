@@ -67,14 +67,14 @@ class Reader {
   ): WireParseError | null {
     const { members, parseError } = readMessageMembers(this.wire, message, payload, this.maxNodes);
     for (const member of members) {
-      const { field, fate, starts } = member;
+      const { field, resolution, starts } = member;
       if (this.isSchemaPartial && !field.isGuessed) {
         throw new DecodeLimitError(starts[0] as number, `it has more than ${this.maxNodes} values`);
       }
-      this.out.member(fate === "overwritten" ? `overwritten-${field.name}` : field.name);
+      this.out.member(resolution === "overwritten" ? `overwritten-${field.name}` : field.name);
       if (field.isRepeated) this.readList(message, member);
       else {
-        const role = isMerged || fate !== null ? "explicit" : "member";
+        const role = isMerged || resolution !== null ? "explicit" : "member";
         this.readRecord(field, this.wire.recordAt(starts[0] as number) as WireRecord, role);
       }
     }

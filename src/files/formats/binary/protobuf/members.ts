@@ -26,7 +26,7 @@ export interface MessageMember {
    * How parsers combine this record with others for the same field or oneof; null if there are no
    * others.
    */
-  fate: "overwritten" | "merged" | "overwrites" | null;
+  resolution: "overwritten" | "merged" | "overwrites" | null;
 }
 
 /** The members of a message in order of first appearance, up to the first parse error. */
@@ -47,7 +47,7 @@ export function readMessageMembers(
     const field = fieldOf(wire, message, record);
     let member = lastOf.get(field.name);
     if (member === undefined || !field.isRepeated) {
-      member = { field, starts: [], records: member?.records ?? 0, after: null, fate: null };
+      member = { field, starts: [], records: member?.records ?? 0, after: null, resolution: null };
       members.push(member);
       lastOf.set(field.name, member);
     } else if (previous !== undefined && member !== previous) {
@@ -64,8 +64,8 @@ export function readMessageMembers(
 }
 
 /**
- * Sets each member's `fate`. The last value of a field or oneof wins, but messages in the same
- * field are merged.
+ * Sets each member's `resolution`. The last value of a field or oneof wins, but messages in the
+ * same field are merged.
  */
 function resolveDuplicates(members: readonly MessageMember[]): void {
   const nextIn = new Map<string, MessageMember>();
@@ -77,9 +77,9 @@ function resolveDuplicates(members: readonly MessageMember[]): void {
     nextIn.set(slot, member);
     if (next === undefined) continue;
     const isMerged =
-      message !== undefined && next.field === member.field && next.fate !== "overwritten";
-    member.fate = isMerged ? "merged" : "overwritten";
-    next.fate ??= isMerged ? "merged" : "overwrites";
+      message !== undefined && next.field === member.field && next.resolution !== "overwritten";
+    member.resolution = isMerged ? "merged" : "overwritten";
+    next.resolution ??= isMerged ? "merged" : "overwrites";
   }
 }
 

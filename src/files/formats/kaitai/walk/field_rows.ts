@@ -5,8 +5,8 @@ import type { FieldKind } from "../layout/field_kinds.ts";
 const INITIAL_CAPACITY = 1024;
 /** Each block of 16 rows stores its positions relative to one base. */
 const BLOCK_BITS = 4;
-/** Marks a distance that overflows its column and is stored in `far`. */
-const FAR = 0xffff;
+/** Marks a distance that overflows its column and is stored in `overflows`. */
+const OVERFLOW = 0xffff;
 /** A row stores the low 7 bits of its index, and a flag for structures in the eighth. */
 const LOW_BITS = 0x7f;
 const STRUCT = 0x80;
@@ -49,7 +49,7 @@ export class FieldRows {
    */
   private distances = new Uint16Array(INITIAL_CAPACITY);
   private bases = new Uint32Array(INITIAL_CAPACITY >> BLOCK_BITS);
-  private readonly far = new Map<number, number>();
+  private readonly overflows = new Map<number, number>();
   /** Where the last field ends. */
   private endBit = 0;
 
@@ -135,13 +135,13 @@ export class FieldRows {
 
   private distance(at: number): number {
     const distance = this.distances[at] as number;
-    return distance === FAR ? (this.far.get(at) as number) : distance;
+    return distance === OVERFLOW ? (this.overflows.get(at) as number) : distance;
   }
 
   private setDistance(at: number, distance: number): void {
-    const isNear = distance >= 0 && distance < FAR;
-    this.distances[at] = isNear ? distance : FAR;
-    if (!isNear) this.far.set(at, distance);
+    const fits = distance >= 0 && distance < OVERFLOW;
+    this.distances[at] = fits ? distance : OVERFLOW;
+    if (!fits) this.overflows.set(at, distance);
   }
 
   private setUpper(at: number, { id }: FieldKind, value: number): void {
