@@ -140,7 +140,7 @@ describe("in a copy of the checkout", { tags: "deep" }, () => {
     const refused = node("scripts/generate/main.ts", "zab", "--accept-new-hashes");
     expect(refused.status).toBe(1);
     expect(refused.stderr).toMatch(
-      /^kv: replica\.Replica\.truncateAndReplay:\S+ is lost; .*\n {2}replica\.\S+: \w+ /m,
+      /^kv: replica\.Replica\.truncateAndReplay:\S+ is lost; .*\n {2}replica\.\S+: \w+: \S/m,
     );
     expect(refused.stderr).toContain("kv: kv#heal.removed is lost");
     expect(refused.stderr).toContain("npm run generate -- kv --accept-new-hashes");
