@@ -1,6 +1,6 @@
 import type { Scenario } from "../labs/lab.ts";
 import { dumpCommand } from "../labs/parts/dump_command.ts";
-import { findCourseViolation } from "../report/course/course_verdict.ts";
+import { findCourseViolation } from "../report/course/may_follow_course.ts";
 import type { RunDivergence } from "../report/explain/explain_schema.ts";
 import type { Report } from "../report/schema.ts";
 

@@ -29,7 +29,7 @@ export interface Cause {
   readonly harm?: FindingDocument["harm"];
   /** The course's stance, if this cause is only a difference from Assay's specification. */
   readonly difference?: FindingDocument["difference"];
-  /** Whether the program may be correct under the course's rules (course/course_verdict.ts). */
+  /** Whether the program may be correct under the course's rules (course/may_follow_course.ts). */
   readonly mayFollowCourse?: boolean;
   readonly detailFields?: FindingDocument["detail_fields"];
   /** Whether `departure` is shown only with --details, and `harm` too unless it is a warning. */

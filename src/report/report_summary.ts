@@ -2,7 +2,7 @@ import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario, isPartialProtocolBug } from "./cause.ts";
-import { OTHER_RUNS, withCourseVerdict } from "./course/course_verdict.ts";
+import { OTHER_RUNS, withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/runbook_line.ts";
@@ -48,7 +48,7 @@ export interface ReportSummary {
    * The candidates that the search skipped because of a limit, if the real cause may be among them.
    */
   readonly untried?: string | undefined;
-  /** Whether the program may be correct under the course's rules (course/course_verdict.ts). */
+  /** Whether the program may be correct under the course's rules (course/may_follow_course.ts). */
   readonly mayFollowCourse?: boolean;
   readonly next: SuggestedStep | null;
 }

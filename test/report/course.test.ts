@@ -3,7 +3,7 @@ import { afterStep } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { courseMarksOfProgram, differenceOf, isBeyondCourse } from "../../src/labs/parts/course.ts";
 import type { Cause } from "../../src/report/cause.ts";
-import { mayFollowCourse } from "../../src/report/course/course_verdict.ts";
+import { mayFollowCourse } from "../../src/report/course/may_follow_course.ts";
 import { plainCause } from "../../src/report/report_summary.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { published } from "../support/scenarios.ts";

@@ -16,7 +16,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { computeVersions } from "../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../src/report/build.ts";
-import { isMalformed } from "../../src/report/course/course_verdict.ts";
+import { isMalformed } from "../../src/report/course/may_follow_course.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { describeShift, wrongWidthIn } from "../../src/report/diagnosis/shift_messages.ts";
 import { stateDivergence } from "../../src/report/exam/divergence_messages.ts";

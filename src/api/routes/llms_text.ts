@@ -1,7 +1,7 @@
 import type { Labs } from "../../labs/lab_entry.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
 import { FROM_SPECIFICATION, IF_COURSE } from "../../report/course/course_messages.ts";
-import { crossCommand } from "../../report/course/next_steps.ts";
+import { crossCommand } from "../../report/course/next_exams.ts";
 import { manualPageOf } from "../../report/manual_address.ts";
 
 export function overview(labs: Labs, served: readonly ServedLab[], origin: string): string {

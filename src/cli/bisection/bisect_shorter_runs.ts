@@ -3,7 +3,7 @@ import { badOutput } from "../../engine/verdict/outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { courseMarkOfState } from "../../labs/parts/course.ts";
 import { diagnosisBlocks } from "../../report/blocks.ts";
-import { withCourseVerdict } from "../../report/course/course_verdict.ts";
+import { withCourseVerdict } from "../../report/course/may_follow_course.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import { renderParagraphs } from "../../report/text_parts/block.ts";
 import type { Paint } from "../../report/text_parts/labelled.ts";

@@ -1,9 +1,9 @@
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { summarizeRunLog } from "../../report/next_step.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
+import { summarizeRunLog } from "../../report/suggested_steps.ts";
 import { checkProgramEvents } from "../exam/first_event.ts";
 import {
   type CommandLine,

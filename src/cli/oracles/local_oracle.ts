@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildApart } from "../../build/build_apart.ts";
+import { buildInChildProcess } from "../../build/build_in_child_process.ts";
 import { buildLabs } from "../../build/build_labs.ts";
 import { buildPage, WEB_UI_FOLDER } from "../../build/build_page.ts";
 import { buildWorker } from "../../build/build_worker.ts";
@@ -24,7 +24,7 @@ type Warn = (warning: string) => void;
  */
 export async function bundle(main: string, warn?: Warn): Promise<string> {
   try {
-    buildApart(main);
+    buildInChildProcess(main);
     await buildPage();
     const { warnings } = await buildLabs(join(PROJECT_ROOT, "labs"), WEB_UI_FOLDER);
     for (const warning of warnings) warn?.(warning);

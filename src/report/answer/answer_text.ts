@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { LARGE } from "../../labs/expand_scenario.ts";
-import { excuseBlock } from "../course/next_steps.ts";
+import { excuseBlock } from "../course/next_exams.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";

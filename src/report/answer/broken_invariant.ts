@@ -1,4 +1,4 @@
-import { findCourseViolation } from "../course/course_verdict.ts";
+import { findCourseViolation } from "../course/may_follow_course.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";

@@ -1,5 +1,5 @@
 import { isEncodingOrTransport } from "../cause.ts";
-import { withCourseVerdict } from "../course/course_verdict.ts";
+import { withCourseVerdict } from "../course/may_follow_course.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -24,7 +24,7 @@ import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
 import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
-import { collectCourseFacts, findDecidingHarm } from "./course_verdict.ts";
+import { collectCourseFacts, findDecidingHarm } from "./exam_course_facts.ts";
 import { collectFindings } from "./exam_findings.ts";
 import { withLeaderStep } from "./leader_step.ts";
 import { chooseLead, hasPart } from "./leads.ts";

@@ -5,7 +5,6 @@ import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Conclusion, Exam } from "../exam/exam.ts";
-import { summarizeDiagnosis } from "../next_step.ts";
 import {
   EMPTY_SUMMARY,
   isExplained,
@@ -14,6 +13,7 @@ import {
   type ReportSummary,
   weakCauses,
 } from "../report_summary.ts";
+import { summarizeDiagnosis } from "../suggested_steps.ts";
 import type { LeadFacts } from "./leads.ts";
 import { findPatterns } from "./pattern.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";

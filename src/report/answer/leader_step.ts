@@ -2,9 +2,9 @@ import { joinList } from "../../base/text/lists.ts";
 import { anchorOfHeading } from "../diagnosis/specification_address.ts";
 import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
 import { manualPageOf } from "../manual_address.ts";
-import { formatAssayCommand } from "../next_step.ts";
 import { namedCauseOf } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
+import { formatAssayCommand } from "../suggested_steps.ts";
 import { block } from "../text_parts/block.ts";
 import type { Answer } from "./answer.ts";
 

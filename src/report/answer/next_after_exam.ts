@@ -1,7 +1,7 @@
 import { nextBlocks } from "../blocks.ts";
 import { isSure } from "../cause.ts";
 import { IF_COURSE, IF_SPECIFICATION } from "../course/course_messages.ts";
-import { crossCommand, describeNextExams } from "../course/next_steps.ts";
+import { crossCommand, describeNextExams } from "../course/next_exams.ts";
 import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
 import {
@@ -15,14 +15,14 @@ import {
 import { hasOneCause } from "../exam/conclusion.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
+import { namedCauseOf, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
 import {
   nextStepAfterMatch,
   suggestExplain,
   suggestFoundation,
   suggestRandomRuns,
   textStep,
-} from "../next_step.ts";
-import { namedCauseOf, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
+} from "../suggested_steps.ts";
 import { asDetails, type Block, block } from "../text_parts/block.ts";
 import {
   BISECTION,

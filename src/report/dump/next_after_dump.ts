@@ -6,18 +6,18 @@ import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { lacksExpectedDump, suggestExpectedDump } from "../files/unknown_byte.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
-  formatAssayCommand,
-  type ProgramUnderTest,
-  suggestExplain,
-  textStep,
-} from "../next_step.ts";
-import {
   isExplained,
   namesExplanation,
   type ReportSummary,
   type SuggestedStep,
 } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
+import {
+  formatAssayCommand,
+  type ProgramUnderTest,
+  suggestExplain,
+  textStep,
+} from "../suggested_steps.ts";
 import { givenParameters } from "../text_parts/local_commands.ts";
 import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 

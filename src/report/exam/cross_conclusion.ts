@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { examCommand } from "../next_step.ts";
 import type { SuggestedStep } from "../report_summary.ts";
+import { examCommand } from "../suggested_steps.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import {
   describeBaseline,

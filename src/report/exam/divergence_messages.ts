@@ -17,7 +17,7 @@ import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/ru
 import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { SilentProcedure } from "../../labs/parts/events.ts";
-import { isMalformed } from "../course/course_verdict.ts";
+import { isMalformed } from "../course/may_follow_course.ts";
 import { entrySuffix } from "../diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_messages.ts";
 import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";

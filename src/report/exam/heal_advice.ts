@@ -1,6 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
-import { autoCommand, crossCommand } from "../course/next_steps.ts";
+import { autoCommand, crossCommand } from "../course/next_exams.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import type { Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";

@@ -4,7 +4,7 @@ import { healBefore } from "../../labs/healed.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
-import { type CourseFacts, withCourseVerdict } from "../course/course_verdict.ts";
+import { type CourseFacts, withCourseVerdict } from "../course/may_follow_course.ts";
 import { joinCauseTexts } from "../diagnosis/diagnosis_messages.ts";
 import { EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";

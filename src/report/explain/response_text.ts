@@ -5,7 +5,7 @@ import { readReference, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { findingBlocks } from "../blocks.ts";
 import { isSure } from "../cause.ts";
-import { excuseBlock } from "../course/next_steps.ts";
+import { excuseBlock } from "../course/next_exams.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describePredictions } from "../diagnosis/tried_messages.ts";
 import type { ReportSummary } from "../report_summary.ts";

@@ -1,6 +1,6 @@
-import { textStep } from "../next_step.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
+import { textStep } from "../suggested_steps.ts";
 
 /** Suggests how to locate the wrong byte when a custom lab has only the expected hash. */
 

@@ -9,10 +9,9 @@ import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { summaryBlocks } from "../blocks.ts";
 import { formatScenarioQuery } from "../build.ts";
-import { withCourseVerdict } from "../course/course_verdict.ts";
+import { withCourseVerdict } from "../course/may_follow_course.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_messages.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
-import { summarizeDiagnosis, withoutStepSearch } from "../next_step.ts";
 import { isExplained } from "../report_summary.ts";
 import {
   beyondCourseSchema,
@@ -25,6 +24,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
+import { summarizeDiagnosis, withoutStepSearch } from "../suggested_steps.ts";
 import { asDetails, block, renderParagraphs } from "../text_parts/block.ts";
 import { postCommand } from "../text_parts/curl_command.ts";
 import { describeVersions } from "../text_parts/versions_messages.ts";

@@ -11,7 +11,6 @@ import { summaryBlocks } from "../blocks.ts";
 import { formatScenarioQuery } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_messages.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
-import { summarizeRunLog } from "../next_step.ts";
 import { isExplained, type ReportSummary } from "../report_summary.ts";
 import {
   beyondCourseSchema,
@@ -23,6 +22,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../schema.ts";
+import { summarizeRunLog } from "../suggested_steps.ts";
 import { asDetails, type Block, block, renderParagraphs } from "../text_parts/block.ts";
 import { postCommand } from "../text_parts/curl_command.ts";
 import { describeVersions } from "../text_parts/versions_messages.ts";

@@ -6,7 +6,6 @@ import {
   type DivergenceDescription,
   eventDivergence,
 } from "../../report/exam/divergence_messages.ts";
-import { summarizeRunLog } from "../../report/next_step.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import {
   digestsBlocks,
@@ -20,6 +19,7 @@ import {
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
+import { summarizeRunLog } from "../../report/suggested_steps.ts";
 import { shownRule } from "../model/shown_rule.ts";
 import type { RunInput, RunLogReport } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";

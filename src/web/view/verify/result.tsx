@@ -7,15 +7,15 @@ import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
 import { withRebuiltDump } from "../../../report/dump/rebuilt_dump.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
-import {
-  nextStepAfterMatch,
-  suggestFullExam,
-  suggestRandomRuns,
-} from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
+import {
+  nextStepAfterMatch,
+  suggestFullExam,
+  suggestRandomRuns,
+} from "../../../report/suggested_steps.ts";
 import { formatFieldValue } from "../../../report/text_parts/format_value.ts";
 import type { OtherMatch } from "../../engine/other_matches.ts";
 import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";

@@ -1,8 +1,8 @@
 import type { ComponentChild } from "preact";
 import { runnableBugId } from "../../../report/diagnosis/findings.ts";
-import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
+import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/suggested_steps.ts";
 import { selectBlocks } from "../../../report/text_parts/block.ts";
 import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
 import { withPlaceholder } from "../../model/dump_script.ts";

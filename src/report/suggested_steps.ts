@@ -3,7 +3,7 @@ import { AUTO } from "../labs/parts/auto_data.ts";
 import type { CourseMarks } from "../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "./cause.ts";
 import { IF_SPECIFICATION } from "./course/course_messages.ts";
-import { withCourseVerdict } from "./course/course_verdict.ts";
+import { withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeNeededFlags } from "./course/needed_flags.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_messages.ts";
 import { YOUR_PROGRAM } from "./dump/unknown_program.ts";

@@ -6,7 +6,7 @@ import { buildWorker } from "./build_worker.ts";
  * Rebuilds a stale web UI and Worker in a child process, because the bundler holds about 600 MB
  * until it exits. Failures are ignored: the caller's own build then reports them.
  */
-export function buildApart(main: string): void {
+export function buildInChildProcess(main: string): void {
   if (pageStamp().isCurrent) return;
   spawnSync(process.execPath, [import.meta.filename, main], { stdio: "ignore" });
 }

@@ -1,6 +1,6 @@
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import type { Cause } from "../cause.ts";
-import { type CourseFacts, findCourseHarm, mayFollowCourse } from "../course/course_verdict.ts";
+import { type CourseFacts, findCourseHarm, mayFollowCourse } from "../course/may_follow_course.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import { hasInexcusableFinding, type LeadFacts } from "./leads.ts";

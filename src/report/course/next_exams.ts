@@ -2,7 +2,7 @@ import { capitalise } from "../../base/text/sentences.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { CourseDifference } from "../../labs/parts/course.ts";
 import type { Exam } from "../exam/exam.ts";
-import { examCommand, type ProgramUnderTest } from "../next_step.ts";
+import { examCommand, type ProgramUnderTest } from "../suggested_steps.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_messages.ts";
 
