@@ -52,10 +52,10 @@ async function expectRebuilt(scenario, dump) {
   const real = await reportOn(scenario, dump, "alignment");
   if (real.verdict !== "truncated")
     expect(listCauses(report)).toEqual(listCauses(await reportOn(scenario, dump)));
-  const { verdict, first_divergence, differences, nodes, violations } = real;
+  const { verdict, first_divergence, differences, nodes, leaders, origin, violations } = real;
   const { alignment: _, alignment_skipped: __, ...compared } = report.rebuilt;
   expect(compared).toEqual({
-    ...{ verdict, first_divergence, differences, nodes, violations },
+    ...{ verdict, first_divergence, differences, nodes, leaders, origin, violations },
     size_bytes: dump.length,
   });
   expect(report).toMatchObject({

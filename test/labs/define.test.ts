@@ -34,7 +34,7 @@ test.each(LABS)("the definition of $id has no issues", (builtIn) => {
 
 test.each(REGISTRY)("the registry has the correct names for $id", async (entry) => {
   const { id, name, layout } = await entry.load();
-  const { load: _, ...reported } = entry;
+  const { load: _, courseId: __, ...reported } = entry;
   expect({ id, name, magic: magicOf(layout) }).toEqual(reported);
 });
 

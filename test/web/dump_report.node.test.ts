@@ -7,6 +7,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
+import { runStore } from "../support/simple_store.ts";
 import { unfinishedDump } from "../support/unfinished_zab.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { copiedBy, settled } from "./page_clock.ts";
@@ -81,6 +82,22 @@ testRows(1, [
     "0 (5)",
   ]);
   expect(await shortReport(page)).toMatch(/The election didn't finish/);
+  expect(await overflowsWindow(page)).toBe(false);
+  expect(await violations(page)).toEqual([]);
+});
+
+testRows(1, [
+  ["a phone", PHONE],
+  ["a laptop", LAPTOP],
+] as const)("a kv dump without a cause gets its values' origin, which fits %s", async (_, size) => {
+  const porting = { multipliers: [0xbf58746d1ce4e7b5n, 0x94d049bb133111ebn] as const };
+  const line = `${scenarioById(kv, "A").flags} --dump`;
+  const { stdout: dump } = runStore({ has: ["dump"], porting }, line);
+  const page = await verify("lab=kv&scenario=A", dump, size);
+  expect(await page.locator(".value-origin").innerText()).toMatch(
+    /24 of your 25 entries.*splitmix64.*0x28d3c9252e01f1bf/s,
+  );
+  expect(await page.locator(".runbook").innerText()).toMatch(/ in the manual$/);
   expect(await overflowsWindow(page)).toBe(false);
   expect(await violations(page)).toEqual([]);
 });

@@ -1,9 +1,9 @@
 import type { OriginDocument } from "../../../report/schema.ts";
 
 /** Says where the dump's values come from, and what to check if they share one origin. */
-export function OriginNote({ origin: { sentence, example, check } }: { origin: OriginDocument }) {
+export function ValueOrigin({ origin: { sentence, example, check } }: { origin: OriginDocument }) {
   return (
-    <div class="note origin">
+    <div class="note value-origin">
       <p>
         <b>Origin:</b> {sentence} {example}
       </p>
