@@ -69,8 +69,8 @@ test.each([
   const [{ difference, step, commands, equal_flags }] = exam.cross.splits;
   expect([code, difference.name, difference.report !== null]).toEqual([1, "rust", kind === "dump"]);
   expect(stdout).toContain(`After tick ${step}, rust differs from go`);
-  // The runbook describes final dumps, so a split gets a link instead of advice.
-  expect(/^runbook .*" in \S+runbooks\.md#zab$/m.test(stdout)).toBe(kind === "dump");
+  // The runbook describes final dumps, so a split only names the row.
+  expect(/^runbook .*"(; --details| on the manual)/m.test(stdout)).toBe(kind === "dump");
   expect(exam.cross.lacks_events).toEqual(["go", "rust"]);
   expect([commands[0], equal_flags]).toEqual(
     [step + 1, step].map((n) => expect.stringContaining(`--rounds ${n} `)),

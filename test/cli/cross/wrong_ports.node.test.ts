@@ -58,7 +58,7 @@ test("another case is rebuilt if the shown one can't be, with its own command", 
 test("a compared dump isn't rebuilt, and its progress withholds the runbook's advice", async () => {
   const { wrong, answer } = await examine({ a: port({}, true), b: port({ A: idle }, true) });
   expect(wrong).toEqual([["b", "a", "A", undefined]]);
-  expect(answer).toMatch(/runbooks\.md#zab\n.*^progress/ms);
+  expect(answer).toMatch(/--details shows its advice\n.*^progress/ms);
 });
 
 test("a case that is known to fail isn't explained", async () => {
