@@ -3,7 +3,7 @@ import { courseMarkOfDump } from "../labs/parts/course.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
 import type { RebuiltDump, Report } from "./schema.ts";
 
-/** What was checked. These fields don't depend on the submission. */
+/** These fields identify the run that was checked, and don't depend on the submission. */
 export type ReportSubject = Pick<
   Report,
   | "lab"

@@ -9,7 +9,7 @@ import { casesOfCommand, chooseLabForText, labOfCommand } from "../model/run_com
 import { chooseInLog, type HashChoice, type HashChoices } from "./log_choices.ts";
 import { hashOfFlags } from "./run_hash.ts";
 
-/** What is on screen when the user pastes. */
+/** Describes the state of the page at the moment of a paste. */
 export interface PasteContext {
   /** Custom labs come first. */
   readonly labs: readonly (LabPreview | ServedPreview)[];

@@ -2,7 +2,7 @@ import { LOOKING } from "../../../src/labs/zab/node.ts";
 import { applyEntry, decodeDraws, WRONG_REPLAYS } from "../../support/simple_store.ts";
 
 /**
- * Model-written bugs that are typical of a hand-written port, by title. None is a known bug or a
+ * Model-written bugs that a person might make in a port, by title. None is a known bug or a
  * mutation. Don't add them to the catalogue: they show what Assay says about bugs it doesn't know.
  */
 
