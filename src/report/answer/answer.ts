@@ -1,3 +1,4 @@
+import type { DumpAdvice } from "../dump/dump_advice.ts";
 import type { Exam, LogDifference, Split, WrongPort } from "../exam/exam.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
@@ -55,11 +56,8 @@ export interface CaseRow extends SummarizedCase {
   readonly summary: ReportSummary;
   /** The summary for --details, which may include causes that fit only this case. */
   readonly detailedSummary: ReportSummary;
-  /**
-   * Whether the exam's log has a main finding, which this case's runbook advice might contradict.
-   * Always false for a file comparison or a single report.
-   */
-  readonly isBesideLead: boolean;
+  /** The advice that agrees with the short log; undefined unless the case has a wrong dump or hash. */
+  readonly advice: DumpAdvice | undefined;
   /** Whether the row is a single submitted dump or hash, from an unknown program. */
   readonly isSubmission: boolean;
   readonly isFailing: boolean;

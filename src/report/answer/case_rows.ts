@@ -1,6 +1,7 @@
 import { isReproducing } from "../../diagnose/findings.ts";
 import { causesInBrief } from "../blocks.ts";
 import type { Cause } from "../cause.ts";
+import { chooseAdvice, type DumpAdvice } from "../dump/dump_advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -12,10 +13,11 @@ import {
   reportSummaryOf,
   type SummarizedCase,
 } from "../exam/summary.ts";
-import { withProgress } from "../report_summary.ts";
+import { type ReportSummary, withProgress } from "../report_summary.ts";
+import type { Report } from "../schema.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
-import { hasPart } from "./leads.ts";
+import { hasPart, ranksAtLeast } from "./leads.ts";
 
 /**
  * Builds the per-case rows that report formats print. Without --details, a row mentions only the
@@ -52,12 +54,39 @@ function listLoggedCauses({ exam, lead, failure, hasCaseCause }: Findings): Caus
   ];
 }
 
+/** Chooses a case's advice. All cases are weighed against the same lead as the one in the log. */
+function adviseCase(
+  { report }: Case,
+  summary: ReportSummary,
+  answer: Findings,
+): DumpAdvice | undefined {
+  if (report === null || report.verdict === "match") return undefined;
+  // These reports have their own causes, and no exam-wide diagnosis.
+  if (report.files !== undefined || isSingleReport(answer.exam))
+    return chooseAdvice(report, summary);
+  return adviseBesideLead(report, answer);
+}
+
+/** Chooses the advice on one of an exam's runs in a built-in lab. */
+export function adviseBesideLead(
+  report: Report,
+  { leadKind, lead, failure, isFailureShown }: Findings,
+): DumpAdvice {
+  if (leadKind === null) return chooseAdvice(report, lead);
+  // An ambiguous cause, or a wrong state in a different run, may not explain the failed case.
+  const isOtherRun = leadKind === "state" && lead.divergence?.case !== failure?.name;
+  return chooseAdvice(report, lead, {
+    namesBug: ranksAtLeast(leadKind, "property"),
+    needsRunbook: isFailureShown && (lead.isAmbiguous === true || isOtherRun),
+  });
+}
+
 function buildRow(
   testCase: SummarizedCase,
   loggedCauses: readonly Cause[],
   answer: Findings,
 ): CaseRow {
-  const { exam, layout, hasCaseCause, leadKind, lead } = answer;
+  const { exam, layout, hasCaseCause, lead } = answer;
   const fullSummary = reportSummaryOf(testCase);
   // All causes from a file comparison have the id "files", so tell those apart by title.
   const isLogged = ({ id, title }: Cause) =>
@@ -74,8 +103,7 @@ function buildRow(
     ...testCase,
     summary,
     detailedSummary: isRuledOut ? summary : withProgress(fullSummary, progress),
-    isBesideLead:
-      leadKind !== null && testCase.report?.files === undefined && !isSingleReport(exam),
+    advice: adviseCase(testCase, summary, answer),
     isSubmission: isSingleReport(exam),
     isFailing,
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),

@@ -1,8 +1,9 @@
 import { joinList } from "../../base/text/lists.ts";
 import { progressBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
-import { chooseNodeTable, nodeTableBlock } from "../dump/node_table_text.ts";
-import { originBlocks } from "../dump/origin_text.ts";
+import { originBlocks } from "../dump/advice_text.ts";
+import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
+import { nodeTableBlock } from "../dump/node_table_text.ts";
 import { rebuiltBlock, withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { describeIgnoringPorts } from "../exam/advice.ts";
 import { baselineBlocks, groupBlock } from "../exam/cross_conclusion.ts";
@@ -123,12 +124,13 @@ function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOp
   const opening = renderBlocks([block("port", why), progress], renderOptions);
   if (report.rebuilt === undefined) return opening;
   const dump = withRebuiltDump(report);
+  const { nodes, origin, runbook } = chooseAdvice(dump, EMPTY_SUMMARY);
   const blocks = [
     rebuiltBlock(report),
-    nodeTableBlock(chooseNodeTable(dump, EMPTY_SUMMARY)),
+    nodeTableBlock(nodes),
     // Omit all advice, which an exam of this port would weigh against its cause.
-    ...originBlocks(dump.origin ? { ...dump.origin, check: [] } : null),
-    ...runbookBlocks(dump, { isBrief: true }),
+    ...originBlocks(origin && { ...origin, check: [] }),
+    ...runbookBlocks(dump, runbook === "shifted" ? runbook : "name"),
     block("rerun", port.case === answer.shownCase ? null : report.reproduce.command),
   ];
   const verdict = renderVerdict(report, renderOptions.paint).trimEnd();
@@ -188,10 +190,9 @@ function dumpBlocks(
   if (report === null) return [];
   const { reordered = [], swapped = [] } = report.alignment ?? {};
   const moved = [...reordered, ...swapped].map(({ description }) => description);
-  return [
-    ...runbookBlocks({ ...report, progress }, { isBesideLead: isBesideLead || moved.length > 0 }),
-    block("bytes", ...moved),
-  ];
+  const lead = isBesideLead || moved.length > 0 ? BESIDE_LEAD : undefined;
+  const { runbook } = chooseAdvice({ ...report, progress }, EMPTY_SUMMARY, lead);
+  return [...runbookBlocks(report, runbook), block("bytes", ...moved)];
 }
 
 /**

@@ -9,6 +9,7 @@ import {
 } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
+import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
 import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
@@ -16,8 +17,9 @@ import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, type RenderOptions, renderBlocks } from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
 import type { Answer } from "./answer.ts";
+import { adviseBesideLead } from "./case_rows.ts";
 import { renderTitledCase } from "./case_text.ts";
-import { type LeadPart, ranksAtLeast } from "./leads.ts";
+import type { LeadPart } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
 
@@ -179,23 +181,9 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   const isDetail = failure.note === failure.detail_notes?.join("; ");
   const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
-  const caseOptions = {
-    ...renderOptions,
-    isBesideLead: leadKind !== null,
-    hidesCause: true,
-    hidesNodes: ranksAtLeast(leadKind, "property"),
-    needsAdvice: isUnexplainedFailure(answer),
-  };
-  return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions));
-}
-
-/**
- * Whether the log's only finding is an ambiguous cause, or a wrong state in a different run, which
- * may not explain the failed case. The runbook's advice is then the only guidance for that case.
- */
-function isUnexplainedFailure({ leadKind, lead, failure }: Answer): boolean {
-  if (lead.isAmbiguous) return true;
-  return leadKind === "state" && lead.divergence?.case !== failure?.name;
+  const caseOptions = { ...renderOptions, hidesBytes: leadKind !== null, hidesCause: true };
+  const advice = failure.report ? adviseBesideLead(failure.report, answer) : undefined;
+  return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions, advice));
 }
 
 /**
@@ -205,8 +193,11 @@ function isUnexplainedFailure({ leadKind, lead, failure }: Answer): boolean {
 function shorterRunLines(summary: ReportSummary, renderOptions: RenderOptions): string[] {
   const report = summary.divergence?.shorter_runs?.report;
   if (report === undefined) return renderBlocks(runBlocks(summary), renderOptions);
-  const runbook = runbookBlocks(report, { cause: summary.causes[0], isBesideLead: true });
-  const lines = renderBlocks([...runbook, ...runBlocks(summary)], renderOptions);
+  const { runbook } = chooseAdvice(report, summary, BESIDE_LEAD);
+  const lines = renderBlocks(
+    [...runbookBlocks(report, runbook), ...runBlocks(summary)],
+    renderOptions,
+  );
   return [renderVerdict(report, renderOptions.paint).trimEnd(), ...indented(lines)];
 }
 

@@ -1,21 +1,10 @@
 import { plural } from "../../base/text/plural.ts";
 import { nodeFieldName } from "../../diagnose/check/node_states.ts";
-import { hasMoved } from "../diagnosis/shift_messages.ts";
-import type { ReportSummary } from "../report_summary.ts";
 import type { NodeTable, Report } from "../schema.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import { columnLines } from "../text_parts/labelled.ts";
 
-/** Decides when a report shows its table of nodes, and formats the table for every front end. */
-
-/** Returns the table if the report names no cause; otherwise null. */
-export function chooseNodeTable(
-  report: Report,
-  { causes, isAmbiguous }: ReportSummary,
-): NodeTable | null {
-  const namesCause = causes.length > 0 && !isAmbiguous;
-  return namesCause || hasMoved(report) ? null : (report.nodes ?? null);
-}
+/** Formats the table of nodes for every front end. */
 
 export function nodeTableBlock(table: NodeTable | null): Block {
   if (table === null) return block("nodes");

@@ -1,5 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { describeRunbook } from "../diagnosis/runbook_line.ts";
+import { chooseAdvice } from "../dump/dump_advice.ts";
+import { EMPTY_SUMMARY } from "../report_summary.ts";
 import { renderBlocks } from "../text_parts/block.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 import { folderCommand } from "../text_parts/local_commands.ts";
@@ -85,7 +87,10 @@ function caseDetailLines({ report, trouble, note }: Case): string[] {
   if (trouble !== null) return stderrLines(trouble.stderr);
   const damage = report?.files?.damage;
   return [
-    ...labelled("runbook", report && describeRunbook(report)),
+    ...labelled(
+      "runbook",
+      report && describeRunbook(report, chooseAdvice(report, EMPTY_SUMMARY).runbook),
+    ),
     ...(damage === undefined ? [] : labelled("cause", visible(damage.title))),
     ...(note === null ? [] : labelled("note", visible(note))),
   ];

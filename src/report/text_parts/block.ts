@@ -27,17 +27,10 @@ export interface RenderOptions {
   /** The oracle's URL, for links to cited rules. */
   readonly origin?: string | undefined;
   readonly isDetailed?: boolean | undefined;
-  /**
-   * Whether the log leads with a finding. If so, a case's bytes and most runbook advice need
-   * `--details`.
-   */
-  readonly isBesideLead?: boolean;
-  /** Whether to give the runbook's advice even beside a finding. */
-  readonly needsAdvice?: boolean;
+  /** Whether a case's bytes need `--details`, because the log leads with a finding. */
+  readonly hidesBytes?: boolean;
   /** Whether to omit a case's cause, because the log shows it elsewhere. */
   readonly hidesCause?: boolean;
-  /** Whether to omit a case's `nodes` and `origin`, because the log says what the bug is. */
-  readonly hidesNodes?: boolean;
 }
 
 /** Creates a block, skipping null and undefined lines. */

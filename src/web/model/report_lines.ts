@@ -3,7 +3,7 @@ import { submissionBlocks, summarizeWithNextStep } from "../../report/text.ts";
 import { selectBlocks } from "../../report/text_parts/block.ts";
 
 /** Makes a report's lines link to the manual that is served with this page. */
-export function withPageOrigin(report: Report): Report {
+function withPageOrigin(report: Report): Report {
   return { ...report, reproduce: { ...report.reproduce, origin: location.origin } };
 }
 

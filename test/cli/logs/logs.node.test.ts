@@ -9,6 +9,7 @@ import { verify } from "../../../src/engine/verify.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { examineProgram } from "../../engine/store_job.ts";
+import { expectSameAdvice, expectSameAdviceInExam } from "../../report/answer/advice_law.ts";
 import { expectCommandsToParse, renderEveryFormat } from "../../report/answer/command_law.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
@@ -44,6 +45,7 @@ async function collectSubmissionLogs(program: SampleProgram) {
   if (wrong === undefined) return logs;
   for (const [kind, actual] of Object.entries({ dump: wrong.dump, hash: wrong.sha256 })) {
     const report = await verify(await expected(wrong.scenario), actual, context);
+    expectSameAdvice(report);
     logs.push({ title: `${program.title} [${kind}]`, text: renderText(report) });
   }
   return logs;
@@ -55,6 +57,7 @@ async function collectJobLog(program: SampleProgram, wanted: Outputs) {
   const job = { suite: needsAutoSuite ? await loadAutoSuite(lab) : lab.suites[0], context };
   const { exam, log } = await examineProgram(lab, (line) => run(line, outputs), job);
   await expectCommandsToParse(...renderEveryFormat(exam));
+  expectSameAdviceInExam(exam);
   return { title: `${title} [curl job, ${formatOutputs(outputs)}]`, text: log };
 }
 

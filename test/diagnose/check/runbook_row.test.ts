@@ -8,14 +8,20 @@ import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
-import { describeHints, describeRunbook } from "../../../src/report/diagnosis/runbook_line.ts";
+import { describeRunbook as describeRow } from "../../../src/report/diagnosis/runbook_line.ts";
+import { chooseAdvice } from "../../../src/report/dump/dump_advice.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
+import { EMPTY_SUMMARY } from "../../../src/report/report_summary.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { expectedOf, joined, text } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
+
+/** The `runbook` line of a report that names no cause. */
+const describeRunbook = (report) =>
+  describeRow(report, chooseAdvice(report, EMPTY_SUMMARY).runbook);
 
 /**
  * Changes to each lab's dump: the field kind, the amount added to its first byte, and the expected
@@ -306,7 +312,7 @@ describe("a comparison of two dumps", () => {
         const { report } = await comparer.compare({ ...a, isKnownCorrect }, b);
         const { culprit, corrected_advice } = report.first_divergence;
         const texts = [false, true].map((isDetailed) => renderText(report, undefined, isDetailed));
-        for (const output of [...texts, describeHints(report, false).join()]) {
+        for (const output of [...texts, describeRunbook(report)]) {
           expect(output.includes(corrected_advice ?? culprit.text), output).toBe(hasAdvice);
           expect(output.includes('"Runbooks" page')).toBe(!hasAdvice);
         }

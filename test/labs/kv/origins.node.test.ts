@@ -4,12 +4,12 @@ import { verify } from "../../../src/engine/verify.ts";
 import { afterStep, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
-import { runbookNote } from "../../../src/report/diagnosis/runbook_line.ts";
 import { withGuess } from "../../../src/report/guessed_report.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { examineProgram } from "../../engine/store_job.ts";
+import { expectSameAdvice } from "../../report/answer/advice_law.ts";
 import { applyEntry, decodeDraws, runStore } from "../../support/simple_store.ts";
 
 const A = "--seed 42 --ops 500 --keys 32 --scenario default";
@@ -161,10 +161,7 @@ describe("a report", () => {
     const advice = report.first_divergence.culprit.text;
     expect(renderText(report)).toMatch(/^ +runbook +Assay's row "a value"; --details/m);
     expect(renderText(report, undefined, true)).toContain(advice);
-    expect(runbookNote(report)).toEqual([
-      expect.not.stringContaining(advice),
-      `check: ${report.origin.check}`,
-    ]);
+    expect(expectSameAdvice(report).named).toEqual(report.origin.check);
   });
 
   test("keeps the runbook's advice beside the counts alone", async () => {

@@ -12,6 +12,7 @@ import { HTML } from "../../../src/report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../../../src/report/formats/programs_formats.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { DEEP_SEED, integrationRows } from "../../support/deep.ts";
+import { expectSameAdviceInExam } from "./advice_law.ts";
 import { expectCommandsToParse, renderEveryFormat } from "./command_law.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
 import { expectOneRunAndStep } from "./one_run_law.ts";
@@ -215,6 +216,10 @@ const LAWS = {
       );
       for (const name of named) expect(plain(short), format).not.toContain(plain(name));
     }
+  },
+
+  "the short formats give the log's advice, and no other"(_, exam, log: string) {
+    expectSameAdviceInExam(exam, log);
   },
 
   "there is at most one next step"(_, __, log: string) {

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../base/limits.ts";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
+import { withGuess } from "../../../report/guessed_report.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
   EMPTY_STATE,
@@ -82,8 +83,7 @@ export function ShareDump({
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const complete = async () => {
     const { report: whole, dumpSetNote } = await explained;
-    // Drop `guess`, whose text has command-line advice. `beside` describes the guess instead.
-    const sharedReport = whole.verdict === "match" ? whole : { ...whole, guess: undefined };
+    const sharedReport = withGuess(whole, guess);
     const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
     return {
       sharedReport: withLink(sharedReport, link),
@@ -93,8 +93,12 @@ export function ShareDump({
   };
   const text = async () => {
     const { sharedReport, answer, beside } = await complete();
-    const below = renderParagraphs([beside, ...submissionBlocks(sharedReport, answer)]);
-    return renderVerdict({ ...sharedReport, scenario: named }) + below;
+    const below = renderParagraphs([
+      beside,
+      ...submissionBlocks(sharedReport, answer, { isWeb: true }),
+    ]);
+    // The scenario's name already marks a guess.
+    return renderVerdict({ ...sharedReport, scenario: named, guess: undefined }) + below;
   };
   const html = async () => {
     const [{ sharedReport, answer, beside }, { htmlOfReport }, { savedDumps }, { quoteOfCause }] =

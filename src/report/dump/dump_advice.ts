@@ -1,0 +1,119 @@
+import { isReproducing } from "../../diagnose/findings.ts";
+import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
+import { type Cause, certaintyLabel, isSure } from "../cause.ts";
+import { describeLaterEntry } from "../diagnosis/entry_messages.ts";
+import {
+  correctedAdviceOf,
+  isOnlyHint,
+  listRunbookRows,
+  type RunbookExtent,
+  type RunbookRow,
+} from "../diagnosis/runbook_line.ts";
+import { hasMoved } from "../diagnosis/shift_messages.ts";
+import { hasCustomLayout } from "../files/custom_lab.ts";
+import { mayBeOtherRun } from "../guessed_report.ts";
+import { namedCauseOf, namesExplanation, type ReportSummary } from "../report_summary.ts";
+import type { NodeTable, OriginDocument, Report } from "../schema.ts";
+import { showsEmptyList } from "./node_table_text.ts";
+import { withRebuiltDump } from "./rebuilt_dump.ts";
+
+/**
+ * What a report says about a wrong dump, apart from its causes. It is chosen only here. The report
+ * formats and the web UI render it.
+ */
+export interface DumpAdvice {
+  readonly nodes: NodeTable | null;
+  readonly origin: OriginDocument | null;
+  /** The first wrong entry of a list, if it follows the first wrong field. */
+  readonly entry: { readonly sentence: string; readonly isDetail: boolean } | null;
+  readonly runbook: RunbookExtent;
+}
+
+/** How the main finding of an exam's log relates to a case of that exam. */
+export interface ExamLead {
+  /** Whether the lead says what the bug is, which makes `nodes` and `origin` redundant. */
+  readonly namesBug: boolean;
+  /** Whether the lead may not explain the case, so that the runbook is the only guidance. */
+  readonly needsRunbook: boolean;
+}
+
+/** A lead that says where a run goes wrong, so that only its cause's row gives advice. */
+export const BESIDE_LEAD: ExamLead = { namesBug: false, needsRunbook: false };
+
+/** Chooses the advice to show beside the causes in `summary`, and beside an exam's `lead`. */
+export function chooseAdvice(
+  submitted: Report,
+  summary: ReportSummary,
+  lead?: ExamLead,
+): DumpAdvice {
+  const report = withRebuiltDump(submitted);
+  const cause = namedCauseOf(summary);
+  const origin = findRelevantOrigin(report, cause);
+  const nodes = lead?.namesBug || cause || hasMoved(report) ? null : (report.nodes ?? null);
+  const entry = nodes && showsEmptyList(nodes, report) ? null : describeLaterEntry(report);
+  const isEntryDetail = namesExplanation(summary) || mayBeOtherRun(report);
+  return {
+    nodes,
+    origin: lead?.namesBug ? null : origin,
+    entry: entry === null ? null : { sentence: entry, isDetail: isEntryDetail },
+    runbook: chooseRunbookExtent(report, { cause, origin, lead }),
+  };
+}
+
+/**
+ * Returns the origin, unless `cause` explains the whole dump. A guessed scenario has none either,
+ * because another run's values come from other operations.
+ */
+function findRelevantOrigin(report: Report, cause: Cause | undefined): OriginDocument | null {
+  const isExplained = cause !== undefined && certaintyLabel(cause) !== "in part";
+  return isExplained || report.guess ? null : (report.origin ?? null);
+}
+
+/** The findings that the runbook's advice might contradict. */
+interface Rivals {
+  readonly cause: Cause | undefined;
+  readonly origin: OriginDocument | null;
+  readonly lead: ExamLead | undefined;
+}
+
+function chooseRunbookExtent(report: Report, rivals: Rivals): RunbookExtent {
+  // No simulation can rule out a custom lab's advice.
+  if (hasCustomLayout(report)) return "advice";
+  if (hasOnlyMoved(report)) return "shifted";
+  const row = listRunbookRows(report).at(-1);
+  // A row that isn't a hint is reported as the cause instead.
+  if (row === undefined || !isOnlyHint(row)) return "name";
+  // In both cases, the advice would assume an expected dump that may not be the correct one.
+  if (mayBeOtherRun(report) || report.first_divergence?.is_advice_one_sided) return "name";
+  return yieldsToFindings(report, row, rivals) ? "details" : "advice";
+}
+
+function hasOnlyMoved(report: Report): boolean {
+  const { culprit, last_agreeing_field } = report.first_divergence ?? {};
+  // A shift inside the magic doesn't count, because the magic's row also covers a wrong length.
+  const isOfMagic = culprit?.id === "magic" && (last_agreeing_field ?? "magic") === "magic";
+  return hasMoved(report) && !isOfMagic;
+}
+
+/**
+ * Whether a row's advice, which depends only on the first wrong field, gives way to better
+ * evidence. Any row yields to `progress`, to an origin's check, to an exam's lead, and to a
+ * confirmed bug from another row. Assay's own advice also yields to an unconfirmed cause, and to a
+ * broken invariant that the cause doesn't explain.
+ */
+function yieldsToFindings(report: Report, row: RunbookRow, { cause, origin, lead }: Rivals) {
+  if (report.progress?.withheld_rows.includes(row.id) || origin?.check.length) return true;
+  if (lead?.needsRunbook) return false;
+  const rowOfCause = cause?.findings[0]?.runbook_row;
+  if (lead) return row.id !== rowOfCause;
+  const isOfOtherRow = cause !== undefined && row.id !== rowOfCause;
+  if (isOfOtherRow && rowOfCause !== undefined && isSure(cause)) return true;
+  const isBroken = report.violations.length > 0 && !(cause && isReproducing(cause));
+  return (isOfOtherRow || isBroken) && isOwnGuess(row, report);
+}
+
+/** The catch-up row is no guess: the diagnosis replaces it if another cause explains the dump. */
+function isOwnGuess(row: RunbookRow, report: Report): boolean {
+  const isOwn = row.source !== "published" || correctedAdviceOf(row, report) !== undefined;
+  return isOwn && row.id !== CATCH_UP_ROW;
+}
