@@ -84,6 +84,10 @@ function isProtocolBug({ kind, bug }: Cause): boolean {
   return kind === "protocol" && bug !== null;
 }
 
+export function isProtocolMutation({ kind, bug }: Cause): boolean {
+  return kind === "protocol" && bug === null;
+}
+
 /** Whether a cause is a protocol bug that fits only in part. For one dump, that is mostly chance. */
 export function isPartialProtocolBug(cause: Cause): boolean {
   return isProtocolBug(cause) && isPartial(cause);

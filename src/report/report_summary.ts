@@ -1,12 +1,12 @@
 import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
-import { type Cause, fromOneScenario, isPartialProtocolBug } from "./cause.ts";
+import { type Cause, fromOneScenario, isPartialProtocolBug, isProtocolMutation } from "./cause.ts";
 import { OTHER_RUNS, withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/runbook_line.ts";
-import { describeShiftCause } from "./diagnosis/shift_messages.ts";
+import { describeShiftCause, hasMoved } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
 import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
@@ -38,7 +38,7 @@ export interface ReportSummary {
   /** Set if the cause is ambiguous because the run has stalled. */
   readonly stall?: StallDocument;
   readonly progress?: RunProgress | undefined;
-  /** The causes that `progress` replaces in the short report. Shown only with --details. */
+  /** The causes that an observation, such as `progress`, replaces. Shown only with --details. */
   readonly guesses?: ReportSummary;
   /**
    * What the search tried to explain, such as `this dump`. If null, "not found" is never printed.
@@ -213,7 +213,48 @@ export function summarizeReport(
     ...summarizeStall(report.diagnosis, causes),
     untried: describeUntried(report.diagnosis),
   };
-  return withCourseVerdict(summary, { beyond_course: report.beyond_course, reports: [report] });
+  const whole = withCourseVerdict(summary, {
+    beyond_course: report.beyond_course,
+    reports: [report],
+  });
+  return isAlone && fitsByChance(whole, report) ? withoutGuesses(whole, () => true) : whole;
+}
+
+/**
+ * Whether the named cause is a mutation that only reaches a legal state which many unrelated bugs
+ * share. The table of nodes then says more.
+ */
+function fitsByChance(summary: ReportSummary, report: Report): boolean {
+  const { diagnosis, nodes, violations } = report;
+  const cause = namedCauseOf(summary);
+  const isCommonState =
+    diagnosis?.is_state_common === true &&
+    nodes !== undefined &&
+    !hasMoved(report) &&
+    violations.length === 0;
+  return isCommonState && cause !== undefined && isProtocolMutation(cause);
+}
+
+/** Moves "not found", and the causes that `isGuess` accepts, to the details. */
+export function withoutGuesses(
+  summary: ReportSummary,
+  isGuess: (cause: Cause) => boolean,
+): ReportSummary {
+  const { causes, isAmbiguous = false, stall, searchTarget, ...rest } = summary;
+  const guesses = {
+    ...EMPTY_SUMMARY,
+    causes: [...causes.filter(isGuess), ...(summary.guesses?.causes ?? [])],
+    isAmbiguous,
+    ...(stall && { stall }),
+    searchTarget: causes.length === 0 ? searchTarget : null,
+  };
+  const named = causes.filter((cause) => !isGuess(cause));
+  return { ...rest, causes: named, searchTarget: null, guesses };
+}
+
+/** Lists the causes in the short report, and then those that moved to the details as guesses. */
+export function listCausesAndGuesses({ causes, guesses }: ReportSummary): Cause[] {
+  return [...causes, ...(guesses?.causes ?? [])];
 }
 
 /** Marks the causes of a stalled run as ambiguous. Returns no fields for any other run. */
@@ -234,17 +275,9 @@ export function withProgress(
   progress: RunProgress | undefined,
 ): ReportSummary {
   if (progress === undefined) return summary;
-  const { causes, isAmbiguous = false, stall, searchTarget, ...rest } = summary;
-  const isGuess = (cause: Cause) => isAmbiguous || (cause.isPair && cause.certainty !== "proven");
-  const guesses = {
-    ...EMPTY_SUMMARY,
-    causes: causes.filter(isGuess),
-    isAmbiguous,
-    ...(stall && { stall }),
-    searchTarget: causes.length === 0 ? searchTarget : null,
-  };
-  const named = causes.filter((cause) => !isGuess(cause));
-  return { ...rest, causes: named, searchTarget: null, progress, guesses };
+  const isGuess = ({ isPair, certainty }: Cause) =>
+    summary.isAmbiguous === true || (isPair === true && certainty !== "proven");
+  return { ...withoutGuesses(summary, isGuess), progress };
 }
 
 /** With this many reproducing causes in an unpublished scenario, the first one is usually wrong. */

@@ -1,5 +1,5 @@
 import { certaintyLabel, isPartialProtocolBug } from "./cause.ts";
-import { summarizeReport } from "./report_summary.ts";
+import { listCausesAndGuesses, summarizeReport } from "./report_summary.ts";
 import type { Report } from "./schema.ts";
 import { renderText } from "./text.ts";
 
@@ -19,14 +19,15 @@ export function withAnswer(report: Report): Report & { answer: string } {
 
 export function causeDocument(report: Report): NonNullable<Report["cause"]> | null {
   const options = { isSubmission: true, keepsPartialBugs: true };
-  const { causes, isAmbiguous } = summarizeReport(report, options);
-  const [cause] = causes;
+  const summary = summarizeReport(report, options);
+  const [cause] = listCausesAndGuesses(summary);
   if (cause === undefined) return null;
   const { bug, title, evidence, fix } = cause;
+  const isWeak = summary.causes.length === 0 || isPartialProtocolBug(cause);
   const certainty = certaintyLabel(cause);
   return {
     ...{ certainty, bug, title, evidence, fix },
-    ...(isAmbiguous && { is_ambiguous: true }),
-    ...(isPartialProtocolBug(cause) && { is_weak: true }),
+    ...(summary.isAmbiguous && { is_ambiguous: true }),
+    ...(isWeak && { is_weak: true }),
   };
 }

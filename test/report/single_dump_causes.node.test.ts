@@ -14,7 +14,9 @@ import { summarizeReport } from "../../src/report/report_summary.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { describeImpossibleState, describeViolations } from "../../src/report/sentence.ts";
 import { renderText, summarizeWithNextStep } from "../../src/report/text.ts";
+import { withAnswer } from "../../src/report/with_answer.ts";
 import { dumpWith } from "../support/bugs.ts";
+import { changedDump } from "../support/changed_dump.ts";
 import { integrationRows } from "../support/deep.ts";
 import { memoize } from "../support/memoize.ts";
 import { published } from "../support/scenarios.ts";
@@ -215,4 +217,45 @@ test("the planted bugs' score counts only the first cause, even if it is hidden"
     { label: "likely", isRight: false },
     { label: "ambiguous", isRight: true },
   ]);
+});
+
+describe("a mutation that reproduces one dump", () => {
+  const reportOnMutant = memoize(async (lab: string, sentence: string) => {
+    const scenario = published(findLab(lab), "A");
+    const dump = await changedDump(scenario, "simulation", new RegExp(sentence));
+    return verify({ lab, scenario: "A" }, dump);
+  });
+  const reportOnZab = async () =>
+    structuredClone(await reportOnMutant("zab", "AckEpoch: the condition `discovered` is negated"));
+
+  test("gives way to the nodes in ZAB, but stays in the JSON and the details", async () => {
+    const report = await reportOnZab();
+    const { title, bug, is_weak } = reportSchema.parse(report).cause;
+    expect([title, bug, is_weak]).toEqual([report.diagnosis.findings[0].title, null, true]);
+    expect(report.answer).toMatch(/^ +nodes /m);
+    expect(report.answer).not.toMatch(/^ +(cause|or|check) /m);
+    expect(renderText(report, undefined, true)).toContain(title);
+  });
+
+  test("keeps its SARIF rule, and is still named in an exam", async () => {
+    const { inVerify, inExam } = rowsOf(await reportOnZab());
+    expect([inVerify.cause, inExam.cause === ""]).toEqual(["", false]);
+    expect(inVerify.failureClass.id).toBe(inExam.failureClass.id);
+    expect(inVerify.failureClass.id).toMatch(/^zab\/(change|one-of)\//);
+  });
+
+  test.each([
+    ["a violated invariant", { violations: [{ invariant: "x", statement: "X.", details: [] }] }],
+    ["no table of nodes", { nodes: undefined }],
+  ])("is named in a ZAB report with %s", async (_, fields) => {
+    const report = withAnswer({ ...(await reportOnZab()), ...fields });
+    expect(report.cause.is_weak).toBeUndefined();
+    expect(report.answer).toContain(report.cause.title);
+  });
+
+  test("is named in Raft", { tags: "integration" }, async () => {
+    const report = await reportOnMutant("raft", "advance_commit");
+    expect([report.cause.bug, report.violations, "nodes" in report]).toEqual([null, [], true]);
+    expect(report.answer).toContain(report.cause.title);
+  });
 });

@@ -13,7 +13,7 @@ import {
   reportSummaryOf,
   type SummarizedCase,
 } from "../exam/summary.ts";
-import { type ReportSummary, withProgress } from "../report_summary.ts";
+import { listCausesAndGuesses, type ReportSummary, withProgress } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import type { Answer, CaseRow } from "./answer.ts";
 import { classifyFailure } from "./failure_class.ts";
@@ -41,16 +41,15 @@ function passedCase(name: string, command: string): Case {
 }
 
 /**
- * Lists the lead's causes, including those that a `progress` line replaces, plus the failed case's
+ * Lists the lead's causes and guesses, plus the failed case's
  * if the log prints its report in full.
  */
 function listLoggedCauses({ exam, lead, failure, hasCaseCause }: Findings): Cause[] {
   const isPrintedInFull =
     isSingleReport(exam) || (failure?.report?.files !== undefined && hasCaseCause);
   return [
-    ...lead.causes,
-    ...(lead.guesses?.causes ?? []),
-    ...(failure && isPrintedInFull ? reportSummaryOf(failure).causes : []),
+    ...listCausesAndGuesses(lead),
+    ...(failure && isPrintedInFull ? listCausesAndGuesses(reportSummaryOf(failure)) : []),
   ];
 }
 
@@ -98,6 +97,8 @@ function buildRow(
   const isRuledOut =
     hasPart(layout, "observation") && !hasCaseCause && !hasOneCause(exam.conclusion);
   const reproduces = (cause: Cause) => isReproducing(cause) && cause.findings.length > 0;
+  // Classify by the guesses too, so that open code scanning alerts keep their rule ids.
+  const classifying = listCausesAndGuesses(fullSummary).filter(isLogged).filter(reproduces);
   const isFailing = isBad(testCase.outcome);
   return {
     ...testCase,
@@ -110,7 +111,6 @@ function buildRow(
     reason: caseSummary({ ...testCase, summary }),
     cause: causesInBrief(summary.causes.filter(reproduces)),
     rerun: formatCaseCommand(testCase),
-    // Classify by the guesses too, so that open code scanning alerts keep their rule ids.
-    failureClass: isFailing ? classifyFailure(exam, testCase, logged.filter(reproduces)) : null,
+    failureClass: isFailing ? classifyFailure(exam, testCase, classifying) : null,
   };
 }

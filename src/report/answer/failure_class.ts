@@ -2,9 +2,9 @@ import type { Cause } from "../cause.ts";
 import { describeCourseDifference } from "../course/course_messages.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
 import { INDIVIDUAL_FAILURES } from "../exam/cross_messages.ts";
-import type { Case, Exam } from "../exam/exam.ts";
+import type { Exam } from "../exam/exam.ts";
 import { failedCheckOf, INVARIANT_FAILURES } from "../exam/invariant_messages.ts";
-import { formatName, isDigestsFailure } from "../exam/summary.ts";
+import { formatName, isDigestsFailure, type SummarizedCase } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";
 
 /**
@@ -22,7 +22,7 @@ const RUNBOOK_RULE_TEXT = "The first wrong byte falls under this row of the lab'
 /** Classifies a failing case. `reproducing` lists the causes that reproduce its entire output. */
 export function classifyFailure(
   exam: Exam,
-  testCase: Case,
+  testCase: SummarizedCase,
   reproducing: readonly Cause[],
 ): FailureClass {
   const { outcome, report, trouble } = testCase;
@@ -90,7 +90,7 @@ export function classifyFailure(
     const kind = first.bug === null ? "change" : "bug";
     const [finding] = first.findings;
     const name = finding?.with ? `${finding.bug}+${finding.with}` : stableIdOf(first);
-    const label = report.diagnosis?.stall ? "One possible" : "Likely";
+    const label = report.diagnosis?.stall || testCase.summary?.guesses ? "One possible" : "Likely";
     const advice =
       first.difference && report.beyond_course
         ? describeCourseDifference(first.difference)
