@@ -3,7 +3,7 @@ import { scoreReport } from "../../scripts/planted/planted_dumps.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { CURL_FORM_DATA } from "../../src/diagnose/transport/corruption_bugs.ts";
 import { TRUNCATED } from "../../src/diagnose/transport/transports.ts";
-import { afterStep } from "../../src/labs/define.ts";
+import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { verify } from "../../src/library.ts";
@@ -258,4 +258,12 @@ describe("a mutation that reproduces one dump", () => {
     expect([report.cause.bug, report.violations, "nodes" in report]).toEqual([null, [], true]);
     expect(report.answer).toContain(report.cause.title);
   });
+});
+
+test("no scenario is said to tell a wrong step from another cause", async () => {
+  const longer = scenarioOfFlags(findLab("kv"), "--seed 42 --ops 501 --keys 32 --scenario default");
+  const report = await verify({ lab: "kv", scenario: "A" }, simulate(longer));
+  const { causes, next } = summarizeWithNextStep(report);
+  expect(causes.map(({ bug }) => bug)).toEqual(["wrong-step", null]);
+  expect([report.diagnosis.decided_by, next.scenario]).toEqual([null, undefined]);
 });

@@ -10,8 +10,8 @@ import { isKnownToPass, SURVIVES, type SuiteScenario } from "../../labs/parts/su
 import type { Hypothesis } from "./hypotheses.ts";
 
 /**
- * The variants of one candidate cause. Empty for a cause outside the program, which doesn't affect
- * other scenarios.
+ * The variants of one candidate cause. Empty for a cause that Assay can't simulate, such as a dump
+ * of the wrong step. Its output in other scenarios is unknown: the program may repeat the mistake.
  */
 export type CauseVariants = readonly Hypothesis[];
 
@@ -82,7 +82,7 @@ function lettersOf(
   rivals: readonly CauseVariants[],
   letter: (hypothesis: Hypothesis) => string,
 ): string[][] {
-  return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
+  return rivals.map((rival) => (rival.length === 0 ? [UNKNOWN] : rival.map(letter)));
 }
 
 /**
