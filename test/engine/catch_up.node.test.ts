@@ -133,7 +133,7 @@ describe("a wrong store", () => {
     },
   );
 
-  test("keeps the replay as a suspect only if no failing run was compared at the heal", {
+  test("names the replay first only if the failing workload wasn't compared at the heal", {
     tags: "integration",
   }, async () => {
     const heal = (healed, { log, commit }) => {
@@ -141,8 +141,10 @@ describe("a wrong store", () => {
       for (const replica of healed)
         Object.assign(replica, { log: [...log], commit, state: new Map(state) });
     };
-    const { replayAdvice } = kv.catch_up;
-    expect((await examine({ has: BOTH, heal })).log).toContain(replayAdvice);
+    const { replayAdvice, laterAdvice } = kv.catch_up;
+    const { log } = await examine({ has: BOTH, heal });
+    expect(log).toContain(`${replayAdvice} ${laterAdvice}`);
+    expect(log).not.toContain("wrong later");
     expect((await examine({ has: BOTH, slip: "the cut isn't cleared" })).log).not.toContain(
       replayAdvice,
     );

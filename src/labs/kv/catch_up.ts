@@ -19,7 +19,7 @@ export const catchUp: CatchUp = {
   laterAdvice:
     "Check that propose() reaches every connected follower, that heal() clears the partition, and that truncate_and_replay leaves the correct log, which isn't in the snapshot.",
   replayAdvice:
-    "No failing run was compared right after heal(), so also check that the replay applies every committed entry.",
+    "First check that the replay in heal() applies every committed entry: this run wasn't compared right after it.",
   stopAdvice:
     "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader.",
   hasCut: ({ workload }) => workload === "partition",

@@ -16,9 +16,7 @@ export interface CatchUp {
   readonly advice: string;
   /** What to check if a follower is correct when `procedure` returns, but wrong later. */
   readonly laterAdvice: string;
-  /**
-   * Extra advice if the follower was only seen to be correct in runs other than the failing ones.
-   */
+  /** What to check before that, if the follower was only seen to be correct in other workloads. */
   readonly replayAdvice: string;
   /** What to check if the leader is wrong only in runs that stop when `procedure` returns. */
   readonly stopAdvice: string;

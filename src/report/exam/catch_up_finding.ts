@@ -92,6 +92,15 @@ function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): Heal
   });
 }
 
+interface Lag {
+  /** The failing case that the message cites. */
+  readonly example: HealedCase;
+  readonly who: string;
+  readonly evidence: string;
+  /** Whether the follower was compared right after the heal in any case. */
+  readonly wasSeenAtHeal: boolean;
+}
+
 /**
  * Describes a follower that lags. Blames the heal itself, unless the follower was compared right
  * after the heal and every case that stops there passed.
@@ -99,19 +108,18 @@ function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): Heal
 function describeLag(
   { procedure, advice, laterAdvice, replayAdvice }: CatchUp,
   healed: readonly HealedCase[],
-  { who, evidence, wasSeenAtHeal }: { who: string; evidence: string; wasSeenAtHeal: boolean },
+  { example, who, evidence, wasSeenAtHeal }: Lag,
 ): Pick<CatchUpFinding, "message" | "fix"> {
-  if (!wasSeenAtHeal || healed.some(({ stops, isWrong }) => stops && isWrong))
-    return { message: `${who} hasn't converged after ${procedure}: ${evidence}.`, fix: advice };
-  const message = `${who} is correct in every case that ends when ${procedure} returns, but wrong later: ${evidence}.`;
-  // A replay that loses only certain entries may pass the few runs that stop at the heal. So
-  // suspect the replay too, unless the same workload is correct there and wrong later.
-  const stopped = new Set(healed.filter(({ stops }) => stops).map(({ workload }) => workload));
-  const isSameRun = healed.some(
-    ({ workload, isWrong, listing }) =>
-      stopped.has(workload) && (isWrong || listing?.verdict === "mismatch"),
-  );
-  return { message, fix: isSameRun ? laterAdvice : `${laterAdvice} ${replayAdvice}` };
+  const message = `${who} hasn't converged after ${procedure}: ${evidence}.`;
+  const stopped = healed.filter(({ stops }) => stops);
+  if (!wasSeenAtHeal || stopped.some(({ isWrong }) => isWrong)) return { message, fix: advice };
+  // A replay that loses only certain entries may pass the few workloads that stop at the heal.
+  if (!stopped.some(({ workload }) => workload === example.workload))
+    return { message, fix: `${replayAdvice} ${laterAdvice}` };
+  return {
+    message: `${who} is correct in every case that ends when ${procedure} returns, but wrong later: ${evidence}.`,
+    fix: laterAdvice,
+  };
 }
 
 function findWrongStop(
@@ -149,7 +157,7 @@ function findWrongFollower(
   return {
     kind: "follower",
     case: first.name,
-    ...describeLag(catchUp, healed, { who, evidence, wasSeenAtHeal }),
+    ...describeLag(catchUp, healed, { who, evidence, wasSeenAtHeal, example: first }),
   };
 }
 
@@ -163,9 +171,10 @@ function findWrongDigests(
   healed: readonly HealedCase[],
   wasSeenAtHeal: boolean,
 ): CatchUpFinding | null {
-  const located = healed.flatMap(({ name, step, listing }) =>
-    listing?.first_step == null ? [] : { name, step, wrongStep: listing.first_step },
-  );
+  const located = healed.flatMap((healedCase) => {
+    const wrongStep = healedCase.listing?.first_step;
+    return wrongStep == null ? [] : { ...healedCase, wrongStep };
+  });
   const [first] = located;
   if (first === undefined || healed.some(({ isWrong }) => isWrong)) return null;
   if (located.some(({ step, wrongStep }) => wrongStep < step)) return null;
@@ -175,6 +184,6 @@ function findWrongDigests(
   return {
     kind: "digests",
     case: first.name,
-    ...describeLag(catchUp, healed, { who, evidence, wasSeenAtHeal }),
+    ...describeLag(catchUp, healed, { who, evidence, wasSeenAtHeal, example: first }),
   };
 }
