@@ -3,6 +3,8 @@ import { expected } from "../../src/engine/expected.ts";
 import { verify } from "../../src/engine/verify.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
+import { renderExamText } from "../../src/report/exam/exam_text.ts";
+import { renderText } from "../../src/report/text.ts";
 import { examineProgram } from "../engine/store_job.ts";
 import { published } from "../support/scenarios.ts";
 import { applyEntry, runStore } from "../support/simple_store.ts";
@@ -54,5 +56,28 @@ describe("every short format gives the text's advice", () => {
     const exam = await examByJob(port);
     expect(exam.totals.failed).toBe(1);
     expect(expectSameAdviceInExam(exam)).toEqual([]);
+  });
+});
+
+describe('"cause not found"', () => {
+  const NOT_FOUND = /^ *cause +not found/m;
+
+  test("moves to the details beside an origin's check", async () => {
+    const report = await reportOnStore(KEEPS_VALUE);
+    expect(renderText(report)).not.toMatch(NOT_FOUND);
+    expect(renderText(report, undefined, true)).toMatch(NOT_FOUND);
+  });
+
+  test("stays beside an origin without a check", async () => {
+    const report = await reportOnStore(KEEPS_VALUE);
+    expect(renderText({ ...report, origin: { ...report.origin, check: [] } })).toMatch(NOT_FOUND);
+  });
+
+  test("moves to the details in an exam without a lead, too", async () => {
+    const program = (line: string) => runStore({ has: ["dump"], porting: KEEPS_VALUE }, line);
+    const { exam } = await examineProgram(kv, program, { suite: kv.suites[0] });
+    const leadless = { ...exam, conclusion: { ...exam.conclusion, first_fault: undefined } };
+    expect(renderExamText(leadless)).not.toMatch(NOT_FOUND);
+    expect(renderExamText(leadless, { isDetailed: true })).toMatch(NOT_FOUND);
   });
 });

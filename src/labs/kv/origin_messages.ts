@@ -131,7 +131,7 @@ function suggestCheckingDraws({ seed, keys }: KvParameters): string[] {
   });
   const { isPut, key, value } = drawOperation(new SplitMix64(seed.hi, seed.lo), keys, 0);
   return [
-    "Check your generator (splitmix64), and the order of an operation's draws.",
+    "Check the seed, your generator (splitmix64), and the order of an operation's draws.",
     `This seed's first draws are ${joinList(draws)}, so operation 0 is ${isPut ? `Put ${key} = ${value}` : `Del ${key}`}.`,
   ];
 }

@@ -1,5 +1,6 @@
 import { isEncodingOrTransport } from "../cause.ts";
 import { withCourseVerdict } from "../course/may_follow_course.ts";
+import { withoutNotFound } from "../dump/dump_advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -82,11 +83,16 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     rule: judgedSummary.rule,
   };
 
-  const leadingInvariant = kind === "invariant" && !publishedFailure ? broken : null;
-  const failure = findFailedCase(leadingInvariant?.case) ?? findFailedCase(topFailure?.name);
-  // A rebuilt dump shows more than a shorter run of which only the hash is known.
+  // Unless a published hash is wrong, show the case that the lead is about.
+  const leadCase = kind === "invariant" ? broken?.case : (pattern?.case ?? lead.divergence?.case);
+  const failure =
+    findFailedCase(publishedFailure?.name ?? leadCase) ?? findFailedCase(topFailure?.name);
+  // A rebuilt dump shows more than its shortened run, of which only the hash is known.
   const isRebuiltShown =
-    failure?.report?.rebuilt && !lead.divergence?.shorter_runs?.report && hasPart(layout, "runs");
+    failure?.report?.rebuilt &&
+    failure.name === lead.divergence?.case &&
+    !lead.divergence?.shorter_runs?.report &&
+    hasPart(layout, "runs");
   const shorterRuns =
     publishedFailure || isRebuiltShown ? undefined : lead.divergence?.shorter_runs;
   const badCases = cases.filter(({ outcome }) => isBad(outcome));
@@ -119,7 +125,9 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
       failure,
     ),
   };
-  return { ...answer, rows: chooseRows(answer) };
+  const rows = chooseRows(answer);
+  const advice = answer.isFailureShown && rows.find((row) => row.name === failure?.name)?.advice;
+  return { ...answer, rows, ...(advice && { lead: withoutNotFound(lead, advice) }) };
 }
 
 const NO_DIVERGENCE = { divergence: null, rule: null };

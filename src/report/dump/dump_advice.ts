@@ -12,7 +12,12 @@ import {
 import { hasMoved } from "../diagnosis/shift_messages.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
-import { namedCauseOf, namesExplanation, type ReportSummary } from "../report_summary.ts";
+import {
+  namedCauseOf,
+  namesExplanation,
+  type ReportSummary,
+  withoutGuesses,
+} from "../report_summary.ts";
 import type { NodeTable, OriginDocument, Report } from "../schema.ts";
 import { showsEmptyList } from "./node_table_text.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
@@ -58,6 +63,12 @@ export function chooseAdvice(
     entry: entry === null ? null : { sentence: entry, isDetail: isEntryDetail },
     runbook: chooseRunbookExtent(report, { cause, origin, lead }),
   };
+}
+
+/** Moves "cause not found" to the details if an origin's check already says where to look. */
+export function withoutNotFound(summary: ReportSummary, { origin }: DumpAdvice): ReportSummary {
+  const saysNotFound = summary.causes.length === 0 && summary.searchTarget !== null;
+  return saysNotFound && origin?.check.length ? withoutGuesses(summary, () => false) : summary;
 }
 
 /**
