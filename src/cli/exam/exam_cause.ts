@@ -15,6 +15,7 @@ import { markStalledRuns, rebuildOneFailure } from "../../engine/exam_dump_facts
 import { expected } from "../../engine/expected.ts";
 import type { Capabilities } from "../../engine/verdict/capabilities.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
+import { withWrongKind } from "../../engine/wrong_kind.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
@@ -87,7 +88,7 @@ export async function applyCause(
     rebuildOneFailure(outcomes, fields, cause.diagnosis?.findings ?? [], context),
   );
   await markStalledRuns(outcomes, context);
-  return fields;
+  return withWrongKind(fields, outcomes, context.expectedOf);
 }
 
 export function listOutcomes(results: Results): ScenarioOutcome[] {

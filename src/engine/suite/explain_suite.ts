@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { CheckStage, Findings } from "../../diagnose/check/check_submission.ts";
+import { differencesByKind } from "../../diagnose/check/runbook_row.ts";
 import { findDumpViolations, type Violation } from "../../diagnose/check/violations.ts";
 import { type Finding, isReproducing } from "../../diagnose/findings.ts";
 import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transport/transports.ts";
@@ -25,6 +26,7 @@ import type { Capabilities } from "../verdict/capabilities.ts";
 import { givenOutput } from "../verdict/outputs.ts";
 import { mayBeUninitialised } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
+import { withWrongKind } from "../wrong_kind.ts";
 import {
   dumpRequest,
   findDifferingJobRuns,
@@ -85,6 +87,9 @@ export async function explainSuite(
   const wrong = [leadingFailure, ...failed.filter((caseResult) => caseResult !== leadingFailure)]
     .filter(({ result }) => !isDigestsFailure(result))
     .slice(0, context.located);
+  const cause = diagnosis?.findings.find(isReproducing);
+  if (diagnoses && cause === undefined && (await hasOneWrongKind(leadingFailure, context)))
+    wrong.push(...dumped.filter(({ result }) => hasWrongPublishedHash(result)));
   for (const caseResult of wrong) requestDump(caseResult, context);
   const broken = mayBeExcused ? findBrokenDump(lab, failed, context) : undefined;
   if (diagnoses && isDigestsFailure(leadingFailure.result)) {
@@ -98,7 +103,6 @@ export async function explainSuite(
   posted.deliverFindings();
   if (posted.isPending) return {};
 
-  const cause = diagnosis?.findings.find(isReproducing);
   const stage = cause?.bugs[0]?.kind === "protocol" || !diagnoses ? "place" : "alignment";
   const hasWrongStep = !!divergence?.shorter_runs?.step && !chosenCause.isPublishedExam;
   for (const caseResult of new Set([...wrong, ...(broken ? [broken] : [])])) {
@@ -111,7 +115,22 @@ export async function explainSuite(
   if (diagnoses && dumped.length === 0)
     await rebuildOneFailure(results, explanation, diagnosis?.findings ?? [], context);
   await markStalledRuns(results, context);
-  return explanation;
+  return withWrongKind(explanation, results, context.expectedOf);
+}
+
+/**
+ * Whether a published dump has arrived, and differs in only one kind of field. Only then are the
+ * other published dumps worth uploading (wrong_kind.ts).
+ */
+async function hasOneWrongKind(
+  caseResult: ScenarioResult,
+  context: SimulatedContext,
+): Promise<boolean> {
+  const { scenario, result } = caseResult;
+  const actual = hasWrongPublishedHash(result) ? requestDump(caseResult, context) : null;
+  if (actual === null) return false;
+  const { dump } = await context.expectedOf(scenario);
+  return differencesByKind(scenario.lab, dump, actual)?.length === 1;
 }
 
 /** Picks the failure that the answer will lead with once its dump has been uploaded. */

@@ -1,5 +1,6 @@
 import { allOf } from "../../base/text/plural.ts";
-import { fromOneScenario } from "../cause.ts";
+import { type Cause, fromOneScenario } from "../cause.ts";
+import { describeWrongKind } from "../diagnosis/diagnosis_messages.ts";
 import { bugOf } from "../diagnosis/findings.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
@@ -120,7 +121,16 @@ function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary 
     evidence: "This fits every diagnosed failure",
     fix: finding.fix,
   }));
-  return { ...summary, causes: [...common, ...summary.causes] };
+  const causes = [...common, ...summary.causes];
+  return { ...summary, causes: causes.length > 0 ? causes : listWrongKind(conclusion) };
+}
+
+/** Names the one kind of field that is wrong, unless a wrong event points to a rule. */
+function listWrongKind({ wrong_kind: kind, first_fault }: Conclusion): Cause[] {
+  if (kind === undefined || first_fault?.section) return [];
+  const { title, fix } = describeWrongKind(kind);
+  const explanation = `In every failing published scenario, ${kind} is wrong, and nothing else is.`;
+  return [{ ...plainCause("whole-kind", title), explanation, fix }];
 }
 
 /**

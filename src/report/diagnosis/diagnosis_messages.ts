@@ -281,11 +281,17 @@ function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Part
     }
     case "whole-kind":
       return {
-        title: "One kind of field is wrong everywhere",
+        ...describeWrongKind(shape.field_kind),
         explanation: `All ${shape.fields} ${shape.field_kind} fields are wrong, and nothing else is.`,
-        fix: `Check how ${shape.field_kind} is set and written.`,
       };
   }
+}
+
+export function describeWrongKind(kind: string): Pick<FindingText, "title" | "fix"> {
+  return {
+    title: "One kind of field is wrong everywhere",
+    fix: `Check how ${kind} is set and written.`,
+  };
 }
 
 export function describeDecidingScenario(scenario: string, needed: NeededFlags): string {
