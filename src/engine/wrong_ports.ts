@@ -1,7 +1,9 @@
-import type { Scenario } from "../labs/lab.ts";
+import { findEncodingCauses } from "../diagnose/program/encoding_causes.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
 import { rankFailures } from "../report/answer/rank_failures.ts";
+import { findingDocument } from "../report/diagnosis/diagnosis_messages.ts";
 import type { Case, WrongPort } from "../report/exam/exam.ts";
-import type { Report } from "../report/schema.ts";
+import type { FindingDocument, Report } from "../report/schema.ts";
 import { programLines } from "../report/text_parts/local_commands.ts";
 import type { ScenarioOutcome } from "./choose_cause.ts";
 import { findDumpFacts, withStalledProgress } from "./dump_facts.ts";
@@ -10,8 +12,9 @@ import { expected } from "./expected.ts";
 import { type VerifyContext, verify } from "./verify.ts";
 
 /**
- * Finds the progress and the dump behind a wrong published hash in a cross exam. It uses no other
- * scenario and names no cause, so its findings hold whichever rules the ports follow.
+ * Finds the progress, the dump and any encoding bug behind a wrong published hash in a cross exam.
+ * It uses no other scenario and names no protocol bug, so its findings hold whichever rules the
+ * ports follow.
  */
 
 /** Returns at most one finding for each group of ports that have the same published hashes. */
@@ -43,26 +46,48 @@ async function explainGroup(
   const passed = [...published].flatMap(([result, scenario]) =>
     listCorrectPorts(result).includes(name) ? scenario : [],
   );
+  let encodingBugs: FindingDocument[] | undefined;
   for (const result of rankFailures([...published.keys()], { conclusion: null })) {
     const scenario = published.get(result) as Scenario;
     const output = outputOf(name, result);
     const [like] = listCorrectPorts(result);
     if (output === undefined || like === undefined || passed.includes(scenario)) continue;
     const report = await checkHash(scenario, output, hasComparedDump(names, result), context);
-    if (report === null) continue;
-    const weighed = await withStalledProgress(report, scenario, passed);
-    return { names, like, case: result.name, report: weighed };
+    encodingBugs ??= await findEncodingBugs(name, scenario.lab, published, context);
+    if (!report.progress && !report.rebuilt && encodingBugs.length === 0) continue;
+    return {
+      names,
+      like,
+      case: result.name,
+      report: await withStalledProgress(report, scenario, passed),
+      ...(encodingBugs.length > 0 && { encoding_bugs: encodingBugs }),
+    };
   }
   return null;
 }
 
-/** Builds the report on a wrong hash; null if it reveals neither progress nor a missing dump. */
+async function findEncodingBugs(
+  name: string,
+  lab: Lab,
+  published: ReadonlyMap<Case, Scenario>,
+  { runContext }: VerifyContext,
+): Promise<FindingDocument[]> {
+  const hashes = new Map<Scenario, string>();
+  for (const [result, scenario] of published) {
+    const output = outputOf(name, result);
+    if (output !== undefined) hashes.set(scenario, output.sha256);
+  }
+  const findings = await findEncodingCauses(lab, hashes, runContext);
+  return findings.map((finding) => findingDocument(lab, finding));
+}
+
+/** Builds the report on a wrong hash, with its progress and its dump if the hash reveals them. */
 async function checkHash(
   scenario: Scenario,
   { sha256, command }: Record<"sha256" | "command", string>,
   hasDump: boolean,
   context: VerifyContext,
-): Promise<Report | null> {
+): Promise<Report> {
   const correct = await expected(scenario);
   const submission = { kind: hasDump ? "dump" : "hash", sha256 } as const;
   let { fields } = await findDumpFacts(correct, submission, [], context);
@@ -70,7 +95,6 @@ async function checkHash(
     const causes = await searchCauses(correct, sha256, context);
     ({ fields } = await findDumpFacts(correct, submission, causes, context));
   }
-  if (fields.progress === undefined && fields.rebuilt === undefined) return null;
   const report = await verify(correct, sha256, { ...context, until: "place" });
   const reproduce = { ...report.reproduce, ...programLines(command, null) };
   return { ...report, ...fields, reproduce };

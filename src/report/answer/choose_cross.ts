@@ -82,8 +82,13 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log !== undefined && log.flags === cross?.flags;
   const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
-  // Differing event logs from a published case are more useful than a split in another run.
-  const split = published && hasDifferingLogs ? undefined : pairSplit;
+  const hasEncodingBug = wrong_ports.some(
+    ({ names, encoding_bugs }) =>
+      encoding_bugs && names.some((name) => name === pair?.from || name === pair?.name),
+  );
+  // A published case's differing event logs, or its encoding bug, say more than a split in another
+  // run.
+  const split = published && (hasDifferingLogs || hasEncodingBug) ? undefined : pairSplit;
   // Show the split instead of the failed case, unless that case is published or its note would be
   // lost.
   const isFailureShown =

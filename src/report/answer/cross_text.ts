@@ -1,5 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
-import { progressBlock } from "../blocks.ts";
+import { causeListBlocks, progressBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { originBlocks } from "../dump/advice_text.ts";
 import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
@@ -16,9 +16,10 @@ import {
   differingCommands,
 } from "../exam/cross_messages.ts";
 import type { Exam, GroupDifference, LogDifference, Split, WrongPort } from "../exam/exam.ts";
+import { legendBlock } from "../exam/program_legend.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
-import { EMPTY_SUMMARY } from "../report_summary.ts";
+import { causeOf, EMPTY_SUMMARY } from "../report_summary.ts";
 import type { RunProgress } from "../schema.ts";
 import {
   asDetails,
@@ -42,13 +43,18 @@ export function renderCrossFindings(
 ): string[][] {
   const { exam, failure, trouble } = answer;
   const counts = [groupBlock(exam), ...baselineBlocks(exam)];
+  const legend = renderBlocks([legendBlock(exam.cross?.programs ?? [])], renderOptions);
   const shared = renderBlocks(cross.shared?.blocks ?? [], renderOptions);
   // If nothing failed, there is no run to show, so print the counts.
   if (!failure && !trouble)
-    return [shared, renderBlocks([...programFaultBlocks(exam), ...counts], renderOptions)];
+    return [
+      shared,
+      [...legend, ...renderBlocks([...programFaultBlocks(exam), ...counts], renderOptions)],
+    ];
   const paragraphs = cross.leadingOdd
     ? oddParagraphs(cross.leadingOdd, renderOptions)
     : pairParagraphs(answer, cross, renderOptions);
+  paragraphs.unshift(legend);
   paragraphs.push(shared);
   if (!renderOptions.isDetailed) return paragraphs;
   const { logs = [], splits = [] } = exam.cross ?? {};
@@ -115,16 +121,21 @@ function pairParagraphs(
   return [lines(...faults, ...lead, ...step, ...equalLogs), failed];
 }
 
-/** Names a port with a wrong published hash, and shows its progress and its rebuilt dump. */
+/** Names a port with a wrong published hash, with its encoding bug, progress and rebuilt dump. */
 function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOptions): string[] {
-  const { names, like, report } = port;
+  const { names, like, report, encoding_bugs: bugs = [] } = port;
   const wrong = `${joinList(names)} ${names.length === 1 ? "is" : "are"} wrong`;
   const why = `${like} has the published hash of scenario ${report.scenario}, so ${wrong} in that scenario.`;
   const progress = progressBlock({ progress: report.progress, causes: [] });
-  const opening = renderBlocks([block("port", why), progress], renderOptions);
+  const causes = bugs.map((finding) => causeOf(finding, bugs.length === 1));
+  const summary = { ...EMPTY_SUMMARY, causes };
+  const opening = renderBlocks(
+    [block("port", why), ...causeListBlocks(summary), progress],
+    renderOptions,
+  );
   if (report.rebuilt === undefined) return opening;
   const dump = withRebuiltDump(report);
-  const { nodes, origin, runbook } = chooseAdvice(dump, EMPTY_SUMMARY);
+  const { nodes, origin, runbook } = chooseAdvice(dump, summary);
   const blocks = [
     rebuiltBlock(report),
     nodeTableBlock(nodes),

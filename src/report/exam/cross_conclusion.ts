@@ -18,17 +18,29 @@ import { describeFailedCheckCounts, failedCheckOf } from "./invariant_messages.t
 export function groupBlock(exam: Exam): Block {
   const passes = (cases: readonly Case[]) =>
     Number(cases.every(({ outcome }) => outcome === "passed"));
-  const groups = [...Map.groupBy(exam.cases, (testCase) => describeCase(exam, testCase))]
+  const groups = [...groupBySplit(exam, exam.cases)]
     .sort(([, a], [, b]) => passes(a) - passes(b) || b.length - a.length)
     .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
   return block("groups", ...groups);
 }
 
-function describeCase(exam: Exam, { cross }: Case): string {
-  if (cross === undefined) return "";
-  return [describeGroups(cross), ...(isOfBuiltInLab(exam) ? [] : describeBaseline(cross))].join(
-    "; ",
-  );
+/**
+ * Groups the cases by who agrees with whom, under a sentence that says so. It is worded after a
+ * published case if there is one, because only that shows which program is wrong.
+ */
+function groupBySplit(exam: Exam, cases: readonly Case[]): Map<string, Case[]> {
+  const describe = (cross: Cross | undefined, baseline: Cross["baseline"]) => {
+    if (cross === undefined) return "";
+    const matching = isOfBuiltInLab(exam) ? [] : describeBaseline(cross);
+    return [describeGroups({ ...cross, baseline }), ...matching].join("; ");
+  };
+  const groups = Map.groupBy(cases, ({ cross }) => describe(cross, undefined));
+  const reworded = new Map<string, Case[]>();
+  for (const [sentence, group] of groups) {
+    const published = group.find(differInPublished)?.cross;
+    reworded.set(published ? describe(published, published.baseline) : sentence, group);
+  }
+  return reworded;
 }
 
 /**
@@ -37,7 +49,7 @@ function describeCase(exam: Exam, { cross }: Case): string {
  */
 export function describeDisagreement(exam: Exam): string[] {
   const failed = exam.cases.filter(({ cross, outcome }) => cross && outcome === "failed");
-  const sentences = new Set(failed.map((testCase) => describeCase(exam, testCase)));
+  const sentences = [...groupBySplit(exam, failed).keys()];
   const names = exam.cross?.programs.map(({ name }) => name) ?? [];
   const counts = names.flatMap((name) => {
     const differing = failed.filter(({ cross }) => !cross?.groups[0]?.includes(name));
@@ -56,7 +68,7 @@ export function describeDisagreement(exam: Exam): string[] {
       ([ids, who]) =>
         `${joinList(who)} ${who.length > 1 ? "don't" : "doesn't"} match the published hash of ${ids}`,
     );
-  return [...(sentences.size > 1 ? counts : sentences), ...missing];
+  return [...(sentences.length > 1 ? counts : sentences), ...missing];
 }
 
 function missedPublishedHashes({ lab, cases }: Exam, program: string): string[] {
@@ -117,8 +129,10 @@ export function suggestDumps(exam: Exam): SuggestedStep | null {
 }
 
 export function suggestEventLogs(exam: Exam): SuggestedStep | null {
-  const lacking = exam.cross?.lacks_events;
+  const { lacks_events: lacking, wrong_ports = [] } = exam.cross ?? {};
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
+  // An encoding bug changes no event, and must be fixed before dumps can be compared.
+  if (wrong_ports.some(({ encoding_bugs }) => encoding_bugs)) return null;
   return {
     text: `Add --events to ${joinList(lacking)} (one line per send, delivery and timer) to see where the logs first differ. See:`,
     command: "docs/course.md#add-an-event-log",

@@ -49,25 +49,19 @@ export function describeCross(cross: Cross): string[] {
  * Says which programs agree, differ or gave no output. `describePlace` supplies the text after
  * "differs".
  */
-export function describeGroups(
-  {
-    groups,
-    differences,
-    also_agree,
-    failures = [],
-    own_failures = [],
-    must_reject,
-    invariants,
-  }: Cross,
-  describePlace = (_: GroupDifference) => "",
-): string {
+export function describeGroups(cross: Cross, describePlace = (_: GroupDifference) => ""): string {
+  const { groups, differences, also_agree, failures = [], own_failures = [], must_reject } = cross;
   const [largest = [], ...others] = groups;
-  const check = failedCheckOf({ invariants });
+  const check = failedCheckOf(cross);
   if (check) return `${joinList(largest)} agree, but ${INVARIANT_FAILURES[check.result]}`;
-  const isPlain = largest.length > 1 && others.length === 1 && also_agree.length === 0;
-  const differing = differences.map((difference, i) => {
+  const oriented = differences.map((difference) => orientDifference(difference, cross));
+  // Of two groups, start with the one that has the published hash.
+  const ordered =
+    others.length === 1 && oriented[0] !== differences[0] ? groups.toReversed() : groups;
+  const isPlain = (ordered[0]?.length ?? 0) > 1 && others.length === 1 && also_agree.length === 0;
+  const differing = oriented.map((difference) => {
     const { name, from } = difference;
-    const group = others[i] ?? [];
+    const group = groups.find((members) => members.includes(name)) ?? [];
     const place = `${isPlain ? "" : ` from ${from}`}${describePlace(difference)}`;
     if (group.length === 1) return `${name} differs${place}`;
     const verb = also_agree.length === 0 ? "differ" : `${name} differs`;
@@ -83,7 +77,24 @@ export function describeGroups(
   const programFailures = own_failures.map(
     ({ name, kind }) => `${name} ${INDIVIDUAL_FAILURES[kind]}`,
   );
-  return [...describeLargest(groups), ...differing, ...programFailures, ...failed].join("; ");
+  return [...describeLargest(ordered), ...differing, ...programFailures, ...failed].join("; ");
+}
+
+/**
+ * Reverses a difference if only the outlier has the scenario's published hash, so that sentences
+ * describe the program that is wrong. In other scenarios, neither side is known to be correct.
+ */
+export function orientDifference(
+  difference: GroupDifference,
+  { baseline, outputs = [] }: Cross,
+): GroupDifference {
+  const { name, from, is_swapped } = difference;
+  const hasPublishedHash = (program: string) =>
+    baseline?.provenance === "published" &&
+    outputs.some((output) => output.name === program && output.sha256 === baseline.sha256);
+  return hasPublishedHash(name) && !hasPublishedHash(from)
+    ? { ...difference, name: from, from: name, is_swapped: !is_swapped }
+    : difference;
 }
 
 function describeLargest(groups: Cross["groups"]): string[] {

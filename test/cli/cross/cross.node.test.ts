@@ -31,7 +31,7 @@ describe("in a built-in lab", () => {
   const A = ["--lab=zab", "--scenario=A"];
   const exam = (...commands: readonly string[]) => reported("exam", ...A, ...crossing(...commands));
 
-  test("every format names the program that lacks a new field", async () => {
+  test("every format blames the programs that miss the published hash, even a majority", async () => {
     const formats = ["text", "markdown", "html", "junit", "sarif", "github", "tap"];
     const outputs = formats.flatMap((format) => [
       `--format=${format}`,
@@ -41,10 +41,10 @@ describe("in a built-in lab", () => {
     for (const format of formats) {
       const text = readFileSync(join(folder, format), "utf8");
       expect(text).toContain(
-        "rust and go agree; cpp differs at 0x19: 4 bytes are missing before nodes[0].last_zxid, in each node",
+        "rust and go agree with each other, but differ from cpp at 0x19: 4 bytes were inserted before nodes[0].last_zxid, in each node",
       );
       expect(text).toMatch(/rust and go don('|&#39;|&apos;)t match the published hash of A/);
-      expect(text).not.toMatch(/MISMATCH.*inserted/);
+      expect(text).not.toMatch(/cpp differs|are missing/);
     }
   });
 
@@ -58,7 +58,7 @@ describe("in a built-in lab", () => {
   test("each value is attributed to its program, in either order", async () => {
     const flipped = zab("flipped", flip(0x1d));
     expect((await exam(OLD, flipped)).stdout).toContain("counter is 4 in go, 5 in rust");
-    expect((await exam(flipped, OLD)).stdout).toContain("counter is 5 in go, 4 in rust");
+    expect((await exam(flipped, OLD)).stdout).toContain("counter is 4 in rust, 5 in go");
   });
 
   test("dumps are compared even if none fits the layout", async () => {

@@ -31,14 +31,14 @@ async function examine(ports, knownFailing = "") {
   const { code, stdout } = await runCli(["exam", "--lab=zab", "--cross", ...programs, ...flags], {
     cwd,
   });
-  const { cross, answer } = examSchema.parse(JSON.parse(stdout));
+  const { cases, cross, answer } = examSchema.parse(JSON.parse(stdout));
   const wrong = (cross.wrong_ports ?? []).map(({ names, like, report }) => [
     names.join(),
     like,
     report.scenario,
     report.rebuilt?.first_divergence.offset,
   ]);
-  return { code, cross, answer, wrong };
+  return { code, cases, cross, answer, wrong };
 }
 
 test("ports with the same wrong hashes share a rebuilt byte, even in the majority", async () => {
@@ -65,6 +65,45 @@ test("a case that is known to fail isn't explained", async () => {
   const { wrong } = await examine({ a: port(), b: port({ A: idle, D: idle }) }, "zab/A");
   expect(wrong).toEqual([["b", "a", "D", 25]]);
 });
+
+test.each([
+  ["./good first", ["good", "bad"], "good", false],
+  ["./bad first", ["bad", "good"], "bad", false],
+])(
+  "the port that misses a published hash is the one that differs: %s",
+  async (_, names, from, is_swapped) => {
+    const ports = { good: port({}, true), bad: port({ A: idle }, true) };
+    const { cases, answer } = await examine(
+      Object.fromEntries(names.map((name) => [name, ports[name]])),
+    );
+    expect(cases[0].cross.groups.flat()).toEqual(names);
+    expect(cases[0].cross.differences).toMatchObject([{ from, is_swapped }]);
+    expect(answer).toMatch(/^bad differs from good at 0x19: \S+ is 0 in bad, 1 in good/m);
+    expect(answer).not.toContain("good differs");
+  },
+);
+
+test("neither port is blamed if both miss the published hash", async () => {
+  const { answer } = await examine({ a: port({ A: idle }), b: port({ A: miscounted }) });
+  expect(answer).toMatch(/^b differs from a in the hash/m);
+});
+
+const misnumbered = (scenario) => dumpWith(scenario, { bug: "role-from-one", variant: 0 });
+const inEveryScenario = (dump) => Object.fromEntries(zab.scenarios.map(({ id }) => [id, dump]));
+
+test.each([
+  ["all", inEveryScenario(misnumbered), ["role-from-one"]],
+  ["only some", { A: misnumbered }, undefined],
+])(
+  "an encoding bug is named only if it fits every published hash: it fits %s",
+  async (_, dumps, bugs) => {
+    // The wrong ports are in the majority, so they get no exam of their own.
+    const { cross, answer } = await examine({ a: port(dumps), b: port(dumps), c: port() });
+    expect(cross.wrong_ports[0].encoding_bugs?.map(({ bug }) => bug)).toEqual(bugs);
+    expect(answer.includes("(role-from-one)")).toBe(bugs !== undefined);
+    expect(answer.includes("Add --events")).toBe(bugs === undefined);
+  },
+);
 
 let runs = 0;
 const varying = (scenario) => (runs++ === 0 ? idle(scenario) : Uint8Array.of(runs));
