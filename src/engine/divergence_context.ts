@@ -56,7 +56,14 @@ export function reportOnField(report: Report, isCause: FieldPredicate): Report |
     .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
     .find((difference) => isCause(difference.field));
   if (causeField === undefined) return null;
-  const shown = { ...first, ...causeField, entry: undefined, expected_bytes: "", actual_bytes: "" };
+  const shown = {
+    ...first,
+    ...causeField,
+    entry: undefined,
+    string: undefined,
+    expected_bytes: "",
+    actual_bytes: "",
+  };
   return { ...report, first_divergence: shown, alignment: null };
 }
 

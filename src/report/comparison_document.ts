@@ -3,6 +3,7 @@ import { LIMITS } from "../base/limits.ts";
 import type { OtherLeader } from "../diagnose/check/other_leader.ts";
 import type { EntryAndShift } from "../dumps/align/wrong_entry.ts";
 import type { Comparison } from "../dumps/compare/comparator.ts";
+import type { WrongString } from "../dumps/compare/wrong_string.ts";
 import { ascii, decodeValue } from "../dumps/layout/value.ts";
 import type { RunbookRow } from "../labs/lab.ts";
 import type { Report } from "./schema.ts";
@@ -18,6 +19,7 @@ interface DivergenceFacts extends Partial<EntryAndShift> {
   readonly corrected_advice?: string | undefined;
   readonly is_advice_one_sided?: boolean;
   readonly other_leader?: OtherLeader | null;
+  readonly string?: WrongString | null;
 }
 
 function rowDocument({ id, where, culprit, published_text, source }: Row) {
@@ -36,6 +38,7 @@ export function divergenceDocument(
     other_leader,
     shift,
     entry,
+    string,
   }: DivergenceFacts,
   values?: Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">,
 ): Report["first_divergence"] {
@@ -56,6 +59,8 @@ export function divergenceDocument(
     actual_bytes: hex(actual.subarray(0, LIMITS.listed_value)),
     expected_value,
     actual_value,
+    // A dump may parse by chance despite a shift, which makes its length meaningless.
+    ...(string && !shift && { string }),
     ...(shift && { shift }),
     ...(entry && { entry }),
     ...(other_leader && { other_leader }),

@@ -2,6 +2,7 @@ import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
 import { entrySuffix } from "./diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "./diagnosis/shift_messages.ts";
+import { wrongStringSuffix } from "./diagnosis/string_messages.ts";
 import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
 import type { Report } from "./schema.ts";
 import { formatExpectedValue, formatFieldValue } from "./text_parts/format_value.ts";
@@ -77,7 +78,10 @@ export function wrongFieldIn(report: Report): WrongField | null {
   const { field, node } = width ?? first;
   const expected = formatExpectedValue(first.type, first.expected_value, first.expected_bytes);
   const actual = formatFieldValue(first.type, first.actual_value, first.actual_bytes);
-  const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
+  const is =
+    width === null
+      ? `${actual}, expected ${expected}${wrongStringSuffix(report)}`
+      : `${width.actual}, expected ${width.expected}`;
   const text =
     describeShift(report) ?? `${describeField({ field, node })} is ${is}${entrySuffix(report)}`;
   return { field, node, offset: first.offset, text };

@@ -107,7 +107,14 @@ export function asVersion02(response: Members): Members {
 /** 0.2.0 knows `shift` in reports on digests, so this strips it only from reports on dumps. */
 function downgradeDivergence(first: Members, isOfDump: boolean): Members {
   if (!isOfDump) return without(first, "last_differing_step");
-  const later = ["published_row", "underlying_row", "corrected_advice", "other_leader", "shift"];
+  const later = [
+    "published_row",
+    "underlying_row",
+    "corrected_advice",
+    "other_leader",
+    "shift",
+    "string",
+  ];
   const { culprit } = first;
   return {
     ...without(first, ...later),

@@ -3,6 +3,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { entrySuffix } from "../diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_messages.ts";
+import { wrongStringSuffix } from "../diagnosis/string_messages.ts";
 import { type Block, block } from "../text_parts/block.ts";
 import { formatFieldValue } from "../text_parts/format_value.ts";
 import { columnLines } from "../text_parts/labelled.ts";
@@ -149,7 +150,8 @@ export function describeGroupDifference(difference: GroupDifference): string {
   }
   const value = (side: "actual" | "expected") =>
     formatFieldValue(first.type, first[`${side}_value`], first[`${side}_bytes`]);
-  return `${at}${first.field} is ${both(value("actual"), value("expected"))}${entrySuffix(report, is_swapped)}`;
+  const values = both(value("actual"), value("expected")) + wrongStringSuffix(report, both);
+  return `${at}${first.field} is ${values}${entrySuffix(report, is_swapped)}`;
 }
 
 export function differenceBlocks(

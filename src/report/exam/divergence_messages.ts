@@ -20,6 +20,7 @@ import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { isMalformed } from "../course/may_follow_course.ts";
 import { entrySuffix } from "../diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_messages.ts";
+import { wrongStringSuffix } from "../diagnosis/string_messages.ts";
 import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";
 import { alignmentSentences } from "../files/alignment_messages.ts";
 import {
@@ -392,7 +393,7 @@ export function stateDivergence(
     isFinal: after === null && !isTruncated,
     stateOnly: areInputsSeen || isMalformed(report) ? undefined : stateOnly,
     kind: `${after === null ? "final" : "state"} ${fieldKind} ${entryRules(rule).join()}`,
-    sentence: `${when}, ${describeField(lab, field, place)} is ${isKept ? "still " : ""}${actual}, expected ${expected}${why || entrySuffix(report)}.${correct}`,
+    sentence: `${when}, ${describeField(lab, field, place)} is ${isKept ? "still " : ""}${actual}, expected ${expected}${wrongStringSuffix(report)}${why || entrySuffix(report)}.${correct}`,
     confirmed: null,
     section: null,
     rule,

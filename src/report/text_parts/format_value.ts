@@ -25,7 +25,7 @@ export const formatExpectedValue: typeof formatFieldValue = (type, value, hexByt
  * How many characters of a long value are shown, and how many of those precede the first
  * difference.
  */
-const MAX_SHOWN_LENGTH = 60;
+export const MAX_SHOWN_LENGTH = 60;
 const CONTEXT_LENGTH = 8;
 
 /** Formats `is 0, expected 1`. Long values are truncated to the part that differs. */
