@@ -28,25 +28,28 @@ type LabDocument = ReturnType<typeof labDocument>;
 const documentOf = (lab: Lab): LabDocument =>
   labDocument(lab, { engine: "", specification: lab.specification, suite_sha256: "" });
 
-function runbookTable(runbook: Lab["runbook"]): string {
-  const rows = runbook.map(({ where, culprit, published_text, source, exception }) => {
-    // Don't repeat advice that has a row of its own.
-    const isOwnRow = runbook.some((row) => row.culprit === exception?.advice);
-    const texts = [published_text, culprit, isOwnRow ? undefined : exception?.advice];
+/** Tabulates rows. Advice that one of the `earlier` labs has too is replaced by a link. */
+function runbookTable(runbook: Lab["runbook"], earlier: readonly Lab[] = []): string {
+  const rows = runbook.map(({ where, culprit, source }) => {
+    const other = earlier.find((lab) => lab.runbook.some((row) => row.culprit === culprit));
     return [
       source === "published" ? `${where} (published)` : where,
-      texts.filter((text) => text !== undefined).join(" Assay's advice: "),
+      // Markdown would read the <i> in cmd-<i> as a tag.
+      other ? `See [${code(other.id)}](#${other.id}).` : culprit.replaceAll("<", "\\<"),
     ];
   });
-  return table(["first difference", "likely cause"], rows);
+  return table(["first difference", "advice"], rows);
 }
 
-function labRunbook(lab: Lab): string {
+function labRunbook(lab: Lab, index: number): string {
   const { title } = documentOf(lab);
   return [
     `<a id="${lab.id}"></a>`,
     `## [${code(lab.id)}](../specification/${lab.id}.md), ${title}`,
-    runbookTable(lab.runbook.filter((row) => !sharedRows.includes(row))),
+    runbookTable(
+      lab.runbook.filter((row) => !sharedRows.includes(row)),
+      LABS.slice(0, index),
+    ),
   ].join("\n\n");
 }
 
@@ -63,7 +66,7 @@ export function errorsPage(): string {
 export function runbooksPage(): string {
   return pageOf(
     "# Runbooks",
-    "A runbook maps the location of the first wrong byte in a dump to its most likely cause, and a report quotes the row that applies. Rows marked as published come from [the course](../course.md); Assay added the rest.",
+    "A runbook says what to check, given a dump's first wrong byte. Published rows come from [the course](../course.md), whose own text `--details` shows; Assay added the rest.",
     ...LABS.map(labRunbook),
     "## All labs",
     "These rows take precedence over each lab's own.",

@@ -18,9 +18,9 @@ function numberOf(bytes: Uint8Array): number {
   return bytes.reduceRight((number, byte) => number * 256 + byte, 0);
 }
 
-/** Advice for fields that depend on who wins an election, which any change in timing can affect. */
-export const CHECK_NETWORK =
-  "The bug is often outside the protocol: check the random numbers, the message delays and which links are cut.";
+/** Opens the advice for a field that records who won an election. */
+export const CHECK_TIMING_FIRST =
+  "This field depends on whose timer expires first, so start with the random numbers, the timer and message delivery.";
 
 /** Replaces a row's advice if an epoch or a similar election counter is too high. */
 export function tooManyElections(
@@ -35,7 +35,9 @@ export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
   return {
     id: "node_count",
     where: "0x08-0x0b, node_count",
-    culprit: "Check that --nodes is parsed correctly.",
+    culprit:
+      "node_count is a u32 that equals --nodes. Check its width, and how the flag is parsed.",
+    ...(source === "published" && { published_text: "Check that --nodes is parsed correctly." }),
     source,
     parameter: "nodes",
     matches: matchKinds("node_count"),
@@ -46,7 +48,7 @@ export const nodeIdRow: RunbookRow = {
   id: "node-id",
   where: "a node's id",
   culprit:
-    "The nodes aren't sorted by id, or an earlier field is missing, extra or the wrong size.",
+    "Nodes are written in ascending id order, from 0. Check for an unsorted map, or an earlier field that is missing, extra or the wrong size.",
   source: "assay",
   matches: matchKinds("nodes[].id"),
 };
@@ -54,7 +56,7 @@ export const nodeIdRow: RunbookRow = {
 export const trailingBytesRow: RunbookRow = {
   id: "end",
   where: "after the last byte of the dump",
-  culprit: "The dump is followed by a trailing newline, or by data that isn't in the layout.",
+  culprit: "Nothing may follow the last node. Check for a trailing newline or other output.",
   source: "assay",
   matches: matchKinds("end_of_dump"),
   culpritAt: (place) =>

@@ -1,5 +1,5 @@
 import {
-  CHECK_NETWORK,
+  CHECK_TIMING_FIRST,
   excess,
   matchKinds,
   nodeCountRow,
@@ -17,10 +17,11 @@ const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** A round that is off by at most this much suggests that an election was mistimed. */
 const FEW_ROUNDS = 8;
 
+const LEARNED = "A slot is decided by nodes/2 + 1 distinct acceptors of one ballot.";
 const LEARNED_FEWER =
-  "If it is too low, check that Decided is broadcast, that CatchUp is sent and starts at the first gap, and that heartbeats resend undecided Accepts.";
+  "If the count is too low, check Accepted, Decided, CatchUp (from the first gap), and that heartbeats resend undecided Accepts.";
 const LEARNED_MORE =
-  "If it is too high, check that deciding needs nodes/2 + 1 distinct acceptors of one ballot, and that followers learn only from Decided.";
+  "If the count is too high, check that quorum, and that followers learn only from Decided.";
 
 /** The course has no runbook for this lab, so all rows are Assay's. Specific rows come first. */
 export const runbook: readonly RunbookRow[] = [
@@ -37,7 +38,8 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "ballot-rounds",
     where: "the round of promised or of my_ballot, by a few",
-    culprit: `Check the election timer: the splitmix64 constant, the test t >= deadline, and the resets (on Prepare, Accept and Heartbeat, but not Decided). ${CHECK_NETWORK}`,
+    culprit:
+      "Each election raises the round. Check splitmix64, the test t >= deadline, and the timer's resets (on Prepare, Accept and Heartbeat, but not Decided). Also check message delivery and, if nobody leads, how promises are counted.",
     source: "assay",
     matches: (place) => {
       const difference = excess(place);
@@ -47,11 +49,11 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "promised",
     where: "a node's promised",
-    culprit: `Prepare or Accept doesn't check b >= promised, or doesn't raise promised. A Nack must raise it too, and nothing may lower it. ${CHECK_NETWORK}`,
+    culprit: `${CHECK_TIMING_FIRST} The bug may also be in start_election, Prepare, Accept, Heartbeat or Nack, which may raise promised but never lower it.`,
     source: "assay",
     matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
     exception: tooManyElections(
-      `A round that is too high points to a wrong formula, or to extra elections caused by timers or heartbeats. ${CHECK_NETWORK}`,
+      "A round that is too high can come from a wrong formula or from extra elections. Check the timer, heartbeats, message delivery and how promises are counted.",
       ROUNDS,
     ),
   },
@@ -59,7 +61,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "two-leaders",
     where: "a role that is Leader where it should not be",
     culprit:
-      "A Heartbeat with a lower ballot isn't answered with Nack, or a leader doesn't step down for a Nack or a higher ballot.",
+      "A quorum of promises makes a node Leader (2), until it sees a Nack or a higher ballot. Check those steps, the timer, and that a stale Heartbeat gets a Nack.",
     source: "assay",
     matches: (place) =>
       place.kind === "nodes[].role" && isLeader(place.actual) && !isLeader(place.expected),
@@ -68,7 +70,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "role",
     where: "a node's role",
     culprit:
-      "Check the enum values: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.",
+      "Check the enum values: Follower = 0, Candidate = 1, Leader = 2. If they match, check the timer, how promises are counted, and stepping down for a higher ballot.",
     source: "assay",
     matches: matchKinds("nodes[].role"),
   },
@@ -76,7 +78,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "my_ballot",
     where: "a node's my_ballot",
     culprit:
-      "The next round must be max(my_ballot.round, promised.round) + 1. Compare ballots by round, then by proposer.",
+      "It is (0, 0) until start_election sets it to (max(my_ballot.round, promised.round) + 1, id). Check that formula, the timer, and that ballots compare by round, then proposer.",
     source: "assay",
     matches: matchKinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
   },
@@ -85,7 +87,7 @@ export const runbook: readonly RunbookRow[] = [
     where: "accepts_len, which is too high",
     condition: "it is too high",
     culprit:
-      "After an election, next_slot must be 1 + the highest slot in merged. Values must go to the leader with the highest ballot, not the lowest id, which may be cut off.",
+      "Each value takes one slot. Check the schedule, that values go once to the leader with the highest ballot, and that a new leader's next_slot is 1 + the highest slot in merged.",
     source: "assay",
     matches: (place) => place.kind === "nodes[].accepts_len" && excess(place) > 0,
   },
@@ -94,14 +96,14 @@ export const runbook: readonly RunbookRow[] = [
     where: "accepts_len, which is too low",
     condition: "it is too low",
     culprit:
-      "Values were dropped while there was no leader, the leader doesn't accept its own proposals, or a gap wasn't filled with a no-op.",
+      "Each value waits for a leader, which accepts it and broadcasts Accept. Check the schedule, how the loop finds the leader, Accept's delivery and handler, and that no-ops fill gaps.",
     source: "assay",
     matches: (place) => place.kind === "nodes[].accepts_len" && excess(place) < 0,
   },
   {
     id: "accepts_len",
     where: "a node's accepts_len",
-    culprit: "Check the preceding fields and the field order: accepts come before learned.",
+    culprit: "Accepts come before learned slots. Check the field order and widths.",
     source: "assay",
     matches: matchKinds("nodes[].accepts_len"),
   },
@@ -109,21 +111,23 @@ export const runbook: readonly RunbookRow[] = [
     id: "slot",
     where: "the slot of an accept or of a learned value",
     culprit:
-      "The slots aren't sorted (Go maps), or are sorted as strings. If a slot is skipped, the gap wasn't filled with a no-op.",
+      "Slots start at 0, and are written in numerical order. Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.",
     source: "assay",
     matches: matchKinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
   },
   {
     id: "accept-ballot",
     where: "the ballot of an accept",
-    culprit: "An Accept below promised was stored, or a recovered slot kept its old ballot.",
+    culprit:
+      "An Accept stores its ballot if b >= promised, even for a recovered slot. Check that handler, recovery and the timing of elections.",
     source: "assay",
     matches: matchKinds("nodes[].accepts[].ballot.round", "nodes[].accepts[].ballot.proposer"),
   },
   {
     id: "no-op",
     where: "a value_len that is not 0 where a no-op stands",
-    culprit: "This slot should hold a no-op, which is written as an empty value.",
+    culprit:
+      "This slot should hold a no-op, which is an empty value. Check how a new leader fills gaps.",
     source: "assay",
     matches: (place) =>
       matchKinds("nodes[].accepts[].value_len", "nodes[].learned[].value_len")(place) &&
@@ -132,23 +136,24 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "accept-value",
     where: "the value of an accept",
-    culprit: "Recovery didn't choose the value with the highest accepted ballot.",
+    culprit:
+      "A value is val-<i>, with i counted from 0 and no NUL. Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.",
     source: "assay",
     matches: matchKinds("nodes[].accepts[].value_len", "nodes[].accepts[].value"),
   },
   {
     id: "learned_len",
     where: "a node's learned_len",
-    culprit: `${LEARNED_FEWER} ${LEARNED_MORE}`,
+    culprit: `${LEARNED} ${LEARNED_FEWER} ${LEARNED_MORE}`,
     source: "assay",
     matches: matchKinds("nodes[].learned_len"),
-    culpritAt: (place) => (excess(place) > 0 ? LEARNED_MORE : LEARNED_FEWER),
+    culpritAt: (place) => `${LEARNED} ${excess(place) > 0 ? LEARNED_MORE : LEARNED_FEWER}`,
   },
   {
     id: "learned-value",
     where: "a learned value",
     culprit:
-      "The value was decided without a quorum of distinct acceptors for one ballot, or it was overwritten after being learned.",
+      "A value is learned once a quorum accepts it under one ballot, and never changes. Check that quorum, and the slot and value in Decided.",
     source: "assay",
     matches: matchKinds("nodes[].learned[].value_len", "nodes[].learned[].value"),
   },

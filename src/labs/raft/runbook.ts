@@ -1,5 +1,5 @@
 import {
-  CHECK_NETWORK,
+  CHECK_TIMING_FIRST,
   matchKinds,
   nodeCountRow,
   nodeIdRow,
@@ -19,23 +19,19 @@ export const runbook: readonly RunbookRow[] = [
     matches: matchKinds("magic"),
   },
   nodeCountRow("assay"),
-  {
-    ...nodeIdRow,
-    culprit:
-      "The nodes aren't sorted by id (check for map iteration), or an earlier field is missing, extra or the wrong size.",
-  },
+  nodeIdRow,
   {
     id: "current_term",
     where: "a node's current_term",
     culprit:
-      "The election timer must run for 150 + splitmix64(seed ^ id ^ t) % 150 ticks. Reset it on a granted vote, on AppendEntries and when stepping down. If nearly everything differs, check that the first multiplier of splitmix64 ends in E7B5, despite the course's unit test.",
+      "Each election raises the term, so check the heartbeats and the timer: 150 + splitmix64(seed ^ id ^ t) % 150 ticks, reset by an election, a granted vote, AppendEntries or a higher term. If nobody leads, check how votes are granted, counted and delivered. If nearly everything differs, check that splitmix64's first multiplier ends in E7B5, despite the course's unit test.",
     source: "assay",
     matches: matchKinds("nodes[].current_term"),
   },
   {
     id: "voted_for",
     where: "a node's voted_for",
-    culprit: `Write the i64 -1, not 0, if the node hasn't voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn't count as voting in it. ${CHECK_NETWORK}`,
+    culprit: `${CHECK_TIMING_FIRST} The bug may also be in RequestVote, or in clearing the vote, which only a higher term does. Write the i64 -1, not 0, if the node hasn't voted.`,
     source: "assay",
     matches: matchKinds("nodes[].voted_for"),
   },
@@ -43,7 +39,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "role",
     where: "a node's role",
     culprit:
-      "Check the enum values: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply. So must a candidate that gets an AppendEntries of its own term. Two leaders, or a leader and a candidate, are valid while one of them is cut off.",
+      "Check the enum values (Follower = 0, Candidate = 1, Leader = 2), the timer, and how votes are delivered and counted. A node steps down on a higher term, even in a reply, and a candidate also on AppendEntries of its own term. Two leaders are valid while one is cut off.",
     source: "assay",
     matches: matchKinds("nodes[].role"),
   },
@@ -51,7 +47,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "commit_index",
     where: "a node's commit_index",
     culprit:
-      "propose must call advance_commit (for a single node). The majority includes the leader, and only entries of the current term count. Followers learn of a commit from the next AppendEntries, even one without entries.",
+      "After propose and each successful reply, advance_commit commits up to the last current-term entry that a majority (counting the leader) has. Followers learn of it from the next AppendEntries, even an empty one. If the logs are wrong too, start with the schedule, how the loop finds the leader, and replication.",
     source: "assay",
     matches: matchKinds("nodes[].commit_index"),
   },
@@ -59,7 +55,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "log_len",
     where: "a node's log_len",
     culprit:
-      "Truncate only at the first conflict, then append the rest. Every AppendEntries, even a heartbeat, carries the entries from next_index on. After a rejection, decrement next_index and resend at once. After a success, set it to match_index. If a leader's log is off by one entry, check that the no-op is appended at a heartbeat, and only when needed.",
+      "Check the schedule, that commands wait for a leader, and that it adds a no-op only when needed. Every AppendEntries, even a heartbeat, carries the entries after next_index, and followers truncate only at a conflict. A success sets next_index to match_index; a rejection decrements it and resends at once.",
     source: "assay",
     matches: matchKinds("nodes[].log_len"),
   },
@@ -67,7 +63,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "entry-term",
     where: "a log entry's term",
     culprit:
-      "RequestVote must check that the candidate's log is up to date, and AppendEntries must check prev_term.",
+      "An entry keeps the term of the leader that created it. Check the timing of elections and commands, that RequestVote compares logs, and that AppendEntries checks prev_term and replaces conflicts.",
     source: "assay",
     matches: matchKinds("nodes[].log[].term"),
   },
@@ -75,7 +71,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "entry-payload",
     where: "a log entry's payload_len or payload",
     culprit:
-      "The payload is cmd-<i>, not p<i> with two digits, and has no NUL. A no-op has an empty payload.",
+      "A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.",
     source: "assay",
     matches: matchKinds("nodes[].log[].payload_len", "nodes[].log[].payload"),
   },

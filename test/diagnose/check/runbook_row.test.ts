@@ -192,7 +192,7 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
   const low = await reportOnChange("zab", "nodes[].current_epoch", -1);
   expect(high.first_divergence.culprit).toEqual(low.first_divergence.culprit);
   expect(describeRunbook(withoutViolations(high))).toBe(
-    `Row "a node's current_epoch or accepted_epoch". Assay's advice: An epoch that is too high points to a wrong formula, or to extra elections caused by a failing handshake, timers or heartbeats.`,
+    `Row "a node's current_epoch or accepted_epoch". Assay's advice: ${high.first_divergence.corrected_advice}`,
   );
   expect(asVersion02(high).first_divergence).not.toHaveProperty("corrected_advice");
 });
@@ -200,8 +200,8 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
 test.each([
   ["zab", "nodes[].history[].zxid.epoch", 1, /^A zxid /, /payload/],
   ["zab", "nodes[].history[].zxid.counter", 1, /^A zxid /, /payload/],
-  ["zab", "nodes[].history[].payload_len", 1, /^payload_len /, /zxid/],
-  ["zab", "nodes[].history[].payload", 1, /^A payload /, /zxid|payload_len/],
+  ["zab", "nodes[].history[].payload_len", 1, /^A payload /, /zxid/],
+  ["zab", "nodes[].history[].payload", 1, /^A payload /, /zxid/],
   ["paxos", "nodes[].learned_len", 1, /too high/, /too low/],
   ["paxos", "nodes[].learned_len", -1, /too low/, /too high/],
 ])(
@@ -227,7 +227,7 @@ test("history entries in a different order have only the published row", async (
   wrong.set(b.bytes, a.offset);
   const report = await reportOn(scenario, wrong);
   expect(idsOf(report)).toEqual(["history-entry", "history-entry"]);
-  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry": Broadcasts must go/);
+  expect(describeRunbook(report)).toMatch(/^Row "inside a history entry".*: A history lists/);
 });
 
 test("if the bytes show the cause, the line says where the row's advice is", async () => {
@@ -256,6 +256,33 @@ test("a reworded row keeps the course's text for the details, and isn't withheld
   expect(describeRunbook(report)).toBe(`Row "commit_index". Assay's advice: ${advice}`);
   expect(renderText(report, undefined, true)).toContain(`"commit_index": ${published_text}\n`);
   expect(asVersion02(report).first_divergence.culprit).not.toHaveProperty("published_text");
+});
+
+test.each([
+  ["zab", "node_count", "Check that --nodes is parsed correctly."],
+  ["zab", "role", "Check the enum values: Looking = 0, Following = 1, Leading = 2."],
+  [
+    "zab",
+    "epochs",
+    "Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.",
+  ],
+  [
+    "zab",
+    "last_zxid",
+    "A new epoch must reset the counter to 0, so that the first proposal has counter 1.",
+  ],
+  [
+    "zab",
+    "last_committed",
+    "try_commit miscounts the quorum, or propose() doesn't call try_commit (which a single node needs).",
+  ],
+  ["zab", "history-entry", "Broadcasts must go to the peers in ascending id order."],
+  ["kv", "keys", "A map isn't sorted before it is written (Go)."],
+  ["kv", "end", "The program prints a trailing newline."],
+  ["kv", "followers", "heal() read the leader's log after it began to change followers."],
+  ["raft", "node_count", undefined],
+])("%s's row %s has the course's text only if the course published one", (lab, id, published) => {
+  expect(findLab(lab).runbook.find((row) => row.id === id).published_text).toBe(published);
 });
 
 /** A's roles are 1, 1 and 2. */
@@ -347,7 +374,7 @@ test("an HTML report names the published row", async () => {
 });
 
 test("an old report without published_row is parsed, and gives the same text", async () => {
-  const report = await reportOnChange("zab", "nodes[].last_committed.counter", -1);
+  const report = await reportOnChange("zab", "magic");
   const { first_divergence } = asVersion02(report);
   expect(first_divergence).not.toHaveProperty("published_row");
   const { value } = parseResponse(reportSchema, { ...report, first_divergence });
