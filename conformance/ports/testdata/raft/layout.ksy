@@ -7,7 +7,7 @@ seq:
     -assay-culprit: The magic must be DSERAFT1, eight bytes without a NUL.
   - id: node_count
     type: u4
-    -assay-culprit: Check that --nodes is parsed correctly.
+    -assay-culprit: node_count is a u32 that equals --nodes. Check its width, and how the flag is parsed.
   - id: nodes
     type: nodes
     repeat: expr
@@ -17,41 +17,41 @@ types:
     seq:
       - id: term
         type: u8
-        -assay-culprit: RequestVote must check that the candidate's log is up to date, and AppendEntries must check prev_term.
+        -assay-culprit: An entry keeps the term of the leader that created it. Check the timing of elections and commands, that RequestVote compares logs, and that AppendEntries checks prev_term and replaces conflicts.
       - id: payload_len
         type: u4
         doc: 0 for a no-op
-        -assay-culprit: The payload is cmd-<i>, not p<i> with two digits, and has no NUL. A no-op has an empty payload.
+        -assay-culprit: A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.
       - id: payload
         type: str
         size: payload_len
         encoding: ASCII
         doc: 'ASCII: the client command, cmd-0, cmd-1, …; empty for a no-op'
-        -assay-culprit: The payload is cmd-<i>, not p<i> with two digits, and has no NUL. A no-op has an empty payload.
+        -assay-culprit: A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.
   nodes:
     seq:
       - id: id
         type: u4
         doc: nodes are in ascending id order
-        -assay-culprit: The nodes aren't sorted by id (check for map iteration), or an earlier field is missing, extra or the wrong size.
+        -assay-culprit: Nodes are written in ascending id order, from 0. Check for an unsorted map, or an earlier field that is missing, extra or the wrong size.
       - id: current_term
         type: u8
-        -assay-culprit: The election timer must run for 150 + splitmix64(seed ^ id ^ t) % 150 ticks. Reset it on a granted vote, on AppendEntries and when stepping down. If nearly everything differs, check that the first multiplier of splitmix64 ends in E7B5, despite the course's unit test.
+        -assay-culprit: 'Each election raises the term, so check the heartbeats and the timer: 150 + splitmix64(seed ^ id ^ t) % 150 ticks, reset by an election, a granted vote, AppendEntries or a higher term. If nobody leads, check how votes are granted, counted and delivered. If nearly everything differs, check that splitmix64''s first multiplier ends in E7B5, despite the course''s unit test.'
       - id: voted_for
         type: s8
         doc: -1 = none
-        -assay-culprit: 'Write the i64 -1, not 0, if the node hasn''t voted. Clear the vote on a higher term (become_follower), but not on an AppendEntries of the same term. Learning of a term doesn''t count as voting in it. The bug is often outside the protocol: check the random numbers, the message delays and which links are cut.'
+        -assay-culprit: This field depends on whose timer expires first, so start with the random numbers, the timer and message delivery. The bug may also be in RequestVote, or in clearing the vote, which only a higher term does. Write the i64 -1, not 0, if the node hasn't voted.
       - id: role
         type: u1
         enum: nodes_role
         doc: Follower = 0, Candidate = 1, Leader = 2
-        -assay-culprit: 'Check the enum values: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply. So must a candidate that gets an AppendEntries of its own term. Two leaders, or a leader and a candidate, are valid while one of them is cut off.'
+        -assay-culprit: Check the enum values (Follower = 0, Candidate = 1, Leader = 2), the timer, and how votes are delivered and counted. A node steps down on a higher term, even in a reply, and a candidate also on AppendEntries of its own term. Two leaders are valid while one is cut off.
       - id: commit_index
         type: u8
-        -assay-culprit: propose must call advance_commit (for a single node). The majority includes the leader, and only entries of the current term count. Followers learn of a commit from the next AppendEntries, even one without entries.
+        -assay-culprit: After propose and each successful reply, advance_commit commits up to the last current-term entry that a majority (counting the leader) has. Followers learn of it from the next AppendEntries, even an empty one. If the logs are wrong too, start with the schedule, how the loop finds the leader, and replication.
       - id: log_len
         type: u4
-        -assay-culprit: Truncate only at the first conflict, then append the rest. Every AppendEntries, even a heartbeat, carries the entries from next_index on. After a rejection, decrement next_index and resend at once. After a success, set it to match_index. If a leader's log is off by one entry, check that the no-op is appended at a heartbeat, and only when needed.
+        -assay-culprit: Check the schedule, that commands wait for a leader, and that it adds a no-op only when needed. Every AppendEntries, even a heartbeat, carries the entries after next_index, and followers truncate only at a conflict. A success sets next_index to match_index; a rejection decrements it and resends at once.
       - id: log
         type: nodes_log
         repeat: expr

@@ -7,7 +7,7 @@ seq:
     -assay-culprit: The magic must be DSEZAB01, not DSEZAB1 or DSEZAB02.
   - id: node_count
     type: u4
-    -assay-culprit: Check that --nodes is parsed correctly.
+    -assay-culprit: node_count is a u32 that equals --nodes. Check its width, and how the flag is parsed.
   - id: nodes
     type: nodes
     repeat: expr
@@ -17,63 +17,63 @@ types:
     seq:
       - id: epoch
         type: u4
-        -assay-culprit: A new epoch must reset the counter to 0, so that the first proposal has counter 1.
+        -assay-culprit: propose() builds each zxid from the leader's epoch and a counter that restarts at 1 in each epoch. Check both parts, their encoding, and that last_zxid comes from the last transaction.
       - id: counter
         type: u4
-        -assay-culprit: A new epoch must reset the counter to 0, so that the first proposal has counter 1.
+        -assay-culprit: propose() builds each zxid from the leader's epoch and a counter that restarts at 1 in each epoch. Check both parts, their encoding, and that last_zxid comes from the last transaction.
   nodes_last_committed:
     seq:
       - id: epoch
         type: u4
-        -assay-culprit: try_commit miscounts the quorum, or propose() doesn't call try_commit (which a single node needs).
+        -assay-culprit: After propose() and each Ack, try_commit commits what a quorum has, counting the leader. Followers commit on Commit or Heartbeat. Check the quorum, and that Ack and Commit are sent, delivered and applied.
       - id: counter
         type: u4
-        -assay-culprit: try_commit miscounts the quorum, or propose() doesn't call try_commit (which a single node needs).
+        -assay-culprit: After propose() and each Ack, try_commit commits what a quorum has, counting the leader. Followers commit on Commit or Heartbeat. Check the quorum, and that Ack and Commit are sent, delivered and applied.
   nodes_history_zxid:
     seq:
       - id: epoch
         type: u4
-        -assay-culprit: A zxid is the leader's epoch, then a counter that begins at 1 in each epoch and has no gaps. Broadcasts must go to the peers in ascending id order.
+        -assay-culprit: A zxid is the leader's epoch, then a counter that begins at 1 in each epoch and has no gaps. Check how the schedule and propose() build the entry, and whether a proposal was lost, repeated or reordered. A history lists transactions in the order proposed. Check that the queue and each link keep that order, and that broadcasts go to peers in ascending id order.
       - id: counter
         type: u4
-        -assay-culprit: A zxid is the leader's epoch, then a counter that begins at 1 in each epoch and has no gaps. Broadcasts must go to the peers in ascending id order.
+        -assay-culprit: A zxid is the leader's epoch, then a counter that begins at 1 in each epoch and has no gaps. Check how the schedule and propose() build the entry, and whether a proposal was lost, repeated or reordered. A history lists transactions in the order proposed. Check that the queue and each link keep that order, and that broadcasts go to peers in ascending id order.
   nodes_history:
     seq:
       - id: zxid
         type: nodes_history_zxid
       - id: payload_len
         type: u4
-        -assay-culprit: payload_len is a u32 that counts the payload's bytes, without a NUL. Broadcasts must go to the peers in ascending id order.
+        -assay-culprit: A payload is zab-<i>, with i counted from 0, and payload_len counts its bytes, without a NUL. Check how the schedule and propose() build the entry, and whether a proposal was lost, repeated or reordered. A history lists transactions in the order proposed. Check that the queue and each link keep that order, and that broadcasts go to peers in ascending id order.
       - id: payload
         type: str
         size: payload_len
         encoding: ASCII
         doc: 'ASCII: the client command, zab-0, zab-1, …'
-        -assay-culprit: A payload is zab- followed by the proposal number, starting at 0. If only the number is wrong, a proposal was lost or reordered. Broadcasts must go to the peers in ascending id order.
+        -assay-culprit: A payload is zab-<i>, with i counted from 0, and payload_len counts its bytes, without a NUL. Check how the schedule and propose() build the entry, and whether a proposal was lost, repeated or reordered. A history lists transactions in the order proposed. Check that the queue and each link keep that order, and that broadcasts go to peers in ascending id order.
   nodes:
     seq:
       - id: id
         type: u4
         doc: nodes are in ascending id order
-        -assay-culprit: The nodes aren't sorted by id, or an earlier field is missing, extra or the wrong size.
+        -assay-culprit: Nodes are written in ascending id order, from 0. Check for an unsorted map, or an earlier field that is missing, extra or the wrong size.
       - id: role
         type: u1
         enum: nodes_role
         doc: Looking = 0, Following = 1, Leading = 2
-        -assay-culprit: 'Check the enum values: Looking = 0, Following = 1, Leading = 2.'
+        -assay-culprit: 'Check the enum values: Looking = 0, Following = 1, Leading = 2. If they match, check the election.'
       - id: current_epoch
         type: u4
-        -assay-culprit: Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.
+        -assay-culprit: become_leader picks a higher epoch and accepts it, as followers do on NewEpoch. check_discovery and NewLeader then set current_epoch. Check this discovery handshake, message delivery, and whether an election or timer never starts the handshake, or repeats it.
       - id: accepted_epoch
         type: u4
-        -assay-culprit: Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.
+        -assay-culprit: become_leader picks a higher epoch and accepts it, as followers do on NewEpoch. check_discovery and NewLeader then set current_epoch. Check this discovery handshake, message delivery, and whether an election or timer never starts the handshake, or repeats it.
       - id: last_zxid
         type: nodes_last_zxid
       - id: last_committed
         type: nodes_last_committed
       - id: history_len
         type: u4
-        -assay-culprit: The history has too few or too many entries. Check the schedule of proposals, propose(), a follower's filter for Propose, and what happens when the leader changes.
+        -assay-culprit: The history has too few or too many entries. Only propose(), Propose (which drops an out-of-order zxid) and NewLeader may change it. Check those, the schedule and queue of proposals, and message delivery.
       - id: history
         type: nodes_history
         repeat: expr
