@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { TEST_PROJECTS, type TestProject } from "../../../scripts/exam/test_projects.ts";
 import { HINTS } from "../../../src/cli/export/test_messages.ts";
+import { runbook } from "../../../src/labs/zab/runbook.ts";
 import { BEYOND_COURSE } from "../../../src/report/course/course_messages.ts";
 import {
   type Damage,
@@ -78,8 +79,7 @@ const splice =
   (dump) =>
     Uint8Array.from([...dump].toSpliced(at, removed, ...added));
 const [NODE_COUNT, ROLE, EPOCH] = [8, 16, 17];
-const PROTOCOL =
-  "Look for a bug in the discovery handshake. For example, the leader's new epoch must also be above its current_epoch.";
+const PROTOCOL = runbook.find(({ id }) => id === "epochs")?.culprit;
 const MOVED = `${HINTS.moved} ${HINTS.widths} nodes[0].role. ${HINTS.otherwise} ${PROTOCOL}`;
 
 /** Each row has a corruption, its hint, and whether the course's rules could explain it. */
