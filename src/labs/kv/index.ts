@@ -14,7 +14,6 @@ import { layout } from "./layout.ts";
 import { layoutChanges } from "./map_orders.ts";
 import { misreadings } from "./misreadings.ts";
 import { narration, tracking } from "./narration.ts";
-import { findOrigin } from "./origin_messages.ts";
 import { declaration, type KvParameters, REPLICAS, resolve, stepsOf } from "./parameters.ts";
 import { brokenRules, places, sameRules } from "./places.ts";
 import { protocolBugs } from "./protocol_bugs.ts";
@@ -23,6 +22,7 @@ import { start } from "./run.ts";
 import { runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
 import { shortening } from "./shorter_run.ts";
+import { findValueSource } from "./value_source_messages.ts";
 
 /**
  * The published scenarios (docs/specification/kv.md). Their hashes only verify the simulation;
@@ -67,7 +67,7 @@ export const kv = defineLab({
   steps: stepsOf,
   start,
   shortening,
-  findOrigin,
+  findValueSource,
   // Each operation needs memory for a log entry, a key and an entry of the snapshot. A run with
   // many distinct keys gets a margin, because it doesn't fit beside the very largest transfers.
   weigh: ({ ops, keys }) => ops * 50 + Math.min(ops, keys) * 5,

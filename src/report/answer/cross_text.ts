@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { causeListBlocks, progressBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
-import { originBlocks } from "../dump/advice_text.ts";
+import { valueSourceBlocks } from "../dump/advice_text.ts";
 import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
 import { nodeTableBlock } from "../dump/node_table_text.ts";
 import { rebuiltBlock, withRebuiltDump } from "../dump/rebuilt_dump.ts";
@@ -135,12 +135,12 @@ function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOp
   );
   if (report.rebuilt === undefined) return opening;
   const dump = withRebuiltDump(report);
-  const { nodes, origin, runbook } = chooseAdvice(dump, summary);
+  const { nodes, valueSource, runbook } = chooseAdvice(dump, summary);
   const blocks = [
     rebuiltBlock(report),
     nodeTableBlock(nodes),
     // Omit all advice, which an exam of this port would weigh against its cause.
-    ...originBlocks(origin && { ...origin, check: [] }),
+    ...valueSourceBlocks(valueSource && { ...valueSource, check: [] }),
     ...runbookBlocks(dump, runbook === "shifted" ? runbook : "name"),
     block("rerun", port.case === answer.shownCase ? null : report.reproduce.command),
   ];

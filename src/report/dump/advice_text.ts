@@ -1,5 +1,5 @@
 import { describeRunbook } from "../diagnosis/runbook_line.ts";
-import type { OriginDocument, Report } from "../schema.ts";
+import type { Report, ValueSourceDocument } from "../schema.ts";
 import { asDetails, type Block, block } from "../text_parts/block.ts";
 import type { DumpAdvice } from "./dump_advice.ts";
 import { nodeTableBlock } from "./node_table_text.ts";
@@ -11,24 +11,30 @@ import { withRebuiltDump } from "./rebuilt_dump.ts";
  * Shows what else is wrong with the state. With `isReversed`, the verdict describes the expected
  * side, so the entry that the actual side lacks or adds is a detail.
  */
-export function stateBlocks({ nodes, entry, origin }: DumpAdvice, isReversed: boolean): Block[] {
+export function stateBlocks(
+  { nodes, entry, valueSource }: DumpAdvice,
+  isReversed: boolean,
+): Block[] {
   return [
     nodeTableBlock(nodes),
     ...asDetails([block("entry", entry?.sentence)], isReversed || entry?.isDetail === true),
-    ...originBlocks(origin),
+    ...valueSourceBlocks(valueSource),
   ];
 }
 
-export function originBlocks(origin: OriginDocument | null): Block[] {
-  if (origin === null) return [];
-  return [block("origin", origin.sentence, origin.example), block("check", ...origin.check)];
+export function valueSourceBlocks(valueSource: ValueSourceDocument | null): Block[] {
+  if (valueSource === null) return [];
+  return [
+    block("origin", valueSource.sentence, valueSource.example),
+    block("check", ...valueSource.check),
+  ];
 }
 
-/** Labels the runbook line and the origin's check, for formats that have no --details. */
-export function listAdviceNotes(submitted: Report, { runbook, origin }: DumpAdvice): string[] {
+/** Labels the runbook line and the value source's check, for formats that have no --details. */
+export function listAdviceNotes(submitted: Report, { runbook, valueSource }: DumpAdvice): string[] {
   const line = describeRunbook(withRebuiltDump(submitted), runbook);
   return [
     ...(line === null ? [] : [`runbook: ${line}`]),
-    ...(origin?.check.length ? [`check: ${origin.check.join(" ")}`] : []),
+    ...(valueSource?.check.length ? [`check: ${valueSource.check.join(" ")}`] : []),
   ];
 }

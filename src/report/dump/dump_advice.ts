@@ -18,7 +18,7 @@ import {
   type ReportSummary,
   withoutGuesses,
 } from "../report_summary.ts";
-import type { NodeTable, OriginDocument, Report } from "../schema.ts";
+import type { NodeTable, Report, ValueSourceDocument } from "../schema.ts";
 import { showsEmptyList } from "./node_table_text.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
 
@@ -28,7 +28,7 @@ import { withRebuiltDump } from "./rebuilt_dump.ts";
  */
 export interface DumpAdvice {
   readonly nodes: NodeTable | null;
-  readonly origin: OriginDocument | null;
+  readonly valueSource: ValueSourceDocument | null;
   /** The first wrong entry of a list, if it follows the first wrong field. */
   readonly entry: { readonly sentence: string; readonly isDetail: boolean } | null;
   readonly runbook: RunbookExtent;
@@ -36,7 +36,7 @@ export interface DumpAdvice {
 
 /** How the main finding of an exam's log relates to a case of that exam. */
 export interface ExamLead {
-  /** Whether the lead says what the bug is, which makes `nodes` and `origin` redundant. */
+  /** Whether the lead says what the bug is, which makes `nodes` and `valueSource` redundant. */
   readonly namesBug: boolean;
   /** Whether the lead may not explain the case, so that the runbook is the only guidance. */
   readonly needsRunbook: boolean;
@@ -53,29 +53,32 @@ export function chooseAdvice(
 ): DumpAdvice {
   const report = withRebuiltDump(submitted);
   const cause = namedCauseOf(summary);
-  const origin = findRelevantOrigin(report, cause);
+  const valueSource = findRelevantSource(report, cause);
   const nodes = lead?.namesBug || cause || hasMoved(report) ? null : (report.nodes ?? null);
   const entry = nodes && showsEmptyList(nodes, report) ? null : describeLaterEntry(report);
   const isEntryDetail = namesExplanation(summary) || mayBeOtherRun(report);
   return {
     nodes,
-    origin: lead?.namesBug ? null : origin,
+    valueSource: lead?.namesBug ? null : valueSource,
     entry: entry === null ? null : { sentence: entry, isDetail: isEntryDetail },
-    runbook: chooseRunbookExtent(report, { cause, origin, lead }),
+    runbook: chooseRunbookExtent(report, { cause, valueSource, lead }),
   };
 }
 
-/** Moves "cause not found" to the details if an origin's check already says where to look. */
-export function withoutNotFound(summary: ReportSummary, { origin }: DumpAdvice): ReportSummary {
+/** Moves "cause not found" to the details if a value source's check already says where to look. */
+export function withoutNotFound(
+  summary: ReportSummary,
+  { valueSource }: DumpAdvice,
+): ReportSummary {
   const saysNotFound = summary.causes.length === 0 && summary.searchTarget !== null;
-  return saysNotFound && origin?.check.length ? withoutGuesses(summary, () => false) : summary;
+  return saysNotFound && valueSource?.check.length ? withoutGuesses(summary, () => false) : summary;
 }
 
 /**
- * Returns the origin, unless `cause` explains the whole dump. A guessed scenario has none either,
+ * Returns the values' source, unless `cause` explains the whole dump. A guessed scenario has none either,
  * because another run's values come from other operations.
  */
-function findRelevantOrigin(report: Report, cause: Cause | undefined): OriginDocument | null {
+function findRelevantSource(report: Report, cause: Cause | undefined): ValueSourceDocument | null {
   const isExplained = cause !== undefined && certaintyLabel(cause) !== "in part";
   return isExplained || report.guess ? null : (report.origin ?? null);
 }
@@ -83,7 +86,7 @@ function findRelevantOrigin(report: Report, cause: Cause | undefined): OriginDoc
 /** The findings that the runbook's advice might contradict. */
 interface Rivals {
   readonly cause: Cause | undefined;
-  readonly origin: OriginDocument | null;
+  readonly valueSource: ValueSourceDocument | null;
   readonly lead: ExamLead | undefined;
 }
 
@@ -108,12 +111,12 @@ function hasOnlyMoved(report: Report): boolean {
 
 /**
  * Whether a row's advice, which depends only on the first wrong field, gives way to better
- * evidence. Any row yields to `progress`, to an origin's check, to an exam's lead, and to a
+ * evidence. Any row yields to `progress`, to a value source's check, to an exam's lead, and to a
  * confirmed bug from another row. Assay's own advice also yields to an unconfirmed cause, and to a
  * broken invariant that the cause doesn't explain.
  */
-function yieldsToFindings(report: Report, row: RunbookRow, { cause, origin, lead }: Rivals) {
-  if (report.progress?.withheld_rows.includes(row.id) || origin?.check.length) return true;
+function yieldsToFindings(report: Report, row: RunbookRow, { cause, valueSource, lead }: Rivals) {
+  if (report.progress?.withheld_rows.includes(row.id) || valueSource?.check.length) return true;
   if (lead?.needsRunbook) return false;
   const rowOfCause = cause?.findings[0]?.runbook_row;
   if (lead) return row.id !== rowOfCause;

@@ -31,7 +31,7 @@ export interface Operation extends SnapshotEntry {
   readonly isPut: boolean;
 }
 
-/** A wrong entry and its origin. `last` is the last committed operation on its key. */
+/** A wrong entry and its source. `last` is the last committed operation on its key. */
 export type WrongEntry = SnapshotEntry &
   (
     | { readonly kind: "replaced" | "deleted"; readonly put: number; readonly last: number }

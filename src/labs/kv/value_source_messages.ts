@@ -5,9 +5,14 @@ import type { Work } from "../../base/work.ts";
 import { ascii } from "../../dumps/layout/value.ts";
 import { SplitMix64 } from "../kernel/splitmix64.ts";
 import type { ParsedDumps } from "../lab.ts";
-import type { Origin } from "../parts/origin.ts";
-import { drawOperation, type TracedSnapshot, traceSnapshot, type WrongEntry } from "./origins.ts";
+import type { ValueSource } from "../parts/value_source.ts";
 import type { KvParameters } from "./parameters.ts";
+import {
+  drawOperation,
+  type TracedSnapshot,
+  traceSnapshot,
+  type WrongEntry,
+} from "./value_sources.ts";
 
 /** Describes where a wrong snapshot's values come from, and what that suggests checking. */
 
@@ -29,7 +34,10 @@ const MIN_PERCENT = 80;
 const MAX_PERCENT_CORRECT = 20;
 
 /** Returns null if the snapshot can't be traced, or if all of its entries are correct. */
-export function* findOrigin(parameters: KvParameters, dumps: ParsedDumps): Work<Origin | null> {
+export function* findValueSource(
+  parameters: KvParameters,
+  dumps: ParsedDumps,
+): Work<ValueSource | null> {
   const traced = yield* traceSnapshot(parameters, dumps);
   if (traced === null || traced.wrong.length === 0) return null;
   const { entries, wrong, missing } = traced;

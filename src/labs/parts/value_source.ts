@@ -2,8 +2,8 @@
  * Where the values in a wrong dump come from in the correct run. These are facts about the user's
  * dump, so they hold whatever the bug is.
  */
-export interface Origin {
-  /** The dump's entries by the lab's kinds of origin, and the expected entries that it lacks. */
+export interface ValueSource {
+  /** The dump's entries by the lab's kinds of source, and the expected entries that it lacks. */
   readonly counts: Readonly<Record<string, number>>;
   /** States the counts. */
   readonly sentence: string;
