@@ -11,7 +11,7 @@ import type { Hypothesis } from "./hypotheses.ts";
 
 /**
  * The variants of one candidate cause. Empty for a cause that Assay can't simulate, such as a dump
- * of the wrong step. Its output in other scenarios is unknown: the program may repeat the mistake.
+ * of the wrong step. Scenarios are ranked as if it passed them all, but the program may repeat it.
  */
 export type CauseVariants = readonly Hypothesis[];
 
@@ -67,7 +67,9 @@ export async function bestDistinguishingScenario(
       (hypothesis) => precomputedLetter(lab, hypothesis, listed) ?? ran.get(hypothesis) ?? UNKNOWN,
     );
     const pairs = scoreDistinctPairs(letters, known.length);
-    if (pairs > best.pairs) best = { id: listed.id, pairs };
+    // A scenario qualifies only if two simulated causes differ there.
+    const simulated = letters.filter((_, i) => rivals[i]?.length !== 0);
+    if (pairs > best.pairs && scoreDistinctPairs(simulated, 0) > 0) best = { id: listed.id, pairs };
   }
   return best.id;
 }
@@ -82,7 +84,7 @@ function lettersOf(
   rivals: readonly CauseVariants[],
   letter: (hypothesis: Hypothesis) => string,
 ): string[][] {
-  return rivals.map((rival) => (rival.length === 0 ? [UNKNOWN] : rival.map(letter)));
+  return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
 }
 
 /**
