@@ -35,8 +35,8 @@ testRows(1, PLACES)("a log in %s gets a report that quotes its line as text", as
   await enter(page, `--- FAIL: TestHash\n    ${line}\nFAIL`);
   await waitForVerdict(page, "byte 29");
   expect(await page.locator(".asked summary").innerText()).toContain("Checked as ZAB, scenario A");
-  expect(await page.locator(".origin code").innerText()).toBe(line);
-  expect(await page.locator(".origin mark").innerText()).toBe(WRONG);
+  expect(await page.locator(".paste-source code").innerText()).toBe(line);
+  expect(await page.locator(".paste-source mark").innerText()).toBe(WRONG);
   expect(await overflowsWindow(page)).toBe(false);
 });
 

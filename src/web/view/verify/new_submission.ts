@@ -6,7 +6,7 @@ import type { FileContent } from "../parts/drop.tsx";
 import type { DumpFile } from "../parts/props.ts";
 import { startsWithMagic } from "./dropped_set.ts";
 import { dumpForLink } from "./held_files.ts";
-import type { PasteOrigin } from "./paste_origin.ts";
+import type { PasteSource } from "./paste_source.ts";
 
 /** A submission that replaces the current one. */
 export interface NewSubmission {
@@ -15,7 +15,7 @@ export interface NewSubmission {
   /** Changes to the URL state. A null subject means that Assay must recognise the run. */
   readonly address: Partial<PageState>;
   /** Set if the hash or dump was extracted from pasted text. */
-  readonly origin?: PasteOrigin | undefined;
+  readonly source?: PasteSource | undefined;
 }
 
 export interface Refusal {

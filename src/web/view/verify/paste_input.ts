@@ -7,7 +7,7 @@ import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
 import type { PasteAction } from "../../engine/resolve_paste.ts";
 import { chooseLabForText, labOfCommand } from "../../model/run_command.ts";
 import { fileSubmission, type NewSubmission, type Refusal } from "./new_submission.ts";
-import type { LogOrigin } from "./paste_origin.ts";
+import type { LogSource } from "./paste_source.ts";
 import { interpretPaste, lookUpFlags } from "./pasted_text.ts";
 
 export interface PasteInput {
@@ -19,7 +19,7 @@ export interface PasteInput {
   takePaste(action: PasteAction, text: string): void;
   takeChoice(hash: HashChoice): void;
   /** Submits a hash from a log. */
-  takeLoggedHash(origin: LogOrigin, subject: Subject | null): void;
+  takeLoggedHash(source: LogSource, subject: Subject | null): void;
   /** Closes the choices, and abandons text that is still being read. */
   dismissPaste(): void;
 }
@@ -67,10 +67,10 @@ export function usePasteInput({
     if (subject !== null && namesRun(subject)) remember(subject);
     return subject ?? chosen;
   };
-  const submitHash = (sha256: string, subject: Subject | null, origin?: LogOrigin) =>
-    submit({ held: null, runLog: null, address: { subject, sha256 }, origin });
-  const takeLoggedHash = (origin: LogOrigin, subject: Subject | null) =>
-    submitHash(origin.sha256, subject && adopt(subject), origin);
+  const submitHash = (sha256: string, subject: Subject | null, source?: LogSource) =>
+    submit({ held: null, runLog: null, address: { subject, sha256 }, source });
+  const takeLoggedHash = (source: LogSource, subject: Subject | null) =>
+    submitHash(source.sha256, subject && adopt(subject), source);
 
   const act = async (action: PasteAction, text: string) => {
     const name = "the pasted text";
@@ -88,8 +88,8 @@ export function usePasteInput({
         );
       case "listing": {
         const file = { name: "the decoded hex listing", dump: action.dump };
-        const origin = { kind: "listing", sha256: await sha256Hex(action.dump) } as const;
-        return submit({ ...fileSubmission(file, adopt(action.subject), labs, served), origin });
+        const source = { kind: "listing", sha256: await sha256Hex(action.dump) } as const;
+        return submit({ ...fileSubmission(file, adopt(action.subject), labs, served), source });
       }
       case "hash":
         return submitHash(action.sha256, adopt(action.subject));

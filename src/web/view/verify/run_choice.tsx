@@ -38,7 +38,7 @@ export function RunChoice({
       isOpen={error !== null || isTyping}
     >
       {isAsking && (
-        <RunQuestion {...{ what, lab, recognised }} isListing={check.origin?.kind === "listing"} />
+        <RunQuestion {...{ what, lab, recognised }} isListing={check.source?.kind === "listing"} />
       )}
       {isAsking && (recognition !== null || what === "hash") && (
         <LikelyScenarios {...{ lab, guess, recognised }} choose={form.takeCommand} />

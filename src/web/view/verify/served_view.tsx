@@ -16,8 +16,8 @@ import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
 import { CopyLine } from "../parts/copy.tsx";
 import type { DumpFile, ViewProps } from "../parts/props.ts";
 import { ExpectedHashView } from "./expected_hash.tsx";
-import { describeWithheld, OriginNote, WithheldVerdict } from "./paste_notes.tsx";
-import { findOrigin } from "./paste_origin.ts";
+import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
+import { findPasteSource } from "./paste_source.ts";
 import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 import type { SubmissionProps } from "./submission.ts";
@@ -40,11 +40,11 @@ export function ServedView({
   const scenario = report?.scenario ?? subject.scenario ?? "";
   const listed = lab.scenarios.find(({ id }) => id === scenario);
   const guess = guessIn(state);
-  const origin = findOrigin(
+  const source = findPasteSource(
     held === null ? state.sha256 : (report?.actual.sha256 ?? null),
     held !== null,
   );
-  const withheld = describeWithheld(origin, report);
+  const withheld = describeWithheld(source, report);
   const showBytes = async ({ name, dump }: DumpFile) => {
     const { bytes, ...rules } = await fetchRecordedDump(lab.id, scenario);
     setFilesToCompare({
@@ -93,7 +93,7 @@ export function ServedView({
         checksEvents={false}
         shown={submission.set.find(({ dump }) => dump === submitted)}
       />
-      <OriginNote {...{ origin, subject }} />
+      <PasteSourceNote {...{ source, subject }} />
       <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
       <div class="result">
         {runLog !== null && (
@@ -105,9 +105,9 @@ export function ServedView({
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
         )}
         {submitted !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
-        {origin !== null && withheld !== null && (
+        {source !== null && withheld !== null && (
           <WithheldVerdict
-            {...{ origin }}
+            {...{ source }}
             sentence={withheld}
             onHash={(confirmed) => submission.takeLoggedHash(confirmed, subject)}
           />

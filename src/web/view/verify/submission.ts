@@ -9,7 +9,7 @@ import type { DumpInSet } from "./dropped_set.ts";
 import { useHeldFiles } from "./held_files.ts";
 import { dumpSubmission, type NewSubmission, NO_SUBMISSION } from "./new_submission.ts";
 import { type PasteInput, usePasteInput } from "./paste_input.ts";
-import { noteOrigin } from "./paste_origin.ts";
+import { notePasteSource } from "./paste_source.ts";
 import { inServedLab } from "./recognise_submission.ts";
 import { useRecognition } from "./recognition.ts";
 import { useSubmittedSet } from "./submitted_set.ts";
@@ -108,8 +108,8 @@ export function useSubmission(
     [remember, showInVerify],
   );
   const show = useCallback(
-    ({ held, runLog, address, origin }: NewSubmission) => {
-      noteOrigin(address.sha256 ?? null, origin ?? null);
+    ({ held, runLog, address, source }: NewSubmission) => {
+      notePasteSource(address.sha256 ?? null, source ?? null);
       hold(held, runLog);
       showInVerify({ sha256: null, ...NO_DUMP, ...address });
     },
