@@ -98,10 +98,12 @@ export function defineEndpoint<
 >(
   declared: EndpointDoc<T, Q> & {
     readonly isForAnyLab?: Any;
+    /** Whether to treat this request as if it had no query string. */
+    ignoresQuery?(c: AppContext): boolean;
     handle(call: ParsedRequest<T, Q, Any>): Response | Promise<Response>;
   },
 ): Endpoint {
-  const { handle, ...doc } = declared;
+  const { handle, ignoresQuery, ...doc } = declared;
   const { isForAnyLab } = doc;
   return {
     ...doc,
@@ -115,7 +117,8 @@ export function defineEndpoint<
         const lab =
           doc.takes === "nothing" ? null : await loadRequestedLab(c, registry, runContext);
         if (!isForAnyLab && lab?.simulation === null) throw needsSimulationError(lab, doc);
-        const { run, ...parsed } = await parseRequest(c, lab, doc, runContext, readScenario);
+        const url = ignoresQuery?.(c) ? c.req.url.replace(/\?.*/, "") : c.req.url;
+        const { run, ...parsed } = await parseRequest(c, url, lab, doc, runContext, readScenario);
         const subject = isForAnyLab
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
@@ -167,6 +170,7 @@ function needsSimulationError({ id }: LabAdapter, { operationId }: EndpointDoc):
  */
 async function parseRequest(
   c: AppContext,
+  url: string,
   lab: LabAdapter | null,
   { takes, query: declaration, requestBody }: EndpointDoc,
   runContext: RequestRunContext,
@@ -179,7 +183,7 @@ async function parseRequest(
     : [];
   const body = readScenario === undefined ? null : String(await readScenario(runContext));
   if (body !== null) await runContext.beforeParsing(body);
-  const { values, rest } = readQuery(c.req.url, declaration, body === null ? scenarioKeys : []);
+  const { values, rest } = readQuery(url, declaration, body === null ? scenarioKeys : []);
   const parameters = body === null ? rest : readQuery(`form:?${body}`, {}, scenarioKeys).rest;
   // The client may have put the scenario in the body by mistake, so the error points to the URL.
   const missingMessage = requestBody ? `${NO_SCENARIO} in the URL` : NO_SCENARIO;

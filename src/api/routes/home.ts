@@ -4,6 +4,7 @@ import { ENGINE_VERSION } from "../../labs/version.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
 import { MANUAL } from "../../report/manual_address.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
+import type { AppContext } from "../http/app_env.ts";
 import { exampleHashUrl } from "../http/example_url.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
@@ -33,10 +34,12 @@ export const home = defineEndpoint({
       content: plain("text/plain", "text/html"),
     },
   },
+  // Mail and chat programs add their own parameters to links.
+  ignoresQuery: wantsWebUi,
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };
     const served = await servedLabs(c);
-    if (hasWebUi(c) && negotiate(c.req.header("Accept"), REPRESENTATIONS) === "html") {
+    if (wantsWebUi(c)) {
       const page =
         served.length === 0
           ? await pageFile(c, "/index.html", headers)
@@ -52,6 +55,10 @@ export const home = defineEndpoint({
     );
   },
 });
+
+function wantsWebUi(c: AppContext): boolean {
+  return hasWebUi(c) && negotiate(c.req.header("Accept"), REPRESENTATIONS) === "html";
+}
 
 function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const width = Math.max(...[...served, ...labs].map(({ id }) => id.length));
