@@ -59,6 +59,15 @@ const pasteText = (text: string, selector: string) => async (page: Page) => {
 const [hashA, hashB, wrongHash] = [dumpA, dumpB, dumpA.with(29, 4)].map((dump) =>
   hash("sha256", dump),
 );
+const LONG_LOG = Object.entries({ A: dumpA, B: dumpB, C: dumpC, D: dumpD })
+  .map(
+    ([id, dump]) => `=== RUN   TestHashes/${id}
+    zab_test.go:28: starting the cluster
+    zab_test.go:41: got ${hash("sha256", dump.with(29, 4))}, want ${hash("sha256", dump)}
+--- FAIL: TestHashes/${id} (0.04s)
+`,
+  )
+  .join("");
 /** Cuts node 4 off from all others in both directions. */
 const OUTAGE = [0, 1, 2, 3].flatMap((other) => [`700,1500,4,${other}`, `700,1500,${other},4`]);
 
@@ -79,6 +88,20 @@ const STATES: Readonly<Record<string, State>> = {
       ".hash-choices",
     ),
   },
+  "verify-log-failures": { address: "", reach: pasteText(LONG_LOG, ".why[aria-busy=false]") },
+  "verify-log-restored": {
+    address: "",
+    async reach(page) {
+      await pasteText(LONG_LOG, ".failures")(page);
+      await page.goBack();
+      await page.getByRole("button", { name: "Check this text" }).waitFor();
+    },
+  },
+  "verify-log-expected": {
+    address: "",
+    reach: pasteText(`test.cc:4: Assertion \`h == "${hashA}"' failed.`, ".hash-choices"),
+  },
+  "verify-run": { address: "#verify?lab=zab&scenario=A", reach: waitFor(".expected-hash") },
   "verify-short-listing": {
     address: "",
     reach: pasteText(

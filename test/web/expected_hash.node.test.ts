@@ -55,7 +55,8 @@ test("the curl command follows the typed flags, and prints the hash that is show
   await page.locator(".own-flags .error").waitFor();
   expect(await button.count()).toBe(0);
   await field.fill("");
-  expect(await copiedBy(button)).toContain("kv/expected?scenario=A&");
+  await page.locator(".own-flags .error").waitFor({ state: "detached" });
+  expect(await button.count()).toBe(0);
 });
 
 test("the page shows an error and no hash for wrong flags", async () => {

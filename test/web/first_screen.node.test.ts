@@ -9,20 +9,16 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { dropFile, dropFiles, VIEWPORT } from "../../scripts/support/browser.ts";
 import { INLINE_SCRIPT_HASH } from "../../src/api/http/headers.ts";
-import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { findScenario } from "../../src/labs/named_scenarios.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { DEFAULT_EXAMPLE } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
-import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { overflowsWindow, violations } from "./axe.ts";
-import { runMiniflareScript } from "./miniflare_script.ts";
 import { copiedBy, paste, recordTexts, settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
 
@@ -94,13 +90,16 @@ describe("the first screen", () => {
   test("has a labelled example, which opens even if clicked before the scripts run", async () => {
     const { page, run } = await openWaiting();
     const example = page.getByRole("button", { name: "Example A ZAB with a bug" });
-    const said = await seen(example.locator("b"));
-    const cause = await seen(example.locator("b + span"));
     await example.click();
     run();
     await page.getByText("example.bin, 366 bytes").waitFor();
-    await expect.poll(() => seen(page.locator(".verdict").first())).toContain(said);
-    await page.getByRole("heading", { name: `found ${cause}` }).waitFor();
+    await expect
+      .poll(() => seen(page.locator(".verdict").first()))
+      .toContain("last_zxid.counter is 4, expected 5");
+    await page.getByRole("heading", { name: "found Counters begin at 0 instead of 1" }).waitFor();
+    const [title, id] = await edgesOf(page, ".causes > .finding > :is(h3, .bug-id)");
+    expect(id.left - title.right).toSatisfy((gap) => gap > 0 && gap < 30);
+    expect(id.top).toBeLessThan(title.bottom);
     expect(await overflowsWindow(page)).toBe(false);
     await page.locator(".replay .wrong .stage").waitFor();
     await page.locator(".panes .actual .differs").first().waitFor();
@@ -130,86 +129,89 @@ describe("the first screen", () => {
     await page.getByText(`${published(paxos, "B").command} --dump > dump.bin`).waitFor();
   });
 
-  test("has curl commands that give the same answers as its examples and its list, and fail on a mismatch", async () => {
-    const cwd = mkdtempSync(join(tmpdir(), "assay-curl-"));
-    onTestFinished(() => rmSync(cwd, { recursive: true }));
-    const { files, layouts } = exampleFiles();
-    for (const file of files) if (file) writeFileSync(join(cwd, file.name), file.bytes);
-    for (const layout of layouts) writeFileSync(join(cwd, layout.name), layout.text);
-    const { example, bug } = DEFAULT_EXAMPLE;
-    writeFileSync(join(cwd, "dump.bin"), dumpWith(scenarioById(zab, example), { bug, variant: 0 }));
-    const page = await open();
-    await page.getByText(ORACLE).first().waitFor();
-    await page.getByText("Check a dump or compare two files with curl").click();
-    const commands = await page
-      .locator(":is(.paste, .door:not(.ci)) .copy code", { hasText: "curl" })
-      .allInnerTexts();
-    const answers = commands.map((line) =>
-      spawnSync("sh", ["-c", line], { cwd, encoding: "utf8" }),
-    );
-    expect(answers).toMatchObject([
-      { status: 0, stdout: await seen(page.locator(".hashes code").first()) },
-      { status: 22, stdout: expect.stringContaining(bug) },
-      { status: 22, stdout: expect.stringContaining("accounts[1].interest") },
-    ]);
-  });
-
-  test("shows its three panels in order, and their main commands without scrolling at 1280 by 800", async () => {
-    const page = await open();
-    await page.setViewportSize({ width: 1280, height: 800 });
-    expect(await page.locator(".door h2").allInnerTexts()).toEqual([
-      "Test in CI",
-      "Expected hashes",
-      "Test locally",
-    ]);
-    for (const part of [
-      page.locator(".ci").getByText("SUITE=auto"),
-      page.locator(".ci").getByText("--suite auto --cross"),
-      page.getByText("LAB=zab PROGRAM=./zabctl"),
-      page.getByText("assay exam --lab zab --program ./zabctl"),
-      page.getByText("assay serve"),
-      page.locator(".dropzone"),
-    ]) {
-      const bottom = await part.evaluate(
-        (element) => element.getBoundingClientRect().bottom + scrollY,
-      );
-      expect(bottom).toBeLessThan(800);
-    }
-  });
-
   test.each([
-    [1280, 800],
+    [1280, 720],
     [390, 844],
   ])(
-    "puts the drop zone first at %i by %i, also in tab order, and the labs and the box next to it",
+    "fits its input area at %i by %i, which grows from six lines up to a limit",
     async (width, height) => {
       const page = await open();
       await page.setViewportSize({ width, height });
       await settled(page);
-      await page.keyboard.press("Tab");
-      await page.keyboard.press("Enter");
-      await page.keyboard.press("Tab");
-      expect(await page.locator(".dropzone input:focus").count()).toBe(1);
-      expect(await page.locator("main [tabindex]").count()).toBe(0);
-      const [zone, labs, box] = await edgesOf(page, ".dropzone, .labs, .own-flags textarea");
-      expect(zone.bottom).toBeLessThan((height * 2) / 3);
-      expect(Math.max(labs.bottom, box.bottom)).toBeLessThan(height * 0.8);
-      if (width > height) expect(box.left).toBeGreaterThan(zone.right);
-      else expect(labs.top).toBeGreaterThan(zone.bottom);
+      const parts = await edgesOf(page, ".labs, .input-area, .examples, .home > section");
+      expect(parts.filter(({ top }, i) => top < (parts[i - 1]?.bottom ?? 0))).toEqual([]);
+      expect(await page.locator(".home h2").allInnerTexts()).toEqual([
+        "Expected hashes",
+        "Test in CI",
+        "Test locally",
+      ]);
+      const box = page.getByLabel("Paste your flags");
+      const heights: number[] = [];
+      for (const lines of [0, 8, 100, 200]) {
+        await box.fill("x\n".repeat(lines).trimEnd());
+        heights.push(
+          await box.evaluate((area) =>
+            Math.round(area.clientHeight / Number.parseFloat(getComputedStyle(area).lineHeight)),
+          ),
+        );
+        const [area] = await edgesOf(page, ".input-area");
+        expect(area.bottom + (await page.evaluate(() => scrollY))).toBeLessThan(height);
+      }
+      expect(heights).toEqual([6, 8, heights[3], expect.any(Number)]);
+      expect(await overflowsWindow(page)).toBe(false);
     },
   );
 
-  test("has both examples beside the box, or right below it on a phone", async () => {
+  test("leads the keyboard through the labs, the box, the file button and the examples", async () => {
     const page = await open();
-    const [box, ...examples] = await edgesOf(page, ".paste, .example");
-    expect(examples.map(({ left, top }) => left > box.right && top < box.bottom)).toEqual([
-      true,
-      true,
-    ]);
+    await settled(page);
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    for (const control of [
+      ...(await page.locator(".labs button").all()),
+      page.getByLabel("Paste your flags"),
+      page.getByLabel("Choose files"),
+      page.getByRole("button", { name: "Example a ZAB" }),
+    ]) {
+      await page.keyboard.press("Tab");
+      expect(await control.and(page.locator(":focus")).count()).toBe(1);
+    }
+    await page.keyboard.press("Enter");
+    await page.getByText("example.bin, 366 bytes").waitFor();
+  });
+
+  test("draws a tab's focus ring inside the tab, where the list can't clip it", async () => {
+    const page = await open();
     await page.setViewportSize({ width: 390, height: 844 });
-    const tops = (await edgesOf(page, ".dropzone, .paste, .example, .ci")).map(({ top }) => top);
-    expect(tops).toEqual([...new Set(tops)].sort((a, b) => a - b));
-    expect(await overflowsWindow(page)).toBe(false);
+    await page.getByRole("link", { name: "Assay", exact: true }).press("Tab");
+    const ring = await page.locator("nav :focus-visible").evaluate((tab) => {
+      const { outlineWidth, outlineOffset } = getComputedStyle(tab);
+      return [outlineWidth, outlineOffset];
+    });
+    expect(ring).toEqual(["2px", "-2px"]);
+  });
+
+  test.each([
+    ["More about CI", "SUITE=auto"],
+    ["More about local tests", "sh dumps.sh"],
+  ])("links to the manual: %s", async (name, words) => {
+    const page = await open();
+    await page.getByRole("link", { name }).click();
+    await page.waitForURL(/\/docs\//);
+    await page.getByText(words).first().waitFor();
+  });
+
+  test("opens with a tracking parameter, which other clients still can't pass", async () => {
+    const page = await open("?utm_source=a&utm_source=b#verify?lab=zab&scenario=A");
+    expect(await seen(page.locator(".expected-hash code"))).toBe(
+      published(zab, "A").listed?.sha256,
+    );
+    for (const [path, Accept] of [
+      ["/?utm_source=a", "*/*"],
+      ["/v1/labs?utm_source=a", "text/html,*/*"],
+    ]) {
+      expect((await fetch(ORACLE + path, { headers: { Accept } })).status).toBe(400);
+    }
   });
 
   test("shows each hash on one line at 1280 px, even in a wide font", async () => {
@@ -226,21 +228,6 @@ describe("the first screen", () => {
       }),
     );
     expect(lineCounts).toEqual(Array(zab.scenarios.length + 1).fill(1));
-  });
-
-  test("has a Miniflare test that passes a correct dump and explains a wrong one", async () => {
-    const page = await open();
-    await settled(page);
-    await page.getByRole("button", { name: raft.name, exact: true }).click();
-    const script = await copiedBy(page.getByRole("button", { name: "the JavaScript test" }));
-    const dump = dumpWith(published(raft, "A"));
-    expect(runMiniflareScript(script, dump)).toMatchObject({ status: 0, stderr: "" });
-    expect(runMiniflareScript(script, dump.with(16, 99))).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining("current_term"),
-    });
-    await page.getByRole("link", { name: "a JavaScript test" }).click();
-    expect(await seen(page.locator(":target"))).toBe("From a JavaScript test");
   });
 
   test("gives the hash for flags that were pasted before the scripts ran", async () => {
@@ -268,13 +255,9 @@ describe("the first screen", () => {
   }, async () => {
     const page = await open();
     const example = page.getByRole("button", { name: "Example Two files" });
-    const [said, hint] = [
-      await seen(example.locator("b")),
-      await seen(example.locator("b + span")),
-    ];
     await example.click();
-    await page.getByRole("heading", { name: `go.bin, byte 25: ${said}` }).waitFor();
-    await page.locator(".result").getByText(hint).waitFor();
+    await page.getByRole("heading", { name: "go.bin, byte 25: accounts[1].interest" }).waitFor();
+    await page.locator(".result").getByText("A division may round toward zero").waitFor();
     const share = await page.getByRole("button", { name: "Save report" }).boundingBox();
     expect((share?.y ?? Infinity) + (share?.height ?? 0)).toBeLessThan(VIEWPORT.height);
   });
@@ -367,11 +350,11 @@ describe("a dropped file", () => {
   }, async () => {
     const page = await open();
     await dropFile(page, "dump.bin", new Uint8Array());
-    await page.locator(".dropzone").getByText("dump.bin is empty").waitFor();
+    await page.getByRole("alert").getByText("dump.bin is empty").waitFor();
     await dropFile(page, "log.txt", Buffer.from("node 0 term=1\n"));
     await page.getByText("It is text, not a dump of a built-in lab.").waitFor();
     await page.getByRole("link", { name: "Verify" }).click();
-    await page.locator(".dropzone").waitFor();
+    await page.locator(".input-area").waitFor();
     await dropFile(page, "state.bin", new Uint8Array(64));
     await page.getByText("state.bin is loaded. Add a second file to compare it with.").waitFor();
     await expect.poll(() => page.locator("h1:focus").count()).toBe(1);
@@ -380,7 +363,7 @@ describe("a dropped file", () => {
     await page.getByRole("heading", { name: "state.bin, byte 9" }).waitFor();
     // Verify must not lead back here.
     await page.getByRole("link", { name: "Verify" }).click();
-    await page.locator(".dropzone").waitFor();
+    await page.locator(".input-area").waitFor();
     // Imitate slow rendering: the dump is recognised as A before the next frame ends.
     await page.evaluate(() => {
       const start = setTimeout;

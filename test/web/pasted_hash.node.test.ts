@@ -30,8 +30,9 @@ testRows(3, [
   expect(await page.evaluate(() => scrollY)).toBe(0);
   expect(await page.getByLabel("You ran").count()).toBe(isInferred ? 1 : 0);
   await page.goBack();
+  await page.getByRole("button", { name: "Check this text" }).waitFor();
   await settled(page);
-  expect(await fieldOf(page).inputValue()).toBe("");
+  expect((await fieldOf(page).inputValue()).toLowerCase()).toContain(WRONG);
 });
 
 test("the command decides the scenario, even if the hash is correct in another", async () => {

@@ -37,7 +37,81 @@ testRows(1, PLACES)("a log in %s gets a report that quotes its line as text", as
   expect(await page.locator(".asked summary").innerText()).toContain("Checked as ZAB, scenario A");
   expect(await page.locator(".paste-source code").innerText()).toBe(line);
   expect(await page.locator(".paste-source mark").innerText()).toBe(WRONG);
+  await page
+    .getByText(`If your program printed ${CORRECT.slice(0, 8)}… instead, the test itself is wrong.`)
+    .waitFor();
+  expect(await page.locator(".failures").count()).toBe(0);
   expect(await overflowsWindow(page)).toBe(false);
+});
+
+testRows(1, PLACES)("a log in %s with only an expected hash offers nothing", async (_, enter) => {
+  const page = await open();
+  await enter(page, `test.cc:4: Assertion \`h == "${CORRECT}"' failed.`);
+  await page.locator(".hash-choices").waitFor();
+  expect(await page.locator(".hash-choices").innerText()).toBe(
+    "This text has only the expected hash of ZAB, scenario A. Paste your program's command, with the hash that it printed on the next line.",
+  );
+});
+
+test("a published hash is offered as another scenario's output, and never becomes a match", async () => {
+  const page = await open();
+  const other = published(zab, "C").listed?.sha256;
+  await intoBox(page, `got ${other}, want ${CORRECT}`);
+  await check(page, other);
+  await page.getByText("Checked as ZAB, scenario A").waitFor();
+  await waitForVerdict(page, "MISMATCH");
+  await page.goBack();
+  await check(page, other);
+  await page.getByText("change", { exact: true }).click();
+  await page.getByRole("combobox", { name: "Scenario" }).selectOption("C");
+  await waitForVerdict(page, "it may be your test's expected value");
+});
+
+test("the keyboard opens each of several failures, and Back restores their text", async () => {
+  const page = await open();
+  const log = `got ${WRONG}, want ${CORRECT}\nsecret: got ${WRONG}, want ${B.listed?.sha256}`;
+  await intoBox(page, log);
+  await waitForVerdict(page, "byte 29");
+  await page.reload();
+  const second = page.getByRole("button", { name: `ZAB, scenario B ${WRONG.slice(0, 8)}` });
+  await second.press("Enter");
+  await page.getByText("Checked as ZAB, scenario B").waitFor();
+  expect(await second.and(page.locator("[aria-pressed=true]:focus")).count()).toBe(1);
+  expect(await page.locator(".quoted-lines").innerText()).toContain("secret");
+  expect(page.url()).not.toContain("secret");
+  expect(await violations(page)).toEqual([]);
+  await page.goBack();
+  await waitForVerdict(page, "byte 29");
+  expect(await page.locator(".quoted-lines").innerText()).not.toContain("secret");
+
+  await page.goBack();
+  const box = page.getByLabel("a hash to check");
+  const submit = page.getByRole("button", { name: "Check this text" });
+  await submit.waitFor();
+  expect(await box.inputValue()).toBe(log);
+  await box.press("End");
+  await box.press("Space");
+  await settled(page);
+  await submit.waitFor();
+  expect(page.url()).toBe(`${ORACLE}/`);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await waitForVerdict(page, "byte 29");
+  await page.getByRole("link", { name: "Assay", exact: true }).click();
+  await settled(page);
+  expect(await box.inputValue()).toBe("");
+});
+
+test("plain hex is decoded, unlike the same file, and a part of it gets no verdict", async () => {
+  const page = await open();
+  const plain = (dump: Uint8Array) => Buffer.from(dump).toString("hex").replace(/.{60}/g, "$&\n");
+  await intoBox(page, plain(WRONG_DUMP));
+  await waitForVerdict(page, "byte 29");
+  await page.getByText("Your program itself must write raw bytes.").waitFor();
+  await paste(page, `$ ${A.command} --dump | xxd -p\n${plain(DUMP.subarray(0, 150))}`);
+  await waitForVerdict(page, "The listing ends early");
+  await dropFile(page, "dump.txt", Buffer.from(plain(DUMP)));
+  await waitForVerdict(page, "changed in transit");
 });
 
 test("the user chooses among several scenarios, also on a result's page", async () => {
@@ -49,8 +123,9 @@ test("the user chooses among several scenarios, also on a result's page", async 
   await check(page, WRONG);
   await waitForVerdict(page, "byte 29");
   await paste(page, log);
-  await page.getByLabel(`Scenario of ${CORRECT.slice(0, 8)}`).selectOption({ index: 0 });
-  await check(page, CORRECT);
+  await page.getByLabel(`Scenario of ${WRONG.slice(0, 8)}`).selectOption({ index: 0 });
+  expect(await page.locator(".hash-choices li").count()).toBe(1);
+  await check(page, WRONG);
   await page.getByText("Checked as ZAB, scenario B").waitFor();
   await waitForVerdict(page, "MISMATCH");
   expect(await page.locator(".hash-choices").count()).toBe(0);
@@ -69,7 +144,8 @@ test("a picked hash is never a match, even after its flags are entered and the p
   await settled(page);
   expect((await texts()).filter((text) => /MATCH|Match\./.test(text))).toEqual([]);
   await page.reload();
-  await page.getByRole("button", { name: "My program printed this hash" }).click();
+  await waitForVerdict(page, "it may be your test's expected value");
+  await paste(page, `${scenario.command}\n${hash("sha256", dumpWith(scenario))}`);
   await page.locator(".verdict.match").waitFor();
 });
 
@@ -152,6 +228,5 @@ test("a custom lab's text dump stays text, even if it looks like a listing or a 
   await paste(page, `got ${WRONG}, want ${recorded}`);
   await waitForVerdict(page, "MISMATCH The hash, checked as ours words");
   await paste(page, `want ${recorded}`);
-  await check(page, recorded);
-  await page.locator(".verdict.match").waitFor();
+  await page.getByText("only the expected hash of ours, case words").waitFor();
 });

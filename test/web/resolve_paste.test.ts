@@ -48,41 +48,139 @@ test.each([
   expect([kind, hash.sha256, nameOf(hash.run)]).toEqual(["picked", BAD, run]);
 });
 
+const describeChoice = ({ sha256, run }) => [sha256, run?.subject.scenario ?? null];
+
 test.each([
-  ["only a published hash", `want ${A.sha256}`, [A.sha256]],
-  ["a passing block", block(A), [A.sha256]],
-  ["a correct hash of other flags", `${OWN_FLAGS}\nwant ${OWN}`, [OWN]],
-  ["a correct hash of another suite", `want ${K01}`, [K01]],
-  ["two unpublished hashes", `${A.sha256} ${BAD} ${WORSE}`, [BAD, WORSE, A.sha256]],
-  ["a wrong and a correct one", `${OWN_FLAGS}\ngot ${BAD}, want ${OWN}`, [BAD, OWN]],
-])("the user chooses the hash in text with %s", async (_, text, hashes) => {
-  const { choices } = await resolve(text);
-  expect(choices.hashes.map(({ sha256 }) => sha256)).toEqual(hashes);
-  expect(choices.runs).toBeNull();
+  ["a published hash", `Assertion \`h == "${A.sha256}"' failed.`, ["ZAB, scenario A"]],
+  ["a passing block", block(A), ["ZAB, scenario A"]],
+  [
+    "a correct hash of other flags",
+    `${OWN_FLAGS}\nwant ${OWN}`,
+    [expect.stringContaining("seed 5")],
+  ],
+  ["a correct hash of another suite", `go: ${K01}`, ["ZAB, scenario K01"]],
+  [
+    "two crashes",
+    `got , want ${A.sha256}\ngot , want ${B.sha256}`,
+    ["ZAB, scenario A", "ZAB, scenario B"],
+  ],
+  [
+    "a list of passing tests",
+    [A, B, C].map(({ sha256 }) => `ok ${sha256}`).join("\n"),
+    ["ZAB, scenario A", "ZAB, scenario B", "ZAB, scenario C"],
+  ],
+])("nothing is offered in text with only %s", async (_, text, owners) => {
+  expect((await resolve(text)).choices).toMatchObject({ hashes: [], owners });
 });
 
-test("a published hash doesn't settle its own scenario", async () => {
-  expect((await resolve(`go: ${C.sha256}`)).choices.hashes).toMatchObject([{ run: null }]);
-});
-
-test("a hash that is correct in the open run isn't picked", async () => {
+test("a hash that is correct in the open run isn't offered", async () => {
   const chosen = { ...defaultSubject("zab"), parameters };
-  expect(await resolve(`want ${OWN}`, { chosen })).toMatchObject({ kind: "choices" });
+  expect((await resolve(`go: ${OWN}`, { chosen })).choices.hashes).toEqual([]);
 });
+
+test.each([
+  [
+    "two unpublished hashes",
+    `${A.sha256}\n${BAD} ${WORSE}`,
+    [
+      [BAD, "A"],
+      [WORSE, "A"],
+    ],
+  ],
+  ["a wrong and a correct one", `${OWN_FLAGS}\ngot ${BAD}, want ${OWN}`, [[BAD, null]]],
+  ["another scenario's hash", `got ${C.sha256}, want ${A.sha256}`, [[C.sha256, "A"]]],
+  ["another scenario's hash in a block", block(A, C.sha256), [[C.sha256, "A"]]],
+  [
+    "two published hashes without labels",
+    `left: "${C.sha256}"\nright: "${A.sha256}"`,
+    [
+      [C.sha256, "A"],
+      [A.sha256, "C"],
+    ],
+  ],
+  [
+    "one failure whose line has no scenario",
+    `got ${BAD}, want ${A.sha256}\n${"building\n".repeat(9)}got ${WORSE}`,
+    [
+      [BAD, "A"],
+      [WORSE, null],
+    ],
+  ],
+  [
+    "flags that contradict a line's published hash",
+    `${A.flags}\ngot ${BAD}, want ${A.sha256}\ngot ${WORSE}, want ${B.sha256}`,
+    [
+      [BAD, "A"],
+      [WORSE, "A"],
+    ],
+  ],
+])("the user chooses among the wrong hashes in text with %s", async (_, text, hashes) => {
+  expect((await resolve(text)).choices.hashes.map(describeChoice)).toEqual(hashes);
+});
+
+test.each([
+  [
+    "published hashes",
+    `got ${BAD}, want ${A.sha256}\n${WORSE} != ${B.sha256}`,
+    [
+      [BAD, "A"],
+      [WORSE, "B"],
+    ],
+  ],
+  [
+    "flags, after a correct hash",
+    `${OWN_FLAGS}: ${OWN}\n${B.flags}: ${BAD}\n${C.flags}: ${WORSE}`,
+    [
+      [BAD, "B"],
+      [WORSE, "C"],
+    ],
+  ],
+  [
+    "one hash in two scenarios",
+    `${BAD} != ${A.sha256}\n${BAD} != ${B.sha256}`,
+    [
+      [BAD, "A"],
+      [BAD, "B"],
+    ],
+  ],
+  [
+    "another scenario's hash",
+    `got ${C.sha256}, want ${A.sha256}\ngot ${BAD}, want ${B.sha256}`,
+    [
+      [C.sha256, "A"],
+      [BAD, "B"],
+    ],
+  ],
+])("the first wrong hash is picked, and all are listed, by %s", async (_, text, hashes) => {
+  const { hash, failures } = await resolve(text);
+  expect(hash).toBe(failures.hashes.find(({ sha256 }) => sha256 === BAD));
+  expect(failures.hashes.map(describeChoice)).toEqual(hashes);
+});
+
+test.each([
+  [`got ${BAD}, want ${A.sha256}`, A.sha256],
+  [`left: ${A.sha256}\nright: ${BAD}`, A.sha256],
+  [`${A.flags}\ngo: ${BAD}`, null],
+  [`${OWN_FLAGS}\ngot ${BAD}, want ${A.sha256}`, null],
+])(
+  "only the run's own published hash could show that the test is wrong: %j",
+  async (text, beside) => {
+    expect((await resolve(text)).hash.publishedBeside).toBe(beside);
+  },
+);
 
 test.each([
   ["blocks", block(A) + block(B, BAD) + block(C), "zab/B by flags"],
   ["names", `scenario A: ok ${A.sha256}\nscenario B: FAIL ${BAD}`, null],
   [
     "hashes",
-    `TestScenarioA ${A.sha256}\nTestScenarioB ${BAD} != ${B.sha256}`,
+    `TestScenarioA ${A.sha256}\nTestScenarioB ${BAD}\n!= ${B.sha256}`,
     "zab/B by published",
   ],
   ["a rerun hint", `scenario A: ${A.sha256}\nrerun ${A.flags}\nscenario B: ${BAD}`, null],
   ["invalid flags", `${block(A)}${B.flags} --fast 1\ngo: ${BAD}`, null],
   ["labs", block(B) + block(RAFT_A, BAD), "raft/A by flags"],
   ["equal flags in two labs", block(A) + block(RAFT_A, BAD), "raft/A by flags"],
-  ["another scenario's hash", `got ${C.sha256}, want ${A.sha256}`, null],
 ])(
   "several scenarios are offered, and only a hash's own is preselected: %s",
   async (_, text, run) => {
@@ -94,17 +192,47 @@ test.each([
 
 test("a long list is cut, and keeps the unpublished hashes", async () => {
   const { choices } = await resolve(`${(block(A) + block(B)).repeat(50)}${block(C, BAD)}`);
-  expect([choices.hashes[0].sha256, choices.hashes.length, choices.omitted]).toEqual([BAD, 40, 62]);
+  expect([choices.hashes[0].sha256, choices.hashes.length, choices.omitted]).toEqual([BAD, 1, 62]);
+});
+
+test("a long list of failures is cut", async () => {
+  const lines = Array.from(
+    { length: 50 },
+    (_, i) => `got ${String(i).padStart(64, "a")}, want ${A.sha256}`,
+  );
+  const { failures } = await resolve(lines.join("\n"));
+  expect([failures.hashes.length, failures.omitted]).toEqual([40, 10]);
 });
 
 const DUMP = dumpWith(published(zab, "A"));
 
 test.each([
-  ["hex", hex(DUMP)],
-  ["hex in rows as long as a hash", hex(DUMP).replace(/.{64}/g, "$&\n")],
-  ["base64", btoa(String.fromCharCode(...DUMP))],
-])("a dump in %s is still checked as text", async (_, text) => {
-  expect(await resolve(text)).toEqual({ kind: "dump", subject: null });
+  ["one line", hex(DUMP).toUpperCase()],
+  ["rows as long as a hash", hex(DUMP).replace(/.{64}/g, "$&\n")],
+  ["xxd -p, between prompts", `$ xxd -p d\n${hex(DUMP).replace(/.{60}/g, "$&\r\n")}\nme@box:~$ `],
+  ["od -An", hex(DUMP).replace(/../g, " $&").replace(/.{48}/g, "$&\n")],
+])("plain hex with a lab's magic is a listing: %s", async (_, text) => {
+  expect(await resolve(text)).toEqual({ kind: "listing", dump: DUMP, subject: null });
+});
+
+test("base64 stays text, and 64 digits stay a hash", async () => {
+  expect(await resolve(btoa(String.fromCharCode(...DUMP)))).toEqual({
+    kind: "dump",
+    subject: null,
+  });
+  expect(await resolve(hex(DUMP).slice(0, 64))).toMatchObject({ kind: "hash" });
+});
+
+test("plain hex isn't decoded for a custom lab", async () => {
+  const lab = {
+    id: "ours",
+    name: "ours",
+    program: "ours",
+    replaces: null,
+    total: 0,
+    scenarios: [],
+  };
+  expect(await resolve(hex(DUMP), { lab })).toEqual({ kind: "dump", subject: null });
 });
 
 test("a listing's command decides its scenario", async () => {
@@ -116,6 +244,12 @@ test("a listing's command decides its scenario", async () => {
 
 test.each([
   ["build failed\nexit status 2", "Found no flags, SHA-256 hash or hex listing in this text."],
+  ["00112233445566778899", "Found no flags"],
+  [hex(DUMP).slice(0, 99), "odd number of hex digits"],
+  [
+    `${hex(DUMP).slice(0, 32)}\n*\n00`,
+    "line 2, column 1: the * hides repeated rows; run od with -v",
+  ],
   [
     xxd(DUMP).replace(/00000010.*\n/, ""),
     "This hex listing can't be decoded: line 2, column 1: bytes are missing before this row",

@@ -24,10 +24,11 @@ test("a served lab comes first, and the old specification's dumps fail", {
 
   await page.getByText(sha256Of(after)).waitFor();
   expect(await page.locator(".ci .copy code").textContent()).toContain("LAB=myzab SUITE=catalogue");
+  await page.getByText("assay serve --lab ./myzab").waitFor();
   const flags = await page.locator(".hashes .flags").first().innerText();
   await page.getByLabel("Paste your flags").fill(`./zabctl ${flags}`);
   expect(await page.locator(".expected-hash code").innerText()).toBe(sha256Of(after));
-  expect(await page.locator(".own-flags > .copy code").innerText()).toContain(
+  expect(await page.locator("#own-hash > .copy code").innerText()).toContain(
     `/v1/labs/myzab/expected?scenario=${id}&`,
   );
   await page.getByLabel("Paste your flags").fill(`./zabctl ${flags}\n${sha256Of(before)}`);

@@ -12,8 +12,6 @@ export interface LabPreview {
   readonly name: string;
   readonly program: string;
   readonly magic: string | null;
-  /** Whether a correct program based on the course may match only the published hashes. */
-  readonly departs: boolean;
   /** The scenario of the web UI's default example; null unless the example is from this lab. */
   readonly example: string | null;
   /** Only the published scenarios. Listing the others requires loading the engine. */
@@ -46,7 +44,6 @@ export function labPreviews(labs: Labs): LabPreview[] {
     name: lab.name,
     program: lab.program,
     magic: magicOf(lab.layout),
-    departs: lab.course?.fixes === "published-scenarios",
     example: lab.id === DEFAULT_EXAMPLE.lab ? DEFAULT_EXAMPLE.example : null,
     scenarios: lab.scenarios.map((scenario) => ({
       id: scenario.id,

@@ -1,140 +1,164 @@
-import { Problem } from "../../base/errors.ts";
-import { recogniseHash } from "../../diagnose/recognition/recognise.ts";
-import { REGISTRY } from "../../labs/registry.ts";
-import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
-import { defaultSubject, isSameRun, type Subject } from "../../report/page_url.ts";
-import type { Log, LoggedCommand, LoggedHash } from "../model/paste/log.ts";
-import { chooseLabForText } from "../model/run_command.ts";
-import { FlagsError, hashOfRun, type NamedRun, runOfFlags } from "./run_hash.ts";
+import { isSameRun } from "../../report/page_url.ts";
+import type { HashMention, Log, LoggedHash } from "../model/paste/log.ts";
+import {
+  distinctRuns,
+  findLogRuns,
+  type LogContext,
+  type LoggedRun,
+  type LogRuns,
+  type RunWithHash,
+} from "./log_runs.ts";
 
-/** Decides which hash and scenario a pasted log is about, or lists what the user can choose. */
-
-type Preview = LabPreview | ServedPreview;
-
-/** A run that a log identifies. */
-export interface LoggedRun extends NamedRun {
-  readonly source: "flags" | "published";
-}
+/**
+ * Decides which hash and scenario a pasted log is about, or lists what the user can choose. A log
+ * has its test's expected hashes too, so a hash is never offered for a run that it would match.
+ */
 
 export interface HashChoice extends Pick<LoggedHash, "sha256" | "lines"> {
-  /** The run for which this hash is published, if any. */
-  readonly published: string | null;
+  /** The title of a run that expects this hash, if any. It is never `run`. */
+  readonly owner: string | null;
   /** The run that the hash seems to come from; null if the log doesn't say. */
   readonly run: LoggedRun | null;
+  /** The published hash of `run`, if the log has it beside this one. */
+  readonly publishedBeside: string | null;
 }
 
 export interface HashChoices {
-  /** Unpublished hashes come first. */
+  /** Unpublished hashes come first. Empty if the log has only expected hashes. */
   readonly hashes: readonly HashChoice[];
+  /** How many hashes weren't examined. */
   readonly omitted: number;
   /** The runs to choose from, if the log has several scenarios; otherwise null. */
   readonly runs: readonly LoggedRun[] | null;
+  /** The titles of the runs whose expected hashes the log has. */
+  readonly owners: readonly string[];
 }
 
-/** The most hashes to list, and the most commands to parse. */
-const MAX_CHOICES = 40;
-/** A published hash is beside another if it is at most this many lines away, in one section. */
+/** The wrong hashes that Assay picked from a log, in the log's order. */
+export interface LoggedFailures {
+  readonly hashes: readonly HashChoice[];
+  /** How many unpublished hashes weren't examined. */
+  readonly omitted: number;
+}
+
+export type LogDecision =
+  | { readonly kind: "picked"; readonly hash: HashChoice; readonly failures: LoggedFailures | null }
+  | { readonly kind: "choices"; readonly choices: HashChoices };
+
+/** Two hashes are beside each other if they are at most this many lines apart, in one section. */
 const BESIDE_LINES = 4;
 
+/** The hashes on each line of a log, by the line's index. */
+type Lines = ReadonlyMap<number, readonly HashMention[]>;
+
 /**
- * Picks a log's only unpublished hash, unless it is correct or the log has several scenarios.
- * `chosen` is the run to use if the log identifies none.
+ * Picks the first wrong hash if the line of each unpublished hash identifies its run, or else the
+ * only unpublished hash of a log with one scenario. Otherwise the user has to choose.
  */
-export async function chooseInLog(
-  log: Log,
-  { lab, labs, chosen }: { lab: Preview; labs: readonly Preview[]; chosen: Subject | null },
-): Promise<{ readonly picked: HashChoice } | { readonly choices: HashChoices }> {
-  const published = indexPublished([lab, ...labs]);
-  const known = log.hashes.filter(({ sha256 }) => published.has(sha256));
-  const unknown = log.hashes.filter(({ sha256 }) => !published.has(sha256));
-  const listed = [...unknown, ...known].slice(0, MAX_CHOICES);
-  const parsed = await parseCommands(log, listed, known, lab, labs);
-  const ofFlags = distinctRuns([...parsed.values()]);
-  const ofHashes = distinctRuns(known.map(({ sha256 }) => published.get(sha256) ?? null));
-  const validFlags = new Set([...parsed].flatMap(([{ flags }, run]) => (run ? flags : [])));
-  const unparsed = new Set(log.commands.map(({ flags }) => flags)).size - validFlags.size;
-  const hasSeveral = log.namesSeveral || ofFlags.length + unparsed > 1 || ofHashes.length > 1;
-
-  const findRun = (hash: LoggedHash): LoggedRun | null => {
-    const flagged = hasSeveral ? hash.command && parsed.get(hash.command) : ofFlags[0];
-    const beside = known.filter(
-      ({ section, at }) => section === hash.section && Math.abs(at - hash.at) <= BESIDE_LINES,
-    );
-    const [only, other] = distinctRuns(beside.map(({ sha256 }) => published.get(sha256) ?? null));
-    // A hash can't vouch for itself: an unfinished program may print another scenario's.
-    const isEvident = other === undefined && !published.has(hash.sha256);
-    return flagged ?? (isEvident ? only : null) ?? null;
-  };
-  const hashes = listed.map((hash) => ({
-    sha256: hash.sha256,
-    lines: hash.lines,
-    published: published.get(hash.sha256)?.title ?? null,
-    run: findRun(hash),
-  }));
-  const [first] = hashes;
-  const isOnly = new Set(unknown.map(({ sha256 }) => sha256)).size === 1;
-  if (first !== undefined && isOnly && !hasSeveral) {
-    if (!(await isCorrect(first.sha256, first.run?.subject ?? chosen))) return { picked: first };
+export async function chooseInLog(log: Log, context: LogContext): Promise<LogDecision> {
+  const runs = await findLogRuns(log, context);
+  const lines = Map.groupBy(log.mentions, ({ at }) => at);
+  const unpublished = log.hashes.filter(({ sha256 }) => runs.ofPublished(sha256) === null);
+  const wrong = listFailures(lines, runs);
+  // Only the user can tell which of two published hashes the program printed.
+  const firstWrong = wrong.find(({ sha256 }) => runs.ofPublished(sha256) === null);
+  const isSettled = ({ sha256 }: LoggedHash) =>
+    runs.ownerOf(sha256) !== null || wrong.some((failure) => failure.sha256 === sha256);
+  if (firstWrong !== undefined && runs.hashes.every(isSettled)) {
+    const omitted = Math.max(0, unpublished.length - runs.hashes.length);
+    return { kind: "picked", hash: firstWrong, failures: { hashes: wrong, omitted } };
   }
-  const runs = hasSeveral ? distinctRuns([...ofFlags, ...ofHashes]) : null;
-  return { choices: { hashes, omitted: log.hashes.length - hashes.length, runs } };
+
+  const hashes = runs.hashes.flatMap((hash) => offerHash(hash, lines, runs) ?? []);
+  const [only, other] = new Set(unpublished.map(({ sha256 }) => sha256));
+  const [first] = hashes;
+  if (first !== undefined && first.sha256 === only && other === undefined && !runs.hasSeveral) {
+    return { kind: "picked", hash: first, failures: null };
+  }
+  const choices = {
+    hashes,
+    omitted: log.hashes.length - runs.hashes.length,
+    runs: runs.hasSeveral ? runs.all : null,
+    owners: [...new Set(runs.hashes.flatMap(({ sha256 }) => runs.ownerOf(sha256) ?? []))],
+  };
+  return { kind: "choices", choices };
 }
 
-/** Maps each published hash to its run. If labs share a hash, the earlier lab has it. */
-function indexPublished(labs: readonly Preview[]): Map<string, LoggedRun> {
-  const entries = labs.flatMap((lab) =>
-    lab.scenarios.map(({ id, sha256 }) => {
-      // Test a custom lab's program by that lab, even if its test has the replaced lab's hashes.
-      const owner = labs.find((other) => "replaces" in other && other.replaces === lab.id) ?? lab;
-      const subject = { ...defaultSubject(owner.id), scenario: id };
-      const title = `${lab.name}, ${"total" in lab ? "case" : "scenario"} ${id}`;
-      return [sha256, { subject, title, source: "published" }] as const;
-    }),
-  );
-  return new Map(entries.toReversed());
-}
-
-/** Maps the first commands, and those of the listed hashes, to their runs; null if invalid. */
-async function parseCommands(
-  { commands }: Log,
-  listed: readonly LoggedHash[],
-  known: readonly LoggedHash[],
-  lab: Preview,
-  labs: readonly Preview[],
-): Promise<Map<LoggedCommand, LoggedRun | null>> {
-  const runs = new Map<LoggedCommand, LoggedRun | null>();
-  const wanted = [
-    ...commands.slice(0, MAX_CHOICES),
-    ...listed.flatMap(({ command }) => command ?? []),
-  ];
-  const join = (hashes: readonly LoggedHash[]) => hashes.map(({ sha256 }) => sha256).join(" ");
-  for (const command of new Set(wanted)) {
-    // Labs share flags, so look for the program's name or a published hash: first in this run, then
-    // in other runs with the same flags.
-    const alike = known.filter((hash) => hash.command?.flags === command.flags);
-    const own = alike.filter((hash) => hash.command === command);
-    const likely = chooseLabForText(join(alike), lab, labs);
-    const commandLab = chooseLabForText(`${command.line} ${join(own)}`, likely, labs);
-    try {
-      runs.set(command, { ...(await runOfFlags(commandLab, command.flags)), source: "flags" });
-    } catch (error) {
-      if (!(error instanceof FlagsError || error instanceof Problem)) throw error;
-      runs.set(command, null);
+/** Lists the wrong hashes whose own lines have their run's flags or published hash. */
+function listFailures(lines: Lines, runs: LogRuns): HashChoice[] {
+  const examined = new Set(runs.hashes.map(({ sha256 }) => sha256));
+  const failures = new Map<string, HashChoice>();
+  for (const line of lines.values()) {
+    for (const mention of line.filter(({ sha256 }) => examined.has(sha256))) {
+      const beside = findPublishedRun(mention, line, runs);
+      const run = runs.ofFlags(mention) ?? beside;
+      const isOnLine =
+        isSameRun(run?.subject ?? null, beside?.subject ?? null) ||
+        mention.command?.at === mention.at;
+      if (run === null || !isOnLine) continue;
+      const choice = toChoice({ ...mention, lines: [mention.quote] }, run, beside, runs);
+      const key = `${mention.sha256} ${run.title}`;
+      if (choice !== null && !failures.has(key)) failures.set(key, choice);
     }
   }
-  return runs;
+  return [...failures.values()];
 }
 
-function distinctRuns(runs: readonly (LoggedRun | null)[]): LoggedRun[] {
-  const all = [...new Set(runs)].filter((run) => run !== null);
-  return all.filter(
-    (run, i) => all.findIndex(({ subject }) => isSameRun(subject, run.subject)) === i,
+/** Offers a hash with the run that its flags or its neighbours suggest; null if it is correct. */
+function offerHash(hash: LoggedHash, lines: Lines, runs: LogRuns): HashChoice | null {
+  const neighbours =
+    runs.ofPublished(hash.sha256) === null
+      ? listNeighbours(hash, lines).flat()
+      : findComparedWith(hash, lines);
+  const beside = findPublishedRun(hash, neighbours, runs);
+  return toChoice(hash, runs.ofFlags(hash) ?? beside, beside, runs);
+}
+
+/** Returns null for an expected hash, unless it may be the wrong output of another run. */
+function toChoice(
+  { sha256, lines, isWanted }: Pick<LoggedHash, "sha256" | "lines" | "isWanted">,
+  run: RunWithHash | null,
+  beside: RunWithHash | null,
+  runs: LogRuns,
+): HashChoice | null {
+  const owner = runs.ownerOf(sha256);
+  if (owner !== null && (isWanted || run === null || run.expected === sha256)) return null;
+  const isOwnHashBeside = beside !== null && beside.expected === run?.expected;
+  return { sha256, lines, owner, run, publishedBeside: isOwnHashBeside ? beside.expected : null };
+}
+
+/** Returns the run of the published hashes among `others`; null unless there is exactly one. */
+function findPublishedRun(
+  { sha256 }: Pick<HashMention, "sha256">,
+  others: readonly HashMention[],
+  runs: LogRuns,
+): RunWithHash | null {
+  // A hash can't vouch for itself: an unfinished program may print another scenario's.
+  const [only, second] = distinctRuns(
+    others.map((other) => (other.sha256 === sha256 ? null : runs.ofPublished(other.sha256))),
+  );
+  return second === undefined ? (only ?? null) : null;
+}
+
+/** Lists the other hashes beside this one, grouped by their distance in lines. */
+function listNeighbours({ sha256, section, at }: HashMention, lines: Lines): HashMention[][] {
+  return Array.from({ length: BESIDE_LINES + 1 }, (_, distance) =>
+    [...new Set([at - distance, at + distance])]
+      .flatMap((index) => lines.get(index) ?? [])
+      .filter((other) => other.section === section && other.sha256 !== sha256),
   );
 }
 
-/** Whether a built-in lab expects the hash: in this run or, if it is unknown, in any suite. */
-async function isCorrect(sha256: string, subject: Subject | null): Promise<boolean> {
-  if (subject === null) return (await recogniseHash(sha256, REGISTRY)) !== null;
-  const isBuiltIn = REGISTRY.some(({ id }) => id === subject.lab);
-  return isBuiltIn && (await hashOfRun({ subject })).sha256 === sha256;
+/**
+ * Lists the hash that a test seems to compare with this one: each must be the other's only nearest
+ * neighbour. That excludes a list of passing tests, where hashes are merely adjacent.
+ */
+function findComparedWith(hash: HashMention, lines: Lines): HashMention[] {
+  const findNearest = (mention: HashMention) => {
+    const [first, ...others] =
+      listNeighbours(mention, lines).find(({ length }) => length > 0) ?? [];
+    return others.every(({ sha256 }) => sha256 === first?.sha256) ? first : undefined;
+  };
+  const partner = findNearest(hash);
+  return partner !== undefined && findNearest(partner)?.sha256 === hash.sha256 ? [partner] : [];
 }

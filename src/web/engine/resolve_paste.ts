@@ -6,7 +6,7 @@ import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.t
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import type { Paste } from "../model/paste/read_paste.ts";
 import { casesOfCommand, chooseLabForText, labOfCommand } from "../model/run_command.ts";
-import { chooseInLog, type HashChoice, type HashChoices } from "./log_choices.ts";
+import { chooseInLog, type LogDecision } from "./log_choices.ts";
 import { hashOfFlags } from "./run_hash.ts";
 
 /** Describes the state of the page at the moment of a paste. */
@@ -28,8 +28,7 @@ export type PasteAction =
   | { readonly kind: "hash"; readonly sha256: string; readonly subject: Subject | null }
   | { readonly kind: "listing"; readonly dump: Uint8Array; readonly subject: Subject | null }
   | { readonly kind: "dump"; readonly subject: Subject | null }
-  | { readonly kind: "picked"; readonly hash: HashChoice }
-  | { readonly kind: "choices"; readonly choices: HashChoices };
+  | LogDecision;
 
 /** Completes `readPaste` with what only the labs know. Throws a user-facing error for bad text. */
 export async function resolvePaste({
@@ -49,6 +48,10 @@ export async function resolvePaste({
   if (paste.kind === "hash") {
     return { kind: "hash", sha256: paste.sha256, subject: await subjectOf(paste.command) };
   }
+  if (paste.kind === "listing" && paste.isPlain && "total" in lab) {
+    // Plain hex may be what a custom lab's program writes, so don't decode it.
+    return resolvePaste({ text, paste: { kind: "other" }, context });
+  }
   const dump = context.isTyped ? null : await readAsDump(text, paste, context);
   if (dump !== null) return dump;
   switch (paste.kind) {
@@ -64,12 +67,8 @@ export async function resolvePaste({
       }
       return { kind: "listing", dump: decoded, subject: await subjectOf(command) };
     }
-    case "log": {
-      const result = await chooseInLog(paste, { ...context, lab });
-      return "picked" in result
-        ? { kind: "picked", hash: result.picked }
-        : { kind: "choices", ...result };
-    }
+    case "log":
+      return chooseInLog(paste, { ...context, lab });
     case "other":
       throw new Error("Found no flags, SHA-256 hash or hex listing in this text.");
   }
@@ -93,7 +92,7 @@ async function readAsDump(
       return { kind: "dump", subject: run };
     }
   }
-  // Hex and base64 have no spaces, but some of their lines may look like hashes.
+  // Encoded dumps have no spaces, but some of their lines may look like hashes.
   const mayBeEncoded = paste.kind === "other" || (paste.kind === "log" && !text.includes(" "));
   const isBuiltIn = mayBeEncoded && (await recogniseLab(bytes, REGISTRY)) !== null;
   return isBuiltIn ? { kind: "dump", subject: null } : null;

@@ -19,15 +19,13 @@ export function firstScreen(labs: readonly LabPreview[]): VNode {
         served={[]}
         chosen={subject.lab}
         origin={DEFAULT_ORIGIN}
-        error={null}
         Copy={({ label }) => (
           <Button>
             Copy<span class="unseen"> {label}</span>
           </Button>
         )}
-        pasteBox={(lab, renderCurl) => <PasteField lab={lab} curl={renderCurl()} />}
+        pasteBox={(lab) => <PasteField lab={lab} onFiles={noop} />}
         onLab={noop}
-        onFiles={noop}
         onExample={noop}
         onScript={noop}
         onTwoFiles={noop}

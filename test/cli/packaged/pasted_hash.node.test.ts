@@ -30,11 +30,19 @@ test("the installed web UI reports the wrong byte behind a pasted hash, log or l
   const dump = dumpWith(scenario, { bug: "counter-from-zero", variant: 0 });
   const sha256 = hash("sha256", dump);
   const log = `zab_test.go:41: got ${sha256}, want ${scenario.listed?.sha256}`;
-  for (const text of [sha256, `$ ${scenario.command}\n${sha256}$ `, log, xxd(dump)]) {
-    const { page, complaints, elsewhere } = await openPage(browser, url);
+  const failures = `${log}\ngot ${"0".repeat(64)}, want ${published("D").listed?.sha256}`;
+  const plain = Buffer.from(dump).toString("hex");
+  for (const text of [sha256, `$ ${scenario.command}\n${sha256}$ `, failures, xxd(dump), plain]) {
+    const { page, complaints, elsewhere } = await openPage(
+      browser,
+      new URL("/?utm_source=x", url).href,
+    );
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
     await page.getByLabel("a hash to check").press("ControlOrMeta+V");
     await page.locator(".verdict", { hasText: "byte 29" }).waitFor({ timeout: 60_000 });
+    await page.goBack();
+    await page.getByRole("button", { name: "Check this text" }).waitFor();
+    expect(await page.getByLabel("a hash to check").inputValue()).toBe(text);
     expect([...complaints, ...elsewhere]).toEqual([]);
     await page.close();
   }

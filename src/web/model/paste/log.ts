@@ -8,23 +8,35 @@ import { findLeadingHash, type RunFlags } from "./terminal_lines.ts";
 export interface LoggedCommand {
   readonly flags: string;
   readonly line: string;
+  /** The index of its line. */
+  readonly at: number;
 }
 
-export interface LoggedHash {
+/** A hash on one line of a log. */
+export interface HashMention {
   /** In lower case. */
   readonly sha256: string;
-  /** The first few lines of its section that contain it, shortened for quoting. */
-  readonly lines: readonly string[];
+  /** The line, shortened around the hash. */
+  readonly quote: string;
   readonly section: number;
-  /** The index of its first line. */
+  /** The index of the line. */
   readonly at: number;
-  /** The last command above it in its section. */
+  /** The last command in its section, on this line or above. */
   readonly command: LoggedCommand | null;
+  /** Whether the line calls it the expected value. */
+  readonly isWanted: boolean;
+}
+
+/** The first mention of a hash in a section. */
+export interface LoggedHash extends HashMention {
+  /** The quotes of its first few mentions in that section. */
+  readonly lines: readonly string[];
 }
 
 export interface Log {
   /** One entry for each hash and section, in the log's order. */
   readonly hashes: readonly LoggedHash[];
+  readonly mentions: readonly HashMention[];
   readonly commands: readonly LoggedCommand[];
   /** Whether the words name several scenarios, as in `scenario A` and `TestScenarioB`. */
   readonly namesSeveral: boolean;
@@ -33,12 +45,15 @@ export interface Log {
 /** Matches exactly 64 hex digits. After `sha256:`, they are a container image's digest. */
 const HASH = /(?<![0-9a-f]|sha256:)[0-9a-f]{64}(?![0-9a-f])/gi;
 const SCENARIO_NAME = /scenario[ _/]?(?!s\b)([a-z]\d{0,3})(?![a-z\d])/i;
+/** Matches the end of the text before a test's expected value. */
+const WANTED = /\b(?:want|wanted|expected)\W{0,4}$/i;
 const MAX_QUOTED_LINES = 3;
 /** How much of a long line is quoted on each side of the hash. */
 const QUOTED_CHARACTERS = 120;
 
 export function readLog(lines: readonly string[], runFlags: RunFlags): Log {
   const hashes: LoggedHash[] = [];
+  const mentions: HashMention[] = [];
   const commands: LoggedCommand[] = [];
   const names = new Set<string>();
   let lastName: string | null = null;
@@ -53,28 +68,31 @@ export function readLog(lines: readonly string[], runFlags: RunFlags): Log {
     // A command above another scenario's name may be the hint for rerunning the previous one.
     if (isOtherName && lastName !== null) section.command = null;
     if (flags !== null) {
-      section.command = { flags, line };
+      section.command = { flags, line, at };
       commands.push(section.command);
     }
     lastName = name ?? lastName;
     if (name !== null) names.add(name);
     for (const [sha256, column] of findHashes(line)) {
       if (runFlags.isValue(sha256)) continue;
+      const mention = {
+        sha256,
+        quote: quoteAround(line, column),
+        section: section.index,
+        at,
+        command: section.command,
+        isWanted: WANTED.test(line.slice(Math.max(0, column - QUOTED_CHARACTERS), column)),
+      };
+      mentions.push(mention);
       const quotes = section.quotes.get(sha256) ?? [];
       if (quotes.length === 0) {
         section.quotes.set(sha256, quotes);
-        hashes.push({
-          sha256,
-          lines: quotes,
-          section: section.index,
-          at,
-          command: section.command,
-        });
+        hashes.push({ ...mention, lines: quotes });
       }
-      if (quotes.length < MAX_QUOTED_LINES) quotes.push(quoteAround(line, column));
+      if (quotes.length < MAX_QUOTED_LINES) quotes.push(mention.quote);
     }
   }
-  return { hashes, commands, namesSeveral: names.size > 1 };
+  return { hashes, mentions, commands, namesSeveral: names.size > 1 };
 }
 
 interface Section {

@@ -22,7 +22,10 @@ export type Paste =
   | { readonly kind: "other" };
 
 /** Reads text that was pasted into the home page's box or onto the page. */
-export function readPaste(text: string, labs: readonly Pick<LabPreview, "scenarios">[]): Paste {
+export function readPaste(
+  text: string,
+  labs: readonly (Pick<LabPreview, "scenarios"> & Partial<Pick<LabPreview, "magic">>)[],
+): Paste {
   const fragment = findLinkFragment(text);
   if (fragment !== null) return { kind: "link", fragment };
   const of = detectRunLog(new InputText(utf8Bytes(text.slice(0, LIMITS.event_line_bytes))));
@@ -30,7 +33,11 @@ export function readPaste(text: string, labs: readonly Pick<LabPreview, "scenari
 
   const cases = labs.flatMap(({ scenarios }) => scenarios);
   const runFlags = createRunFlags(cases);
-  const listing = readListing(text, runFlags);
+  const listing = readListing(
+    text,
+    runFlags,
+    labs.flatMap(({ magic }) => magic ?? []),
+  );
   if (listing !== null) return { kind: "listing", ...listing };
 
   const lines = splitPastedLines(text);

@@ -10,8 +10,8 @@ import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
 import "../../style/compare.css";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DropOverlay, droppedFilePath, FileButton, FilesButton, useDrop } from "../parts/drop.tsx";
+import { TwoFilesExample } from "../parts/example_link.tsx";
 import type { ViewProps } from "../parts/props.ts";
-import { TwoFilesExample } from "../verify/welcome.tsx";
 import { ComparisonResult } from "./compare_result.tsx";
 import { FileGroups } from "./file_groups.tsx";
 import { FileSlot } from "./file_slot.tsx";
@@ -180,7 +180,11 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {isOver && <DropOverlay>Drop two files or folders, and a layout if you have one</DropOverlay>}
-      {isEmpty && <TwoFilesExample onClick={() => put(exampleFiles)} />}
+      {isEmpty && (
+        <p class="examples hint">
+          Try an example: <TwoFilesExample onClick={() => put(exampleFiles)} />.
+        </p>
+      )}
       {a !== null && b !== null && (compared === null || percent !== null) && jobError === null && (
         <Progress {...view} {...{ a, b, percent }} isDecoded={hasPasted || set.as !== undefined} />
       )}

@@ -87,9 +87,9 @@ export function CauseCard({
       <h3>
         <span class="certainty">{label} </span>
         {blocks.length === 0 ? title : <b>{title}</b>}
-      </h3>
-      <Blocks blocks={blocks} />
+      </h3>{" "}
       {bug !== null && <code class="hint bug-id">{bug}</code>}
+      <Blocks blocks={blocks} />
       {folded.length > 0 && (
         <details class="effects">
           <summary>What this bug does</summary>

@@ -1,9 +1,10 @@
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
+import { ExampleLink } from "../parts/example_link.tsx";
 import { SubjectForm } from "../parts/subject_form.tsx";
+import { FileDropPanel } from "./drop_panel.tsx";
 import { HashOfRun } from "./expected_hash.tsx";
-import { Example, FileDropPanel } from "./welcome.tsx";
 
 /** Shows a form for choosing a run, the run's expected hash, and a drop zone for its dump. */
 export function DumpPrompt({
@@ -45,7 +46,10 @@ export function DumpPrompt({
       }
       onFiles={onFiles}
     >
-      <Example onClick={onExample} title="A dump of this run with a bug" />
+      <p class="hint">
+        Try an example: <ExampleLink onClick={onExample}>a dump of this run with a bug</ExampleLink>
+        .
+      </p>
     </FileDropPanel>
   );
 }

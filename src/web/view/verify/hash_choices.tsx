@@ -3,9 +3,12 @@ import { plural } from "../../../base/text/plural.ts";
 import { isSameRun } from "../../../report/page_url.ts";
 import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
 
-/** Lists the hashes of a pasted log, for the user to choose their program's. */
+export const ASK_FOR_OUTPUT =
+  "Paste your program's command, with the hash that it printed on the next line.";
+
+/** Lists the hashes of a pasted log for the user to choose from, or says that all are expected. */
 export function HashChoiceList({
-  choices: { hashes, omitted, runs },
+  choices: { hashes, omitted, runs, owners },
   onChoose,
 }: {
   choices: HashChoices;
@@ -18,26 +21,43 @@ export function HashChoiceList({
   }, [hashes]);
   return (
     <div class="hash-choices">
-      <p ref={question}>
-        <b>
-          {runs === null
-            ? "Which hash did your program print?"
-            : "This text has several scenarios. Which hash and scenario should Assay check?"}
-        </b>
-      </p>
-      <ul>
-        {hashes.map((hash, i) => (
-          <Choice key={`${i} ${hash.sha256} ${hash.run?.title}`} {...{ hash, runs, onChoose }} />
-        ))}
-      </ul>
+      {hashes.length === 0 ? (
+        <p ref={question}>
+          <b>{describeOwners(owners, omitted)}</b> {ASK_FOR_OUTPUT}
+        </p>
+      ) : (
+        <>
+          <p ref={question}>
+            <b>
+              {runs === null
+                ? "Which hash did your program print?"
+                : "This text has several scenarios. Which hash and scenario should Assay check?"}
+            </b>
+          </p>
+          <ul>
+            {hashes.map((hash, i) => (
+              <Choice
+                key={`${i} ${hash.sha256} ${hash.run?.title}`}
+                {...{ hash, runs, onChoose }}
+              />
+            ))}
+          </ul>
+        </>
+      )}
       {omitted > 0 && (
         <p class="hint">
-          Not shown: {plural(omitted, "more hash", "more hashes")}. Paste a shorter part to see
+          Not read: {plural(omitted, "more hash", "more hashes")}. Paste a shorter part to check
           them.
         </p>
       )}
     </div>
   );
+}
+
+function describeOwners(owners: readonly string[], omitted: number): string {
+  const hashes = owners.length === 1 ? "hash" : "hashes";
+  const text = omitted === 0 ? "This text" : "The part that Assay read";
+  return `${text} has only the expected ${hashes} of ${owners.join("; ")}.`;
 }
 
 function Choice({
@@ -54,7 +74,8 @@ function Choice({
         <button type="button" onClick={() => onChoose({ ...hash, run })}>
           Check <code>{hash.sha256.slice(0, 8)}…</code>
         </button>
-        {runs === null ? (
+        {/* An expected hash keeps its run, because another choice could end in a match. */}
+        {runs === null || hash.owner !== null ? (
           run !== null && <span class="hint">as {run.title}</span>
         ) : (
           <select
@@ -70,9 +91,7 @@ function Choice({
             <option value={-1}>Let Assay infer the scenario</option>
           </select>
         )}
-        <span class="hint">
-          {hash.published === null ? "Not published" : `Published for ${hash.published}`}
-        </span>
+        {hash.owner !== null && <span class="hint">(it is the expected hash of {hash.owner})</span>}
       </div>
     </li>
   );

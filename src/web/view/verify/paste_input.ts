@@ -95,7 +95,7 @@ export function usePasteInput({
         return submitHash(action.sha256, adopt(action.subject));
       case "picked":
         return takeLoggedHash(
-          { ...action.hash, kind: "log", isPicked: true },
+          { ...action.hash, kind: "log", isPicked: true, failures: action.failures },
           action.hash.run?.subject ?? chosen,
         );
       case "choices":

@@ -1,46 +1,102 @@
 import { plural } from "../../../base/text/plural.ts";
 import { isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
-import { QuotedLines } from "./hash_choices.tsx";
-import type { LogSource, PasteSource } from "./paste_source.ts";
+import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
+import { ASK_FOR_OUTPUT, QuotedLines } from "./hash_choices.tsx";
+import type { PasteInput } from "./paste_input.ts";
+import type { PasteSource } from "./paste_source.ts";
 
 const RUN_SOURCES = {
   flags: "The scenario comes from the flags in your text.",
   published: "The scenario comes from a published hash in your text.",
 };
 
-/** Says what Assay extracted from the pasted text. */
+/** Says what Assay extracted from the pasted text, and lists that text's other failures. */
 export function PasteSourceNote({
   source,
   subject,
+  onHash,
 }: {
   source: PasteSource | null;
   subject: Subject;
+  onHash: PasteInput["takeLoggedHash"];
 }) {
   if (source === null) return null;
   if (source.kind === "listing") {
-    return <p class="paste-source hint">Assay decoded your hex listing, and checked its bytes.</p>;
+    return (
+      <p class="paste-source hint">
+        Assay decoded your hex listing, and checked its bytes. Your program itself must write raw
+        bytes.
+      </p>
+    );
   }
-  const { run, isPicked } = source;
+  const { isPicked, failures = null } = source;
+  // Sources are stored by hash, but a program may print the same hash in several scenarios.
+  const failure = failures?.hashes.find(
+    ({ sha256, run }) => sha256 === source.sha256 && isSameRun(run?.subject ?? null, subject),
+  );
+  const shown = failure ?? source;
+  const run = isSameRun(shown.run?.subject ?? null, subject) ? shown.run : null;
   return (
     <div class="paste-source">
+      {failures !== null && (
+        <FailureList
+          failures={failures}
+          shown={failure}
+          onOpen={(hash) => onHash({ ...source, ...hash }, hash.run?.subject ?? null)}
+        />
+      )}
+      <QuotedLines {...shown} />
       <p class="hint">
-        {isPicked ? "Assay picked the only unpublished hash in your text." : "You chose this hash."}{" "}
-        {run !== null && isSameRun(run.subject, subject) && RUN_SOURCES[run.source]}
+        {isPicked ? "Assay picked the marked hash." : "You chose this hash."}{" "}
+        {run !== null && RUN_SOURCES[run.source]}{" "}
+        {run !== null &&
+          isPicked &&
+          shown.publishedBeside &&
+          `If your program printed ${shown.publishedBeside.slice(0, 8)}… instead, the test itself is wrong.`}
       </p>
-      <QuotedLines {...source} />
     </div>
+  );
+}
+
+function FailureList({
+  failures: { hashes, omitted },
+  shown,
+  onOpen,
+}: {
+  failures: LoggedFailures;
+  shown: HashChoice | undefined;
+  onOpen(hash: HashChoice): void;
+}) {
+  if (hashes.length + omitted < 2) return null;
+  return (
+    <p class="actions failures">
+      <b>Wrong in your text:</b>
+      {hashes.map((hash) => (
+        <button
+          key={`${hash.sha256} ${hash.run?.title}`}
+          type="button"
+          aria-pressed={hash === shown}
+          onClick={() => hash === shown || onOpen(hash)}
+        >
+          {hash.run?.title} <code>{hash.sha256.slice(0, 8)}</code>
+        </button>
+      ))}
+      {omitted > 0 && (
+        <span class="hint">Not read: {plural(omitted, "more hash", "more hashes")}.</span>
+      )}
+    </p>
   );
 }
 
 /**
  * Returns the sentence that replaces a verdict which the pasted text can't support; else null. A
- * picked hash may be the test's own constant, and a short listing may have been copied in part.
+ * log's hash may be the test's own constant, and a short listing may have been copied in part.
  */
 export function describeWithheld(source: PasteSource | null, report: Report | null): string | null {
   if (source === null || report === null) return null;
   if (source.kind === "log") {
-    return source.isPicked && report.verdict === "match"
+    return report.verdict === "match"
       ? "This is the expected hash, so it may be your test's expected value rather than your program's output."
       : null;
   }
@@ -49,28 +105,15 @@ export function describeWithheld(source: PasteSource | null, report: Report | nu
   return `The listing ends early: it has only the first ${actual.size_bytes} of the ${plural(expected.size_bytes ?? 0, "byte")} expected.`;
 }
 
-export function WithheldVerdict({
-  source,
-  sentence,
-  onHash,
-}: {
-  source: PasteSource;
-  sentence: string;
-  /** Submits the hash as the user's own choice. */
-  onHash(source: LogSource): void;
-}) {
+export function WithheldVerdict({ source, sentence }: { source: PasteSource; sentence: string }) {
   return (
     <>
       <h2 class="verdict asking">{sentence}</h2>
-      {source.kind === "listing" ? (
-        <p class="note">Paste the whole listing, or drop the dump itself.</p>
-      ) : (
-        <p class="actions">
-          <button type="button" onClick={() => onHash({ ...source, isPicked: false })}>
-            My program printed this hash
-          </button>
-        </p>
-      )}
+      <p class="note">
+        {source.kind === "listing"
+          ? "Paste the whole listing, or drop the dump itself."
+          : ASK_FOR_OUTPUT}
+      </p>
     </>
   );
 }

@@ -1,4 +1,4 @@
-import type { HashChoice } from "../../engine/log_choices.ts";
+import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
 
 /**
  * Remembers which submissions were extracted from pasted text. The URL holds only the hash or the
@@ -9,6 +9,9 @@ export interface LogSource extends Pick<HashChoice, "sha256" | "lines" | "run"> 
   readonly kind: "log";
   /** Whether Assay chose the hash, rather than the user. */
   readonly isPicked: boolean;
+  readonly publishedBeside?: HashChoice["publishedBeside"];
+  /** All wrong hashes in the log, including this one, if Assay could tell their runs. */
+  readonly failures?: LoggedFailures | null;
 }
 
 /** `sha256` is the hash of the decoded bytes. */

@@ -15,6 +15,7 @@ import { setFilesToCompare } from "../compare/linked_files.ts";
 import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
 import { CopyLine } from "../parts/copy.tsx";
 import type { DumpFile, ViewProps } from "../parts/props.ts";
+import { FileDropPanel } from "./drop_panel.tsx";
 import { ExpectedHashView } from "./expected_hash.tsx";
 import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
 import { findPasteSource } from "./paste_source.ts";
@@ -22,7 +23,6 @@ import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
 import type { SubmissionProps } from "./submission.ts";
 import { useResettingState } from "./verification.ts";
-import { FileDropPanel } from "./welcome.tsx";
 
 /** The Verify tab for a custom lab. It shows the same text report as the API. */
 export function ServedView({
@@ -93,7 +93,7 @@ export function ServedView({
         checksEvents={false}
         shown={submission.set.find(({ dump }) => dump === submitted)}
       />
-      <PasteSourceNote {...{ source, subject }} />
+      <PasteSourceNote {...{ source, subject }} onHash={submission.takeLoggedHash} />
       <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
       <div class="result">
         {runLog !== null && (
@@ -106,11 +106,7 @@ export function ServedView({
         )}
         {submitted !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
         {source !== null && withheld !== null && (
-          <WithheldVerdict
-            {...{ source }}
-            sentence={withheld}
-            onHash={(confirmed) => submission.takeLoggedHash(confirmed, subject)}
-          />
+          <WithheldVerdict source={source} sentence={withheld} />
         )}
         {report !== null && withheld === null && (
           <>

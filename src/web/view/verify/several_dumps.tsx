@@ -7,14 +7,21 @@ import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
 import { type DumpInSet, hasRun } from "./dropped_set.ts";
 import type { SubmissionState } from "./submission.ts";
-import { DumpScriptHint } from "./welcome.tsx";
 
 export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
 }
 
 export function EveryScenarioHint({ lab }: { lab: LabSummary }) {
-  return <DumpScriptHint program={YOUR_PROGRAM} onScript={() => saveScript(lab)} />;
+  return (
+    <p class="hint">
+      To check every scenario,{" "}
+      <button type="button" class="link" onClick={() => saveScript(lab)}>
+        save dumps.sh
+      </button>
+      , run <code>sh dumps.sh {YOUR_PROGRAM}</code> and drop the folder.
+    </p>
+  );
 }
 
 /** Says how many of the submitted dumps are correct, with a button to open each of the others. */
