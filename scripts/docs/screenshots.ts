@@ -262,6 +262,8 @@ async function openState(
   await page.emulateMedia({ ...SCHEMES[scheme], reducedMotion: "reduce" });
   await page.goto(`${oracle.url}/${state.address}`);
   await state.reach(page);
+  // The last click may have left the pointer over a row, which highlights it.
+  await page.mouse.move(0, 0);
   if (complaints.length > 0) throw new Error(complaints.join("\n"));
   return page;
 }

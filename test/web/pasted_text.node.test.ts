@@ -73,7 +73,7 @@ test("the keyboard opens each of several failures, and Back restores their text"
   await intoBox(page, log);
   await waitForVerdict(page, "byte 29");
   await page.reload();
-  const second = page.getByRole("button", { name: `ZAB, scenario B ${WRONG.slice(0, 8)}` });
+  const second = page.getByRole("button", { name: `B ${WRONG.slice(0, 8)}` });
   await second.press("Enter");
   await page.getByText("Checked as ZAB, scenario B").waitFor();
   expect(await second.and(page.locator("[aria-pressed=true]:focus")).count()).toBe(1);

@@ -21,6 +21,7 @@ const OWN_FLAGS = "--seed 5 --nodes 3 --rounds 70 --proposals 4";
 const parameters = { seed: "5", nodes: "3", rounds: "70", proposals: "4" };
 const OWN = (await expected({ lab: "zab", parameters })).sha256;
 const K01 = (await expected({ lab: "zab", scenario: "K01" })).sha256;
+const R042 = (await expected({ lab: "zab", scenario: "R042" })).sha256;
 
 function resolve(text: string, more = {}) {
   const context = { labs, lab: previewOf(zab), isLabOpen: false, chosen: null, isTyped: false };
@@ -59,6 +60,7 @@ test.each([
     [expect.stringContaining("seed 5")],
   ],
   ["a correct hash of another suite", `go: ${K01}`, ["ZAB, scenario K01"]],
+  ["a correct hash of the auto suite", `go: ${R042}`, ["ZAB, scenario R042"]],
   [
     "two crashes",
     `got , want ${A.sha256}\ngot , want ${B.sha256}`,
@@ -96,6 +98,14 @@ test.each([
     [
       [C.sha256, "A"],
       [A.sha256, "C"],
+    ],
+  ],
+  [
+    "two failures of two lines each",
+    `left: ${BAD}\nright: ${A.sha256}\npanicked\nleft: ${WORSE}\nright: ${B.sha256}`,
+    [
+      [BAD, "A"],
+      [WORSE, "B"],
     ],
   ],
   [

@@ -106,11 +106,10 @@ function listFailures(lines: Lines, runs: LogRuns): HashChoice[] {
 
 /** Offers a hash with the run that its flags or its neighbours suggest; null if it is correct. */
 function offerHash(hash: LoggedHash, lines: Lines, runs: LogRuns): HashChoice | null {
-  const neighbours =
-    runs.ofPublished(hash.sha256) === null
-      ? listNeighbours(hash, lines).flat()
-      : findComparedWith(hash, lines);
-  const beside = findPublishedRun(hash, neighbours, runs);
+  const isPublished = runs.ofPublished(hash.sha256) !== null;
+  const beside =
+    findPublishedRun(hash, findComparedWith(hash, lines), runs) ??
+    (isPublished ? null : findPublishedRun(hash, listNeighbours(hash, lines).flat(), runs));
   return toChoice(hash, runs.ofFlags(hash) ?? beside, beside, runs);
 }
 

@@ -1,5 +1,7 @@
 import { Problem } from "../../base/errors.ts";
-import { recogniseHash } from "../../diagnose/recognition/recognise.ts";
+import { offeredScenarios } from "../../labs/define.ts";
+import { loadLabs } from "../../labs/lab_entry.ts";
+import { loadUnlistedScenarios } from "../../labs/named_scenarios.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
 import { defaultSubject, isSameRun, type Subject } from "../../report/page_url.ts";
@@ -61,7 +63,7 @@ export async function findLogRuns(log: Log, { lab, labs, chosen }: LogContext): 
   const open = chosen && (await findExpected(chosen, labs));
   for (const { sha256 } of hashes) {
     if (owners.has(sha256)) continue;
-    const title = sha256 === open?.sha256 ? open.run : await findInSuites(sha256);
+    const title = sha256 === open ? "the run on this page" : await findInSuites(sha256);
     if (title !== null) owners.set(sha256, title);
   }
   return {
@@ -122,32 +124,31 @@ async function parseCommands(
     const earlier = [...runs.values()].find((other) =>
       isSameRun(other?.subject ?? null, run.subject),
     );
-    const expected = earlier?.expected ?? (await findExpected(run.subject, labs))?.sha256 ?? null;
+    const expected = earlier?.expected ?? (await findExpected(run.subject, labs));
     runs.set(command, { ...run, source: "flags", expected });
   }
   return runs;
 }
 
-/** Finds a run's expected hash and title. Simulates the run unless its hash is published. */
-async function findExpected(
-  subject: Subject,
-  labs: readonly Preview[],
-): Promise<{ sha256: string; run: string } | null> {
+/** Finds a run's expected hash. Simulates the run unless that hash is published. */
+async function findExpected(subject: Subject, labs: readonly Preview[]): Promise<string | null> {
   const lab = labs.find(({ id }) => id === subject.lab);
   if (lab === undefined) return null;
   const listed = lab.scenarios.find(({ id }) =>
     isSameRun(subject, { ...defaultSubject(lab.id), scenario: id }),
   );
-  if (listed !== undefined) return { sha256: listed.sha256, run: `${lab.name}, ${listed.id}` };
-  return "total" in lab ? null : hashOfRun({ subject }).catch(nullIfInvalid);
+  if (listed !== undefined || "total" in lab) return listed?.sha256 ?? null;
+  return hashOfRun({ subject }).then(({ sha256 }) => sha256, nullIfInvalid);
 }
 
 /** Returns the title of a scenario that expects the hash, in any built-in lab's suites. */
 async function findInSuites(sha256: string): Promise<string | null> {
-  const recognition = await recogniseHash(sha256, REGISTRY);
-  if (recognition === null) return null;
-  const { lab, scenario, ambiguous_with } = recognition;
-  return `${lab.name}, scenario ${scenario?.id ?? ambiguous_with}`;
+  for (const lab of await loadLabs(REGISTRY)) {
+    const scenarios = [...offeredScenarios(lab), ...(await loadUnlistedScenarios(lab))];
+    const scenario = scenarios.find((other) => "sha256" in other && other.sha256 === sha256);
+    if (scenario !== undefined) return `${lab.name}, scenario ${scenario.id}`;
+  }
+  return null;
 }
 
 function nullIfInvalid(error: unknown): null {

@@ -69,17 +69,19 @@ function FailureList({
   onOpen(hash: HashChoice): void;
 }) {
   if (hashes.length + omitted < 2) return null;
+  const isOneLab = new Set(hashes.map(({ run }) => run?.subject.lab)).size === 1;
   return (
     <p class="actions failures">
-      <b>Wrong in your text:</b>
+      <b>Failures in your text:</b>
       {hashes.map((hash) => (
         <button
           key={`${hash.sha256} ${hash.run?.title}`}
           type="button"
           aria-pressed={hash === shown}
-          onClick={() => hash === shown || onOpen(hash)}
+          onClick={() => onOpen(hash)}
         >
-          {hash.run?.title} <code>{hash.sha256.slice(0, 8)}</code>
+          {(isOneLab && hash.run?.subject.scenario) || hash.run?.title}{" "}
+          <code>{hash.sha256.slice(0, 8)}</code>
         </button>
       ))}
       {omitted > 0 && (
