@@ -70,6 +70,10 @@ describe("the served index", () => {
     ["endianness", "/docs/diagnosis#from-a-hash-alone"],
     ["Windows", "/docs/start#install"],
     ["bad-output: the program printed binary data", "/docs/reference/passing#trouble-messages"],
+    ["wrong leader", "/docs/course#if-another-node-leads"],
+    ["timeout", "/docs/reference/passing#trouble-messages"],
+    ["segfault", "/docs/reference/passing#trouble-messages"],
+    ["trailing newline", "/docs/reference/passing#trouble-messages"],
     ["protobuf xylophone", "/docs/reference/formats#protobuf"],
   ])("for %s, ranks %s among the first three", (query, url) => {
     const urls = search(query).map(({ entry }) => entry.url);
