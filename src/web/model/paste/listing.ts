@@ -12,7 +12,7 @@ export interface Listing {
   readonly decoded: Uint8Array | PasteError;
   /** The command that ran the program; null if the text doesn't include it. */
   readonly command: string | null;
-  /** Set if the rows have no offsets, as from `xxd -p`. A program may write such text by mistake. */
+  /** Set if the rows have no offsets, as from `xxd -p`. */
   readonly isPlain?: true;
 }
 

@@ -83,8 +83,8 @@ export function PasteBox({
 }
 
 /**
- * Tracks the box's text, and whether it was last changed by typing rather than pasting. Restored text
- * stays `isRestored` while the user edits it by hand.
+ * Tracks the box's text, and whether it was last changed by typing rather than pasting. Restored
+ * text stays `isRestored` while the user edits it by hand.
  */
 function useBoxText(onChange: (text: string) => void) {
   const [state, setState] = useState({ text: "", isTyped: false, isRestored: false, edits: 0 });
