@@ -13,6 +13,8 @@ import type { RecordedCase } from "./read_cases.ts";
 export interface FoundCases {
   /** Whether reading `cases.tsv` literally would give different cases. */
   readonly isInferred?: boolean | undefined;
+  /** The column that the flags came from, such as `column "run"`, unless its title means flags. */
+  readonly guessedFlagsColumn?: string | undefined;
   readonly cases: readonly RecordedCase[];
   /** How many more cases there would be without `skip` and `list` in `lab.yaml`. */
   readonly leftOut: number;

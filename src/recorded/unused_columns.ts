@@ -48,7 +48,7 @@ export function warnOfUnusedColumns(
   }
 }
 
-function describeColumn(at: number, heading: TableHeading | null): string {
+export function describeColumn(at: number, heading: TableHeading | null): string {
   const title = heading?.titles[at];
   return title ? `column ${JSON.stringify(title)}` : `column ${at + 1}`;
 }

@@ -67,6 +67,11 @@ export function isKnownHeading(cells: readonly string[]): boolean {
   return flags >= 0 && (name >= 0 || hash >= 0) && !cells.some((cell) => SHA256_DIGITS.test(cell));
 }
 
+/** Whether the table has titles, but the flags' column was chosen by its values instead. */
+export function hasGuessedFlagsColumn({ titles, flags }: TableHeading): boolean {
+  return titles.some(Boolean) && titled(titles).flags !== flags;
+}
+
 /** Whether a row is the table's caption: one filled cell. Only captions may precede the heading. */
 function isTitle({ cells, isHeading }: Row): boolean {
   const filled = cells.filter(Boolean);

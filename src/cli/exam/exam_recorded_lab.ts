@@ -10,6 +10,7 @@ import { givenOutput, uncheckedOutput, withReport } from "../../engine/verdict/o
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { checkDigestList } from "../../engine/verdict/read_outputs.ts";
 import { askingFor } from "../../recorded/case_output.ts";
+import { adviseOnGuessedFlags } from "../../recorded/guessed_flags.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -252,7 +253,10 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     interruption: Interruption,
   ): Promise<ExamReportFields> {
     const { context, program } = this;
-    const notes = context.expectedDumps.adviceOn(results);
+    const notes = [
+      ...context.expectedDumps.adviceOn(results),
+      ...adviseOnGuessedFlags(context.lab, results),
+    ];
     const facts = { versions: recordedVersions(context.lab), ...(notes.length > 0 && { notes }) };
     const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);

@@ -3,6 +3,7 @@ import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { askingFor, needsDumpFlag, requiredOutput } from "../../recorded/case_output.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { adviceOnRules } from "../../recorded/execution_rules.ts";
+import { adviseOnGuessedFlags } from "../../recorded/guessed_flags.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
@@ -98,7 +99,11 @@ export async function verifyRecordedSuite(
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
   const cases = results.map(({ result }) => result);
   const findings = summarizeTally(tally);
-  const notes = [...(findings.notes ?? []), ...adviceOnRules(lab.manifest, `./${lab.id}`, results)];
+  const notes = [
+    ...(findings.notes ?? []),
+    ...adviceOnRules(lab.manifest, `./${lab.id}`, results),
+    ...adviseOnGuessedFlags(lab, results),
+  ];
   return buildExam(facts, cases, [], {
     ...findings,
     ...(notes.length > 0 && { notes }),

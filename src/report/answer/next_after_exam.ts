@@ -56,6 +56,8 @@ export function suggestAfterExam(
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
   const suggestion = suggestAfterFailure(exam, lead, failure);
   if (suggestion !== null) return suggestion;
+  // `assay explain` works only in built-in labs.
+  if (folder !== undefined) return [];
   const needsStep = failure !== undefined && !namedCauseOf(lead) && !namesNextStep(lead.progress);
   return needsStep ? nextBlocks(suggestLongerSearch(exam, failure)) : largerSuiteBlocks([exam]);
 }
