@@ -2,6 +2,7 @@ import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { type Cause, fromOneScenario, isPartialProtocolBug } from "./cause.ts";
+import { chooseErrataLink } from "./course/errata.ts";
 import { OTHER_RUNS, withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
@@ -50,6 +51,8 @@ export interface ReportSummary {
   readonly untried?: string | undefined;
   /** Whether the program may be correct under the course's rules (course/may_follow_course.ts). */
   readonly mayFollowCourse?: boolean;
+  /** The address of the course's errata, if they may explain a submission (course/errata.ts). */
+  readonly errataLink?: string;
   readonly next: SuggestedStep | null;
 }
 
@@ -212,6 +215,7 @@ export function summarizeReport(
     ...(isAmbiguous && { isAmbiguous }),
     ...summarizeStall(report.diagnosis, causes),
     untried: describeUntried(report.diagnosis),
+    ...(isSubmission && chooseErrataLink(report, causes)),
   };
   return withCourseVerdict(summary, { beyond_course: report.beyond_course, reports: [report] });
 }

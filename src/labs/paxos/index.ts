@@ -10,6 +10,7 @@ import { suitesOf } from "../parts/suite_data.ts";
 import { dumpInvariants } from "./dump_invariants.ts";
 import { dumpTrace } from "./dump_trace.ts";
 import { encodingBugs } from "./encoding_bugs.ts";
+import { errata } from "./errata.ts";
 import { eventRules, events, timers } from "./events.ts";
 import { invariants } from "./invariants.ts";
 import { layout } from "./layout.ts";
@@ -75,7 +76,7 @@ export const paxos = defineLab({
   misreadings,
   invariants,
   dump_invariants: dumpInvariants,
-  course: { fixes: "published-scenarios", may_break: ["leader-promised-itself"] },
+  course: { fixes: "published-scenarios", may_break: ["leader-promised-itself"], errata },
   not_pinned: [
     "Delays and the order of messages. Other delays, FIFO links or broadcasts in descending order give the same hashes.",
     "A change of leader. In all six scenarios, either the first candidate leads to the end or no node leads.",

@@ -47,6 +47,8 @@ export interface Answer {
   readonly broken: InvariantFinding | null;
   /** null unless this is a cross exam. */
   readonly cross: CrossAnswer | null;
+  /** The course's errata, if the log lists them. */
+  readonly errata: readonly string[];
   readonly next: readonly Block[];
 }
 

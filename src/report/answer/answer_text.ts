@@ -1,6 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { LARGE } from "../../labs/expand_scenario.ts";
+import { errataListBlock } from "../course/errata.ts";
 import { excuseBlock } from "../course/next_exams.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
@@ -49,6 +50,7 @@ export function renderAnswers(
     const ending = [
       aloneBlock(answer),
       ...(isCourseFirst ? [] : course),
+      ...errataBlocks(answer, answers),
       ...(hasFailed(answer) ? answer.next : []),
     ];
     const { cross, trouble } = answer;
@@ -104,6 +106,13 @@ export function renderRemarks(
   const largeRun = exam.cases.find(({ name }) => name === `${exam.lab}/${LARGE}`);
   const scoreLines = score !== null && isScored && hasScore ? scoreLine(score, largeRun) : [];
   return [...scoreLines, ...renderBlocks(blocks, renderOptions)];
+}
+
+/** Lists the course's errata once, below the last program that needs them. */
+function errataBlocks(answer: Answer, answers: readonly Answer[]): Block[] {
+  const listing = answers.filter(({ errata }) => errata.length > 0);
+  const names = listing.flatMap(({ name }) => (name === "" ? [] : formatName(name)));
+  return answer === listing.at(-1) ? [errataListBlock(answer.errata, names)] : [];
 }
 
 /** In a multi-program exam, the command that reruns the shown case for this program only. */

@@ -24,6 +24,7 @@ import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
 import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
+import { chooseErrata } from "./choose_errata.ts";
 import { collectCourseFacts, findDecidingHarm } from "./exam_course_facts.ts";
 import { collectFindings } from "./exam_findings.ts";
 import { withLeaderStep } from "./leader_step.ts";
@@ -112,6 +113,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     hasCaseCause,
     broken,
     cross: null,
+    errata: chooseErrata(exam, lead),
     next: suggestAfterExam(
       exam,
       next,

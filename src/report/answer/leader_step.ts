@@ -1,7 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
-import { anchorOfHeading } from "../diagnosis/specification_address.ts";
 import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
-import { manualPageOf } from "../manual_address.ts";
+import { linkToManual } from "../manual_address.ts";
 import { namedCauseOf } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { formatAssayCommand } from "../suggested_steps.ts";
@@ -43,6 +42,5 @@ function describeNodes(ids: readonly number[]): string {
 function describeHelp({ leaders, reproduce: { origin } }: Report): string | null {
   if (leaders?.help === undefined) return null;
   const { page, section } = leaders.help;
-  const address = origin === undefined ? `docs/${page}.md` : origin + manualPageOf(page);
-  return `See "${section}" in the manual: ${address}#${anchorOfHeading(section)}`;
+  return `See "${section}" in the manual: ${linkToManual(page, section, origin)}`;
 }

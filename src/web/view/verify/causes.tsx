@@ -8,6 +8,7 @@ import {
 } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
+import { CHECK_ERRATA, linkToErrata } from "../../../report/course/errata.ts";
 import { stallBlocks } from "../../../report/diagnosis/stall_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, selectBlocks } from "../../../report/text_parts/block.ts";
@@ -60,6 +61,13 @@ export function Causes({
         </details>
       )}
       {mayFollowCourse && !isWorking && <p class="note course">{withCourseLink(BEYOND_COURSE)}</p>}
+      {answer.errataLink !== undefined && !isWorking && (
+        <p class="note course">
+          <a href={linkToErrata("")} target="_blank" rel="noreferrer">
+            {CHECK_ERRATA}
+          </a>
+        </p>
+      )}
       {untried !== undefined && !isWorking && <p class="hint">Not tried: {untried}.</p>}
       {isWorking && <p class="searching">Still searching for the exact cause…</p>}
     </section>

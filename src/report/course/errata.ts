@@ -1,0 +1,54 @@
+import { joinList } from "../../base/text/lists.ts";
+import type { Errata } from "../../labs/parts/errata.ts";
+import type { Cause } from "../cause.ts";
+import { linkToManual } from "../manual_address.ts";
+import type { Report } from "../schema.ts";
+import { type Block, block } from "../text_parts/block.ts";
+
+/**
+ * Words a lab's errata: the rules on which the course's pages disagree with its published hashes.
+ * Assay doesn't test a program for them, so no line may claim that the program has one.
+ */
+
+const LABEL = "errata";
+
+export const CHECK_ERRATA = "If you followed the course, check its errata first";
+
+export function describeErrata({ items, caveat }: Errata): string[] {
+  return [...items.map(({ course, instead }) => `${instead}. In the course, ${course}.`), caveat];
+}
+
+/** Builds an exam's list. `programs` names those that it is for, if several were examined. */
+export function errataListBlock(errata: readonly string[], programs: readonly string[]): Block {
+  const where = programs.length === 0 ? "" : ` in ${joinList(programs)}`;
+  return block(LABEL, `If you followed the course, check these first${where}:`, ...errata);
+}
+
+/** Links to the manual's table. An empty `origin` gives a path on the current oracle. */
+export function linkToErrata(origin: string | undefined): string {
+  return linkToManual("course", "Errata", origin);
+}
+
+interface ErrataLink {
+  readonly errataLink?: string;
+}
+
+/**
+ * Returns the link for one submitted dump or hash, unless it has a better cause than a mutation. A
+ * guessed scenario gets none, because the run may not be a published one.
+ */
+export function chooseErrataLink(
+  { has_course_errata, guess, reproduce }: Report,
+  causes: readonly Cause[],
+): ErrataLink {
+  const isLinked = has_course_errata && guess === undefined && causes.every(isMutation);
+  return isLinked ? { errataLink: linkToErrata(reproduce.origin) } : {};
+}
+
+function isMutation({ bug, findings }: Cause): boolean {
+  return bug === null && findings.some(({ changes }) => changes.length > 0);
+}
+
+export function errataLinkBlock({ errataLink }: ErrataLink): Block {
+  return block(LABEL, errataLink && `${CHECK_ERRATA}: ${errataLink}`);
+}
