@@ -240,14 +240,16 @@ describe("from the verdict to the run", () => {
   }, async () => {
     const scenario = scenarioById(findLab("zab"), "E");
     const page = await open("#verify?lab=zab&scenario=E");
-    const dropRunOf = async (bug: string) => {
-      const [changed] = await changedScenarios(scenario, bug);
-      await dropFile(page, "dump.bin", runScenarioSync(changed.scenario).dump());
-      await page.locator(`a.way[href$="bug=${changed.name}"]`).waitFor();
+    const dropRunOf = async (bug: string, run = scenario, target = page) => {
+      const [changed] = await changedScenarios(run, bug);
+      await dropFile(target, "dump.bin", runScenarioSync(changed.scenario).dump());
+      await target.locator(`a.way[href$="bug=${changed.name}"]`).waitFor();
       return changed;
     };
     await dropRunOf("leader-not-self-accepting+role-u32");
-    await dropRunOf("parameters:proposals:plus-one");
+    // One ZAB dump with a legal state names only known bugs, so use Raft for this one.
+    const raftPage = await open("#verify?lab=raft&scenario=A");
+    await dropRunOf("parameters:proposals:plus-one", scenarioById(findLab("raft"), "A"), raftPage);
     // The page now has scenario B selected, and would check the next dump against it.
     const { simulated, explanation } = await dropRunOf("scenario:A");
     await page.getByRole("link", { name: /^See both runs in tick \d+$/ }).click();
