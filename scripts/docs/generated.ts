@@ -4,7 +4,7 @@ import { goTest, shortReply } from "./client_example.ts";
 import { buildCommandReference } from "./command_reference.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
-import { errorsPage, runbooksPage } from "./reference.ts";
+import { errorsPage, invariantTable, runbooksPage } from "./reference.ts";
 import { routeReference } from "./route_reference.ts";
 import { suiteTable } from "./suite_table.ts";
 
@@ -23,6 +23,7 @@ function generatedParts(): ReadonlyMap<string, string> {
     ["limits", limitTables()],
     ["routes", routeReference()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),
+    ...LABS.map((lab) => [`invariants ${lab.id}`, invariantTable(lab)] as const),
     ...LABS.map((lab) => [`pins ${lab.id}`, knownBugsSection(lab)] as const),
   ]);
 }

@@ -23,6 +23,14 @@ function problemTable(): string {
   return table(["code", "HTTP status", "title"], rows);
 }
 
+/** The invariants of a single dump, in the words that reports use. */
+export function invariantTable({ dump_invariants = [] }: Lab): string {
+  return table(
+    ["id", "invariant"],
+    dump_invariants.map(({ id, statement }) => [code(id), statement]),
+  );
+}
+
 type LabDocument = ReturnType<typeof labDocument>;
 
 const documentOf = (lab: Lab): LabDocument =>

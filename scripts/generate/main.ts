@@ -15,7 +15,7 @@ import { parseArgs } from "node:util";
 import { buildMutants, publishNames } from "../../src/build/build_mutants.ts";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import type { LabEntry } from "../../src/labs/lab_entry.ts";
+import { type LabEntry, loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import {
   ACCEPT,
@@ -76,6 +76,19 @@ async function findBrokenIds(): Promise<Map<string, string[]>> {
   return broken;
 }
 
+/** Exits if a known bug has no marker. The manual's step would fail too, but minutes later. */
+async function requireBugMarkers(): Promise<void> {
+  try {
+    // Import this late, because it reads each lab's specification, which may be missing.
+    const { linkToBrokenSteps } = await import("../docs/bug_links.ts");
+    for (const lab of await loadLabs(REGISTRY))
+      for (const bug of lab.bugs) linkToBrokenSteps(lab, bug);
+  } catch (error) {
+    console.error(`${(error as Error).message}\nNothing was written.`);
+    process.exit(1);
+  }
+}
+
 /** Returns the lab if its data must be regenerated, otherwise null. */
 async function examine({ id, load }: LabEntry, hasNewHashes: boolean): Promise<StaleLab | null> {
   if (hasNewHashes) return { id, hasNewHashes };
@@ -120,6 +133,7 @@ async function runIfStale(step: Step, product: string, sources: readonly string[
 const { labs, accepts, isForced } = readArguments();
 progress("comparing the released hashes and ids ...");
 await buildMutants();
+await requireBugMarkers();
 const changed = await findChangedLabs();
 const isAccepted = (lab: string) => accepts && labs.some(({ id }) => id === lab);
 if (![...changed.keys()].every(isAccepted)) {

@@ -8,6 +8,7 @@
  *   update [LAB]: after a small edit, classifies only new mutations, known bugs and listed
  *     scenarios.
  *   scores: recalculates the suites' scores from the existing tables.
+ * All commands skip a lab without a simulation.ts, which has no mutations.
  */
 
 import { execFileSync } from "node:child_process";
@@ -62,19 +63,22 @@ if (!isValidUsage) {
 
 if (command === "classify" || command === "update") await publishNames();
 await buildMutants();
-if (command === "measure") for (const lab of LABS) await measure(lab);
+if (command === "measure") {
+  for await (const [lab, mutations] of mutatedLabs(LABS)) await measure(lab, mutations);
+}
 if (command === "classify") await classifyAll();
 if (command === "update") await updateAll();
 if (command === "scores") await writeAllScores();
 
-async function loadMutations(lab: Lab): Promise<Mutations> {
-  const mutations = await mutationsOf(lab);
-  if (mutations === null) throw new Error(`${lab.id} has no src/labs/${lab.id}/simulation.ts`);
-  return mutations;
+async function* mutatedLabs(labs: readonly Lab[]): AsyncGenerator<[Lab, Mutations]> {
+  for (const lab of labs) {
+    const mutations = await mutationsOf(lab);
+    if (mutations !== null) yield [lab, mutations];
+    else console.log(`${lab.id}: no mutations, because src/labs/${lab.id} has no simulation.ts`);
+  }
 }
 
-async function measure(lab: Lab): Promise<void> {
-  const mutations = await loadMutations(lab);
+async function measure(lab: Lab, mutations: Mutations): Promise<void> {
   const classes = await mutations.classes();
   console.log(`${lab.id}: ${mutations.count} mutants, ${classes.length} to be tried`);
   for (const id of ["A", "B"]) {
@@ -143,8 +147,7 @@ function progressLogger(): (text: string) => void {
 }
 
 async function updateAll(): Promise<void> {
-  for (const lab of only === undefined ? LABS : [only]) {
-    const mutations = await loadMutations(lab);
+  for await (const [lab, mutations] of mutatedLabs(only === undefined ? LABS : [only])) {
     writeTable(lab, updateTable(lab, mutations, tableOf(lab), { progress: progressLogger() }));
   }
   rewriteScores();
@@ -152,8 +155,7 @@ async function updateAll(): Promise<void> {
 
 async function classifyAll(): Promise<void> {
   const [random = "5000", listed = "1000"] = numbers;
-  for (const lab of only === undefined ? LABS : [only]) {
-    const mutations = await loadMutations(lab);
+  for await (const [lab, mutations] of mutatedLabs(only === undefined ? LABS : [only])) {
     const table = classify(lab, mutations, {
       random: Number(random),
       listed: Number(listed),
@@ -179,8 +181,7 @@ function tableOf(lab: Lab): MutationTable {
 }
 
 async function writeAllScores(): Promise<void> {
-  for (const lab of LABS) {
-    const mutations = await loadMutations(lab);
+  for await (const [lab, mutations] of mutatedLabs(LABS)) {
     const table = tableOf(lab);
     console.log(`${lab.id}: ${describeCoverage(mutations.count, table)}`);
     const file = suiteFileOf(join(PROJECT_ROOT, "src/labs", lab.id));

@@ -60,6 +60,13 @@ export async function loadAutoSuite(lab: Lab): Promise<AutoSuite | null> {
   return suite;
 }
 
+/** The error for requesting `auto` if the lab has none, or where only fixed scenarios will do. */
+export function describeAutoRefusal({ id, suites }: Lab): string {
+  if (AUTO_SUITES[id] !== undefined)
+    return `the ${AUTO} suite adapts to your program, so it needs assay exam or the current post_dumps.sh; use basic or thorough here`;
+  return `${id} has no ${AUTO} suite; expected one of ${suites.map((suite) => suite.id).join(", ")}`;
+}
+
 /** Loads the cases that detect whether a program supports Assay's own flags. */
 export async function loadProbes(lab: Lab): Promise<AutoCase[]> {
   return ((await loadAutoSuite(lab))?.cases ?? []).filter(({ part }) => part === "probes");

@@ -10,7 +10,7 @@ export const REGISTRY: Registry = [
   { id: "paxos", courseId: "db-18", name: "Multi-Paxos", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
 
-/** Loads the scenarios that only the `auto` suite has, by lab id. */
+/** Loads the scenarios that only the `auto` suite has, by lab id. A lab need not have one. */
 export const AUTO_SUITES: Readonly<
   Record<string, () => Promise<{ readonly auto: AutoSuiteData }>>
 > = {

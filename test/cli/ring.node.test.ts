@@ -27,6 +27,12 @@ test.each([
   expect(ended.stdout).toContain(shown);
 });
 
+test("a lab without an auto suite says so, and lists its suites", async () => {
+  const { code, stderr } = await runCli("exam --lab ring --suite auto --program true".split(" "));
+  expect(stderr).toContain("ring has no auto suite; expected one of examples, catalogue");
+  expect(code).toBe(2);
+});
+
 test("an exam of a newly registered lab runs its first suite, and diagnoses a wrong program", async () => {
   const folder = temporaryFolder();
   const wrong = await runCli("mutant ring value-kept --seed 1 --stations 3 --ticks 40".split(" "));

@@ -1,8 +1,9 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
+import { describeAutoRefusal } from "../../engine/auto_suite.ts";
 import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { AUTO, AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
+import { AUTO } from "../../labs/parts/auto_data.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
 import {
   diagnosticSuites,
@@ -247,10 +248,11 @@ export async function suiteSummaryDocument(lab: Lab, suite: Suite): Promise<Suit
 }
 
 /** Finds a suite by its current or former id. Throws a Problem that lists the valid ids. */
-export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
+export function findSuite(lab: Lab, id: string): Suite {
+  const { suites } = lab;
   if (id === AUTO)
-    throw new Problem("not-found", [{ parameter: "suite", detail: AUTO_NEEDS_PROGRAM }]);
-  return suiteById(suites, id) ?? findOrThrow(suites, id, "suite", `${lab} has no suite`);
+    throw new Problem("not-found", [{ parameter: "suite", detail: describeAutoRefusal(lab) }]);
+  return suiteById(suites, id) ?? findOrThrow(suites, id, "suite", `${lab.id} has no suite`);
 }
 
 function layoutTable(lab: Lab): z.infer<typeof layoutRowSchema>[] {

@@ -1,7 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { scoreVerdicts } from "../../diagnose/check/check_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { AUTO_NEEDS_PROGRAM } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { computeVersions, ENGINE_VERSION, suiteSha256, type Versions } from "../../labs/version.ts";
 import { buildHashFields, subjectOfScenario } from "../../report/common_fields.ts";
@@ -11,7 +10,12 @@ import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
 import { buildDumpCommands } from "../../report/text_parts/dump_commands.ts";
 import { programLines } from "../../report/text_parts/local_commands.ts";
-import { type AutoSuite, buildChosenSuite, describeChoice } from "../auto_suite.ts";
+import {
+  type AutoSuite,
+  buildChosenSuite,
+  describeAutoRefusal,
+  describeChoice,
+} from "../auto_suite.ts";
 import { summarizeCaseOutcomes } from "../case_findings.ts";
 import {
   EVERY_OUTPUT,
@@ -50,7 +54,9 @@ export async function verifySimulatedSuite(
   const { posted } = context;
   const isAuto = "cases" in suite;
   if (isAuto && !posted.isJob)
-    throw new Problem("invalid-parameters", [{ parameter: "suite", detail: AUTO_NEEDS_PROGRAM }]);
+    throw new Problem("invalid-parameters", [
+      { parameter: "suite", detail: describeAutoRefusal(lab) },
+    ]);
   requireSameSuite(
     posted,
     isAuto ? `${ENGINE_VERSION}-${suite.version}` : await suiteSha256(suite),

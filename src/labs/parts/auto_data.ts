@@ -26,6 +26,3 @@ export function listAutoLines(data: Partial<AutoSuiteData> = {}): string[] {
 }
 
 export const AUTO = "auto";
-
-/** The error for requesting `auto` where only fixed scenarios can be listed or compared. */
-export const AUTO_NEEDS_PROGRAM = `the ${AUTO} suite adapts to your program, so it needs assay exam or the current post_dumps.sh; use basic or thorough here`;

@@ -3,16 +3,21 @@ import { suitesOf } from "../../../src/labs/parts/suite_data.ts";
 import suiteData from "./suites.json" with { type: "json" };
 
 /**
- * Give `suitesOf` the published scenarios, or [], and the lab's data/<id>/suites.json. These
- * commands write that file:
+ * Give `suitesOf` the published scenarios, or [], and the generated suites. In src/labs, import
+ * those from "../../../data/<id>/suites.json", which this command writes:
  *
  *   npm run suites -- catalogue src/labs/<id>
- *   node scripts/mutants/main.ts classify <id> 100
- *   npm run suites -- thorough src/labs/<id> --seconds 1200
  *
- * `catalogue` searches for a few small scenarios that together catch every known bug. If one can't
- * be caught, the bug, its `is_observable` or random.ts is wrong. `thorough` adds scenarios for the
- * mutations that the others miss; list the sources to mutate as src/labs/zab/simulation.ts does.
+ * It searches for a few small scenarios that together catch every known bug. If one can't be
+ * caught, the bug, its `is_observable` or random.ts is wrong.
+ *
+ * Two more suites are optional, and the template has neither:
+ * - `thorough` needs mutations. Add simulation.ts, run.ts, places.ts and rule_steps.ts as in
+ *   src/labs/raft, and then run
+ *     node scripts/mutants/main.ts classify <id> 100
+ *     npm run suites -- thorough src/labs/<id> --seconds 1200
+ * - `auto` needs an entry in the registry's AUTO_SUITES, and a RunDrawer in scripts/suites/auto for
+ *   `npm run suites -- auto`.
  *
  * The hashes are only as correct as the simulation, so an independent program confirms them in
  * fixtures/<id>/. A line of
