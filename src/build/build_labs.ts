@@ -9,7 +9,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
-import { LABS } from "../labs/index.ts";
+import { REGISTRY } from "../labs/registry.ts";
 import { fileListText, filesOfCases } from "../recorded/input_cases.ts";
 import {
   FILE_LIST,
@@ -137,7 +137,7 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<R
     throw new LabFileError(`${folder}: ${message}`);
   };
   if (!LAB_ID.test(id)) refuse("the name appears in URLs, so use only letters, digits, _ . and -");
-  if (LABS.some((lab) => lab.id === id)) refuse("a built-in lab already has this name");
+  if (REGISTRY.some((lab) => lab.id === id)) refuse("a built-in lab already has this name");
   const write = (path: string, content: string | Uint8Array): void => {
     const asset = join(target, labAsset(id, path).replace(/^\/labs\//, ""));
     mkdirSync(dirname(asset), { recursive: true });
