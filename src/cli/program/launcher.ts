@@ -8,7 +8,7 @@ import type { ProcessEnd } from "../../engine/verdict/ending.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
 import { type LauncherEvent, type LaunchRequest, runLauncher } from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
-import { findDescendantGroups } from "./process_groups.ts";
+import { defineProcessGroups, processGroups } from "./process_groups.ts";
 import { plainWords } from "./program_command.ts";
 
 /**
@@ -74,12 +74,12 @@ export class StartedProgram {
   ending: ProcessEnd | null = null;
   /** Set if the program was killed because the launcher died. */
   launcherError: Error | null = null;
+  readonly group: number;
   readonly stdout: Socket;
   readonly stderr: Socket;
   /** `ended` resolves when the process exits, `closed` when its output has been read as well. */
   readonly ended: Promise<ProcessEnd>;
   readonly closed: Promise<ProcessEnd>;
-  private readonly group: number;
   private readonly forget: () => void;
 
   constructor(
@@ -104,19 +104,10 @@ export class StartedProgram {
 
   /** Kills the program and its background processes. */
   kill(): void {
-    killGroup(this.group);
+    processGroups.signalGroup(this.group, "SIGKILL");
     // Close the streams, which a child that left the group could otherwise hold open forever.
     this.stdout.destroy();
     this.stderr.destroy();
-  }
-
-  /**
-   * Like {@link kill}, but also kills descendants in other process groups. Finding them means
-   * listing every process, which is too slow to do after each run.
-   */
-  killWithDescendants(): void {
-    for (const group of findDescendantGroups(this.group)) killGroup(group);
-    this.kill();
   }
 
   /** Frees the program's resources. Call this once its result is known. */
@@ -126,12 +117,10 @@ export class StartedProgram {
   }
 }
 
-function killGroup(group: number): void {
-  try {
-    process.kill(-group, "SIGKILL");
-  } catch {
-    // The group has already ended.
-  }
+/** Kills programs that Assay stops early, with their descendants in other process groups. */
+export function abortPrograms(programs: readonly StartedProgram[]): void {
+  processGroups.killWithDescendants(programs.map(({ group }) => group));
+  for (const program of programs) program.kill();
 }
 
 class Launcher {
@@ -155,7 +144,7 @@ class Launcher {
       .listen(address)
       .unref();
     const args = [folder, address, HEADER_BYTES].map((value) => JSON.stringify(value));
-    const script = `(${runLauncher})(require, ${args})`;
+    const script = `(${runLauncher})(require, ${defineProcessGroups}, ${args})`;
     const { NODE_OPTIONS: _, ...env } = process.env;
     // Detach the launcher, so that Ctrl-C in a terminal doesn't kill it before the programs.
     this.child = spawn(process.execPath, [...MINIMAL_NODE_FLAGS, "-e", script], {
@@ -203,7 +192,7 @@ class Launcher {
       const streams = [await stdout.promise, await stderr.promise] as const;
       const program = new StartedProgram(group, streams, pending.ending.promise, forget);
       this.programs.set(id, program);
-      if (id <= this.lastCancelledId) program.kill();
+      if (id <= this.lastCancelledId) abortPrograms([program]);
       return program;
     } catch (error) {
       for (const pipe of unread) pipe?.discard();
@@ -214,7 +203,7 @@ class Launcher {
 
   killAll(): void {
     this.lastCancelledId = this.lastId;
-    for (const program of this.programs.values()) program.kill();
+    abortPrograms([...this.programs.values()]);
   }
 
   /** If the launcher dies, fails its programs with its stderr. */

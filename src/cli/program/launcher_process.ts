@@ -1,5 +1,6 @@
 import type { SpawnOptions } from "node:child_process";
 import type { Socket } from "node:net";
+import type { defineProcessGroups } from "./process_groups.ts";
 
 /** The code of the launcher process, and its messages. launcher.ts starts it. */
 
@@ -28,6 +29,7 @@ export type LauncherEvent = { readonly id: number } & (
  */
 export function runLauncher(
   load: NodeJS.Require,
+  defineGroups: typeof defineProcessGroups,
   folder: string,
   address: string,
   headerBytes: number,
@@ -35,6 +37,7 @@ export function runLauncher(
   const { spawn }: typeof import("node:child_process") = load("node:child_process");
   const { connect }: typeof import("node:net") = load("node:net");
   const { closeSync, constants, openSync, rmSync }: typeof import("node:fs") = load("node:fs");
+  const { killWithDescendants } = defineGroups(load("node:fs"), load("node:child_process"));
   const groups = new Map<number, number>();
   const send = (event: LauncherEvent): void => {
     if (process.connected) process.send?.(event);
@@ -105,13 +108,7 @@ export function runLauncher(
   });
   process.on("disconnect", () => {
     rmSync(folder, { recursive: true, force: true });
-    for (const group of groups.values()) {
-      try {
-        process.kill(-group, "SIGKILL");
-      } catch {
-        // The group has already exited.
-      }
-    }
+    killWithDescendants([...groups.values()]);
     process.exit();
   });
 }

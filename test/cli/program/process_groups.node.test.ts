@@ -1,8 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { findDescendantGroups, listProcesses } from "../../../src/cli/program/process_groups.ts";
+import { processGroups } from "../../../src/cli/program/process_groups.ts";
 import { MISSING_PATH, temporaryFolder, write } from "../support.ts";
+
+const { findDescendantGroups, listProcesses } = processGroups;
 
 /** Each row has a process's pid, parent, group and session. The program is process 10. */
 const TABLE = [
@@ -37,7 +39,7 @@ test("descendants are found in /proc without ps, despite odd names and unreadabl
     write(proc, `${pid}/stat`, `${pid} (a) S 10 9\n) S ${fields.join(" ")} 0 -1\n`);
   }
   mkdirSync(join(proc, "40"));
-  expect(findDescendantGroups(10, listProcesses(proc))).toEqual(new Set([10, 11, 12]));
+  expect(findDescendantGroups([10], listProcesses(proc))).toEqual(new Set([10, 11, 12]));
 });
 
 test("descendants are found with ps where /proc is missing", () => {
@@ -46,10 +48,10 @@ test("descendants are found with ps where /proc is missing", () => {
       `  ${pid}  ${parent} ${group} ${pid === session ? "Ss" : "S+"}`,
   );
   stubPs(rows.join("\n"));
-  expect(findDescendantGroups(10, listProcesses(MISSING_PATH))).toEqual(new Set([10, 11, 12]));
+  expect(findDescendantGroups([10], listProcesses(MISSING_PATH))).toEqual(new Set([10, 11, 12]));
 });
 
 test("without /proc and ps, only the program's own group is found", () => {
   stubPs(null);
-  expect(findDescendantGroups(10, listProcesses(MISSING_PATH))).toEqual(new Set([10]));
+  expect(findDescendantGroups([10], listProcesses(MISSING_PATH))).toEqual(new Set([10]));
 });
