@@ -54,7 +54,10 @@ export function withFolderLock<T>(
   });
 }
 
-/** Waits until the lock file can be created. Returns false if the folder is unwritable. */
+/**
+ * Waits until the lock file can be created. Returns false if the folder is unwritable, which may
+ * also show as a dead lock that can't be removed.
+ */
 async function acquire(
   folder: string,
   lockText: string,
@@ -70,13 +73,13 @@ async function acquire(
       known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
     const isStale = performance.now() - known.since > staleMilliseconds;
     if (owner !== null && (isStale || isDead(owner.text))) {
-      remove(file, owner.text);
+      if (!remove(file, owner.text)) return false;
     } else if (!known.isReported) {
       const name = nameOf(owner?.text ?? "");
       notice(`assay record: waiting for ${name} to finish recording ${folder}`);
       known.isReported = true;
     }
-    // Wait on every path: a lock may be impossible to read or remove, and signals must get through.
+    // Wait on every path: a lock may be impossible to read, and signals must get through.
     await runContext?.pause();
     await setTimeout(POLL_MILLISECONDS);
   }
@@ -134,16 +137,21 @@ function readLock(file: string): { readonly text: string; readonly heartbeat: st
   }
 }
 
-/** Removes the lock file if it still contains `text`. Another process may have replaced it. */
-function remove(file: string, text: string): void {
+/**
+ * Removes the lock file if it still contains `text`: another process may have replaced it. Returns
+ * false if the lock can't be removed.
+ */
+function remove(file: string, text: string): boolean {
   const moved = `${file}-${randomUUID()}`;
   try {
-    if (readFileSync(file, "utf8") !== text) return;
+    if (readFileSync(file, "utf8") !== text) return true;
     renameSync(file, moved);
     if (readFileSync(moved, "utf8") === text) rmSync(moved);
     else renameSync(moved, file);
-  } catch {
-    // Another process has removed the file.
+    return true;
+  } catch (error) {
+    // Another process may have removed the file.
+    return (error as NodeJS.ErrnoException).code === "ENOENT";
   }
 }
 

@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import {
   BIN,
   BIN_COMMAND,
@@ -64,7 +65,8 @@ test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
   "assay record dies of %s, and leaves no lock, recording or program",
   async (signal) => {
     const [lab, pidFile] = [createLab(), join(temporaryFolder(), "pid")];
-    const args = recordArgs(lab, `echo $$ >${pidFile}; exec sleep 600`);
+    // `timeout` moves the program to another process group.
+    const args = recordArgs(lab, `timeout 600 sh -c 'echo $$ >${pidFile}; exec sleep 600'; :`);
     await expectCleanDeath(lab, args, pidFile, signal);
   },
 );
@@ -136,4 +138,20 @@ test("a lock that can't be written is removed", async () => {
   const result = await run("sh", ["-c", line, "sh", ...recordArgs(lab, "echo x")]);
   expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining("can't write") });
   expect(readFolder(lab)).not.toHaveProperty([".assay-record"]);
+});
+
+test("a dead lock that can't be removed doesn't block the work", async () => {
+  const lab = temporaryFolder();
+  write(lab, ".assay-record", JSON.stringify({ pid: 2 ** 30, host: hostname() }));
+  const before = readFolder(lab);
+  chmodSync(lab, 0o555);
+  onTestFinished(() => chmodSync(lab, 0o755));
+  // Root ignores permissions, so it becomes the user `nobody`.
+  const source = `import { withFolderLock } from "${ROOT}/src/cli/lab_folder/folder_lock.ts";
+    process.chdir(process.argv[1]);
+    if (process.getuid() === 0) process.setuid(65534);
+    await withFolderLock(".", async () => console.log("done"));`;
+  const result = await run(process.execPath, ["--input-type=module", "-e", source, lab]);
+  expect(result).toMatchObject({ code: 0, stdout: "done\n", stderr: "" });
+  expect(readFolder(lab)).toEqual(before);
 });
