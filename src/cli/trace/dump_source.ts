@@ -1,13 +1,10 @@
-import { isBinary } from "../../engine/verdict/unsupported_flags.ts";
+import { answersAsWithoutFlag, isBinary } from "../../engine/verdict/unsupported_flags.ts";
 import type { DumpTrace, Scenario } from "../../labs/lab.ts";
 import { bareFlagsOf } from "../../labs/scenario_flags.ts";
-import {
-  describeMissingDumpAfter,
-  lacksDumpAfter,
-  lacksFlag,
-} from "../program/collect_scenario.ts";
-import { runProgram, type TimedProgram } from "../program/program.ts";
-import { UsageError } from "../usage.ts";
+import { describeMissingDumpAfter } from "../program/collect_scenario.ts";
+import { type ProgramResult, runProgram, type TimedProgram } from "../program/program.ts";
+import { notice, UsageError } from "../usage.ts";
+import { StepFailure } from "./step_failure.ts";
 
 /** Finds out how to get a program's dump after any step. */
 
@@ -18,7 +15,12 @@ export interface DumpSource {
   readonly note: string | null;
 }
 
-/** Prefers --dump-after to shorter runs. Throws a UsageError if the program has no --dump either. */
+const FIRST_DUMP = "--dump-after 0";
+
+/**
+ * Prefers --dump-after to shorter runs. Throws a UsageError if the program has no --dump either,
+ * and a StepFailure if it can't finish even one step in time.
+ */
 export async function chooseDumpSource(
   timed: TimedProgram,
   scenario: Scenario,
@@ -27,13 +29,18 @@ export async function chooseDumpSource(
   // Probe without the optional flags, so that rejecting one of them isn't blamed on a dump flag.
   const flags = bareFlagsOf(scenario);
   const oneStepFlags = bareFlagsOf(rerun(scenario, 1));
+  const probes = new DumpProbes(timed);
+  if (isTimedOut(await probes.run(`${flags} ${FIRST_DUMP}`))) {
+    await probes.requireInTime(`${oneStepFlags} --dump`);
+  }
   const hasDumpAfter =
-    !(await lacksDumpAfter(timed, { flags })) &&
-    !(await printsOnlyFinalDump(timed, flags, scenario.steps, oneStepFlags));
+    !(await probes.lacksFlag(flags, FIRST_DUMP)) &&
+    !(await printsOnlyFinalDump(probes, flags, scenario.steps, oneStepFlags));
   if (hasDumpAfter) {
     return { argsAfter: (step) => `${scenario.flags} --dump-after ${step}`, note: null };
   }
-  if (await lacksDump(timed, oneStepFlags)) {
+  await probes.requireInTime(`${oneStepFlags} --dump`);
+  if (await lacksDump(probes, oneStepFlags)) {
     throw new UsageError(
       "the program doesn't support --dump, which a trace needs; add a --dump flag that prints the dump's bytes instead of its hash",
     );
@@ -44,22 +51,69 @@ export async function chooseDumpSource(
   };
 }
 
+/** Runs each probe only once, because a program that hangs takes a whole timeout every time. */
+class DumpProbes {
+  private readonly timed: TimedProgram;
+  private readonly results = new Map<string, ProgramResult>();
+
+  constructor(timed: TimedProgram) {
+    this.timed = timed;
+  }
+
+  /** Runs the program, and tells the user at once if it times out. */
+  async run(args: string): Promise<ProgramResult> {
+    const isNew = !this.results.has(args);
+    const result = await this.runSilently(args);
+    if (isNew && isTimedOut(result)) {
+      const { program, timeoutMilliseconds } = this.timed;
+      notice(
+        `assay trace: a probe timed out after ${timeoutMilliseconds / 1000} s: ${program} ${args}`,
+      );
+    }
+    return result;
+  }
+
+  /** Throws a StepFailure if this run of the first step times out. */
+  async requireInTime(args: string): Promise<void> {
+    const result = await this.runSilently(args);
+    if (result.kind === "trouble" && isTimedOut(result)) {
+      throw new StepFailure(result.trouble, 0, `${this.timed.program} ${args}`);
+    }
+  }
+
+  async lacksFlag(flags: string, flag: string): Promise<boolean> {
+    const runWith = (more: string) => this.run(`${flags} ${more}`.trim());
+    const result = await runWith(flag);
+    return !isBinary(result) && answersAsWithoutFlag(runWith, flag, result);
+  }
+
+  private async runSilently(args: string): Promise<ProgramResult> {
+    const result = this.results.get(args) ?? (await runProgram(this.timed, args));
+    this.results.set(args, result);
+    return result;
+  }
+}
+
+function isTimedOut(result: ProgramResult): boolean {
+  return result.kind === "trouble" && result.trouble.kind === "timed-out";
+}
+
 /**
  * Detects a program that treats --dump-after like --dump, which would put its final state in every
  * row. Equal first and last dumps aren't enough, since a program may never change its state.
  */
 async function printsOnlyFinalDump(
-  timed: TimedProgram,
+  probes: DumpProbes,
   flags: string,
   steps: number,
   oneStepFlags: string,
 ): Promise<boolean> {
   if (steps === 1) return false;
   const fetchDump = async (args: string) => {
-    const execution = await runProgram(timed, args);
+    const execution = await probes.run(args);
     return execution.kind === "output" ? execution.stdout : null;
   };
-  const first = await fetchDump(`${flags} --dump-after 0`);
+  const first = await fetchDump(`${flags} ${FIRST_DUMP}`);
   const oneStep = first && (await fetchDump(`${oneStepFlags} --dump`));
   if (first === null || oneStep === null || first.equals(oneStep)) return false;
   const last = await fetchDump(`${flags} --dump-after ${steps - 1}`);
@@ -67,8 +121,7 @@ async function printsOnlyFinalDump(
 }
 
 /** False for a program that fails without --dump too: its failure is then the better message. */
-async function lacksDump(timed: TimedProgram, flags: string): Promise<boolean> {
-  const execution = await runProgram(timed, `${flags} --dump`);
-  if (isBinary(execution) || (await runProgram(timed, flags)).kind !== "output") return false;
-  return lacksFlag(timed, flags, "--dump", execution);
+async function lacksDump(probes: DumpProbes, flags: string): Promise<boolean> {
+  if (isBinary(await probes.run(`${flags} --dump`))) return false;
+  return (await probes.run(flags)).kind === "output" && probes.lacksFlag(flags, "--dump");
 }

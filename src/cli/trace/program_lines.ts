@@ -5,22 +5,9 @@ import { findChangedNodes, type TraceLine } from "../../labs/trace/lines.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { stopPrograms } from "../program/launcher.ts";
 import { type ProgramResult, runProgram } from "../program/program.ts";
-import { ProgramFailure } from "../program/program_feed.ts";
 import type { DumpSource } from "./dump_source.ts";
 import type { ProgramTrace } from "./program_options.ts";
-
-/** The program gave no readable dump after a step. */
-export class StepFailure extends ProgramFailure {
-  readonly step: number;
-  /** The command that failed. */
-  readonly command: string;
-
-  constructor(failure: RunFailure, step: number, command: string) {
-    super(failure);
-    this.step = step;
-    this.command = command;
-  }
-}
+import { StepFailure } from "./step_failure.ts";
 
 /** Yields each step of the range as soon as its dump arrives. Throws a StepFailure. */
 export async function* traceProgram(

@@ -6,8 +6,9 @@ import type { CommandLine } from "../options.ts";
 import { type OutputPart, writeParts } from "../output.ts";
 import { EXIT, notice } from "../usage.ts";
 import { chooseDumpSource } from "./dump_source.ts";
-import { StepFailure, traceProgram } from "./program_lines.ts";
+import { traceProgram } from "./program_lines.ts";
 import type { ProgramTrace } from "./program_options.ts";
+import { StepFailure } from "./step_failure.ts";
 
 /** Prints a program's states without judging them. Returns the exit code. */
 export async function showProgramTrace(

@@ -23,6 +23,8 @@ const correct = () => mutantProgram("zab none");
 const wrapped = (cases: string) =>
   script(temporaryFolder(), "p.sh", `case "$* " in ${cases};; esac\nexec ${correct()} "$@"`);
 const REJECTS_DUMP_AFTER = "*--dump-after*) exit 2";
+/** Writes its pid to a file and hangs, in the process group that `timeout` starts. */
+const hangIn = (pidFile) => `timeout 600 sh -c 'echo $$ >${pidFile}; exec sleep 600'; exit`;
 const NOTE =
   "Assay reruns the program for each tick, with fewer --rounds and no proposals, because the program doesn't support --dump-after.\n";
 
@@ -142,7 +144,7 @@ describe("a trace that ends early", () => {
 
   test("has printed its rows before Ctrl-C, which ends the program", async () => {
     const pidFile = join(temporaryFolder(), "pid");
-    const program = wrapped(`*"--dump-after 2 "*) echo $$ >${pidFile}; exec sleep 60`);
+    const program = wrapped(`*"--dump-after 2 "*) ${hangIn(pidFile)}`);
     const ended = trace(...A, "--jobs", "1", "--program", program);
     const pid = await waitForPid(pidFile);
     expect(process.stdout.write).toHaveBeenCalledWith(expect.stringMatching(/^ +1 +0 /));
@@ -153,11 +155,47 @@ describe("a trace that ends early", () => {
     await expectEnded(pid);
   });
 
+  test("ends the runs for later ticks", async () => {
+    const pidFile = join(temporaryFolder(), "pid");
+    const failLater = `until [ -s ${pidFile} ]; do sleep 0.01; done; exit 1`;
+    const program = wrapped(
+      `*"--dump-after 1 "*) ${failLater};; *"--dump-after 2 "*) ${hangIn(pidFile)}`,
+    );
+    const { stderr } = await trace(...A, "--jobs", "2", "--program", program);
+    expect(stderr).toContain("stopped at tick 1");
+    await expectEnded(await waitForPid(pidFile));
+  });
+
   test("stops running the program when the reader closes the pipe", async () => {
     const program = wrapped('*"--dump-after 500 "*) exit 3');
     const command = `${BIN_COMMAND} trace ${A.join(" ")} --program '${program}' | head -n 2`;
     const { code, stdout, stderr } = await run("bash", ["-o", "pipefail", "-c", command]);
     expect([code, ticksIn(stdout), stderr]).toEqual([0, [0], ""]);
+  });
+});
+
+describe("a program that hangs", () => {
+  const flagsOf = (rounds, proposals) =>
+    `--seed 42 --nodes 3 --rounds ${rounds} --proposals ${proposals}`;
+  const probe = (program) =>
+    `assay trace: a probe timed out after 1 s: ${program} ${flagsOf(1000, 5)} --dump-after 0\n`;
+  const stop = (program) =>
+    `assay trace: stopped at tick 0: the program didn't finish within 1 s; use --timeout to raise the limit\nrerun     ${program} ${flagsOf(1, 0)} --dump\n`;
+
+  test.each([
+    ["after one probe and the one-tick run", [], (program) => probe(program) + stop(program)],
+    ["at the one-tick run without --dump-after", ["--without", "dump-after"], stop],
+  ])("stops the trace %s", async (_, options, messages) => {
+    const program = script(temporaryFolder(), "p.sh", "exec sleep 600");
+    const result = await trace(...A, ...options, "--timeout", "1", "--program", program);
+    expect(result).toEqual({ code: 2, stdout: "", stderr: messages(program) });
+  });
+
+  test("only in long runs still gets its rows", { tags: "deep" }, async () => {
+    const program = wrapped('*"--rounds 1000 "*) exec sleep 600');
+    const result = await trace(...A, "--until", "2", "--timeout", "5", "--program", program);
+    expect([result.code, ticksIn(result.stdout)]).toEqual([0, [0, 1]]);
+    expect(result.stderr).toContain("a probe timed out");
   });
 });
 
