@@ -20,7 +20,8 @@ import { scoreSuite } from "./score.ts";
 import { getSuite, listSuites } from "./suites.ts";
 import { getDiagram, getTrace, getTraceSchema } from "./trace.ts";
 import { decideVerdicts } from "./verdicts.ts";
-import { verifyAny, verifyEndpoint } from "./verify.ts";
+import { verifyEndpoint } from "./verify.ts";
+import { verifyAny } from "./verify_any.ts";
 import { getJobScript, verifySuite } from "./verify_suite.ts";
 
 /** The endpoints, in the order that the manual lists them. */
