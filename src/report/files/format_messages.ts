@@ -3,10 +3,10 @@ import { quoted } from "../../base/text/quoted.ts";
 import type { FormatDiff, FormatNote } from "../../files/diff/format_diff.ts";
 import type { BrokenJson } from "../../files/formats/json/json_parse_error.ts";
 import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
-import type { Diff } from "../../trees/difference.ts";
+import type { Diff, Difference } from "../../trees/difference.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument, orderOfDiff } from "./diff_document.ts";
-import { describeDiff, floatNotes, formNotes } from "./difference_messages.ts";
+import { describeDiff, floatNotes, formNotes, isAllLines } from "./difference_messages.ts";
 import { leadingParseError, lineNumberAt } from "./format_place.ts";
 
 type Files = NonNullable<Report["files"]>;
@@ -53,7 +53,23 @@ export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
     if (start !== null) return { ...difference, count: 1, others: [] };
     return areRuns ? { ...difference, others: [] } : difference;
   });
-  return { ...diff, differences };
+  return { ...diff, differences: format === "text" ? differences : withRowsEarly(differences) };
+}
+
+/**
+ * Moves missing and extra rows right after the first difference. They are often at the end of the
+ * file, where a short report would leave them out.
+ */
+function withRowsEarly(differences: readonly Difference[]): Difference[] {
+  const isRow = ({ what, path }: Difference) =>
+    (what === "missing" || what === "added") &&
+    (path.length === 1 ? !("name" in (path[0] ?? {})) : isAllLines(path.slice(0, -1)));
+  const rest = differences.slice(1);
+  return [
+    ...differences.slice(0, 1),
+    ...rest.filter(isRow),
+    ...rest.filter((other) => !isRow(other)),
+  ];
 }
 
 function describeEncoding(expected: Content, actual: Content): string {
