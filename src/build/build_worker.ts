@@ -1,6 +1,6 @@
 import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
-import { QUIET, stampOf } from "./build_page.ts";
+import { ROLLDOWN_CHECKS, stampOf } from "./build_page.ts";
 import { licensePlugins } from "./licenses.ts";
 import { PROTO_PARSER_ONLY } from "./proto_parser_only.ts";
 import { publishFolder } from "./publish_folder.js";
@@ -93,7 +93,7 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
       sourcemap: true,
       rolldownOptions: {
         treeshake: PURE_SCHEMAS,
-        checks: QUIET,
+        checks: ROLLDOWN_CHECKS,
         // Add no exports to the main module, because the runtime treats each one as a handler.
         preserveEntrySignatures: "strict",
         // Provided by the runtime.

@@ -118,11 +118,11 @@ async function searchCase(
   context: ExamFactsContext,
 ): Promise<readonly Finding[]> {
   const { sha256 } = (result.report as Report).actual;
-  return searchCauses(await context.expectedOf(scenario), sha256, context);
+  return searchHashCauses(await context.expectedOf(scenario), sha256, context);
 }
 
 /** Searches for the causes of one wrong hash, in order to rebuild its dump. */
-export async function searchCauses(
+export async function searchHashCauses(
   expected: Expected,
   sha256: string,
   { registry, runContext }: FactsContext,

@@ -5,7 +5,7 @@ import type { Report } from "../report/schema.ts";
 import { programLines } from "../report/text_parts/local_commands.ts";
 import type { ScenarioOutcome } from "./choose_cause.ts";
 import { findDumpFacts, withStalledProgress } from "./dump_facts.ts";
-import { searchCauses } from "./exam_dump_facts.ts";
+import { searchHashCauses } from "./exam_dump_facts.ts";
 import { expected } from "./expected.ts";
 import { type VerifyContext, verify } from "./verify.ts";
 
@@ -67,7 +67,7 @@ async function checkHash(
   const submission = { kind: hasDump ? "dump" : "hash", sha256 } as const;
   let { fields } = await findDumpFacts(correct, submission, [], context);
   if (!hasDump && fields.rebuilt === undefined) {
-    const causes = await searchCauses(correct, sha256, context);
+    const causes = await searchHashCauses(correct, sha256, context);
     ({ fields } = await findDumpFacts(correct, submission, causes, context));
   }
   if (fields.progress === undefined && fields.rebuilt === undefined) return null;

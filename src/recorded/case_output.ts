@@ -65,7 +65,7 @@ export function requiredOutput(command: string, testCase: CaseCall): "hash" | "d
 }
 
 /** Returns a copy of the case that asks the program for only this output. */
-export function askingFor<Case extends OutputTraits>(
+export function withOnlyOutput<Case extends OutputTraits>(
   output: "hash" | "dump",
   testCase: Case,
 ): Case {

@@ -35,7 +35,7 @@ export async function getExpectedDump(
   c: AppContext,
   scenario: Scenario,
   runContext: RequestRunContext,
-): Promise<{ expected: Expected; origin: CacheStatus }> {
+): Promise<{ expected: Expected; cacheStatus: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
   // Look the dump up again after waiting, rather than hold memory that isn't counted yet.
@@ -43,7 +43,7 @@ export async function getExpectedDump(
   const shared = findDump(key);
   if (shared !== undefined) {
     cacheDump(key, shared);
-    return { expected: shared, origin: "cached" };
+    return { expected: shared, cacheStatus: "cached" };
   }
 
   await runContext.beforeUsing(scenario.weight);
@@ -52,12 +52,12 @@ export async function getExpectedDump(
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares this dump, so free it after the response.
     runContext.onEnd(() => release(dump));
-    return { expected: toExpectedWithHash(scenario, dump, sha256), origin: "computed" };
+    return { expected: toExpectedWithHash(scenario, dump, sha256), cacheStatus: "computed" };
   }
   // Prefer a copy that another request has cached meanwhile, to share its diagnosis results.
   const expected = findDump(key) ?? toExpectedWithHash(scenario, dump, sha256);
   cacheDump(key, expected);
-  return { expected, origin: "computed" };
+  return { expected, cacheStatus: "computed" };
 }
 
 /** How many bytes to hash before pausing: about ten milliseconds of work. */

@@ -65,8 +65,8 @@ export interface RunAdapter extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   readonly simulation: Scenario | null;
   readonly withCaching: CachingWrapper;
   metadata(): Promise<CaseMetadata>;
-  /** The expected dump. `origin` is its cache status, and is omitted for a recorded dump. */
-  dump(): Promise<ReferenceDump & { readonly origin?: CacheStatus }>;
+  /** The expected dump. `cacheStatus` is omitted for a recorded dump. */
+  dump(): Promise<ReferenceDump & { readonly cacheStatus?: CacheStatus }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
   /**
    * Verifies a hash or a dump. `cacheableDump` is the submitted dump if it is likely to be posted

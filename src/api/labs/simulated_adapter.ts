@@ -98,8 +98,8 @@ function createSimulatedRun(
       return { ...subject, after, command, versions: await computeVersions(lab) };
     },
     async dump() {
-      const { expected, origin } = await getExpectedDump(c, scenario, runContext);
-      return { ...expected, origin };
+      const { expected, cacheStatus } = await getExpectedDump(c, scenario, runContext);
+      return { ...expected, cacheStatus };
     },
     digests: (range) =>
       computeDigests(scenario, resolveLimitedRange(scenario, range), { runContext }),

@@ -123,17 +123,17 @@ function respondWithDump(
   render: (expected: ReferenceDump) => Response,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
-    const { origin, ...expected } = await (variant === "dump"
+    const { cacheStatus, ...expected } = await (variant === "dump"
       ? runContext.computeForTransfer(scenario.dump, ({ dump }) => dump.buffer.byteLength)
       : scenario.dump());
     const response = render(expected);
     response.headers.set("Assay-Provenance", expected.provenance);
-    if (origin !== undefined) response.headers.set("Assay-Expected", origin);
+    if (cacheStatus !== undefined) response.headers.set("Assay-Expected", cacheStatus);
     // List the ignored fields, since they let a correct dump have a different hash.
     const { ignored } = scenario;
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
-    const isCacheable = origin === "cached" && expected.dump.length <= MAX_CACHED_DUMP_BYTES;
+    const isCacheable = cacheStatus === "cached" && expected.dump.length <= MAX_CACHED_DUMP_BYTES;
     if (isCacheable && c.req.method !== "POST") c.set("cacheable", { response, dump: null });
     return response;
   });

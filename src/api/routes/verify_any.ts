@@ -6,7 +6,7 @@ import { verify as verifyDump } from "../../engine/verify.ts";
 import { instantiateScenario } from "../../labs/define.ts";
 import { withGuess } from "../../report/guessed_report.ts";
 import {
-  describeAmbiguity,
+  describeAmbiguousScenario,
   describeShownParameters,
   guessOf,
 } from "../../report/runs/scenario_messages.ts";
@@ -97,7 +97,7 @@ function requireRecognised(recognition: Recognition | null, dump: Uint8Array | n
   let detail =
     (dump && describeFileName(dump)) ?? `the body doesn't begin like a dump of any lab; ${advice}`;
   if (recognition?.ambiguous_with !== undefined) {
-    const why = describeAmbiguity(recognition.ambiguous_with);
+    const why = describeAmbiguousScenario(recognition.ambiguous_with);
     detail = `the body is ambiguous: ${why}. Specify your scenario with POST /v1/labs/${recognition.lab.id}/verify?scenario=ID`;
   } else if (dump === null) detail = `no listed scenario has this hash; ${advice}`;
   else if (recognition !== null) {

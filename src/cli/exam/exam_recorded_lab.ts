@@ -9,7 +9,7 @@ import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { givenOutput, uncheckedOutput, withReport } from "../../engine/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { checkDigestList } from "../../engine/verdict/read_outputs.ts";
-import { askingFor } from "../../recorded/case_output.ts";
+import { withOnlyOutput } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -134,7 +134,7 @@ export async function collectAndCompare(
   // If any field is ignored, ask for the dump: fields can't be excluded from a hash.
   const asked =
     recordedCase.mayPrintHash && !ignoresNothing(context.settings)
-      ? askingFor("dump", recordedCase)
+      ? withOnlyOutput("dump", recordedCase)
       : recordedCase;
   const { outputs, seconds, ...actual } = await collectCase(program, asked, {
     wantsDigests,
@@ -152,7 +152,7 @@ export async function collectAndCompare(
       compared[name] = { ...output, isExpected: true };
       continue;
     }
-    const asking = askingFor(name, recordedCase);
+    const asking = withOnlyOutput(name, recordedCase);
     const report =
       name === "hash"
         ? checkRecordedHash(

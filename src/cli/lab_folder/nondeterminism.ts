@@ -1,6 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
-import { askingFor, printedHashOf } from "../../recorded/case_output.ts";
+import { printedHashOf, withOnlyOutput } from "../../recorded/case_output.ts";
 import { compareDigests } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
@@ -41,7 +41,7 @@ export async function detectNondeterminism(
       return describeNondeterminism(
         who,
         output === "hash" ? "the hash" : changed.what,
-        suspect.dumpCommand(askingFor(output, testCase)),
+        suspect.dumpCommand(withOnlyOutput(output, testCase)),
       );
     if (
       suspect === program &&
@@ -50,7 +50,7 @@ export async function detectNondeterminism(
       return describeNondeterminism(
         who,
         `the ${output}`,
-        suspect.dumpCommand(askingFor(output, testCase)),
+        suspect.dumpCommand(withOnlyOutput(output, testCase)),
       );
     if (!isDigestsFailure(result) && !result.cross?.differences.some(({ digests }) => digests))
       continue;

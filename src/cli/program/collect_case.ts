@@ -17,7 +17,7 @@ import type { CaseOutputs, Execution } from "../../engine/verdict/outputs.ts";
 import { givenOutput, isEmpty } from "../../engine/verdict/outputs.ts";
 import { type ReadDigests, readDigestList, readState } from "../../engine/verdict/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { askingFor } from "../../recorded/case_output.ts";
+import { withOnlyOutput } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Collected } from "./collect_scenario.ts";
 import type { UserProgram } from "./user_program.ts";
@@ -127,7 +127,7 @@ export function commandForCase(
   return ({ shownBy }) =>
     shownBy === "digests"
       ? program.digestsCommand(testCase)
-      : program.dumpCommand(shownBy === null ? testCase : askingFor(shownBy, testCase));
+      : program.dumpCommand(shownBy === null ? testCase : withOnlyOutput(shownBy, testCase));
 }
 
 /** How many valid inputs to try, since an unfinished program may reject some. */

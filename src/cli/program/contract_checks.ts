@@ -3,7 +3,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
 import { plural } from "../../base/text/plural.ts";
 import { describeProcessEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
-import type { PrintedHash } from "../../engine/verdict/printed_hash.ts";
+import type { ParsedHashOutput } from "../../engine/verdict/printed_hash.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
@@ -232,7 +232,7 @@ async function checkEvents(runner: ContractRunner): Promise<void> {
 }
 
 /** Recovers the hash from badly formatted output, if possible. */
-function digitsOf(printed: PrintedHash): string | null {
+function digitsOf(printed: ParsedHashOutput): string | null {
   if (printed.kind !== "bad-output" || printed.intended?.as !== "digits") return null;
   return printed.intended.sha256;
 }

@@ -16,7 +16,6 @@ import { badOutput } from "../../engine/verdict/outputs.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { requireDump } from "../../engine/verdict/read_outputs.ts";
 import {
-  askingFor,
   DUMP_FILE,
   DUMP_PLACEHOLDER,
   needsDumpFlag,
@@ -24,6 +23,7 @@ import {
   printedHashOf,
   requiredOutput,
   withDumpPath,
+  withOnlyOutput,
   writesFile,
 } from "../../recorded/case_output.ts";
 import { copyName } from "../../recorded/input_cases.ts";
@@ -140,7 +140,7 @@ export class UserProgram {
   private permitted(testCase: CaseArguments): CaseArguments {
     const isHashOnly =
       this.settings.without.includes("dump") && requiredOutput(this.command, testCase) === "either";
-    return isHashOnly ? askingFor("hash", testCase) : testCase;
+    return isHashOnly ? withOnlyOutput("hash", testCase) : testCase;
   }
 
   private dumpFlag(testCase: CaseArguments, after: number | null): string {

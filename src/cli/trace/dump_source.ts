@@ -8,7 +8,7 @@ import { StepFailure } from "./step_failure.ts";
 
 /** Finds out how to get a program's dump after any step. */
 
-export interface DumpSource {
+export interface StepDumpSource {
   /** The arguments that make the program print its dump after a step. */
   argsAfter(step: number): string;
   /** Tells the user how these runs differ from the scenario; null if they don't. */
@@ -25,7 +25,7 @@ export async function chooseDumpSource(
   timed: TimedProgram,
   scenario: Scenario,
   { rerun, rerun_summary }: DumpTrace,
-): Promise<DumpSource> {
+): Promise<StepDumpSource> {
   // Probe without the optional flags, so that rejecting one of them isn't blamed on a dump flag.
   const flags = bareFlagsOf(scenario);
   const oneStepFlags = bareFlagsOf(rerun(scenario, 1));

@@ -5,14 +5,14 @@ import { findChangedNodes, type TraceLine } from "../../labs/trace/lines.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { stopPrograms } from "../program/launcher.ts";
 import { type ProgramResult, runProgram } from "../program/program.ts";
-import type { DumpSource } from "./dump_source.ts";
+import type { StepDumpSource } from "./dump_source.ts";
 import type { ProgramTrace } from "./program_options.ts";
 import { StepFailure } from "./step_failure.ts";
 
 /** Yields each step of the range as soon as its dump arrives. Throws a StepFailure. */
 export async function* traceProgram(
   trace: ProgramTrace,
-  source: DumpSource,
+  source: StepDumpSource,
 ): AsyncGenerator<TraceLine> {
   const { timed, scenario, dumpTrace, range } = trace;
   let before = readInitialRows(scenario, dumpTrace);
@@ -40,7 +40,7 @@ export async function* traceProgram(
  * Yields the executions in step order, while up to `jobs` of them run. If the caller stops early,
  * kills those that still run, and no program can start for the rest of the command.
  */
-async function* runSteps({ timed, range, jobs }: ProgramTrace, source: DumpSource) {
+async function* runSteps({ timed, range, jobs }: ProgramTrace, source: StepDumpSource) {
   const steps = listDumpedSteps(range);
   const running: Promise<ProgramResult>[] = [];
   try {

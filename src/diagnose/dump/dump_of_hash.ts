@@ -5,12 +5,12 @@ import type { FieldMap } from "../../dumps/layout/field_map.ts";
 import type { ObservedStep } from "../events/observed_step.ts";
 import {
   copyField,
-  type Edit,
-  type NumberField,
+  type DumpEdit,
+  type DumpNumber,
+  type DumpSpan,
+  findDumpParts,
   type Parts,
-  partsOf,
   replaced,
-  type Span,
 } from "./dump_parts.ts";
 import { dumpsInOtherOrders } from "./key_orders.ts";
 
@@ -62,10 +62,10 @@ export async function firstWithHash(
 function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> {
   const { before, after, later } = step;
   yield before;
-  const expectedParts = partsOf(map, after);
+  const expectedParts = findDumpParts(map, after);
   const groups = nodeGroups(step, expectedParts);
   const tried = new Set<string>();
-  function* changed(edits: readonly Edit[]): Generator<Uint8Array> {
+  function* changed(edits: readonly DumpEdit[]): Generator<Uint8Array> {
     const real = edits.filter(
       ({ start, end, bytes }) => !areEqual(bytes, after.subarray(start, end)),
     );
@@ -77,7 +77,7 @@ function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> 
     yield real.reduceRight(replaced, after);
   }
   for (const donor of [before, ...later]) {
-    const other = partsOf(map, donor);
+    const other = findDumpParts(map, donor);
     for (const nodes of groups)
       for (const edits of memberEdits(nodes, expectedParts, other)) yield* changed(edits);
   }
@@ -88,7 +88,7 @@ function* nearbyDumps(map: FieldMap, step: ObservedStep): Generator<Uint8Array> 
         ({ leaf }) => leaf,
       );
       for (const same of fields.values()) {
-        for (const value of valuesOf(same[0] as NumberField, expectedParts)) {
+        for (const value of valuesOf(same[0] as DumpNumber, expectedParts)) {
           yield* changed(same.map((field) => ({ ...field, bytes: littleEndian(value, field) })));
         }
       }
@@ -108,13 +108,13 @@ function nodeGroups({ actions }: ObservedStep, { members }: Parts): number[][] {
   return [...byRule.filter(({ length }) => length > 1), ...[...all].map((node) => [node])];
 }
 
-function memberEdits(nodes: readonly number[], expectedParts: Parts, donor: Parts): Edit[][] {
+function memberEdits(nodes: readonly number[], expectedParts: Parts, donor: Parts): DumpEdit[][] {
   return [...(expectedParts.members.get(nodes[0] as number)?.keys() ?? [])].map((name) =>
     nodes.flatMap((node) => copyField(expectedParts, donor, node, name)),
   );
 }
 
-function nearValues({ value }: NumberField): number[] {
+function nearValues({ value }: DumpNumber): number[] {
   return [value + 1, value - 1];
 }
 
@@ -122,11 +122,11 @@ function nearValues({ value }: NumberField): number[] {
  * Lists less likely values for a number, including the node's other numbers and the same field in
  * other nodes.
  */
-function farValues({ value, node, leaf }: NumberField, { numbers }: Parts): Set<number> {
+function farValues({ value, node, leaf }: DumpNumber, { numbers }: Parts): Set<number> {
   const related = numbers.filter((field) => field.node === node || field.leaf === leaf);
   return new Set([0, value + 2, value - 2, -1, ...related.map((field) => field.value)]);
 }
 
-function littleEndian(value: number, { start, end }: Span): Uint8Array {
+function littleEndian(value: number, { start, end }: DumpSpan): Uint8Array {
   return new Uint8Array(BigInt64Array.of(BigInt(value)).buffer, 0, end - start);
 }

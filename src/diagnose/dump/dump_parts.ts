@@ -2,35 +2,35 @@ import type { FieldMap, Leaf } from "../../dumps/layout/field_map.ts";
 
 /** Splits a valid dump into its nodes' fields, so that they can be replaced one by one. */
 
-export interface Edit extends Span {
+export interface DumpEdit extends DumpSpan {
   readonly bytes: Uint8Array;
 }
 
 export interface Parts {
   readonly dump: Uint8Array;
   /** The byte range of each field, by node and name. The empty name stands for the whole node. */
-  readonly members: ReadonlyMap<number, ReadonlyMap<string, Span>>;
+  readonly members: ReadonlyMap<number, ReadonlyMap<string, DumpSpan>>;
   /** The numbers to vary. In a list, only the last element's, because steps usually append. */
-  readonly numbers: readonly NumberField[];
+  readonly numbers: readonly DumpNumber[];
 }
 
-export interface Span {
+export interface DumpSpan {
   readonly start: number;
   end: number;
 }
 
-export interface NumberField extends Span {
+export interface DumpNumber extends DumpSpan {
   readonly node: number;
   readonly leaf: Leaf;
   readonly value: number;
 }
 
-export function partsOf(map: FieldMap, dump: Uint8Array): Parts {
+export function findDumpParts(map: FieldMap, dump: Uint8Array): Parts {
   const names = map.leaves.map((leaf) => memberOf(map, leaf));
   const firstOfNode = map.leaves.find(({ inNode }) => inNode);
-  const places: Omit<NumberField, "value">[] = [];
+  const places: Omit<DumpNumber, "value">[] = [];
   let node = -1;
-  let spans = new Map<string, Span>();
+  let spans = new Map<string, DumpSpan>();
   const members = new Map([[node, spans]]);
   for (const cursor = map.cursor(dump); cursor.next(); ) {
     const leaf = cursor.leaf as Leaf;
@@ -46,7 +46,7 @@ export function partsOf(map: FieldMap, dump: Uint8Array): Parts {
   const numbers = places
     .filter(({ leaf }) => /^[ui]\d/.test(leaf.type) && !isCount(map, leaf) && leaf !== firstOfNode)
     .map(
-      (field): NumberField => ({
+      (field): DumpNumber => ({
         ...field,
         value: dump
           .subarray(field.start, field.end)
@@ -56,7 +56,7 @@ export function partsOf(map: FieldMap, dump: Uint8Array): Parts {
   return { dump, members, numbers };
 }
 
-function extend(spans: Map<string, Span>, name: string, { start, end }: Span): void {
+function extend(spans: Map<string, DumpSpan>, name: string, { start, end }: DumpSpan): void {
   const span = spans.get(name);
   if (span === undefined) spans.set(name, { start, end });
   else span.end = end;
@@ -77,7 +77,7 @@ function memberOf(map: FieldMap, leaf: Leaf): string {
   return kind.split(".")[inNode && leaf.inNode ? 1 : 0] as string;
 }
 
-export function replaced(dump: Uint8Array, { start, end, bytes }: Edit): Uint8Array {
+export function replaced(dump: Uint8Array, { start, end, bytes }: DumpEdit): Uint8Array {
   const changed = new Uint8Array(dump.length - (end - start) + bytes.length);
   changed.set(dump.subarray(0, start));
   changed.set(bytes, start);
@@ -86,7 +86,7 @@ export function replaced(dump: Uint8Array, { start, end, bytes }: Edit): Uint8Ar
 }
 
 /** Builds the edit that copies a node's field from `donor`; none if either dump lacks the field. */
-export function copyField(target: Parts, donor: Parts, node: number, name: string): Edit[] {
+export function copyField(target: Parts, donor: Parts, node: number, name: string): DumpEdit[] {
   const [span, source] = [target, donor].map(({ members }) => members.get(node)?.get(name));
   return span && source ? [{ ...span, bytes: donor.dump.subarray(source.start, source.end) }] : [];
 }

@@ -9,9 +9,9 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { readDumpObject } from "../../dumps/layout/read_dump.ts";
 import { type Expected, simulate } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Stage } from "../../labs/parts/stages.ts";
+import type { RunStage } from "../../labs/parts/stages.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
-import { copyField, type Parts, partsOf, replaced } from "./dump_parts.ts";
+import { copyField, findDumpParts, type Parts, replaced } from "./dump_parts.ts";
 
 export interface StagedDump {
   readonly bytes: Uint8Array;
@@ -49,8 +49,11 @@ export async function findStagedDump(
  * Whether a correct run exercises a stage: it changes that stage's fields, and has several nodes. A
  * single node completes every stage without a message.
  */
-export function exercisesStage({ scenario, dump }: Expected, { fields }: Stage): boolean {
-  const [initial, final] = [splitInitialDump(scenario), partsOf(scenario.lab.field_map, dump)];
+export function exercisesStage({ scenario, dump }: Expected, { fields }: RunStage): boolean {
+  const [initial, final] = [
+    splitInitialDump(scenario),
+    findDumpParts(scenario.lab.field_map, dump),
+  ];
   const nodes = listNodes(final);
   const isChanged = nodes
     .flatMap((node) => fields.flatMap((field) => copyField(final, initial, node, field)))
@@ -60,7 +63,7 @@ export function exercisesStage({ scenario, dump }: Expected, { fields }: Stage):
 
 function splitInitialDump(scenario: Scenario): Parts {
   const run = scenario.start();
-  const parts = partsOf(scenario.lab.field_map, run.dump());
+  const parts = findDumpParts(scenario.lab.field_map, run.dump());
   run.release?.();
   return parts;
 }
@@ -78,12 +81,12 @@ async function indexByHash(dumps: Iterable<StagedDump>): Promise<Map<string, Sta
 
 function* buildStagedDumps(
   scenario: Scenario,
-  stages: readonly Stage[],
+  stages: readonly RunStage[],
   expected: Uint8Array,
 ): Generator<StagedDump> {
   const { field_map, layout, leadership } = scenario.lab;
   const initial = splitInitialDump(scenario);
-  const final = partsOf(field_map, expected);
+  const final = findDumpParts(field_map, expected);
   const state = readDumpObject(layout, expected);
   const leaders = (state && leadership?.leadersIn(state)) ?? [];
   const others = listNodes(final).filter((node) => !leaders.includes(node));

@@ -1,6 +1,6 @@
 import { textSha256 } from "../../base/sha256.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
-import { askingFor, needsDumpFlag, requiredOutput } from "../../recorded/case_output.ts";
+import { needsDumpFlag, requiredOutput, withOnlyOutput } from "../../recorded/case_output.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { adviceOnRules } from "../../recorded/execution_rules.ts";
 import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
@@ -196,7 +196,7 @@ class CaseReader {
     const request =
       output === "hash" || this.asPosted(testCase).printsHash
         ? requestFor(testCase, "hash", "")
-        : dumpRequest(this.context.posted, askingFor("dump", testCase));
+        : dumpRequest(this.context.posted, withOnlyOutput("dump", testCase));
     return { ...request, isPerturbed: true };
   }
 
@@ -211,7 +211,7 @@ class CaseReader {
    */
   private asPosted(testCase: SuiteCase): SuiteCase {
     const isDump = testCase.printsHash && this.context.posted.has(requestFor(testCase, "dump"));
-    return isDump ? askingFor("dump", testCase) : testCase;
+    return isDump ? withOnlyOutput("dump", testCase) : testCase;
   }
 
   caseOf(testCase: SuiteCase, verdict: CaseVerdict): Case {
@@ -229,7 +229,7 @@ class CaseReader {
     const expected = await readGoldenDump(lab, testCase);
     return checkRecorded(
       lab,
-      askingFor("dump", testCase),
+      withOnlyOutput("dump", testCase),
       expected,
       dump,
       { name: "dump.bin" },

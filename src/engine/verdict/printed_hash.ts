@@ -5,7 +5,7 @@ import { dumpParseError } from "../../dumps/layout/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
 
-export type PrintedHash =
+export type ParsedHashOutput =
   | { readonly kind: "hash"; readonly sha256: string }
   | {
       readonly kind: "bad-output";
@@ -39,7 +39,7 @@ const LINE_ENDS: Readonly<Record<string, string>> = {
 export async function readPrintedHash(
   scenario: Scenario | null,
   stdout: Uint8Array,
-): Promise<PrintedHash> {
+): Promise<ParsedHashOutput> {
   const text = latin1Text(stdout);
   if (/^[0-9a-f]{64}$/.test(text)) return { kind: "hash", sha256: text };
   const [, digits, end = ""] = /^([0-9A-Fa-f]{64})(\r\n|\n|\r)?$/.exec(text) ?? [];
@@ -77,7 +77,7 @@ export async function readPrintedHash(
   };
 }
 
-function misprintedHash(sha256: string, requirement: string): PrintedHash {
+function misprintedHash(sha256: string, requirement: string): ParsedHashOutput {
   const intended = { sha256, as: "digits" } as const;
   return { kind: "bad-output", message: `the hash ${requirement}`, requirement, intended };
 }

@@ -16,7 +16,7 @@ import { TimeoutLimit } from "./timeouts.ts";
  */
 
 /** One program's results in a case, and a way to get its dump if they don't include it. */
-export interface DumpSource extends Pick<PeerOutputs, "outputs" | "traits"> {
+export interface PeerDumpSource extends Pick<PeerOutputs, "outputs" | "traits"> {
   readonly dump: Uint8Array | null;
   readonly dumpCommand: string;
   /** Runs `dumpCommand`. Returns null if the exam was interrupted. */
@@ -28,7 +28,7 @@ export class SharedInvariants {
   private readonly timeouts = new TimeoutLimit();
 
   /** Adds `cross.invariants` to a passed case. Never changes the outcome. */
-  async check(scenario: Scenario, result: Case, sources: readonly DumpSource[]): Promise<Case> {
+  async check(scenario: Scenario, result: Case, sources: readonly PeerDumpSource[]): Promise<Case> {
     const { outcome, cross } = result;
     if (outcome !== "passed" || cross === undefined) return result;
     const invariants = await this.decide(scenario, cross, sources);
@@ -38,7 +38,7 @@ export class SharedInvariants {
   private async decide(
     scenario: Scenario,
     { outputs, baseline }: Cross,
-    sources: readonly DumpSource[],
+    sources: readonly PeerDumpSource[],
   ): Promise<InvariantCheck> {
     // The course's rules aren't always safe under the faults that Assay's own flags add.
     if (assayFlagsOf(scenario).length > 0) return { result: "skipped", why: "other-flags" };

@@ -27,7 +27,7 @@ export interface FilesFindings extends Partial<BinaryFindings> {
   readonly actual: HashedDump;
   /** How places are named: by the layout's fields, by lines, or by offsets. */
   readonly read_as: "layout" | "text" | "bytes";
-  /** The origin of the offsets in `comparison` and `alignment`, which skip a long equal prefix. */
+  /** The base of the offsets in `comparison` and `alignment`, which skip a long equal prefix. */
   readonly base: number;
   /** The number of equal bytes skipped at both ends. */
   readonly left_out: number;

@@ -2,7 +2,7 @@
  * A step in building a node's final state. A node that hasn't reached a stage still has the initial
  * values in that stage's fields, and in those of all later stages.
  */
-export interface Stage {
+export interface RunStage {
   /** The node fields that the step sets. A list, such as `history[]`, includes its count. */
   readonly fields: readonly string[];
   /** The step's name, as the subject of "… didn't finish". */

@@ -1,8 +1,8 @@
-import type { Stage } from "../parts/stages.ts";
+import type { RunStage } from "../parts/stages.ts";
 
 const section = 'zab.md, "In words"';
 
-export const stages: readonly Stage[] = [
+export const stages: readonly RunStage[] = [
   {
     fields: ["role"],
     step: "The election",

@@ -1,6 +1,6 @@
 import type { StagedDump } from "../../diagnose/dump/staged_dumps.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Stage } from "../../labs/parts/stages.ts";
+import type { RunStage } from "../../labs/parts/stages.ts";
 import type { RunProgress } from "../schema.ts";
 
 /**
@@ -17,7 +17,7 @@ export function progressDocument(
   const { stages = [] } = lab;
   const reached = [leader, followers ?? leader] as const;
   const completed = stages.slice(0, Math.min(...reached));
-  const next = stages[completed.length] as Stage;
+  const next = stages[completed.length] as RunStage;
   const trigger = Math.max(...reached) === completed.length ? next.trigger : undefined;
   const { section } = trigger ?? next;
 

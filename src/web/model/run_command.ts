@@ -128,7 +128,7 @@ export function joinContinuedLines(text: string): string {
 }
 
 /** Lists the flags in shell input, without their values. */
-export function listFlags(text: string): string[] {
+export function listFlagNames(text: string): string[] {
   return splitCommands(text).flat().flatMap(splitFlag).filter(isFlag);
 }
 

@@ -6,8 +6,8 @@ import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { UNKNOWN_TRAITS } from "../../../src/engine/verdict/decide_case.ts";
 import type { Execution } from "../../../src/engine/verdict/outputs.ts";
 import {
-  type DumpSource,
   enforceInvariants,
+  type PeerDumpSource,
   SharedInvariants,
 } from "../../../src/engine/verdict/shared_invariants.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
@@ -67,14 +67,14 @@ async function check(
     baseline: { provenance: "published", sha256: await sha256Hex(OWN), agreeing: [] },
   });
   const execute = vi.fn(async () => execution);
-  const a: DumpSource = {
+  const a: PeerDumpSource = {
     outputs: { required: "hash" },
     traits: UNKNOWN_TRAITS,
     dump: null,
     dumpCommand: "a --dump",
     execute,
   };
-  const b: DumpSource = {
+  const b: PeerDumpSource = {
     ...a,
     dumpCommand: "b --dump",
     traits: { ...UNKNOWN_TRAITS, probeResults: { dump: dump === "missing" ? dump : "offered" } },

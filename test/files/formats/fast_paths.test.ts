@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
-import { NodeTable, TOP } from "../../../src/files/formats/binary/node_table.ts";
+import { BinaryNodeTable, TOP } from "../../../src/files/formats/binary/node_table.ts";
 import { LineMask, type MaskedParts } from "../../../src/files/formats/lines/line_mask.ts";
 import { MaskedLines } from "../../../src/files/formats/lines/masked_lines.ts";
 import { writeDecimal } from "../../../src/trees/decimal.ts";
@@ -42,7 +42,7 @@ test("a decimal of any length has the value that Number gives it", () => {
 
 test("a table of more than one chunk gives back every name, type and value", () => {
   const values = [0, -0, -(2 ** 31), 2 ** 31, 0.5, Number.NaN, 2n ** 60n, "nil"];
-  const table = new NodeTable(new Uint8Array(1), Infinity);
+  const table = new BinaryNodeTable(new Uint8Array(1), Infinity);
   const count = 70_000;
   for (let i = 0; i < count; i++) {
     table.member(`m${i}`).value({ style: `s${i}` }, 0, 1, values[i % values.length] ?? "");

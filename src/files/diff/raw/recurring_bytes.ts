@@ -49,16 +49,16 @@ export function findRecurringBytes(
   const widest = Math.min(MAX_FIELD_BYTES, distance >>> 1);
   // The field may start before the first differing byte, so measure from its earliest possible
   // start.
-  const origin = prefix - widest + 1;
+  const base = prefix - widest + 1;
   let [low, high, places, last] = [distance, 0, 0, -1];
   for (let at = prefix; at < end; at = next(at + 1)) {
-    const [record, within] = [Math.floor((at - origin) / distance), (at - origin) % distance];
+    const [record, within] = [Math.floor((at - base) / distance), (at - base) % distance];
     low = Math.min(low, within);
     high = Math.max(high, within);
     if (high - low >= widest) return null;
     if (record !== last) places++;
     last = record;
   }
-  const [offset, size] = [origin + low, high - low + 1];
+  const [offset, size] = [base + low, high - low + 1];
   return offset < 0 ? null : { offset, size, distance, places, isUnbroken: places === last + 1 };
 }

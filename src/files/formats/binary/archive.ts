@@ -1,6 +1,6 @@
 import { losslessText } from "../../../base/text/lossless_text.ts";
 import { ordinal } from "../../../trees/path.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
 /**
@@ -17,10 +17,10 @@ export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 export const UNITS_PER_ENTRY = 80;
 
 export class ArchiveBuilder {
-  private readonly out: NodeTable;
+  private readonly out: BinaryNodeTable;
   private readonly counts = new Map<string, number>();
 
-  constructor(out: NodeTable) {
+  constructor(out: BinaryNodeTable) {
     this.out = out;
     out.open(ARCHIVE, 0);
     out.member(CONTENT).open(ENTRIES, 0);

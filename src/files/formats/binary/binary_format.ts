@@ -1,6 +1,6 @@
 import type { Work } from "../../../base/work.ts";
 import type { Cursor } from "./cursor.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 
 /**
  * A reader of a binary format. It only lists a file's nodes; pairing, limits and reporting are
@@ -18,5 +18,5 @@ export interface BinaryFormat<Known = unknown> {
    * so far remain. Most readers never pause, because the node limit bounds their time. Archive
    * readers take longer, so they return pausable work.
    */
-  read(input: Cursor, out: NodeTable, prepared: Known): Work<void> | undefined;
+  read(input: Cursor, out: BinaryNodeTable, prepared: Known): Work<void> | undefined;
 }

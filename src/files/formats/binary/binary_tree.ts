@@ -17,7 +17,7 @@ import type {
 import type { BinaryFormat } from "./binary_format.ts";
 import { Cursor } from "./cursor.ts";
 import { DecodeError, DecodeLimitError } from "./decode_error.ts";
-import { NodeTable, TOP } from "./node_table.ts";
+import { BinaryNodeTable, TOP } from "./node_table.ts";
 import type { PackedFile, Value } from "./node_type.ts";
 
 /** Type tags, so that a literal, a string and a byte string never compare equal. */
@@ -30,7 +30,7 @@ export interface BinaryParseError extends ParseError {
 }
 
 export interface ParsedBinary {
-  readonly table: NodeTable;
+  readonly table: BinaryNodeTable;
   readonly parseError: BinaryParseError | null;
 }
 
@@ -40,7 +40,7 @@ export function* parseBinary(
   prepared: unknown,
   maxNodes: number,
 ): Work<ParsedBinary> {
-  const table = new NodeTable(bytes, maxNodes);
+  const table = new BinaryNodeTable(bytes, maxNodes);
   let parseError: BinaryParseError | null = null;
   try {
     yield* format.read(new Cursor(bytes), table, prepared) ?? [];
@@ -71,7 +71,7 @@ export class BinaryTree implements Tree {
   readonly parseError: BinaryParseError | null;
   /** Gaps needn't be compared, because a node's parts and style determine them. */
   readonly hasFreeGaps = true;
-  private readonly table: NodeTable;
+  private readonly table: BinaryNodeTable;
 
   constructor({ table, parseError }: ParsedBinary, root: number) {
     this.bytes = table.bytes;

@@ -4,7 +4,7 @@ import { plural } from "../../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 
 /**
@@ -63,7 +63,7 @@ function typeOf(major: number, info: number, isShortest: boolean): NodeType {
 }
 
 /** Reads an item after any 55799 tags, which only mark the data as CBOR (RFC 8949, 3.4.6). */
-function readItem(input: Cursor, out: NodeTable): void {
+function readItem(input: Cursor, out: BinaryNodeTable): void {
   const { bytes, at: start } = input;
   let tags = 0;
   while (bytes[input.at] === 0xd9 && bytes[input.at + 1] === 0xd9 && bytes[input.at + 2] === 0xf7) {
@@ -74,7 +74,7 @@ function readItem(input: Cursor, out: NodeTable): void {
   else out.prefix(start, `after ${plural(tags, "tag")} 55799`, () => readBareItem(input, out));
 }
 
-function readBareItem(input: Cursor, out: NodeTable): void {
+function readBareItem(input: Cursor, out: BinaryNodeTable): void {
   const start = input.at;
   const first = input.byte();
   const [major, info] = [first >> 5, first & 31];
@@ -154,7 +154,7 @@ function readChunks(input: Cursor, major: number): Uint8Array {
  */
 function tryReadBignum(
   input: Cursor,
-  out: NodeTable,
+  out: BinaryNodeTable,
   start: number,
   tag: number | bigint,
 ): boolean {
@@ -173,7 +173,7 @@ function tryReadBignum(
   return true;
 }
 
-function readSimple(input: Cursor, out: NodeTable, start: number, info: number): void {
+function readSimple(input: Cursor, out: BinaryNodeTable, start: number, info: number): void {
   if (info > EIGHT_BYTES) throw invalidItemError(input, start);
   if (info > ONE_BYTE) {
     const value = info === 25 ? halfFloat(input.uint(2)) : input.float(info === 26 ? 4 : 8);

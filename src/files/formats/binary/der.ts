@@ -4,7 +4,7 @@ import type { BinaryFormat } from "./binary_format.ts";
 import { Cursor } from "./cursor.ts";
 import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import { TYPE_NAMES, valueOfType } from "./der_values.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 
 /**
  * ASN.1 in DER, and in the other forms that BER allows (X.690). Nodes can't span the chunks of a
@@ -26,7 +26,7 @@ export const DER: BinaryFormat<boolean> = {
 const [INTEGER, BIT_STRING, OCTET_STRING, SEQUENCE, SET] = [2, 3, 4, 16, 17];
 const [CONSTRUCTED, LONG_TAG, INDEFINITE] = [0x20, 0x1f, 0x80];
 const CLASSES = ["UNIVERSAL ", "APPLICATION ", "", "PRIVATE "];
-/** Scores for {@link NodeTable.evidence}, in bits. */
+/** Scores for {@link BinaryNodeTable.evidence}, in bits. */
 const [FITTING_LENGTH, KNOWN_TAG] = [7, 3];
 
 interface Head {
@@ -106,7 +106,12 @@ function consumeEndMarker(input: Cursor): boolean {
  * Reads one value. With `isInString`, the DER is only a guess at the string's bytes, so a different
  * encoding or order counts as a different value.
  */
-function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInString = false): void {
+function readItem(
+  input: Cursor,
+  out: BinaryNodeTable,
+  parseNested: boolean,
+  isInString = false,
+): void {
   const head = readHead(input);
   const { start, type, name, size, form } = head;
   if (type >= 0) out.evidence += KNOWN_TAG;
@@ -208,7 +213,12 @@ const TAGS_IN_OCTET_STRING = [
  * Parses a string that holds exactly one DER value, as in keys and extensions, into a one-element
  * list. On failure, returns false and the string stays bytes, so no byte is parsed twice.
  */
-function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
+function tryReadNested(
+  outer: Cursor,
+  out: BinaryNodeTable,
+  head: Head,
+  content: Uint8Array,
+): boolean {
   const skipped = head.type === BIT_STRING ? 1 : 0;
   const isLikely =
     head.type === OCTET_STRING

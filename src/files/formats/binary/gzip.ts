@@ -2,7 +2,7 @@ import { METADATA, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
 
 /**
@@ -61,7 +61,7 @@ export const GZIP: BinaryFormat = {
   },
 };
 
-function readText(input: Cursor, out: NodeTable, name: string): string {
+function readText(input: Cursor, out: BinaryNodeTable, name: string): string {
   const start = input.at;
   while (input.byte() !== 0);
   const text = input.bytes.subarray(start, input.at - 1);
@@ -72,7 +72,7 @@ function readText(input: Cursor, out: NodeTable, name: string): string {
 /** Adds the compressed content, marked as scattered because unpacking needs the header too. */
 function addContent(
   { at, end }: Cursor,
-  out: NodeTable,
+  out: BinaryNodeTable,
   style: string,
   fileName: string,
   unpack: (inflate: Inflate) => Promise<Uint8Array>,

@@ -1,7 +1,7 @@
 import type { BinaryFormat } from "./binary_format.ts";
 import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 
 /** MessagePack, including streams of values. Styles use the type names of the specification. */
@@ -78,7 +78,7 @@ defineSized("array", 0xdc, [2, 4]);
 defineSized("map", 0xde, [2, 4]);
 defineFixed("int", 0xe0, range(32, -32), "fixint");
 
-function readItem(input: Cursor, out: NodeTable): void {
+function readItem(input: Cursor, out: BinaryNodeTable): void {
   const start = input.at;
   const head = HEADS[input.byte()];
   if (head === undefined) throw new DecodeError(start, "invalid initial byte 0xc1");
@@ -108,7 +108,13 @@ function readItem(input: Cursor, out: NodeTable): void {
 const TIMESTAMP = -1;
 const TIMESTAMP_SIZES = [4, 8, 12];
 
-function readExtension(input: Cursor, out: NodeTable, start: number, type: NodeType, size: number) {
+function readExtension(
+  input: Cursor,
+  out: BinaryNodeTable,
+  start: number,
+  type: NodeType,
+  size: number,
+) {
   const code = input.integer(1, true);
   if (code !== TIMESTAMP || !TIMESTAMP_SIZES.includes(size)) {
     const data = input.take(size);

@@ -27,7 +27,7 @@ const [IS_KEY, NO_NAME, FIRST_NAME] = [-1, -2, -3];
 const [HAS_PARTS, IN_PLACE, INTEGER, OTHER_VALUE] = [0, 1, 2, 3];
 
 /** The nodes of one file in pre-order, one per row. */
-export class NodeTable {
+export class BinaryNodeTable {
   readonly bytes: Uint8Array;
   /**
    * A heuristic score, in bits, for how unlikely it is that a file of another format parses this
@@ -60,7 +60,7 @@ export class NodeTable {
   }
 
   /** Reads a key node with `readKey`, and uses it as the name of the next node. */
-  key<Input>(readKey: (input: Input, out: NodeTable) => void, input: Input): void {
+  key<Input>(readKey: (input: Input, out: BinaryNodeTable) => void, input: Input): void {
     const row = this.size;
     this.nextName = IS_KEY;
     readKey(input, this);

@@ -2,7 +2,7 @@ import { TEXT_ENCODING } from "../../../base/pasted/contents.ts";
 import { joinPhrases, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { DecodeError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
 const BLOCK: NodeType = { shape: "record", style: "plain text", form: TEXT_ENCODING };
@@ -44,14 +44,14 @@ function find(pattern: RegExp, text: string, from: number): RegExpExecArray | nu
  * Adds text as a member, with CRLF converted to LF so that line ends are only a spelling
  * difference.
  */
-function addText(out: NodeTable, name: string, start: number, end: number): void {
+function addText(out: BinaryNodeTable, name: string, start: number, end: number): void {
   const bytes = out.bytes.subarray(start, end);
   const text = bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
   if (start < end) out.member(name).value(METADATA_TEXT, start, end, text);
 }
 
 /** Reads one block, and returns the offset after its last line. */
-function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number {
+function readBlock(text: string, begin: RegExpExecArray, out: BinaryNodeTable): number {
   const [line, label = ""] = begin;
   const after = begin.index + line.length;
   const labelEnd = after - "-----".length;

@@ -1,7 +1,7 @@
 import { hex } from "../../../base/hex.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { DecodeError, DecodeLimitError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 import { type GuessedSchema, guessSchema } from "./protobuf/guess_schema.ts";
 import {
@@ -48,11 +48,11 @@ type Role = "member" | "element" | "explicit";
 
 class Reader {
   private readonly wire: Wire;
-  private readonly out: NodeTable;
+  private readonly out: BinaryNodeTable;
   private readonly maxNodes: number;
   private readonly isSchemaPartial: boolean;
 
-  constructor(wire: Wire, out: NodeTable, maxNodes: number, isSchemaPartial: boolean) {
+  constructor(wire: Wire, out: BinaryNodeTable, maxNodes: number, isSchemaPartial: boolean) {
     this.isSchemaPartial = isSchemaPartial;
     this.wire = wire;
     this.out = out;

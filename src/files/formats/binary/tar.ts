@@ -16,7 +16,7 @@ import {
 import type { BinaryFormat } from "./binary_format.ts";
 import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import { CONTENT } from "./node_type.ts";
 import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";
 import { BLOCK, isAtEnd, readData, type TarHeader } from "./tar_header.ts";
@@ -70,7 +70,7 @@ const TYPES: Readonly<Record<string, string>> = {
 function readEntry(
   input: Cursor,
   extended: ExtendedHeader,
-  out: NodeTable,
+  out: BinaryNodeTable,
   entries: ArchiveBuilder,
   targets: HardLinkTargets,
 ): void {

@@ -13,7 +13,7 @@ import {
 import type { BinaryFormat } from "./binary_format.ts";
 import { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
-import type { NodeTable } from "./node_table.ts";
+import type { BinaryNodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType, type PackedFile } from "./node_type.ts";
 import { attributesOf, metadataOf } from "./zip_metadata.ts";
 import {
@@ -65,7 +65,7 @@ type HeaderOffsets = Pick<ZipHeader, "start" | "offset">;
 
 function* readByDirectory(
   input: Cursor,
-  out: NodeTable,
+  out: BinaryNodeTable,
   entries: ArchiveBuilder,
   directory: Directory,
 ): Work<void> {
@@ -121,7 +121,7 @@ function* readByDirectory(
 /** Reads the local headers in sequence, which works even if the file is truncated. */
 function* readWithoutDirectory(
   input: Cursor,
-  out: NodeTable,
+  out: BinaryNodeTable,
   entries: ArchiveBuilder,
 ): Work<never> {
   const counter = new YieldCounter();
@@ -156,7 +156,7 @@ function findDescriptor({ bytes, at }: Cursor): Partial<ZipHeader> {
  */
 function addEntry(
   input: Cursor,
-  out: NodeTable,
+  out: BinaryNodeTable,
   entries: ArchiveBuilder,
   local: ZipHeader,
   central: ZipHeader,

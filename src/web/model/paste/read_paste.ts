@@ -2,7 +2,7 @@ import { LIMITS } from "../../../base/limits.ts";
 import { InputText } from "../../../base/text/input_text.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
-import { casesOfCommand, listFlags } from "../run_command.ts";
+import { casesOfCommand, listFlagNames } from "../run_command.ts";
 import { detectRunLog } from "../run_log.ts";
 import { isTableRow } from "../table_row.ts";
 import { findLinkFragment } from "./link.ts";
@@ -49,7 +49,7 @@ export function readPaste(text: string, labs: readonly Pick<LabPreview, "scenari
   const hasFlags =
     isShort &&
     (log.commands.length > 0 ||
-      (lines.length === 1 && listFlags(text).length > 0) ||
+      (lines.length === 1 && listFlagNames(text).length > 0) ||
       casesOfCommand(text, cases).length > 0);
   return hasFlags ? { kind: "flags", isTableRow: isTableRow(text) } : { kind: "other" };
 }

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { SCENARIO_FLAG } from "../../../labs/expand_scenario.ts";
 import type { ScenarioPreview } from "../../../report/exam/lab_previews.ts";
-import { joinContinuedLines, listFlagGroups, listFlags } from "../run_command.ts";
+import { joinContinuedLines, listFlagGroups, listFlagNames } from "../run_command.ts";
 
 /** Splits text from a terminal or a CI log into lines, and finds the commands among them. */
 
@@ -42,7 +42,7 @@ export interface RunFlags {
 }
 
 export function createRunFlags(cases: readonly Pick<ScenarioPreview, "flags">[]): RunFlags {
-  const names = new Set([SCENARIO_FLAG, ...cases.flatMap(({ flags }) => listFlags(flags))]);
+  const names = new Set([SCENARIO_FLAG, ...cases.flatMap(({ flags }) => listFlagNames(flags))]);
   const values = new Set(cases.flatMap(({ flags }) => flags.toLowerCase().split(/\W+/)));
   // Split only lines that contain a flag's name, because a log may have a million lines.
   const words = [...names].map((name) => name.slice(2));
