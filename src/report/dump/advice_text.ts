@@ -11,7 +11,7 @@ import { withRebuiltDump } from "./rebuilt_dump.ts";
  * Shows what else is wrong with the state. With `isReversed`, the verdict describes the expected
  * side, so the entry that the actual side lacks or adds is a detail.
  */
-export function stateBlocks(
+export function wrongStateBlocks(
   { nodes, entry, valueSource }: DumpAdvice,
   isReversed: boolean,
 ): Block[] {

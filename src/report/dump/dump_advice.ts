@@ -6,8 +6,8 @@ import {
   correctedAdviceOf,
   isOnlyHint,
   listRunbookRows,
+  type ReportedRow,
   type RunbookExtent,
-  type RunbookRow,
 } from "../diagnosis/runbook_line.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
@@ -115,7 +115,7 @@ function hasOnlyMoved(report: Report): boolean {
  * confirmed bug from another row. Assay's own advice also yields to an unconfirmed cause, and to a
  * broken invariant that the cause doesn't explain.
  */
-function yieldsToFindings(report: Report, row: RunbookRow, { cause, valueSource, lead }: Rivals) {
+function yieldsToFindings(report: Report, row: ReportedRow, { cause, valueSource, lead }: Rivals) {
   if (report.progress?.withheld_rows.includes(row.id) || valueSource?.check.length) return true;
   if (lead?.needsRunbook) return false;
   const rowOfCause = cause?.findings[0]?.runbook_row;
@@ -127,7 +127,7 @@ function yieldsToFindings(report: Report, row: RunbookRow, { cause, valueSource,
 }
 
 /** The catch-up row is no guess: the diagnosis replaces it if another cause explains the dump. */
-function isOwnGuess(row: RunbookRow, report: Report): boolean {
+function isOwnGuess(row: ReportedRow, report: Report): boolean {
   const isOwn = row.source !== "published" || correctedAdviceOf(row, report) !== undefined;
   return isOwn && row.id !== CATCH_UP_ROW;
 }
