@@ -22,7 +22,9 @@ test("CI runs every script that CONTRIBUTING.md names", () => {
   expect(named).toContain("npm run bench");
   const commands = [...RUN_WHOLE, ...SHORT_RUNS.map(({ command }) => command)];
   const isRun = (name: string) => commands.some((command) => `${command} `.startsWith(`${name} `));
-  expect(named.filter((name) => !isRun(name.replace(" LAB", "")))).toEqual([]);
+  expect(named.filter((name) => !isRun(name.replace(" LAB", "").replace("<id>", "kv")))).toEqual(
+    [],
+  );
 });
 
 test.each([

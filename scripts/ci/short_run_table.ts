@@ -43,6 +43,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
     prints: /changes are new.*kv: 0 of \d+ files changed.*: mismatch.*done/s,
     isWriting: true,
   },
+  { command: "npm run suites -- catalogue src/labs/kv", isWriting: true },
   { command: "npm run suites -- auto src/labs/kv", isWriting: true },
   { command: "node scripts/mutants/main.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },
   // Keep this last, because a changed lock file would make later scripts reinstall the packages.

@@ -8,7 +8,8 @@ import type { CauseFields, ScenarioOutcome } from "./choose_cause.ts";
 
 /**
  * Detects, for a whole exam, the pattern that a single report calls "One kind of field is wrong
- * everywhere". It uses only published scenarios, where a program based on the course must match too.
+ * everywhere". It uses only published scenarios, where a program based on the course must match
+ * too.
  */
 
 type ExpectedOf = (scenario: Scenario) => Promise<Expected>;

@@ -89,6 +89,7 @@ export function asVersion02(response: Members): Members {
     "alignment_skipped",
     "unseen",
     "beyond_course",
+    "has_course_errata",
   ];
   const { diagnosis, ...rest } = without(response, ...later);
   const { part, reproduce, first_divergence: first } = rest;
@@ -142,6 +143,7 @@ function downgradeDiagnosis(diagnosis: Members): Members {
   const later = [
     "shared",
     "stall",
+    "is_state_common",
     "next",
     "foretold",
     "decided_by",

@@ -38,8 +38,8 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
  * entry.test.ts, `answer` and `cause` in with_answer.test.ts, `underlying_row` and
  * `is_advice_one_sided` in runbook_row.test.ts, the rarer `arguments` in
  * commands_and_links.test.ts, and `other_leader` in one_dump.node.test.ts. dump_facts.node.test.ts
- * covers `progress` and `rebuilt`,
- * value_sources.node.test.ts `origin`, single_dump_causes.node.test.ts `is_state_common`, and leader_step.node.test.ts `leaders`.
+ * covers `progress` and `rebuilt`, value_sources.node.test.ts `origin`,
+ * single_dump_causes.node.test.ts `is_state_common`, and leader_step.node.test.ts `leaders`.
  */
 const ELSEWHERE =
   /^diagnosis\.(foretold|is_state_common|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|is_advice_one_sided|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|leaders|notes|origin|progress|published_dumps|rebuilt)\b/;

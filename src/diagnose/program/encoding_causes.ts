@@ -8,8 +8,9 @@ import { findingsOfClasses, groupHypotheses } from "../hypotheses/equivalence_cl
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 
 /**
- * Finds the encoding bugs that reproduce all of a program's `hashes` in published scenarios, correct or not. They only
- * change how the correct state is written, so they hold whichever rules led to that state.
+ * Finds the encoding bugs that reproduce all of a program's `hashes` in published scenarios,
+ * correct or not. They only change how the correct state is written, so they hold whichever rules
+ * led to that state.
  */
 export async function findEncodingCauses(
   lab: Lab,

@@ -58,7 +58,9 @@ export interface CaseRow extends SummarizedCase {
   readonly summary: ReportSummary;
   /** The summary for --details, which may include causes that fit only this case. */
   readonly detailedSummary: ReportSummary;
-  /** The advice that agrees with the short log; undefined unless the case has a wrong dump or hash. */
+  /**
+   * The advice that agrees with the short log; undefined unless the case has a wrong dump or hash.
+   */
   readonly advice: DumpAdvice | undefined;
   /** Whether the row is a single submitted dump or hash, from an unknown program. */
   readonly isSubmission: boolean;

@@ -41,8 +41,7 @@ function passedCase(name: string, command: string): Case {
 }
 
 /**
- * Lists the lead's causes and guesses, plus the failed case's
- * if the log prints its report in full.
+ * Lists the lead's causes and guesses, plus the failed case's if the log prints its report in full.
  */
 function listLoggedCauses({ exam, lead, failure, hasCaseCause }: Findings): Cause[] {
   const isPrintedInFull =

@@ -75,8 +75,8 @@ export function withoutNotFound(
 }
 
 /**
- * Returns the values' source, unless `cause` explains the whole dump. A guessed scenario has none either,
- * because another run's values come from other operations.
+ * Returns the values' source, unless `cause` explains the whole dump. A guessed scenario has none
+ * either, because another run's values come from other operations.
  */
 function findRelevantSource(report: Report, cause: Cause | undefined): ValueSourceDocument | null {
   const isExplained = cause !== undefined && certaintyLabel(cause) !== "in part";

@@ -6,8 +6,8 @@ interface NamedCommand {
 }
 
 /**
- * Says which name stands for which command, if Assay derived a name that doesn't show it. Known-failing
- * lists use these names, so they can't be improved instead.
+ * Says which name stands for which command, if Assay derived a name that doesn't show it.
+ * Known-failing lists use these names, so they can't be improved instead.
  */
 export function legendBlock(programs: readonly NamedCommand[]): Block {
   // Folders are the natural names for programs that have the same file name.
@@ -18,7 +18,9 @@ export function legendBlock(programs: readonly NamedCommand[]): Block {
   return block("names", ...(programs.some(isUnclear) ? lines : []));
 }
 
-/** Whether the name is a folder in the command, but not a word of a file name, as in `zab-go.py`. */
+/**
+ * Whether the name is a folder in the command, but not a word of a file name, as in `zab-go.py`.
+ */
 function isOnlyFolder({ name, command }: NamedCommand): boolean {
   const words = listFileNames(command).flatMap((file) => [file, ...file.split(/[._-]/)]);
   return command.includes(`${name}/`) && !words.includes(name);

@@ -6,7 +6,9 @@ import { startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 
-/** Tables whose cells hold a name and the flags, such as `A -n 1`. The correct dump is the number. */
+/**
+ * Tables whose cells hold a name and the flags, such as `A -n 1`. The correct dump is the number.
+ */
 
 const folder = temporaryFolder();
 const ROWS = `A -n 1\t${hash("sha256", "1")}\nB -n 2\t${hash("sha256", "2")}\n`;

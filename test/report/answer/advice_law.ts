@@ -46,7 +46,9 @@ export function expectSameAdviceInExam(exam, log = renderExamText(exam)): string
   return inLog;
 }
 
-/** Checks a report on one dump or hash, and returns its advice with and without a known scenario. */
+/**
+ * Checks a report on one dump or hash, and returns its advice with and without a known scenario.
+ */
 export function expectSameAdvice(report): Record<"named" | "guessed", string[]> {
   const check = (variant) =>
     expectSameAdviceInExam(examOfReport(variant, "case", "program"), renderText(variant));
