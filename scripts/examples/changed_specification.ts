@@ -80,7 +80,8 @@ const CHANGES: readonly Change[] = [
       ),
     },
     layout: insertion("myzab/layout.ksy", NEXT_LINE, ADDED_LINE),
-    crossOutput: /rust and go agree; cpp differs at 0x19: 4 bytes are missing/,
+    crossOutput:
+      /rust and go agree with each other, but differ from cpp at 0x19: 4 bytes were inserted/,
     labOutput: /nodes\[0?\]\.weight/,
     testOutput: /nodes\[0?\]\.weight/,
   },
