@@ -23,8 +23,8 @@ import { showsEmptyList } from "./node_table_text.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
 
 /**
- * What a report says about a wrong dump, apart from its causes. It is chosen only here. The report
- * formats and the web UI render it.
+ * The advice and facts that a report shows beside a wrong dump's causes. `chooseAdvice` selects
+ * them, and the report formats and the web UI render them.
  */
 export interface DumpAdvice {
   readonly nodes: NodeTable | null;
