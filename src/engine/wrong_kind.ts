@@ -32,10 +32,16 @@ export async function withWrongKind(
     const all = [...(fieldsOf(scenario.lab.field_map, dump) ?? [])].filter(
       ({ leaf }) => leaf.kind === kind,
     );
-    const wrongCount = result.report?.differences?.fields ?? 0;
+    const differences = result.report?.differences;
+    if (differences?.fields === all.length) {
+      hasPattern ||= all.length > 1;
+      continue;
+    }
+    const listed = differences?.groups.flatMap((group) => group.fields) ?? [];
+    const wrongOffsets = new Set(listed.map(({ offset }) => offset));
     // A field that should be 0, as in an isolated node, is correct even if it is never set.
-    if (wrongCount < all.filter(({ bytes }) => bytes.some(Boolean)).length) return fields;
-    hasPattern ||= wrongCount === all.length && wrongCount > 1;
+    const nonzero = all.filter(({ bytes }) => bytes.some(Boolean));
+    if (!nonzero.every(({ offset }) => wrongOffsets.has(offset))) return fields;
   }
   return hasPattern ? { ...fields, conclusion: { ...conclusion, wrong_kind: kind } } : fields;
 }

@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { expect, test } from "vitest";
 import { YieldCounter } from "../../src/base/work.ts";
 import { fieldsOf } from "../../src/dumps/layout/fields.ts";
-import { scenarioOfFlags } from "../../src/labs/define.ts";
+import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { renderExamText } from "../../src/report/exam/exam_text.ts";
@@ -17,10 +17,11 @@ const runContext = {
 };
 const LEAD = "One kind of field is wrong everywhere";
 
-/** Runs the curl job on a ZAB that writes 0 for the fields that `isCleared` picks. */
+/** Runs the curl job on a ZAB that writes `byte` all over the fields that `isWrong` picks. */
 function examine(
-  isCleared: (kind: string, scenario: string, offset: number) => boolean,
+  isWrong: (kind: string, scenario: string, offset: number) => boolean,
   hasDump = true,
+  byte = 0,
 ) {
   const program = (line: string) => {
     const flags = hasDump ? line.replace(/ --dump$/, "") : line;
@@ -28,11 +29,17 @@ function examine(
     const scenario = scenarioOfFlags(zab, flags);
     const dump = simulate(scenario).slice();
     for (const { leaf, offset, bytes } of [...fieldsOf(zab.field_map, dump)])
-      if (isCleared(leaf.kind, scenario.published?.id, offset))
-        dump.fill(0, offset, offset + bytes.length);
+      if (isWrong(leaf.kind, scenario.published?.id, offset))
+        dump.fill(byte, offset, offset + bytes.length);
     return { stdout: flags === line ? hash("sha256", dump) : dump };
   };
   return examineProgram(zab, program, { suite: zab.suites[0], context: { runContext } });
+}
+
+function lastOffsetIn(id: string) {
+  const dump = simulate(scenarioById(zab, id));
+  const fields = [...fieldsOf(zab.field_map, dump)];
+  return fields.findLast(({ leaf, bytes }) => leaf.kind === ACCEPTED && bytes.some(Boolean)).offset;
 }
 
 test("a field that is never written is the lead, though one dump has a single node", async () => {
@@ -69,10 +76,16 @@ test.each([
     "one dump has it wrong in only some nodes",
     (kind, id, offset) => kind === ACCEPTED && (id !== "F" || offset < 40),
   ],
+  [
+    "one node has it right, though the isolated node's 0 is wrong",
+    (kind, id, offset) => kind === ACCEPTED && !(id === "E" && offset === lastOffsetIn(id)),
+    true,
+    9,
+  ],
   ["only a single node's dump is wrong", (kind, id) => kind === ACCEPTED && id === "D"],
   ["there are only hashes", (kind) => kind === ACCEPTED, false],
-])("there is no such lead if %s", async (_, isCleared, hasDump = true) => {
-  const { exam, log } = await examine(isCleared, hasDump);
+])("there is no such lead if %s", async (_, isWrong, hasDump = true, byte = 0) => {
+  const { exam, log } = await examine(isWrong, hasDump, byte);
   expect(exam.totals.failed).toBeGreaterThan(0);
   expect(exam.conclusion.wrong_kind).toBeUndefined();
   expect(log).not.toContain(LEAD);
