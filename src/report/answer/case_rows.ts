@@ -66,7 +66,7 @@ function adviseCase(
 }
 
 /** Chooses the advice on one of an exam's runs in a built-in lab. */
-export function adviseBesideLead(
+function adviseBesideLead(
   report: Report,
   { leadKind, lead, failure, isFailureShown }: Findings,
 ): DumpAdvice {

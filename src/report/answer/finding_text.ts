@@ -17,7 +17,6 @@ import { isExplained, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, type RenderOptions, renderBlocks } from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
 import type { Answer } from "./answer.ts";
-import { adviseBesideLead } from "./case_rows.ts";
 import { renderTitledCase } from "./case_text.ts";
 import type { LeadPart } from "./leads.ts";
 
@@ -182,7 +181,7 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
   const caseOptions = { ...renderOptions, hidesBytes: leadKind !== null, hidesCause: true };
-  const advice = failure.report ? adviseBesideLead(failure.report, answer) : undefined;
+  const advice = answer.rows.find(({ name }) => name === failure.name)?.advice;
   return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions, advice));
 }
 
