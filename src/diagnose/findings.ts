@@ -131,6 +131,11 @@ export interface Finding {
   };
 }
 
+/** Whether a finding is a single mutation that no known bug is equivalent to. */
+export function isMutationFinding({ bugs, changes }: Finding): boolean {
+  return bugs.length === 0 && changes.length > 0;
+}
+
 export type CauseDescription = Pick<Finding, "bugs" | "changes" | "changes_total" | "mutation">;
 
 /** How many hypotheses explain all evidence. */

@@ -1,6 +1,6 @@
 import type { Findings } from "../../diagnose/check/check_submission.ts";
 import { nameOfScenario } from "../../diagnose/effects/other_scenario.ts";
-import type { Finding } from "../../diagnose/findings.ts";
+import { type Finding, isMutationFinding } from "../../diagnose/findings.ts";
 import { recogniseDump } from "../../diagnose/recognition/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
@@ -26,7 +26,7 @@ export async function findOtherMatches(
   const { scenario } = expected;
   const findings = diagnosis?.findings ?? [];
   // If the top finding is a mutation, offer no matches: it is likelier than a wrong scenario.
-  const isMutation = findings[0]?.changes.length && findings[0].bugs.length === 0;
+  const isMutation = findings[0] !== undefined && isMutationFinding(findings[0]);
   const matches = isMutation
     ? []
     : findings.flatMap((finding) => matchesOfFinding(scenario, finding));
