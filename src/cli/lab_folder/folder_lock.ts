@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
 import {
   closeSync,
+  lstatSync,
   openSync,
   readFileSync,
   renameSync,
   rmSync,
-  statSync,
   utimesSync,
   writeFileSync,
 } from "node:fs";
@@ -56,7 +56,7 @@ export function withFolderLock<T>(
 
 /**
  * Waits until the lock file can be created. Returns false if the folder is unwritable, which may
- * also show as a dead lock that can't be removed.
+ * also show as a dead lock that can't be read or removed.
  */
 async function acquire(
   folder: string,
@@ -72,14 +72,14 @@ async function acquire(
     if (owner !== null && owner.heartbeat !== known.heartbeat)
       known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
     const isStale = performance.now() - known.since > staleMilliseconds;
-    if (owner !== null && (isStale || isDead(owner.text))) {
-      if (!remove(file, owner.text)) return false;
+    if (owner !== null && (isStale || isDead(owner.text ?? ""))) {
+      if (owner.text === null || !remove(file, owner.text)) return false;
     } else if (!known.isReported) {
       const name = nameOf(owner?.text ?? "");
       notice(`assay record: waiting for ${name} to finish recording ${folder}`);
       known.isReported = true;
     }
-    // Wait on every path: a lock may be impossible to read, and signals must get through.
+    // Wait on every path, so that signals get through.
     await runContext?.pause();
     await setTimeout(POLL_MILLISECONDS);
   }
@@ -125,13 +125,23 @@ function writeAndClose(descriptor: number, text: string): void {
   }
 }
 
-/**
- * The lock file's content, and a value that changes with each heartbeat; null if there is no file.
- */
-function readLock(file: string): { readonly text: string; readonly heartbeat: string } | null {
+interface Lock {
+  /** The file's content; null if it can't be read, as when another user owns it. */
+  readonly text: string | null;
+  /** Changes with each heartbeat. */
+  readonly heartbeat: string;
+}
+
+/** Returns null if there is no lock file. */
+function readLock(file: string): Lock | null {
+  let text: string | null = null;
   try {
-    const text = readFileSync(file, "utf8");
-    return { text, heartbeat: `${text} ${statSync(file).mtimeMs}` };
+    text = readFileSync(file, "utf8");
+  } catch {
+    // The file's time still shows whether its owner is alive.
+  }
+  try {
+    return { text, heartbeat: `${text} ${lstatSync(file).mtimeMs}` };
   } catch {
     return null;
   }

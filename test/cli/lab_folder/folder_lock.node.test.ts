@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { withFolderLock } from "../../../src/cli/lab_folder/folder_lock.ts";
 import {
   BIN,
   BIN_COMMAND,
@@ -154,4 +155,14 @@ test("a dead lock that can't be removed doesn't block the work", async () => {
   const result = await run(process.execPath, ["--input-type=module", "-e", source, lab]);
   expect(result).toMatchObject({ code: 0, stdout: "done\n", stderr: "" });
   expect(readFolder(lab)).toEqual(before);
+});
+
+test.each([
+  ["a folder", (file) => mkdirSync(file)],
+  ["a broken link", (file) => symlinkSync("missing", file)],
+])("a stale lock that can't be read is left, and doesn't block the work: %s", async (_, make) => {
+  const lab = temporaryFolder();
+  make(join(lab, ".assay-record"));
+  expect(await withFolderLock(lab, async () => "done", { staleMilliseconds: 50 })).toBe("done");
+  expect(readdirSync(lab)).toEqual([".assay-record"]);
 });
