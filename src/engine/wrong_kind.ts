@@ -33,6 +33,7 @@ export async function withWrongKind(
       ({ leaf }) => leaf.kind === kind,
     );
     const differences = result.report?.differences;
+    // Check the count first, because a report lists at most LIMITS.listed_differences fields.
     if (differences?.fields === all.length) {
       hasPattern ||= all.length > 1;
       continue;

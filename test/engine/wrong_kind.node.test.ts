@@ -17,7 +17,7 @@ const runContext = {
 };
 const LEAD = "One kind of field is wrong everywhere";
 
-/** Runs the curl job on a ZAB that writes `byte` all over the fields that `isWrong` picks. */
+/** Runs the curl job on a ZAB that fills the fields that `isWrong` picks with `byte`. */
 function examine(
   isWrong: (kind: string, scenario: string, offset: number) => boolean,
   hasDump = true,

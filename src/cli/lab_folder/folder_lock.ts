@@ -34,7 +34,7 @@ interface LockOptions {
 
 /**
  * Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record`
- * holds it. Removes stale locks.
+ * holds it. Removes stale locks. If it can't take the lock, it runs `work` without one.
  */
 export function withFolderLock<T>(
   folder: string,
@@ -55,8 +55,9 @@ export function withFolderLock<T>(
 }
 
 /**
- * Waits until the lock file can be created. Returns false if the folder is unwritable, which may
- * also show as a dead lock that can't be read or removed.
+ * Waits until the lock file can be created. Returns false if the folder is unwritable, or if a dead
+ * lock can't be read or removed. An unreadable lock may be in a writable folder; then nothing keeps
+ * two processes from writing at once.
  */
 async function acquire(
   folder: string,
