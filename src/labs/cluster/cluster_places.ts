@@ -1,7 +1,7 @@
 import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 
 export const WRONG_COMMAND_ROUTING = "Commands are lost, mistimed or sent to the wrong leader";
-export const WRONG_HEARTBEATS = "Heartbeats aren't sent when they are due";
+export const WRONG_HEARTBEATS = "Heartbeats are sent too early, too late or not at all";
 const WRONG_TIMER = "The election timer doesn't expire in the correct tick";
 
 /**
@@ -10,8 +10,8 @@ const WRONG_TIMER = "The election timer doesn't expire in the correct tick";
  */
 export function clusterPlaces(lab: string, arrival: string, fields: readonly string[]): Places {
   const arrives: RulePlace = {
-    about: "the timing and order of message delivery",
-    wrong: "Messages don't arrive in the correct tick and order",
+    about: "the timing, order and delivery of messages",
+    wrong: "Messages don't reach the correct nodes in the correct tick and order",
     section: arrival,
     word: "splitmix64",
   };
@@ -29,10 +29,11 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
   const loop: RulePlace = {
     about: "the sequence of steps in a tick",
-    wrong: "The steps of a tick are wrong, missing or out of order",
+    wrong: "A tick's steps are missing or out of order, or the cluster's setup is wrong",
     section: `${lab}.md, "Cluster loop"`,
     word: "Schedule",
   };
+  const setup: RulePlace = { ...loop, about: "the cluster's setup" };
   const injected: RulePlace = {
     about: "the choice of leader for a command",
     wrong: WRONG_COMMAND_ROUTING,
@@ -41,7 +42,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
   const quorum: RulePlace = {
     about: "the quorum size",
-    wrong: "The quorum has the wrong size",
+    wrong: "Nodes have the wrong quorum size or initial state",
     section: `${lab}.md, "Parameters"`,
     word: "quorum",
   };
@@ -74,30 +75,30 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     },
     "peer_set.ts": {
       about: "the handling of node sets",
-      wrong: "The nodes that replied are miscounted",
+      wrong: "The nodes that replied aren't recorded or counted correctly",
       section: `${lab}.md, "Node state"`,
       word: "set of",
     },
-    "cluster_loop.ts": loop,
-    Cluster: loop,
+    "cluster_loop.ts": setup,
+    Cluster: setup,
     step: loop,
-    inject: injected,
+    inject: { ...injected, about: "the injection of queued commands" },
     leader: injected,
     send: {
       isCalledByAll: true,
-      about: "a message's contents or recipient",
+      about: "the sending of messages",
       wrong: "Messages carry wrong values, go to the wrong node or aren't sent",
       section: `${lab}.md, "Handlers"`,
       word: "carries",
     },
     broadcast: {
       isCalledByAll: true,
-      about: "the recipients of a broadcast",
-      wrong: "Broadcasts don't go to the correct nodes in the correct order",
+      about: "the sending of broadcasts",
+      wrong: "Broadcasts have the wrong recipients, order or contents",
       section: 'kernel.md, "Ticks and messages"',
       word: "Broadcast.",
     },
-    Node: quorum,
+    Node: { ...quorum, about: "a node's quorum size or initial state" },
     quorumIsMajority: quorum,
     ELECTION_SPREAD: timer,
     ELECTION_TICKS: timer,

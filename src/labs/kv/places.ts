@@ -5,7 +5,7 @@ const operations = placesIn('kv.md, "Operations"');
 const workload = placesIn('kv.md, "Workload"');
 const state = placesIn('kv.md, "State"');
 const cut: RulePlace = {
-  about: "the timing of the partition",
+  about: "the partition's replicas or timing",
   wrong: "The partition is missing, or has the wrong replicas or timing",
   section: 'kv.md, "Parameters"',
   word: "ops/4",
@@ -15,7 +15,7 @@ export const brokenRules: BrokenRules = {
   try_append: "A follower doesn't append entries correctly",
   commit_to: "A replica doesn't commit the correct entries",
   truncate_and_replay: "A replica doesn't replay the leader's log correctly",
-  propose: "The leader miscounts acknowledgements, or commits too early, too late or not at all",
+  propose: "The leader doesn't append, replicate or commit an operation correctly",
   heal: "Replicas that were cut off aren't healed correctly",
   current_term: "Replicas start with the wrong current_term",
   commit_index: "Replicas start with the wrong commit_index",
@@ -24,18 +24,18 @@ export const brokenRules: BrokenRules = {
 const stateMachine = state(
   "state machine",
   "the state machine",
-  "Committed operations aren't applied correctly",
+  "A replica doesn't store or apply operations correctly, or has the wrong id",
 );
 const value = workload("r3", "the generation of values", "The wrong values are generated");
 const drawn = workload(
   "Draw",
-  "the generation of operations",
-  "Operations aren't generated correctly",
+  "the workload loop",
+  "The workload has the wrong operations or partition timing",
 );
 const acknowledged = operations(
   "propose",
-  "the rule for acknowledging an operation",
-  "An operation isn't acknowledged by the correct replicas",
+  "the replication of an operation",
+  "An operation isn't stored or acknowledged by the correct replicas",
 );
 
 export const places: Places = {
@@ -47,11 +47,11 @@ export const places: Places = {
   },
   "u64.ts": workload("% keys", "the modulo operation", "The wrong keys or values are generated"),
   "state_machine.ts": stateMachine,
-  "operation_log.ts": stateMachine,
-  "memory.ts": stateMachine,
+  "operation_log.ts": { ...stateMachine, about: "the storage of the log" },
+  "memory.ts": { ...stateMachine, about: "the storage of the log or the state machine" },
   state: stateMachine,
   hold: stateMachine,
-  Replica: stateMachine,
+  Replica: { ...stateMachine, about: "a replica's initial state" },
   "parameters.ts": cut,
   QUORUM: state("Quorum", "the quorum size", "The quorum has the wrong size"),
   REPLICAS: state("5 replicas", "the number of replicas", "The number of replicas is wrong"),
@@ -59,7 +59,7 @@ export const places: Places = {
   valueOf: value,
   step: drawn,
   op_index: drawn,
-  Cluster: drawn,
+  Cluster: { ...drawn, about: "the seeding of splitmix64" },
   firstDeletingKind: workload(
     "Kind 3",
     "the choice between Put and Del",

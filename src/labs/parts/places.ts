@@ -1,5 +1,6 @@
 /**
  * Describes a simulation function in the specification's terms, since users don't know its name.
+ * `about` and `wrong` must be true of every mutation that is reported under them.
  */
 export interface RulePlace {
   /** Set for a helper that all rules call. A missing call is then blamed on the caller's rule. */

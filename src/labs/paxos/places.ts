@@ -6,32 +6,32 @@ const state = placesIn('paxos.md, "Node state"');
 const PROMISE = 'paxos.md, "Promise{b, a}"';
 
 export const brokenRules: BrokenRules = clusterRules({
-  learn: "A node doesn't learn the correct values",
+  learn: "A node doesn't learn values or compute first_unlearned correctly",
   obey: "A node mishandles a ballot",
-  win: "A new leader doesn't re-propose the correct values",
-  propose: "A leader doesn't give a new value the correct slot",
+  win: "A candidate doesn't take over as leader correctly",
+  propose: "A leader doesn't propose a new value in the correct slot",
   propose_at: "A leader doesn't propose values correctly",
-  try_decide: "A value is decided too early, too late or not at all",
+  try_decide: "A leader doesn't decide values or announce decisions correctly",
   on_tick: "Heartbeats or elections don't start on time",
   Prepare: "Ballots aren't promised or rejected correctly",
-  Promise: "A candidate doesn't count or merge promises correctly",
-  Accept: "Values aren't accepted or rejected correctly",
-  Accepted: "A leader miscounts a value's acceptors",
-  Decided: "A node doesn't learn the correct values",
+  Promise: "Promises aren't counted, merged or acted on correctly",
+  Accept: "A node mishandles Accept",
+  Accepted: "Accepted replies aren't counted or acted on correctly",
+  Decided: "A node doesn't learn values or compute first_unlearned correctly",
   Heartbeat: "A follower mishandles heartbeats",
-  CatchUp: "A lagging node isn't sent the correct values",
-  Nack: "A node doesn't step down correctly after a Nack",
+  CatchUp: "A lagging node isn't sent the correct values in the correct order",
+  Nack: "A node doesn't step down or update promised correctly after a Nack",
 });
 
 const merged: RulePlace = {
   about: "the choice of value when merging promises",
-  wrong: "A candidate doesn't count or merge promises correctly",
+  wrong: "Promises aren't counted, merged or acted on correctly",
   section: PROMISE,
   word: "merged",
 };
 const repeated: RulePlace = {
-  about: "the choice of Accepts to resend",
-  wrong: "A leader doesn't resend the correct Accepts",
+  about: "the resending of Accepts",
+  wrong: "A leader doesn't resend the correct Accepts in the correct order",
   section: 'paxos.md, "on_tick"',
   word: "slot",
 };
@@ -44,7 +44,7 @@ const granted: RulePlace = {
 const accepts = state(
   "accepts",
   "the storage of accepted values",
-  "A node doesn't keep the correct accepted values",
+  "A node doesn't store or report its accepted values correctly",
 );
 
 export const places: Places = {
@@ -53,47 +53,47 @@ export const places: Places = {
   mergedWith: merged,
   merge: merged,
   countPromise: {
-    about: "the counting of promises",
-    wrong: "A candidate doesn't count or merge promises correctly",
+    about: "the recording of promises",
+    wrong: "Promises aren't counted, merged or acted on correctly",
     section: PROMISE,
     word: "promises",
   },
   beat: {
     about: "a leader's actions in a tick",
-    wrong: "A leader doesn't send the correct heartbeats",
+    wrong: "A leader's heartbeats are wrong, mistimed or missing",
     section: 'paxos.md, "on_tick"',
     word: "Heartbeat",
   },
   repeatAccepts: repeated,
   isUndecided: repeated,
   isGranted: granted,
-  refuse: granted,
+  refuse: { ...granted, about: "the reply to a lower ballot" },
   decide: state(
     "try_decide",
     "the handling of a decided value",
-    "A value is decided too early, too late or not at all",
+    "A leader doesn't decide values or announce decisions correctly",
   ),
   fillGap: state(
     "win",
     "a new leader's proposals for empty slots",
-    "A new leader doesn't re-propose the correct values",
+    "A candidate doesn't take over as leader correctly",
   ),
   stepDown: state("obey", "the rule for stepping down", "A node doesn't step down correctly"),
   "accepts.ts": accepts,
   "pvalues.ts": accepts,
   "learned.ts": state(
     "learn",
-    "the rule for learning values",
-    "A node doesn't learn the correct values",
+    "the tracking of learned slots",
+    "A node doesn't learn values or compute first_unlearned correctly",
   ),
   "proposals.ts": state(
     "try_decide",
-    "the counting of acceptors",
-    "A value is decided too early, too late or not at all",
+    "the tracking of proposals and their acceptors",
+    "A leader doesn't decide values or announce decisions correctly",
   ),
   "ballots.ts": {
-    about: "the comparison of ballots",
-    wrong: "Ballots aren't compared correctly",
+    about: "a ballot's round or proposer",
+    wrong: "Ballots aren't built, read or compared correctly",
     section: 'paxos.md, "Canonical dump"',
     word: "_ballot_",
   },

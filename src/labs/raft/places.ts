@@ -11,22 +11,22 @@ const state = placesIn('raft.md, "Node state"');
 const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
 
 export const brokenRules: BrokenRules = clusterRules({
-  become_follower: "A node doesn't step down correctly",
+  become_follower: "A node doesn't adopt a higher term or step down correctly",
   become_leader: "A new leader isn't initialised correctly",
   replicate: "A leader doesn't send the correct AppendEntries",
-  propose: "A leader doesn't append or send a command correctly",
-  advance_commit: "The quorum check for commits is wrong or missing",
+  propose: "A leader doesn't append, send or commit a new entry correctly",
+  advance_commit: "A leader doesn't advance commit_index correctly",
   on_tick: "Heartbeats or elections don't start on time",
   RequestVote: "Votes aren't granted or denied correctly",
-  RequestVoteReply: "A candidate miscounts its votes",
-  AppendEntries: "A follower mishandles AppendEntries",
-  AppendReply: "A leader mishandles AppendReply",
+  RequestVoteReply: "Votes aren't counted or acted on correctly",
+  AppendEntries: "A node mishandles AppendEntries",
+  AppendReply: "A node mishandles AppendReply",
 });
 
 const committed = state(
   "advance_commit",
   "the quorum check for commits",
-  "The quorum check for commits is wrong or missing",
+  "A leader doesn't advance commit_index correctly",
 );
 const noOp: RulePlace = {
   about: "the rule for appending a no-op",
@@ -36,7 +36,7 @@ const noOp: RulePlace = {
 };
 const merged: RulePlace = {
   about: "the merging of entries into the log",
-  wrong: "A follower doesn't store the correct entries in its log",
+  wrong: "A node doesn't merge, store or look up log entries correctly",
   section: APPEND,
   word: "For the k-th carried entry",
 };
@@ -44,7 +44,7 @@ const merged: RulePlace = {
 export const places: Places = {
   ...clusterPlaces("raft", 'raft.md, "The network"', ["current_term", "commit_index"]),
   highestReplicatedBy: committed,
-  highestCommittable: committed,
+  highestCommittable: { ...committed, about: "the term check for commits" },
   replicasOf: committed,
   appendNoOp: noOp,
   needsNoOp: noOp,
@@ -57,7 +57,7 @@ export const places: Places = {
   append: state(
     "Append the entry",
     "the appending of commands",
-    "A leader doesn't append or send a command correctly",
+    "A leader doesn't append, send or commit a new entry correctly",
   ),
   compareLog: {
     about: "the log comparison before a vote",
@@ -77,12 +77,12 @@ export const places: Places = {
     section: APPEND,
     word: "prev_term",
   },
-  "log.ts": merged,
+  "log.ts": { ...merged, about: "the storage and merging of log entries" },
   takeOver: merged,
   replicateToAll: state(
     "replicate",
     "a leader's messages to its peers",
-    "AppendEntries isn't sent to every follower",
+    "AppendEntries is sent to the wrong nodes, too early or not at all",
   ),
 };
 

@@ -15,23 +15,23 @@ const FIELDS = ["current_epoch", "accepted_epoch", "max_seen"];
 export const brokenRules: BrokenRules = clusterRules({
   clear_leading: "A leader's state isn't reset correctly",
   follow: "A node doesn't start following correctly",
-  try_elect: "An election ends too early, too late or not at all",
-  become_leader: "A new leader isn't initialised correctly",
-  check_discovery: "A new leader ends discovery too early, too late or not at all",
-  check_sync: "A new leader is established too early, too late or not at all",
+  try_elect: "An election ends too early, too late, with the wrong leader or not at all",
+  become_leader: "A new leader doesn't initialise its state or announce its epoch correctly",
+  check_discovery: "A new leader doesn't end discovery correctly",
+  check_sync: "A new leader doesn't become established or commit its history correctly",
   propose: "A leader doesn't propose transactions correctly",
-  try_commit: "The quorum check for commits is wrong or missing",
+  try_commit: "A leader doesn't commit transactions or announce commits correctly",
   advance_commit: "A follower doesn't advance last_committed correctly",
-  on_tick: "Votes or elections don't start on time",
-  LookForLeader: "Votes aren't compared or counted correctly",
+  on_tick: "Elections don't start or end on time, or a node sends the wrong vote",
+  LookForLeader: "Votes aren't compared, adopted, counted or answered correctly",
   Vote: "The reply to a vote is missing or mishandled",
-  NewEpoch: "Epochs aren't accepted or rejected correctly",
-  AckEpoch: "A leader miscounts the nodes that accepted its epoch",
-  RejectEpoch: "A leader mishandles the rejection of its epoch",
-  NewLeader: "A follower doesn't adopt its leader's history correctly",
-  AckLeader: "A leader miscounts the nodes that have its history",
-  Propose: "A follower mishandles a proposed transaction",
-  Ack: "A leader miscounts acknowledgements",
+  NewEpoch: "A node mishandles NewEpoch",
+  AckEpoch: "A node mishandles AckEpoch",
+  RejectEpoch: "A node mishandles the rejection of its epoch",
+  NewLeader: "A node doesn't adopt, acknowledge or reject a leader's history correctly",
+  AckLeader: "A leader mishandles AckLeader",
+  Propose: "A follower mishandles a proposed or missing transaction",
+  Ack: "Acknowledgements aren't counted or acted on correctly",
   Commit: "A follower mishandles Commit",
   Heartbeat: "A follower mishandles heartbeats",
   HeartbeatAck: "A leader mishandles heartbeat replies",
@@ -40,7 +40,7 @@ export const brokenRules: BrokenRules = clusterRules({
 const committed = state(
   "try_commit",
   "the quorum check for commits",
-  "The quorum check for commits is wrong or missing",
+  "A leader doesn't commit transactions or announce commits correctly",
 );
 const freshness = state(
   "freshness",
@@ -49,7 +49,7 @@ const freshness = state(
 );
 const gap: RulePlace = {
   about: "the detection of missing transactions",
-  wrong: "A follower mishandles a proposed transaction",
+  wrong: "A follower mishandles a proposed or missing transaction",
   section: 'zab.md, "Propose{x}"',
   word: "gap",
 };
@@ -65,13 +65,13 @@ export const places: Places = {
   highestAcknowledgedBy: committed,
   "history.ts": state(
     "history",
-    "the storage of the history",
-    "Nodes don't store their history correctly",
+    "the storage of the history or the comparison of zxids",
+    "Nodes don't store their history or compare zxids correctly",
   ),
   highestAtMost: committed,
   raiseAcked: {
     about: "the tracking of acknowledgements",
-    wrong: "A leader miscounts acknowledgements",
+    wrong: "Acknowledgements aren't counted or acted on correctly",
     section: 'zab.md, "Ack{z}"',
     word: "acked",
   },
@@ -79,13 +79,13 @@ export const places: Places = {
   yieldsTo: freshness,
   isBetterVote: {
     about: "the comparison of votes",
-    wrong: "Votes aren't compared or counted correctly",
+    wrong: "Votes aren't compared, adopted, counted or answered correctly",
     section: VOTE,
     word: "> vote",
   },
   recordVote: {
     about: "the counting of votes",
-    wrong: "Votes aren't compared or counted correctly",
+    wrong: "Votes aren't compared, adopted, counted or answered correctly",
     section: VOTE,
     word: "vote_view",
   },
@@ -107,7 +107,7 @@ export const places: Places = {
   leaderIsOwnAcceptedFrom: state(
     "accepted_from = self",
     "a new leader's accepted_from",
-    "A new leader isn't initialised correctly",
+    "A new leader doesn't initialise its state or announce its epoch correctly",
   ),
   firstCounter: state(
     "next_counter",
@@ -118,14 +118,14 @@ export const places: Places = {
   succeedsLastZxid: gap,
   onTickLeading: {
     about: "a leader's actions in a tick",
-    wrong: "A leader doesn't send heartbeats or step down correctly",
+    wrong: "A leader doesn't send its periodic messages or step down correctly",
     section: 'zab.md, "on_tick"',
     word: "Leading",
   },
   sendToEach: state(
     "check_discovery",
-    "the recipients of a leader's messages",
-    "A leader doesn't send to every follower that needs it",
+    "a new leader's messages to its followers",
+    "A new leader's messages have the wrong recipients, order or contents",
   ),
 };
 
