@@ -123,6 +123,7 @@ test.for([
   ["hex-text", Buffer.from(CORRECT.toString("hex"))],
   ["base64-text", Buffer.from(CORRECT.toString("base64"))],
   ["form-data", STRIPPED],
+  ["shell-variable", CORRECT.filter((byte) => byte !== 0)],
 ] as const)("damage in transit is the cause, and hides the row: %s", async ([bug, dump]) => {
   for (const layout of [BOOK, null]) {
     const report = await check(dump, { layout });
@@ -143,6 +144,30 @@ test.for<[string, Uint8Array, Setup]>([
   const report = await check(dump, setup);
   expect(report.verdict).not.toBe("match");
   expect(report.files?.damage).toBeUndefined();
+});
+
+test.for([
+  ["a binary dump", "\x01\0\0\x07ab\0"],
+  ["long text", `${"line\n".repeat(2000)}a\0b\n`],
+])("a program that loses the NULs of %s isn't said to use curl", async ([, text]) => {
+  const dump = Buffer.from(text.replaceAll("\0", "").trimEnd());
+  const report = await check(dump, {
+    layout: null,
+    correct: Buffer.from(text),
+    isSubmitted: false,
+  });
+  expect(report.files?.damage?.bug).toBe("shell-variable");
+});
+
+test("a file that lacks another's only 00 isn't blamed on a shell variable", async () => {
+  const { damage } = await compareInMemory({
+    names: ["a", "b"],
+    dumps: [Buffer.of(0x82, 0, 0xf4, 1), Buffer.of(0x82, 0xf4, 1)],
+    layout: null,
+    settings: { ignoredPaths: [], spans: [] },
+    command: "assay diff a b",
+  });
+  expect(damage).toBeNull();
 });
 
 test("if narrower integers give the same bytes as curl -d, neither is certain and the row stays", async () => {

@@ -94,6 +94,24 @@ export const CURL_FORM_DATA = defineDetectedBug({
   fix: "Send it with --data-binary, not -d.",
 });
 
+export const SHELL_VARIABLE = defineDetectedBug({
+  id: "shell-variable",
+  title: "The dump lost every NUL byte, as it does in a shell variable",
+  description: "Every 00 is missing, and so are any final newlines.",
+  effect: "Far fewer bytes: most dumps are mostly zeros.",
+  cause: "The dump was kept in a shell variable, as in out=$(PROGRAM --dump).",
+  runbook: null,
+  fix: "Use a file or a pipe: $(...) can't hold NUL bytes.",
+});
+
+/** Replaces the two bugs above if both give the same bytes. It keeps the older one's id. */
+export const CURL_OR_SHELL: Bug = {
+  ...CURL_FORM_DATA,
+  title: "The dump lost every NUL byte, as it does with curl -d or in a shell variable",
+  description: SHELL_VARIABLE.description,
+  fix: "Keep it in a file or a pipe, not in $(...), and send it with --data-binary, not -d.",
+};
+
 export const TEXT_MODE = defineDetectedBug({
   id: "text-mode",
   title: "The dump was copied in text mode",
@@ -189,4 +207,5 @@ export const CORRUPTION_BUGS: readonly Bug[] = [
   URL_ENCODED,
   HEX_AS_BASE64,
   TEXT_FIELD,
+  SHELL_VARIABLE,
 ];

@@ -1,13 +1,13 @@
 import { areEqual } from "../../base/bytes.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { CURL_FORM_DATA, STRAY_TEXT } from "./corruption_bugs.ts";
-import { possibleCorruptions } from "./transport_corruption.ts";
+import { CURL_FORM_DATA, CURL_OR_SHELL, SHELL_VARIABLE, STRAY_TEXT } from "./corruption_bugs.ts";
+import { isKeptInVariable, possibleCorruptions } from "./transport_corruption.ts";
 import { applyTransportBugs } from "./transports.ts";
 import { possibleWrappings } from "./wrappings.ts";
 
 /**
  * Finds the transport bug that turns `expected` into exactly `actual`, or returns null. Considers
- * curl -d only if `mayBePosted`.
+ * stripped bytes only if `mayBePosted`: between two files, a missing 00 may be the real difference.
  */
 export async function findTransportBug(
   expected: Uint8Array,
@@ -17,12 +17,18 @@ export async function findTransportBug(
   for (const { bug, bytes } of applyTransportBugs(expected))
     if (areEqual(bytes, actual)) return bug;
   // Never suspect debug text: in an unknown format, extra text may be real data.
-  const excluded = mayBePosted ? [STRAY_TEXT] : [STRAY_TEXT, CURL_FORM_DATA];
+  const stripping = [CURL_FORM_DATA, CURL_OR_SHELL, SHELL_VARIABLE];
+  const excluded = [STRAY_TEXT, ...(mayBePosted ? [] : stripping)];
   return (
     (await possibleCorruptions(actual)).find(
       ({ bug, matches }) => !excluded.includes(bug) && matches(expected),
     )?.bug ?? null
   );
+}
+
+/** Like {@link findTransportBug}, but only for a shell variable. */
+export function findLostNuls(expected: Uint8Array, actual: Uint8Array): Bug | null {
+  return isKeptInVariable(expected, actual) ? SHELL_VARIABLE : null;
 }
 
 /** Like {@link findTransportBug}, but only for HTTP request encodings (wrappings.ts). */

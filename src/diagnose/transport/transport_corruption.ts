@@ -6,9 +6,11 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import {
   CURL_FORM_DATA,
+  CURL_OR_SHELL,
   GZIP_BUG,
   POWERSHELL,
   REENCODED,
+  SHELL_VARIABLE,
   STRAY_TEXT,
   TEXT_FIELD,
   TEXT_MODE,
@@ -37,12 +39,13 @@ export async function possibleCorruptions(
   registry?: Registry,
 ): Promise<TransportCorruption[]> {
   const magics = registry?.flatMap(({ magic }) => magic ?? []) ?? [];
+  const isByShell = (dump: Uint8Array) => isKeptInVariable(dump, received);
+  const isByCurl = (dump: Uint8Array) =>
+    [false, true].some((isOlder) => isStripped(dump, received, isOlder));
   const corruptions: TransportCorruption[] = [
-    {
-      bug: CURL_FORM_DATA,
-      matches: (dump) => [false, true].some((isOlder) => isStripped(dump, received, isOlder)),
-      restored: null,
-    },
+    { bug: CURL_FORM_DATA, matches: (dump) => !isByShell(dump) && isByCurl(dump), restored: null },
+    { bug: CURL_OR_SHELL, matches: (dump) => isByShell(dump) && isByCurl(dump), restored: null },
+    { bug: SHELL_VARIABLE, matches: (dump) => isByShell(dump) && !isByCurl(dump), restored: null },
     { bug: TEXT_MODE, matches: (dump) => isCopiedAsText(dump, received), restored: null },
     {
       bug: STRAY_TEXT,
@@ -83,6 +86,18 @@ export async function possibleCorruptions(
       restored: null,
     });
   return corruptions;
+}
+
+/**
+ * Whether `received` is the dump as $(...) keeps it: without any 00, and without final newlines,
+ * of which echo adds one back. Requires a lost 00, since text often just lacks its final newline.
+ */
+export function isKeptInVariable(dump: Uint8Array, received: Uint8Array): boolean {
+  const end = dump.findLastIndex((byte) => byte !== NUL && byte !== LINE_FEED) + 1;
+  let length = 0;
+  for (let i = 0; i < end; i++) if (dump[i] !== NUL && dump[i] !== received[length++]) return false;
+  if (received[length] === LINE_FEED) length++;
+  return end > 0 && length === received.length && dump.includes(NUL);
 }
 
 /** Before version 8, curl reads a file line by line, in chunks of at most this size. */

@@ -114,6 +114,8 @@ function isCarried(
       return hex(bytes) === hex(dump).replace(/(..)/g, crlf);
     case "form-data":
       return bytes.length < dump.length && !bytes.some((byte) => [0, 10, 13].includes(byte));
+    case "shell-variable":
+      return bytes.length < dump.length && !bytes.includes(0);
     case "text-mode":
       return withoutReturns(hex(bytes)) === withoutReturns(hex(dump));
     case "debug-text": {

@@ -3,7 +3,12 @@ import { describe, expect, test } from "vitest";
 import { areEqual, concatenated } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
-import { CORRUPTION_BUGS } from "../../../src/diagnose/transport/corruption_bugs.ts";
+import {
+  CORRUPTION_BUGS,
+  CURL_FORM_DATA,
+  CURL_OR_SHELL,
+  SHELL_VARIABLE,
+} from "../../../src/diagnose/transport/corruption_bugs.ts";
 import {
   possibleCorruptions,
   printedByPowerShell,
@@ -60,6 +65,8 @@ const olderForm = (dump: Uint8Array): Uint8Array =>
       .join(""),
   );
 
+const inVariable = (dump) => latin1(dump).replaceAll("\0", "").replace(/\n+$/, "");
+
 const CARRIED: readonly (readonly [id: string, what: string, carry: Carry])[] = [
   [
     "powershell-text",
@@ -111,6 +118,8 @@ const CARRIED: readonly (readonly [id: string, what: string, carry: Carry])[] = 
   ],
   ["form-data", "of older versions", olderForm],
   ["form-data", "", (dump) => dump.filter((byte) => ![0, 10, 13].includes(byte))],
+  ["shell-variable", "with printf", (dump) => bytes(inVariable(dump))],
+  ["shell-variable", "with echo", (dump) => bytes(`${inVariable(dump)}\n`)],
   ["text-mode", "to LF", (dump) => bytes(latin1(dump).replaceAll("\r\n", "\n"))],
   ["text-mode", "to CR LF", (dump) => bytes(latin1(dump).replace(/(?<!\r)\n/g, "\r\n"))],
 ];
@@ -145,6 +154,22 @@ describe("damage in transport is recognised by the received bytes", () => {
   ])("tells a dump's repeated start from debug text: %j", async (before, ids) => {
     const dump = bytes("DSEZAB01\0\0\0\0");
     expect(await foundIn(concatenated([bytes(before), dump]), dump)).toEqual(ids);
+  });
+
+  test.each([
+    ["a\0b\0", "ab", [CURL_OR_SHELL]],
+    ["a\0b\n\0\n", "ab", [CURL_OR_SHELL]],
+    ["a\n\0b", "ab", [CURL_FORM_DATA]],
+    ["a\n\0b", "a\nb", [SHELL_VARIABLE]],
+    ["a\r\0b\n", "a\rb", [SHELL_VARIABLE]],
+    ["a\nb\n", "a\nb", []],
+    ["a\0b\0c", "ab\0c", []],
+    ["a\0b", "ab\n\n", []],
+  ])("tells curl -d from a shell variable: %j as %j", async (dump, arrived, bugs) => {
+    const matching = (await possibleCorruptions(bytes(arrived))).filter(({ matches }) =>
+      matches(bytes(dump)),
+    );
+    expect(matching.map(({ bug }) => bug)).toEqual(bugs);
   });
 
   test("the table covers every corruption bug", () => {
