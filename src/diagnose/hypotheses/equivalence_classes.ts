@@ -27,7 +27,7 @@ export function groupIntoClasses(
     bugs: [bug],
     hypotheses: [],
   }));
-  for (const hypothesis of hypotheses) {
+  for (const hypothesis of sortFieldOrders(hypotheses)) {
     const named = classes.filter((equivalenceClass) =>
       equivalenceClass.bugs.some((bug) => hypothesis.bugs.includes(bug)),
     );
@@ -44,6 +44,16 @@ export function groupIntoClasses(
     }
   }
   return classes;
+}
+
+/**
+ * Sorts the changes of the field order among themselves, the smallest first. Equal values let
+ * several orders fit, and a swap of two neighbours is the likeliest.
+ */
+function sortFieldOrders(hypotheses: readonly Hypothesis[]): Hypothesis[] {
+  const spanOf = ({ part }: Hypothesis) => (part.of === "layout" && part.change.span_bytes) || 0;
+  const orders = hypotheses.filter(spanOf).sort((a, b) => spanOf(a) - spanOf(b));
+  return hypotheses.map((hypothesis) => (spanOf(hypothesis) > 0 && orders.shift()) || hypothesis);
 }
 
 /** Like {@link groupIntoClasses}, for a list that mixes bug variants and mutations. */

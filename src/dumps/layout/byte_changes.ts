@@ -61,8 +61,8 @@ class ByteChanges extends LayoutMutations {
       siblings.fields.forEach((field, i) => {
         const kind = siblings.prefix + field.name;
         this.addFieldChanges(field, kind, siblings);
-        siblings.fields.forEach((other, j) => {
-          if (j > i) this.addSwap(field, other, siblings, j - i === 1);
+        siblings.fields.forEach((_, j) => {
+          if (j > i) this.addSwap(i, j, siblings);
           // Moving a field by one position is a swap, which is added above.
           if (j < i - 1 || j > i + 1) this.addMove(i, j, siblings);
         });
@@ -177,18 +177,16 @@ class ByteChanges extends LayoutMutations {
     }
   }
 
-  private addSwap(
-    first: AnyField,
-    second: AnyField,
-    { prefix }: SiblingFields,
-    areNeighbours: boolean,
-  ): void {
+  private addSwap(from: number, to: number, { prefix, fields }: SiblingFields): void {
+    const [first, second] = [fields[from] as AnyField, fields[to] as AnyField];
     const [a, b] = [prefix + first.name, prefix + second.name];
-    const sentence = areNeighbours ? `${b} is written before ${a}.` : `${a} and ${b} are swapped.`;
-    const whole = replaceFieldsAt(this.layout, prefix, (siblings) =>
+    const sentence =
+      to - from === 1 ? `${b} is written before ${a}.` : `${a} and ${b} are swapped.`;
+    const layout = replaceFieldsAt(this.layout, prefix, (siblings) =>
       swapFields(siblings, first.name, second.name),
     );
-    this.add(`${a}:exchanged-with-${second.name}`, a, sentence, whole);
+    const id = `${a}:exchanged-with-${second.name}`;
+    this.mutations.push({ id, kind: a, sentence, layout, span_bytes: spanOf(fields, from, to) });
   }
 
   /** Moves the field at index `from` to index `to`, shifting the fields in between. */
@@ -197,10 +195,11 @@ class ByteChanges extends LayoutMutations {
     const a = prefix + field.name;
     const where = to > from ? "after" : "before";
     const sentence = `${a} is written ${where} ${prefix + other.name}.`;
-    const whole = replaceFieldsAt(this.layout, prefix, (siblings) =>
+    const layout = replaceFieldsAt(this.layout, prefix, (siblings) =>
       siblings.toSpliced(from, 1).toSpliced(to, 0, field),
     );
-    this.add(`${a}:${where}-${other.name}`, a, sentence, whole);
+    const id = `${a}:${where}-${other.name}`;
+    this.mutations.push({ id, kind: a, sentence, layout, span_bytes: spanOf(fields, from, to) });
   }
 
   private addGlobalChanges(): void {
@@ -237,6 +236,13 @@ class ByteChanges extends LayoutMutations {
       );
     }
   }
+}
+
+/** Adds up the fixed sizes of two fields and those between them. */
+function spanOf(fields: readonly AnyField[], from: number, to: number): number {
+  return fields
+    .slice(Math.min(from, to), Math.max(from, to) + 1)
+    .reduce((sum, field) => sum + (fixedSizeOf(field) ?? 0), 0);
 }
 
 /** Applies `replace` to the sibling fields whose paths start with `prefix`. */

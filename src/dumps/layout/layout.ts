@@ -361,6 +361,11 @@ export interface ByteChange {
   readonly sentence: string;
   /** The layout with the mistake. It reads the same values as the correct layout. */
   readonly layout: Layout<never>;
+  /**
+   * For a change of the field order, the size of the moved fields and those between them. A list
+   * counts as empty, since that is when moving it gives the same bytes as another order.
+   */
+  readonly span_bytes?: number;
 }
 
 /** The label that reports show for a {@link ByteChange} with an empty `kind`. */
