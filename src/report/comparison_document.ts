@@ -22,8 +22,15 @@ interface DivergenceFacts extends Partial<EntryAndShift> {
   readonly string?: WrongString | null;
 }
 
-function rowDocument({ id, where, culprit, published_text, source }: Row) {
-  return { id, where, text: culprit, ...(published_text && { published_text }), source };
+function rowDocument({ id, where, culprit, published_text, encoding, source }: Row) {
+  return {
+    id,
+    where,
+    text: culprit,
+    ...(published_text && { published_text }),
+    ...(encoding && { encoding_text: encoding === true ? culprit : encoding }),
+    source,
+  };
 }
 
 /** Builds a report's `first_divergence`. Pass `values` if the field is already decoded. */

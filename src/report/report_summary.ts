@@ -1,12 +1,13 @@
 import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
+import { BYTE_ORDER_ROW } from "../labs/parts/runbook.ts";
 import { type Cause, fromOneScenario, isPartialProtocolBug, isProtocolMutation } from "./cause.ts";
 import { chooseErrataLink } from "./course/errata.ts";
 import { OTHER_RUNS, withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
-import { comparesUserFiles, isOnlyHint } from "./diagnosis/runbook_line.ts";
+import { comparesUserFiles, hasReversedField, isOnlyHint } from "./diagnosis/runbook_line.ts";
 import { describeShiftCause, hasMoved } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
@@ -39,6 +40,8 @@ export interface ReportSummary {
   /** Set if the cause is ambiguous because the run has stalled. */
   readonly stall?: StallDocument;
   readonly progress?: RunProgress | undefined;
+  /** Whether an exam's hashes are all correct, so that only the output of --dump is wrong. */
+  readonly isOnlyDumpWrong?: boolean;
   /** The causes that an observation, such as `progress`, replaces. Shown only with --details. */
   readonly guesses?: ReportSummary;
   /**
@@ -158,6 +161,11 @@ function causesAmong(
 /** Whether the likeliest cause reproduces the program's whole output. */
 export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">): boolean {
   return first !== undefined && isReproducing(first);
+}
+
+/** Whether even a run without steps is wrong, so that no step or event can be at fault. */
+export function isWrongFromStart(divergence: RunDivergence | null): boolean {
+  return divergence?.shorter_runs?.step === null;
 }
 
 /** The first cause that the short report names, if any. */
@@ -356,9 +364,15 @@ function causesOfDump(report: Report): Cause[] {
     const partial = first.shift.has_wrong_values ? closest : [];
     return [...shapes.map((finding) => causeOf(finding)), ...partial, shift];
   }
+  if (hasReversedField(report)) {
+    // Drop the patterns that describe the same field less precisely.
+    const others = shapes.filter(({ breaks_id }) => !FIELD_PATTERNS.includes(breaks_id));
+    const reversed = buildByteOrderCause(report.scenario, first);
+    return [...others.map((finding) => causeOf(finding)), ...closest, reversed];
+  }
   // Lab-specific runbook rows are only hints. Shared rows inspect the bytes, so they count as
   // causes.
-  const isSeen = culprit !== null && !isOnlyHint(culprit);
+  const isSeen = culprit !== null && !isOnlyHint(culprit) && culprit.id !== BYTE_ORDER_ROW;
   const causes = [
     ...shapes.map((finding) => causeOf(finding)),
     ...closest,
@@ -376,6 +390,18 @@ function causesOfDump(report: Report): Cause[] {
     fix: "Check the widths and order of the fields at the first wrong byte.",
   };
   return [unreadable];
+}
+
+const FIELD_PATTERNS: readonly FindingDocument["breaks_id"][] = ["impossible", "whole-kind"];
+
+/** Names the scenario and the field, because an exam's other cases may fail for other reasons. */
+function buildByteOrderCause(
+  scenario: Report["scenario"],
+  { field, culprit }: NonNullable<Report["first_divergence"]>,
+): Cause {
+  const dump = scenario === null ? "this dump" : `scenario ${scenario}`;
+  const explanation = `In ${dump}, ${field} has the expected bytes in reverse order.`;
+  return { ...plainCause(BYTE_ORDER_ROW, culprit?.text ?? ""), kind: "encoding", explanation };
 }
 
 /** Picks the causes for a one-line summary: the known bugs, or else the likeliest cause. */

@@ -12,6 +12,7 @@ import {
   describeUntried,
   EMPTY_SUMMARY,
   isExplained,
+  isWrongFromStart,
   type ReportSummary,
   type SuggestedStep,
   summarizeStall,
@@ -43,7 +44,7 @@ export function suggestFoundation({ mayFollowCourse }: ReportSummary): Suggested
 /** Suggests supporting --events, if a wrong state was found without a usable event log. */
 export function suggestEvents({ divergence }: ReportSummary): SuggestedStep | null {
   const { events_link: link, has_own_log } = divergence?.state_only ?? {};
-  if (!link) return null;
+  if (!link || isWrongFromStart(divergence)) return null;
   const text = has_own_log
     ? "Your event log isn't in Assay's format, so only --cross reads it. Switch to that format to see the first wrong event and its rule:"
     : "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:";

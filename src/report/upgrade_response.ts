@@ -119,7 +119,7 @@ function downgradeDivergence(first: Members, isOfDump: boolean): Members {
   const { culprit } = first;
   return {
     ...without(first, ...later),
-    ...(isObject(culprit) && { culprit: without(culprit, "published_text") }),
+    ...(isObject(culprit) && { culprit: without(culprit, "published_text", "encoding_text") }),
   };
 }
 

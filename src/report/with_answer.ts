@@ -1,4 +1,5 @@
 import { certaintyLabel, isPartialProtocolBug } from "./cause.ts";
+import { chooseAdvice, withoutWeakerLeads } from "./dump/dump_advice.ts";
 import { listCausesAndGuesses, summarizeReport } from "./report_summary.ts";
 import type { Report } from "./schema.ts";
 import { renderText } from "./text.ts";
@@ -19,7 +20,8 @@ export function withAnswer(report: Report): Report & { answer: string } {
 
 export function causeDocument(report: Report): NonNullable<Report["cause"]> | null {
   const options = { isSubmission: true, keepsPartialBugs: true };
-  const summary = summarizeReport(report, options);
+  const diagnosed = summarizeReport(report, options);
+  const summary = withoutWeakerLeads(diagnosed, chooseAdvice(report, diagnosed));
   const [cause] = listCausesAndGuesses(summary);
   if (cause === undefined) return null;
   const { bug, title, evidence, fix } = cause;

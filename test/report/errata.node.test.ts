@@ -86,7 +86,7 @@ next      `);
 
   test("lists Paxos's own", async () => {
     const { errata } = chooseAnswer(await examine(paxos, failing("C", paxos, paxoses.build([]))));
-    expect(errata).toEqual([
+    expect(errata.lines).toEqual([
       expect.stringContaining("0xBF58476D1CE4E7B5"),
       expect.stringMatching(/granted Prepare.*left open/),
       paxos.course.errata.caveat,

@@ -40,9 +40,10 @@ testRows(5, CASES)("the report on $lab $name is the golden one", async ({ lab, f
  * commands_and_links.test.ts, and `other_leader` in one_dump.node.test.ts. dump_facts.node.test.ts
  * covers `progress` and `rebuilt`, value_sources.node.test.ts `origin`,
  * single_dump_causes.node.test.ts `is_state_common`, and leader_step.node.test.ts `leaders`.
+ * encoding_evidence.node.test.ts covers the published row's `encoding_text`.
  */
 const ELSEWHERE =
-  /^diagnosis\.(foretold|is_state_common|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|is_advice_one_sided|other_leader)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|leaders|notes|origin|progress|published_dumps|rebuilt)\b/;
+  /^diagnosis\.(foretold|is_state_common|left_out|findings\.(gives_published|is_weak))\b|^first_divergence\.(shift|entry|underlying_row|is_advice_one_sided|other_leader|published_row\.encoding_text)\b|^reproduce\.(assay|arguments\.(assay|course_command))$|^(answer|cause|files|guess|leaders|notes|origin|progress|published_dumps|rebuilt)\b/;
 
 test("the golden reports cover every field of the schema", () => {
   const shown = new Set(CASES.flatMap(({ folder }) => valuesIn(jsonOf(folder))));

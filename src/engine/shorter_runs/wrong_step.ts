@@ -13,6 +13,7 @@ import {
   describeReorderedHash,
   findFirstRule,
   hashDivergence,
+  initialStateDivergence,
 } from "../../report/exam/shorter_run_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import { findStateContext } from "../divergence_context.ts";
@@ -74,7 +75,8 @@ async function describeStep(
       ...findStateContext(state, report, capabilities),
       listedEvents: events,
     });
-  const described = ofField ?? hashDivergence(wrong, step, capabilities["events"] === "offered");
+  const ofDump = ofField && steps === 0 ? initialStateDivergence(lab, ofField) : ofField;
+  const described = ofDump ?? hashDivergence(wrong, step, capabilities["events"] === "offered");
   const source = ofField && !isPrinted ? " Assay inferred this from your hash." : "";
   const commandOf = ({ flags }: Scenario) =>
     `${probe.program} ${flags}${lacks(capabilities, "hash") ? " --dump" : ""}`;

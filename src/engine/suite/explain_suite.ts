@@ -10,6 +10,7 @@ import { isRuledOut } from "../../labs/parts/suite.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
 import { hasWrongPublishedHash, rankFailures } from "../../report/answer/rank_failures.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
+import { hasProtocolCause } from "../../report/diagnosis/findings.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
@@ -211,6 +212,8 @@ async function locateWrongField(
   if (actual === undefined) return;
   const expected = await context.expectedOf(scenario);
   const { report, findings } = await verifyWithFindings(expected, actual, { ...context, until });
+  // Check this first, because narrowing the diagnosis drops such causes.
+  if (hasProtocolCause(report)) delete result.is_only_dump_wrong;
   result.report = {
     ...report,
     ...(result.report?.progress && { progress: result.report.progress }),

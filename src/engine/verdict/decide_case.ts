@@ -25,7 +25,14 @@ import {
 export interface CaseVerdict
   extends Pick<
     Case,
-    "outcome" | "report" | "trouble" | "note" | "listing" | "dump_fault" | "detail_notes"
+    | "outcome"
+    | "report"
+    | "trouble"
+    | "note"
+    | "listing"
+    | "dump_fault"
+    | "is_only_dump_wrong"
+    | "detail_notes"
   > {
   /** The output that shows what is wrong; null after a pass. */
   readonly shownBy: OutputName | null;
@@ -225,7 +232,8 @@ function decideContradiction(hash: GivenOutput, dump: GivenOutput): CaseVerdict 
     const note = hash.isExpected
       ? `the printed hash is correct, but --dump writes ${written}`
       : `the printed hash doesn't match this dump: ${why}`;
-    return { ...mismatch("dump", dump, note), dump_fault: "other-hash" };
+    const blame = hash.isExpected && { is_only_dump_wrong: true as const };
+    return { ...mismatch("dump", dump, note), dump_fault: "other-hash", ...blame };
   }
   if (hash.varies) {
     const note =

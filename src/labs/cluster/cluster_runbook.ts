@@ -38,6 +38,7 @@ export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
     culprit:
       "node_count is a u32 that equals --nodes. Check its width, and how the flag is parsed.",
     ...(source === "published" && { published_text: "Check that --nodes is parsed correctly." }),
+    encoding: true,
     source,
     parameter: "nodes",
     matches: matchKinds("node_count"),
@@ -49,6 +50,7 @@ export const nodeIdRow: RunbookRow = {
   where: "a node's id",
   culprit:
     "Nodes are written in ascending id order, from 0. Check for an unsorted map, or an earlier field that is missing, extra or the wrong size.",
+  encoding: true,
   source: "assay",
   matches: matchKinds("nodes[].id"),
 };
@@ -57,6 +59,7 @@ export const trailingBytesRow: RunbookRow = {
   id: "end",
   where: "after the last byte of the dump",
   culprit: "Nothing may follow the last node. Check for a trailing newline or other output.",
+  encoding: true,
   source: "assay",
   matches: matchKinds("end_of_dump"),
   culpritAt: (place) =>

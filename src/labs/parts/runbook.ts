@@ -8,6 +8,7 @@ import type { DivergenceSite, RunbookRow } from "../lab.ts";
  * truncated dumps and reversed byte order.
  */
 
+export const BYTE_ORDER_ROW = "byte-order";
 const NOT_A_DUMP = "not-a-dump";
 const SENT_PREFIX = "sent-";
 
@@ -136,7 +137,7 @@ export const sharedRows: readonly RunbookRow[] = [
     /^([0-9a-fA-F]{2}( |\\x0d|\\x0a)*){32,}[0-9a-fA-F]?$/,
   ),
   {
-    id: "byte-order",
+    id: BYTE_ORDER_ROW,
     where: "an integer with its bytes in reverse order",
     culprit: "This integer must be little-endian.",
     source: "assay",

@@ -17,6 +17,10 @@ const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** A round that is off by at most this much suggests that an election was mistimed. */
 const FEW_ROUNDS = 8;
 
+const ENUM_VALUES = "Check the enum values: Follower = 0, Candidate = 1, Leader = 2.";
+const SLOT_ORDER = "Slots start at 0, and are written in numerical order.";
+const NO_OP = "This slot should hold a no-op, which is an empty value.";
+const VALUE = "A value is val-<i>, with i counted from 0 and no NUL.";
 const LEARNED = "A slot is decided by nodes/2 + 1 distinct acceptors of one ballot.";
 const LEARNED_FEWER =
   "If the count is too low, check Accepted, Decided, CatchUp (from the first gap), and that heartbeats resend undecided Accepts.";
@@ -30,6 +34,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "magic",
     where: "0x00-0x07, the magic",
     culprit: "The magic must be DSEPAX01, eight bytes without a NUL.",
+    encoding: true,
     source: "assay",
     matches: matchKinds("magic"),
   },
@@ -69,8 +74,8 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "role",
     where: "a node's role",
-    culprit:
-      "Check the enum values: Follower = 0, Candidate = 1, Leader = 2. If they match, check the timer, how promises are counted, and stepping down for a higher ballot.",
+    culprit: `${ENUM_VALUES} If they match, check the timer, how promises are counted, and stepping down for a higher ballot.`,
+    encoding: ENUM_VALUES,
     source: "assay",
     matches: matchKinds("nodes[].role"),
   },
@@ -104,14 +109,15 @@ export const runbook: readonly RunbookRow[] = [
     id: "accepts_len",
     where: "a node's accepts_len",
     culprit: "Accepts come before learned slots. Check the field order and widths.",
+    encoding: true,
     source: "assay",
     matches: matchKinds("nodes[].accepts_len"),
   },
   {
     id: "slot",
     where: "the slot of an accept or of a learned value",
-    culprit:
-      "Slots start at 0, and are written in numerical order. Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.",
+    culprit: `${SLOT_ORDER} Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.`,
+    encoding: SLOT_ORDER,
     source: "assay",
     matches: matchKinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
   },
@@ -126,8 +132,8 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "no-op",
     where: "a value_len that is not 0 where a no-op stands",
-    culprit:
-      "This slot should hold a no-op, which is an empty value. Check how a new leader fills gaps.",
+    culprit: `${NO_OP} Check how a new leader fills gaps.`,
+    encoding: NO_OP,
     source: "assay",
     matches: (place) =>
       matchKinds("nodes[].accepts[].value_len", "nodes[].learned[].value_len")(place) &&
@@ -136,8 +142,8 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "accept-value",
     where: "the value of an accept",
-    culprit:
-      "A value is val-<i>, with i counted from 0 and no NUL. Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.",
+    culprit: `${VALUE} Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.`,
+    encoding: VALUE,
     source: "assay",
     matches: matchKinds("nodes[].accepts[].value_len", "nodes[].accepts[].value"),
   },

@@ -8,6 +8,11 @@ import {
 import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
+const NO_VOTE = "Write the i64 -1, not 0, if the node hasn't voted.";
+const ENUM_VALUES = "Check the enum values (Follower = 0, Candidate = 1, Leader = 2)";
+const PAYLOAD =
+  "A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty.";
+
 /** The course has no runbook for this lab, so all rows are Assay's. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
@@ -15,6 +20,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "magic",
     where: "0x00-0x07, the magic",
     culprit: "The magic must be DSERAFT1, eight bytes without a NUL.",
+    encoding: true,
     source: "assay",
     matches: matchKinds("magic"),
   },
@@ -31,15 +37,16 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "voted_for",
     where: "a node's voted_for",
-    culprit: `${CHECK_TIMING_FIRST} The bug may also be in RequestVote, or in clearing the vote, which only a higher term does. Write the i64 -1, not 0, if the node hasn't voted.`,
+    culprit: `${CHECK_TIMING_FIRST} The bug may also be in RequestVote, or in clearing the vote, which only a higher term does. ${NO_VOTE}`,
+    encoding: NO_VOTE,
     source: "assay",
     matches: matchKinds("nodes[].voted_for"),
   },
   {
     id: "role",
     where: "a node's role",
-    culprit:
-      "Check the enum values (Follower = 0, Candidate = 1, Leader = 2), the timer, and how votes are delivered and counted. A node steps down on a higher term, even in a reply, and a candidate also on AppendEntries of its own term. Two leaders are valid while one is cut off.",
+    culprit: `${ENUM_VALUES}, the timer, and how votes are delivered and counted. A node steps down on a higher term, even in a reply, and a candidate also on AppendEntries of its own term. Two leaders are valid while one is cut off.`,
+    encoding: `${ENUM_VALUES}.`,
     source: "assay",
     matches: matchKinds("nodes[].role"),
   },
@@ -70,8 +77,8 @@ export const runbook: readonly RunbookRow[] = [
   {
     id: "entry-payload",
     where: "a log entry's payload_len or payload",
-    culprit:
-      "A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.",
+    culprit: `${PAYLOAD} Check the schedule, and whether a command was lost or repeated.`,
+    encoding: PAYLOAD,
     source: "assay",
     matches: matchKinds("nodes[].log[].payload_len", "nodes[].log[].payload"),
   },

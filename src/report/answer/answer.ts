@@ -48,8 +48,8 @@ export interface Answer {
   readonly broken: InvariantFinding | null;
   /** null unless this is a cross exam. */
   readonly cross: CrossAnswer | null;
-  /** The course's errata, if the log lists them. */
-  readonly errata: readonly string[];
+  /** The course's errata; null if not even --details lists them. */
+  readonly errata: { readonly lines: readonly string[]; readonly isDetail: boolean } | null;
   readonly next: readonly Block[];
 }
 

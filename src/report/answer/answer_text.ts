@@ -50,7 +50,7 @@ export function renderAnswers(
     const ending = [
       aloneBlock(answer),
       ...(isCourseFirst ? [] : course),
-      ...errataBlocks(answer, answers),
+      ...errataBlocks(answer, answers, renderOptions),
       ...(hasFailed(answer) ? answer.next : []),
     ];
     const { cross, trouble } = answer;
@@ -109,10 +109,15 @@ export function renderRemarks(
 }
 
 /** Lists the course's errata once, below the last program that needs them. */
-function errataBlocks(answer: Answer, answers: readonly Answer[]): Block[] {
-  const listing = answers.filter(({ errata }) => errata.length > 0);
+function errataBlocks(
+  answer: Answer,
+  answers: readonly Answer[],
+  { isDetailed }: RenderOptions,
+): Block[] {
+  const listing = answers.filter(({ errata }) => errata && (isDetailed || !errata.isDetail));
   const names = listing.flatMap(({ name }) => (name === "" ? [] : formatName(name)));
-  return answer === listing.at(-1) ? [errataListBlock(answer.errata, names)] : [];
+  const errata = answer === listing.at(-1) ? answer.errata : null;
+  return errata === null ? [] : [errataListBlock(errata.lines, names)];
 }
 
 /** In a multi-program exam, the command that reruns the shown case for this program only. */

@@ -1,7 +1,7 @@
 import { isReproducing } from "../../diagnose/findings.ts";
 import { causesInBrief } from "../blocks.ts";
 import type { Cause } from "../cause.ts";
-import { chooseAdvice, type DumpAdvice } from "../dump/dump_advice.ts";
+import { chooseAdvice, type DumpAdvice, withoutWeakerLeads } from "../dump/dump_advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -71,11 +71,13 @@ function adviseBesideLead(
   { leadKind, lead, failure, isFailureShown }: Findings,
 ): DumpAdvice {
   if (leadKind === null) return chooseAdvice(report, lead);
-  // An ambiguous cause, or a wrong state in a different run, may not explain the failed case.
+  // An ambiguous cause, or a wrong state in a different run, may not explain the failed case. Nor
+  // does a correct hash say what is wrong with the dump.
   const isOtherRun = leadKind === "state" && lead.divergence?.case !== failure?.name;
+  const isOnlyOutput = leadKind === "dump" && lead.causes.length === 0;
   return chooseAdvice(report, lead, {
     namesBug: ranksAtLeast(leadKind, "property"),
-    needsRunbook: isFailureShown && (lead.isAmbiguous === true || isOtherRun),
+    needsRunbook: isFailureShown && (lead.isAmbiguous === true || isOtherRun || isOnlyOutput),
   });
 }
 
@@ -92,7 +94,9 @@ function buildRow(
   const logged = fullSummary.causes.filter(isLogged);
   const progress = testCase.report?.progress;
   // Every row drops the guesses that the log drops, but states only its own progress.
-  const summary = { ...withProgress({ ...fullSummary, causes: logged }, lead.progress), progress };
+  const located = { ...withProgress({ ...fullSummary, causes: logged }, lead.progress), progress };
+  const advice = adviseCase(testCase, located, answer);
+  const summary = hasCaseCause ? withoutWeakerLeads(located, advice) : located;
   const isRuledOut =
     hasPart(layout, "observation") && !hasCaseCause && !hasOneCause(exam.conclusion);
   const reproduces = (cause: Cause) => isReproducing(cause) && cause.findings.length > 0;
@@ -102,8 +106,8 @@ function buildRow(
   return {
     ...testCase,
     summary,
-    detailedSummary: isRuledOut ? summary : withProgress(fullSummary, progress),
-    advice: adviseCase(testCase, summary, answer),
+    detailedSummary: isRuledOut ? located : withProgress(fullSummary, progress),
+    advice,
     isSubmission: isSingleReport(exam),
     isFailing,
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),

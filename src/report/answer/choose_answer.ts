@@ -1,6 +1,6 @@
 import { isEncodingOrTransport } from "../cause.ts";
 import { withCourseVerdict } from "../course/may_follow_course.ts";
-import { withoutNotFound } from "../dump/dump_advice.ts";
+import { withoutWeakerLeads } from "../dump/dump_advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
@@ -75,6 +75,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     ...eligible,
     ...(!hasCauses && { causes: [], isAmbiguous: false }),
     ...(!hasDivergence && NO_DIVERGENCE),
+    ...(kind === "dump" && { isOnlyDumpWrong: true }),
   };
   const details = {
     ...EMPTY_SUMMARY,
@@ -128,8 +129,13 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     ),
   };
   const rows = chooseRows(answer);
-  const advice = answer.isFailureShown && rows.find((row) => row.name === failure?.name)?.advice;
-  return { ...answer, rows, ...(advice && { lead: withoutNotFound(lead, advice) }) };
+  const shownRow = rows.find((row) => answer.isFailureShown && row.name === failure?.name);
+  // The exam's own partial causes stay: they reproduce whole runs, as one of two real bugs does.
+  return {
+    ...answer,
+    rows,
+    ...(hasCaseCause && { lead: withoutWeakerLeads(lead, shownRow?.advice) }),
+  };
 }
 
 const NO_DIVERGENCE = { divergence: null, rule: null };

@@ -1,16 +1,20 @@
+import { pointsToEncoding } from "../encoding_evidence.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { ReportSummary } from "../report_summary.ts";
+import type { Answer } from "./answer.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /**
  * Returns the course's errata if an exam's log should list them. A crash or a wrong event is a fact
  * about this program, and so a better place to start. A nondeterministic program has no conclusion.
  */
-export function chooseErrata(exam: Exam, { divergence }: ReportSummary): string[] {
+export function chooseErrata(exam: Exam, lead: ReportSummary): Answer["errata"] {
+  const { divergence } = lead;
   const hasCrashed = exam.cases.some(({ trouble }) => trouble?.kind === "crashed");
   const hasWrongEvent = divergence !== null && divergence.section !== null;
-  if (hasCrashed || hasWrongEvent || isExplainedByIgnoredFlags(exam)) return [];
-  return exam.conclusion?.course_errata ?? [];
+  const lines = exam.conclusion?.course_errata;
+  if (!lines || hasCrashed || hasWrongEvent || isExplainedByIgnoredFlags(exam)) return null;
+  return { lines, isDetail: pointsToEncoding(lead) };
 }
 
 /** Whether every wrong published hash is from a scenario with a flag that the program ignores. */

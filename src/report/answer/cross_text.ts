@@ -19,8 +19,7 @@ import type { Exam, GroupDifference, LogDifference, Split, WrongPort } from "../
 import { legendBlock } from "../exam/program_legend.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
-import { causeOf, EMPTY_SUMMARY } from "../report_summary.ts";
-import type { RunProgress } from "../schema.ts";
+import { causeOf, EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import {
   asDetails,
   type Block,
@@ -123,12 +122,11 @@ function pairParagraphs(
 
 /** Names a port with a wrong published hash, with its encoding bug, progress and rebuilt dump. */
 function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOptions): string[] {
-  const { names, like, report, encoding_bugs: bugs = [] } = port;
+  const { names, like, report } = port;
   const wrong = `${joinList(names)} ${names.length === 1 ? "is" : "are"} wrong`;
   const why = `${like} has the published hash of scenario ${report.scenario}, so ${wrong} in that scenario.`;
   const progress = progressBlock({ progress: report.progress, causes: [] });
-  const causes = bugs.map((finding) => causeOf(finding, bugs.length === 1));
-  const summary = { ...EMPTY_SUMMARY, causes };
+  const summary = summarizeEncodingBugs(port);
   const opening = renderBlocks(
     [block("port", why), ...causeListBlocks(summary), progress],
     renderOptions,
@@ -146,6 +144,10 @@ function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOp
   ];
   const verdict = renderVerdict(report, renderOptions.paint).trimEnd();
   return [...opening, verdict, ...indented(renderBlocks(blocks, renderOptions))];
+}
+
+function summarizeEncodingBugs({ encoding_bugs: bugs = [] }: WrongPort): ReportSummary {
+  return { ...EMPTY_SUMMARY, causes: bugs.map((finding) => causeOf(finding, bugs.length === 1)) };
 }
 
 /**
@@ -196,13 +198,15 @@ function splitBlocks(
 function dumpBlocks(
   { report }: GroupDifference,
   isBesideLead: boolean,
-  progress?: RunProgress,
+  wrongPort?: WrongPort,
 ): Block[] {
   if (report === null) return [];
   const { reordered = [], swapped = [] } = report.alignment ?? {};
   const moved = [...reordered, ...swapped].map(({ description }) => description);
   const lead = isBesideLead || moved.length > 0 ? BESIDE_LEAD : undefined;
-  const { runbook } = chooseAdvice({ ...report, progress }, EMPTY_SUMMARY, lead);
+  const summary = wrongPort ? summarizeEncodingBugs(wrongPort) : EMPTY_SUMMARY;
+  const progress = wrongPort?.report.progress;
+  const { runbook } = chooseAdvice({ ...report, progress }, summary, lead);
   return [...runbookBlocks(report, runbook), block("bytes", ...moved)];
 }
 
@@ -231,7 +235,7 @@ function failureLines(
   );
   const blocks = [
     ...differenceBlocks({ ...difference, report: null, note: undefined }),
-    ...dumpBlocks(difference, hasSuspect(answer), wrongPort?.report.progress),
+    ...dumpBlocks(difference, hasSuspect(answer), wrongPort),
     block("rerun", ...commands),
   ];
   const lines = [

@@ -13,7 +13,7 @@ import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
 import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
-import { isExplained, type ReportSummary } from "../report_summary.ts";
+import { isExplained, isWrongFromStart, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, type RenderOptions, renderBlocks } from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
 import type { Answer } from "./answer.ts";
@@ -84,6 +84,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
   const hasCommands =
     isSameRun ||
     isCauseOfOtherRun ||
+    isWrongFromStart(divergence) ||
     leadKind === "event" ||
     leadKind === "state" ||
     renderOptions.isDetailed;

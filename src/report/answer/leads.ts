@@ -1,6 +1,6 @@
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
-import { isExplained, type ReportSummary } from "../report_summary.ts";
+import { isExplained, isWrongFromStart, type ReportSummary } from "../report_summary.ts";
 import { FOUNDATIONS } from "../runs/event_cause_messages.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import type { Pattern, Patterns } from "./pattern.ts";
@@ -14,6 +14,7 @@ export type LeadKind =
   | "nondeterminism"
   | "ignored-flag"
   | "odd-program"
+  | "dump"
   | "foundation"
   | "sure-cause"
   | "hash"
@@ -111,6 +112,16 @@ const LEADS: readonly LeadRow[] = [
     isExcusable: false,
   },
   {
+    kind: "dump",
+    applies: ({ patterns }) => patterns.dump !== undefined,
+    arrange: ({ summary: { causes } }) => ({
+      first: causes.some(({ kind }) => kind === "protocol") ? ["pattern"] : ["pattern", "causes"],
+      later: ["broken"],
+    }),
+    next: () => "fix",
+    isExcusable: false,
+  },
+  {
     kind: "foundation",
     // Exclude a wrong delivery order, because the course's order differs too. It ranks as `event`.
     applies: ({ summary: { divergence } }) =>
@@ -169,7 +180,10 @@ const LEADS: readonly LeadRow[] = [
     applies: ({ broken }) => broken != null,
     arrange: (facts) => ({
       first: [],
-      later: isStateOfBrokenRun(facts) ? ["broken", ...DIVERGENCE_PARTS] : ["broken"],
+      later:
+        isStateOfBrokenRun(facts) || isWrongFromStart(findWrongState(facts))
+          ? ["broken", ...DIVERGENCE_PARTS]
+          : ["broken"],
     }),
     next: chooseDefaultStep,
     isExcusable: false,

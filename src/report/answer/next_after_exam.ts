@@ -4,6 +4,7 @@ import { IF_COURSE, IF_SPECIFICATION } from "../course/course_messages.ts";
 import { crossCommand, describeNextExams } from "../course/next_exams.ts";
 import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
+import { pointsToEncoding } from "../encoding_evidence.ts";
 import {
   ADD_DUMP,
   lacksDump,
@@ -90,7 +91,9 @@ function suggestAfterFailure(
   const toBlocks = (step: SuggestedStep | null) => step && nextBlocks(step);
   const cause = namedCauseOf(lead);
   // More scenarios can wait if the log already says what to work on.
-  const hasTask = namesNextStep(lead.progress) || (cause !== undefined && isSure(cause));
+  const isEncoding = pointsToEncoding(lead);
+  const hasTask =
+    namesNextStep(lead.progress) || (cause !== undefined && isSure(cause)) || isEncoding;
   // Beyond the published scenarios, a single program is checked against Assay's rules, which it may
   // not follow. So after a published exam, offer an option for each specification.
   const courseSteps = conclusion?.is_published_exam
@@ -112,7 +115,8 @@ function suggestAfterFailure(
       hasTask,
     );
   const addOutputStep = suggestNextOutput(lead, addDumpStep !== null, without);
-  if (addOutputStep !== null || failure === undefined) return toBlocks(addOutputStep);
+  if (addOutputStep !== null) return asDetails(nextBlocks(addOutputStep), isEncoding);
+  if (failure === undefined) return null;
   if (addDumpStep !== null || program === "" || exam.suite === EXPLANATION)
     return toBlocks(addDumpStep);
   return nextBlocks(suggestLongerSearch(exam, failure));

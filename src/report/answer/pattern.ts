@@ -1,7 +1,7 @@
 import { allOf, plural } from "../../base/text/plural.ts";
 import { capitalise } from "../../base/text/sentences.ts";
-import type { CatchUpFinding, Exam, SharedProperty } from "../exam/exam.ts";
-import { idOfCase } from "../exam/summary.ts";
+import type { Case, CatchUpFinding, Exam, SharedProperty } from "../exam/exam.ts";
+import { hasMalformedHash, idOfCase } from "../exam/summary.ts";
 import type { RunDivergence } from "../explain/explain_schema.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { RunDivergence } from "../explain/explain_schema.ts";
  * whatever the cause is, and whichever rules the program follows.
  */
 export interface Pattern {
-  readonly kind: "hash" | "catch-up" | "property";
+  readonly kind: "hash" | "dump" | "catch-up" | "property";
   readonly sentences: readonly string[];
   readonly fix: string;
   /** The case that best illustrates the pattern, if any. */
@@ -30,6 +30,7 @@ export function findPatterns(exam: Exam): Patterns {
       findWrongHash(exam) ??
       findWrongPortHash(exam) ??
       findWrongDigest(conclusion?.first_fault, property),
+    dump: findWrongDumpOutput(exam),
     "catch-up": conclusion?.catch_up && describeCatchUp(conclusion.catch_up),
     property: property && { kind: "property", ...describeProperty(property) },
   };
@@ -43,6 +44,27 @@ function findWrongHash(exam: Exam): Pattern | undefined {
   if (wrongHashCase === undefined) return undefined;
   const sentence = `The dump of ${idOfCase(exam, wrongHashCase)} is correct, but the printed hash doesn't match it. ${CORRECT_THERE}`;
   return { ...describeWrongHash(sentence, exam.shared_property), case: wrongHashCase.name };
+}
+
+/**
+ * Detects a program whose hashes are all correct, but whose --dump writes other bytes. The hash and
+ * the dump come from separate runs, so this says nothing about a program whose output varies.
+ */
+function findWrongDumpOutput({ cases, differing_runs }: Exam): Pattern | undefined {
+  const isShown = ({ outcome, is_only_dump_wrong }: Case) =>
+    outcome === "failed" && is_only_dump_wrong;
+  if (differing_runs || !cases.some(isShown) || cases.some(mayHaveWrongHash)) return undefined;
+  return {
+    kind: "dump",
+    sentences: ["Every printed hash is correct, so only the output of --dump is wrong."],
+    fix: "Check how --dump is written and passed on: it must be exactly the bytes that you hash.",
+  };
+}
+
+function mayHaveWrongHash(testCase: Case): boolean {
+  const { report, listing, is_only_dump_wrong } = testCase;
+  if (hasMalformedHash(testCase) || listing?.verdict === "mismatch") return true;
+  return report !== null && report.verdict !== "match" && !is_only_dump_wrong;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import type { Errata } from "../../labs/parts/errata.ts";
 import type { Cause } from "../cause.ts";
+import { pointsToEncoding, type ShownEvidence } from "../encoding_evidence.ts";
 import { linkToManual } from "../manual_address.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../text_parts/block.ts";
@@ -49,6 +50,8 @@ function isMutation({ bug, findings }: Cause): boolean {
   return bug === null && findings.some(({ changes }) => changes.length > 0);
 }
 
-export function errataLinkBlock({ errataLink }: ErrataLink): Block {
-  return block(LABEL, errataLink && `${CHECK_ERRATA}: ${errataLink}`);
+export function errataLinkBlock(summary: ErrataLink & ShownEvidence): Block {
+  const { errataLink } = summary;
+  const line = errataLink && `${CHECK_ERRATA}: ${errataLink}`;
+  return { ...block(LABEL, line), isDetail: pointsToEncoding(summary) };
 }

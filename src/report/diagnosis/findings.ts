@@ -17,6 +17,10 @@ export function reproducingFindings(report: Pick<Report, "diagnosis"> | null): F
   return (report?.diagnosis?.findings ?? []).filter(isReproducing);
 }
 
+export function hasProtocolCause(report: Pick<Report, "diagnosis"> | null): boolean {
+  return reproducingFindings(report).some(({ kind }) => kind === "protocol");
+}
+
 /**
  * Whether at most one cause explains all observed output. A protocol cause counts only if mutations
  * were tried too, since one of them might also fit. Transport and encoding bugs are evident from

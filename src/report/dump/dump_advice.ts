@@ -1,15 +1,18 @@
 import { isReproducing } from "../../diagnose/findings.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
+import { BYTE_ORDER_ROW } from "../../labs/parts/runbook.ts";
 import { type Cause, certaintyLabel, isSure } from "../cause.ts";
 import { describeLaterEntry } from "../diagnosis/entry_messages.ts";
 import {
   correctedAdviceOf,
+  hasReversedField,
   isOnlyHint,
   listRunbookRows,
   type ReportedRow,
   type RunbookExtent,
 } from "../diagnosis/runbook_line.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
+import { pointsToEncoding } from "../encoding_evidence.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
@@ -61,17 +64,27 @@ export function chooseAdvice(
     nodes,
     valueSource: lead?.namesBug ? null : valueSource,
     entry: entry === null ? null : { sentence: entry, isDetail: isEntryDetail },
-    runbook: chooseRunbookExtent(report, { cause, valueSource, lead }),
+    runbook: chooseRunbookExtent(report, summary, { cause, valueSource, lead }),
   };
 }
 
-/** Moves "cause not found" to the details if a value source's check already says where to look. */
-export function withoutNotFound(
+/**
+ * Moves "not found", and causes that fit only in part, to the details if a value source's check
+ * already says where to look.
+ */
+export function withoutWeakerLeads(
   summary: ReportSummary,
-  { valueSource }: DumpAdvice,
+  advice: DumpAdvice | undefined,
 ): ReportSummary {
-  const saysNotFound = summary.causes.length === 0 && summary.searchTarget !== null;
-  return saysNotFound && valueSource?.check.length ? withoutGuesses(summary, () => false) : summary;
+  const { causes, searchTarget } = summary;
+  const isWeaker = causes.length === 0 ? searchTarget !== null : causes.some(fitsInPart);
+  return isWeaker && advice?.valueSource?.check.length
+    ? withoutGuesses(summary, fitsInPart)
+    : summary;
+}
+
+function fitsInPart(cause: Cause): boolean {
+  return certaintyLabel(cause) === "in part";
 }
 
 /**
@@ -79,7 +92,7 @@ export function withoutNotFound(
  * either, because another run's values come from other operations.
  */
 function findRelevantSource(report: Report, cause: Cause | undefined): ValueSourceDocument | null {
-  const isExplained = cause !== undefined && certaintyLabel(cause) !== "in part";
+  const isExplained = cause !== undefined && !fitsInPart(cause);
   return isExplained || report.guess ? null : (report.origin ?? null);
 }
 
@@ -90,16 +103,28 @@ interface Rivals {
   readonly lead: ExamLead | undefined;
 }
 
-function chooseRunbookExtent(report: Report, rivals: Rivals): RunbookExtent {
+function chooseRunbookExtent(
+  report: Report,
+  summary: ReportSummary,
+  rivals: Rivals,
+): RunbookExtent {
   // No simulation can rule out a custom lab's advice.
   if (hasCustomLayout(report)) return "advice";
   if (hasOnlyMoved(report)) return "shifted";
   const row = listRunbookRows(report).at(-1);
+  if (hasReversedField(report) && !explainsByteOrder(summary)) return "advice";
   // A row that isn't a hint is reported as the cause instead.
   if (row === undefined || !isOnlyHint(row)) return "name";
   // In both cases, the advice would assume an expected dump that may not be the correct one.
   if (mayBeOtherRun(report) || report.first_divergence?.is_advice_one_sided) return "name";
-  return yieldsToFindings(report, row, rivals) ? "details" : "advice";
+  if (yieldsToFindings(report, row, rivals)) return "details";
+  if (!pointsToEncoding(summary)) return "advice";
+  return row.encoding_text === undefined ? "details" : "encoding";
+}
+
+/** False if the report leaves out the cause about byte order, as it does beside another lead. */
+function explainsByteOrder(summary: ReportSummary): boolean {
+  return namesExplanation(summary) || summary.causes.some(({ id }) => id === BYTE_ORDER_ROW);
 }
 
 function hasOnlyMoved(report: Report): boolean {

@@ -39,6 +39,15 @@ export function hashDivergence(
   };
 }
 
+/** Adds what a wrong field means in a run without steps, where no rule of the protocol has run. */
+export function initialStateDivergence(
+  { step_name }: Lab,
+  ofField: DivergenceDescription,
+): DivergenceDescription {
+  const finding = `The dump is wrong even with zero ${step_name}s, so check the initial state and the dump's encoding.`;
+  return { ...ofField, sentence: `${finding} ${ofField.sentence}` };
+}
+
 /** Describes the evidence for an unsorted map. */
 export function describeReorderedHash({ step_name }: Lab, steps: number): string {
   return `after ${plural(steps, step_name)}, your hash matches the correct dump with its keys reordered`;

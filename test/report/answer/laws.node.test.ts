@@ -199,8 +199,14 @@ const LAWS = {
     const row = zab.runbook.find(
       ({ id }) => id === exam.conclusion?.diagnosis?.findings[0]?.runbook_row,
     );
+    // A correct hash doesn't say what is wrong with the dump, so advice on the encoding stays.
+    const { leadKind, failure } = chooseAnswer(exam);
+    const allowed =
+      leadKind === "dump"
+        ? failure.report.first_divergence?.culprit?.encoding_text
+        : `${row?.culprit} ${row?.exception?.advice}`;
     for (const [, advice] of log.matchAll(/^ +runbook .*?".*?".*?: (.*)/gm))
-      expect(`${row?.culprit} ${row?.exception?.advice}`).toContain(advice);
+      expect(allowed).toContain(advice);
   },
 
   "outside the details, no format names a cause that the log doesn't"(_, exam, log: string) {

@@ -8,7 +8,7 @@ import {
 } from "../../../report/blocks.ts";
 import { type Cause, certaintyLabel } from "../../../report/cause.ts";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
-import { CHECK_ERRATA, linkToErrata } from "../../../report/course/errata.ts";
+import { CHECK_ERRATA, errataLinkBlock, linkToErrata } from "../../../report/course/errata.ts";
 import { stallBlocks } from "../../../report/diagnosis/stall_messages.ts";
 import type { ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, selectBlocks } from "../../../report/text_parts/block.ts";
@@ -61,7 +61,7 @@ export function Causes({
         </details>
       )}
       {mayFollowCourse && !isWorking && <p class="note course">{withCourseLink(BEYOND_COURSE)}</p>}
-      {answer.errataLink !== undefined && !isWorking && (
+      {selectBlocks([errataLinkBlock(answer)]).length > 0 && !isWorking && (
         <p class="note course">
           <a href={linkToErrata("")} target="_blank" rel="noreferrer">
             {CHECK_ERRATA}
