@@ -206,7 +206,7 @@ function componentsOf(paths: Readonly<Record<string, Json>>): Json {
   const all = schemasReachedFrom([paths, ...CLI_SCHEMAS.map(schemaOf)], "output");
   const components = [...all].map(([id, schema]): [string, Json] => [
     id,
-    adaptForClientGenerators(requests.get(id) ?? openSchema(schema)),
+    withDoublePrecision(adaptForClientGenerators(requests.get(id) ?? openSchema(schema))),
   ]);
   return Object.fromEntries(components.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -234,7 +234,8 @@ function openSchema(schema: object): Json {
 
 /**
  * Rewrites a schema to suit client generators. Rust clients treat a constant number or boolean as a
- * string, and a list of types as an empty struct. Python's generator rejects `items: false`.
+ * string, and a list or `anyOf` of types as an empty struct. Python's generator rejects
+ * `items: false`.
  */
 function adaptForClientGenerators(schema: Json): Json {
   return JSON.parse(JSON.stringify(schema), (_, value) => {
@@ -254,6 +255,10 @@ function adaptForClientGenerators(schema: Json): Json {
         maxItems: length,
       };
     }
+    if (Array.isArray(value?.anyOf) && areDisjointScalars(value.anyOf)) {
+      const { anyOf, ...rest } = value as Json;
+      return { ...rest, oneOf: anyOf };
+    }
     if (!Array.isArray(value?.type)) return value;
     const { type: types, ...rest } = value as { type: string[] };
     const oneOf = types.filter((type) => type !== "null").map((type) => ({ type }));
@@ -263,6 +268,20 @@ function adaptForClientGenerators(schema: Json): Json {
       ? { ...rest, anyOf: [{ oneOf }, { type: "null" }] }
       : { ...rest, oneOf };
   });
+}
+
+/** Whether each schema has a different scalar type, so that `oneOf` means the same as `anyOf`. */
+function areDisjointScalars(schemas: readonly Json[]): boolean {
+  const types = schemas.map(({ type }) => (type === "integer" ? "number" : type));
+  const scalars = ["string", "number", "boolean"].filter((scalar) => types.includes(scalar));
+  return scalars.length === schemas.length;
+}
+
+/** Marks every number as a double. Go clients otherwise use float32, which rounds a large u32. */
+function withDoublePrecision(schema: Json): Json {
+  return JSON.parse(JSON.stringify(schema), (_, value) =>
+    [value?.type].flat().includes("number") ? { ...value, format: "double" } : value,
+  );
 }
 
 function referencesOf(json: Json): string[] {

@@ -36,6 +36,24 @@ test("no boolean is a constant, which a generated Rust client would read as a st
   expect(Report.properties.beyond_course.type).toBe("boolean");
 });
 
+test("every number is a double, because a generated Go client would round it to a float32", async () => {
+  const formats = new Set();
+  JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string, (_, schema) => {
+    if ([schema?.type].flat().includes("number")) formats.add(schema.format);
+    return schema;
+  });
+  expect(formats).toEqual(new Set(["double"]));
+});
+
+test("alternatives are a oneOf, which a generated Rust client needs, unless they overlap", async () => {
+  const { components } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
+  const { ScenarioSubmission, HashSubmission } = components.schemas;
+  const { oneOf, anyOf } = ScenarioSubmission.additionalProperties;
+  expect([oneOf.map(({ type }) => type), anyOf]).toEqual([["string", "integer"], undefined]);
+  // A body with both a hash and a dump matches two alternatives.
+  expect(HashSubmission.anyOf).toHaveLength(2);
+});
+
 test("no documented header is one that OpenAPI tools ignore", async () => {
   const { paths } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   type Operation = { parameters?: { in: string; name: string }[] };
