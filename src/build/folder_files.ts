@@ -11,6 +11,7 @@ import {
   type LabFiles,
   type ListedFile,
 } from "../recorded/lab_files.ts";
+import { isMetadataFile, isMetadataRequested } from "../recorded/metadata_files.ts";
 import { CASES_FILE, isLfsPointer } from "../recorded/recorded_lab.ts";
 
 /** Lower size limits for parsed files, since parsing takes many times a file's size in memory. */
@@ -71,6 +72,7 @@ function listFiles(
 ): FolderListing {
   const root = join(realpathSync(folder), sep);
   const loosened = patterns.map((pattern) => pattern.loosened());
+  const entries = new Set<string>();
   const paths: string[] = [];
   const nearMisses: string[] = [];
   const brokenLinks: string[] = [];
@@ -84,6 +86,7 @@ function listFiles(
     if (above.includes(real)) return;
     const ancestors = [...above, real];
     for (const entry of withReadErrors(prefix, () => readdirSync(real, { withFileTypes: true }))) {
+      entries.add(prefix + entry.name);
       visit(prefix + entry.name, entry, ancestors);
     }
   };
@@ -103,7 +106,15 @@ function listFiles(
     else if (matchesAny(loosened, path)) nearMisses.push(path);
   };
   visitFolder("", []);
-  return { paths, nearMisses, brokenLinks, describe: (path) => describeFile(root, path, options) };
+  const isMetadata = (path: string) =>
+    isMetadataFile(path, entries) && !isMetadataRequested(patterns, path);
+  return {
+    paths,
+    metadata: new Set(paths.filter(isMetadata)),
+    nearMisses: nearMisses.filter((path) => !isMetadata(path)),
+    brokenLinks,
+    describe: (path) => describeFile(root, path, options),
+  };
 }
 
 function checkLink(root: string, path: string): void {

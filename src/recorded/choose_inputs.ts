@@ -9,6 +9,8 @@ import {
   LabFileError,
   type LabFiles,
 } from "./lab_files.ts";
+import type { Manifest } from "./manifest.ts";
+import { withoutMetadata } from "./metadata_files.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 
 /** The inputs that remain after `skip` and `list`, with warnings about files that no case uses. */
@@ -31,15 +33,20 @@ export async function chooseInputs(
   files: LabFiles,
   listing: FolderListing,
   patterns: CasePatterns,
+  manifest: Manifest | null,
 ): Promise<ChosenInputs> {
   const { expected, rejected, skip, list } = patterns;
   const isSuiteFile = (path: string) =>
     path !== CONFIG_FILE && path !== list && (expected.length > 0 || !path.startsWith("golden/"));
-  const paths = listing.paths.filter(isSuiteFile).toSorted();
-  checkPatterns(paths, patterns);
-  const existing = new Set(paths);
-  const all = pairInputs(paths, patterns);
+  const matches = listing.paths.filter(isSuiteFile).toSorted();
+  checkPatterns(matches, patterns);
+  const existing = new Set(matches);
   const listed = list === null ? null : await readList(files, list, existing, patterns);
+  // A recorded case is named after its whole path if names would clash without their extensions.
+  const isListedOrRecorded = ({ name, input }: PairedInput) =>
+    Boolean(listed?.has(input) || manifest?.cases.has(name) || manifest?.cases.has(input));
+  const paths = withoutMetadata(matches, listing.metadata, patterns, isListedOrRecorded);
+  const all = pairInputs(paths, patterns);
   const isWanted = (path: string) => !matchesAny(skip, path) && (listed?.has(path) ?? true);
   const chosen = all.filter(({ input, name }) => isWanted(input) && !matchesAny(skip, name));
   if (chosen.length === 0) {

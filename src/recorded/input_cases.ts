@@ -7,6 +7,7 @@ import {
   type ListedFile,
   readLabText,
 } from "./lab_files.ts";
+import type { Manifest } from "./manifest.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
@@ -23,10 +24,14 @@ export interface FoundCases {
 }
 
 /** Creates a case for each input file. Throws a LabFileError if files are missing. */
-export async function findInputCases(files: LabFiles, patterns: CasePatterns): Promise<FoundCases> {
+export async function findInputCases(
+  files: LabFiles,
+  patterns: CasePatterns,
+  manifest: Manifest | null,
+): Promise<FoundCases> {
   const listing = files.list?.(searchedPatterns(patterns));
   if (listing !== undefined) {
-    const { chosen, ...others } = await chooseInputs(files, listing, patterns);
+    const { chosen, ...others } = await chooseInputs(files, listing, patterns, manifest);
     return { cases: casesOf(chosen, listing.describe), ...others };
   }
   // A served lab's file list is already filtered by `skip` and `list`.

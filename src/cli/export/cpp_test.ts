@@ -136,8 +136,11 @@ static void find_files(const std::string& path, const std::string& pattern, std:
     const std::string part = pattern.substr(0, pattern.find('/')), rest = pattern.substr(part.size() + 1);
     if (part == "**") find_files(path, rest, above, found);
     if (!above.insert(std::filesystem::canonical(path)).second) return;
-    for (const auto& entry : std::filesystem::directory_iterator(path)) {
-        const std::string name = entry.path().filename().string();
+    std::set<std::string> names;
+    for (const auto& entry : std::filesystem::directory_iterator(path)) names.insert(entry.path().filename().string());
+    for (const std::string& name : names) {
+        // macOS stores the attributes of NAME in ._NAME.
+        if (rest.empty() && name.rfind("._", 0) == 0 && part.rfind("._", 0) != 0 && names.count(name.substr(2)) > 0) continue;
         if (name[0] == '.' && (part == "*" || part == "**")) continue;
         if (matches(part.c_str(), name.c_str())) find_files(path + '/' + name, part == "**" ? pattern : rest, above, found);
     }

@@ -14,7 +14,7 @@
  *     field           START  END  TYPE  PATH  HINT          for the case above; HINT is a row index
  *     total           CASES                                 the last row
  *
- * Tests skip unknown kinds of rows.
+ * Tests skip unknown kinds of rows. A macOS metadata file needs no row (metadata_files.ts).
  */
 import { areEqual } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";

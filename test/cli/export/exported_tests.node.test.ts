@@ -46,7 +46,7 @@ seq:
   - {id: count, type: u2le}
 `;
 const CONFIG =
-  'assay: 1\ninput: "*.in"\nexpected: "*.out"\nrejected: ["*.bad", "deep/**/n*.x"]\nskip: old.bad\n';
+  'assay: 1\ninput: "*.in"\nexpected: "*.out"\nrejected: ["*.bad", "deep/**/n*.x", "forks/._*"]\nskip: old.bad\n';
 const EXPECTED = "ab\xff\xfe\x01\x80";
 const WRONG = {
   "a\x01\xff\xfe\x01\x80": '0x1, name is "a\\x01", expected "ab"',
@@ -87,7 +87,9 @@ test.for(LANGUAGES)(
     put("lab.yaml", CONFIG);
     for (const folder of ["a/b", ".git"]) mkdirSync(join(lab, "deep", folder), { recursive: true });
     symlinkSync("../..", join(lab, "deep/a/up"));
-    for (const path of ["deep/n1.x", "old.bad", "old.bad.actual"]) put(path, "");
+    mkdirSync(join(lab, "forks"));
+    for (const path of ["forks/._a", "forks/b", "deep/n1.x", "old.bad", "old.bad.actual"])
+      put(path, "");
     put("layout.ksy", LAYOUT);
     for (const path of ["a.in", "a.out", "a.in.actual", "b.bad"]) put(path, EXPECTED);
     expect((await runCli(["export", "--lab=lab", "--test", name, "."], { cwd })).code).toBe(0);
@@ -114,14 +116,18 @@ test.for(LANGUAGES)(
 
     const renew = async () => expect((await runCli(["export", "--lab=lab"], { cwd })).code).toBe(0);
     for (const path of ["deep/.git/n.x", "deep/a/n.xy", "deep/m.x"]) put(path, "");
+    for (const metadata of ["._a.in", "._a.out", "._b.bad"]) put(metadata, "");
     expect(await failure()).toBe("");
-    for (const path of ["c.bad", "deep/n2.x", "deep/a/b/n.x"]) {
+    const hidden = ["._alone.bad", ".b.bad", "forks/._b"];
+    for (const path of ["c.bad", "deep/n2.x", "deep/a/b/n.x", ...hidden]) {
       put(path, "");
       expect(await failure()).toContain(`lab/${path} is new; run assay export`);
       await renew();
     }
     const table = readFileSync(join(lab, "golden/offsets.tsv"), "latin1");
     expect(table).toContain("note\tlab.yaml leaves out 1 case\n");
+    // Tests from older versions need a row for every match.
+    expect(table).toContain("unused\t._a.in\n");
     for (const cut of [
       table.slice(0, table.lastIndexOf("case\t") + 6),
       table.replace(/^case\tc\t.*\n/m, ""),

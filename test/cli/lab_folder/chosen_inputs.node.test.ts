@@ -37,6 +37,18 @@ test.each<[string, Files, string, number]>([
     "t/a",
     2,
   ],
+  [
+    `${PAIRS}\nrejected: no/*.in`,
+    empty("t/a.in t/a.out t/._a.in no/b.in no/._b.in"),
+    "t/a !no/b",
+    0,
+  ],
+  [PAIRS, empty("t/._a.in t/._a.out t/.b.in t/.b.out t/b.in t/b.out"), "t/._a t/.b t/b", 0],
+  [PAIRS, empty("t/._a.in t/._a.out t/a.out"), "t/._a", 0],
+  ["rejected: t/*/*.in", empty("t/1/a.in t/2/._a.in"), "!t/1/a !t/2/._a", 0],
+  ['rejected: "*.in"', empty("a.in ._a.in"), "!a", 0],
+  ["rejected: t/._*", empty("t/a t/._a"), "!t/._a", 0],
+  ["rejected: t/*.in\nlist: v1", { ...empty("t/a.in t/._a.in"), v1: "t/._a.in" }, "!t/._a", 1],
 ])("%j finds the same cases on disk and when deployed", async (config, files, names, leftOut) => {
   const [folder, page] = [writeLab(config, files), temporaryFolder()];
   await buildLabs(join(folder, ".."), page);
@@ -67,6 +79,30 @@ test("files that may be lost cases are named, unless they are skipped", async ()
     'not a case, but nearly matches a pattern: "t/b.IN", "t/deep/c.in"',
     'a broken link, which may hide cases: "no/more"',
   ]);
+});
+
+test("macOS metadata files cause no warnings", async () => {
+  const paired = writeLab(PAIRS, empty("t/a.in t/a.out t/._a.out t/b.IN t/._b.IN"));
+  expect((await openLabFolder(paired)).warnings).toEqual([expect.stringMatching(/: "t\/b\.IN"$/)]);
+  const lab = writeLab("input: t/*.in", empty("t/a.in t/._a.in"));
+  await runCli(["record", "--lab", lab, "--program=echo a"]);
+  write(lab, "golden/t/._a.bin", "");
+  const ended = await runCli(["exam", "--lab", lab, "--program=echo a"]);
+  expect(ended).toMatchObject({ code: 0, stderr: "" });
+});
+
+test.each([
+  ["t/*.in", "t/._a.in", "t/a.in", "t/._a t/a"],
+  ["[t/*.x, t/*.y]", "t/._a.x t/._a.y", "t/a.x t/a.y", "t/._a.x t/._a.y t/a.x t/a.y"],
+])("with %s, the recorded %s stays a case beside %s", async (input, first, later, names) => {
+  const lab = writeLab(`input: ${input}`, empty(first));
+  const record = () => runCli(["record", "--lab", lab, "--program=echo a"]);
+  await record();
+  for (const path of later.split(" ")) write(lab, path, "");
+  expect(await record()).toMatchObject({ code: 0, stderr: "" });
+  const { cases, manifest } = await openLabFolder(lab);
+  expect(cases.map(({ name }) => name)).toEqual(names.split(" "));
+  expect([...manifest.cases.keys()]).toEqual(names.split(" "));
 });
 
 test.each(["layout.ksy", "golden", "t/b"])(

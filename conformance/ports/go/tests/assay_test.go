@@ -219,7 +219,13 @@ func assayFind(t *testing.T, path string, parts, above []string) (found []string
 		t.Fatalf("can't read %s: %v", path, err)
 	}
 	for _, entry := range entries {
-		if name := entry.Name(); assayMatches(part, name) && (part != "*" || name[0] != '.') {
+		name := entry.Name()
+		// macOS stores the attributes of NAME in ._NAME.
+		if len(rest) == 0 && strings.HasPrefix(name, "._") && !strings.HasPrefix(part, "._") &&
+			slices.ContainsFunc(entries, func(other os.DirEntry) bool { return other.Name() == name[2:] }) {
+			continue
+		}
+		if assayMatches(part, name) && (part != "*" || name[0] != '.') {
 			found = append(found, assayFind(t, path+"/"+name, rest, append(above, target))...)
 		}
 	}

@@ -130,9 +130,16 @@ fn find(path: &str, parts: &[&str], above: &[&std::path::Path]) -> Vec<String> {
         [part, rest @ ..] => (vec![], *part, rest),
     };
     let above = [above, &[&target]].concat();
-    for entry in std::fs::read_dir(path).expect(path) {
-        let name = entry.expect(path).file_name();
-        let name = name.to_string_lossy();
+    let entries = std::fs::read_dir(path).expect(path);
+    let names: std::collections::BTreeSet<String> = entries
+        .map(|entry| entry.expect(path).file_name().to_string_lossy().into())
+        .collect();
+    for name in &names {
+        // macOS stores the attributes of NAME in ._NAME.
+        let is_metadata = name.starts_with("._") && names.contains(&name[2..]);
+        if is_metadata && rest.is_empty() && !part.starts_with("._") {
+            continue;
+        }
         if matches(part.as_bytes(), name.as_bytes()) && (part != "*" || !name.starts_with('.')) {
             found.extend(find(&format!("{path}/{name}"), rest, &above));
         }
