@@ -16,6 +16,7 @@ import { type ExamPlanner, interruptionFields } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, parseJobs } from "../options.ts";
+import { isDetailsFlagUnavailable } from "../output.ts";
 import { clearOutputs } from "../output_files/clear_reports.ts";
 import { invocationFields } from "../program/program_settings.ts";
 import { createFirstFailureLogger } from "../progress.ts";
@@ -153,7 +154,7 @@ export function writeCrossExam<TCase extends NamedCase>(
     ...(notes.length > 0 && { notes }),
   });
   writeOutputs(commandLine, exam, (paint, isDetailed) =>
-    renderExamText(exam, { paint, isDetailed }),
+    renderExamText(exam, { paint, isDetailed, hidesDetailsHints: isDetailsFlagUnavailable() }),
   );
   return exitCodeOf(exam);
 }

@@ -35,7 +35,7 @@ export function renderMarkdown(answers: readonly Answer[]): string {
     isAlone
       ? totals
       : answers.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
-    fencedLines(renderOverview(answers)),
+    fencedLines(renderOverview(answers, { hidesDetailsHints: true })),
     isAlone ? casesTable(notableCases(exam, rows)) : programsRows(answers),
     failureList(failures),
   ].filter((block) => block !== "");

@@ -16,6 +16,8 @@ export interface Block {
   readonly isDetail?: boolean;
   /** Omitted with `--details`, where detail blocks replace it. */
   readonly isSummary?: boolean;
+  /** Replaces `lines`, which suggest `--details`, under `hidesDetailsHints`. */
+  readonly withoutHint?: readonly string[];
   /** Whether a blank line precedes the block even when it directly follows the verdict. */
   readonly standsApart?: boolean;
   /** The index of a line to colour, and its tone. */
@@ -27,6 +29,8 @@ export interface RenderOptions {
   /** The oracle's URL, for links to cited rules. */
   readonly origin?: string | undefined;
   readonly isDetailed?: boolean | undefined;
+  /** Whether to omit hints to pass `--details`: the reader lacks it, or the format ignores it. */
+  readonly hidesDetailsHints?: boolean;
   /** Whether a case's bytes need `--details`, because the log leads with a finding. */
   readonly hidesBytes?: boolean;
   /** Whether to omit a case's cause, because the log shows it elsewhere. */
@@ -66,9 +70,10 @@ export function selectBlocks(blocks: readonly Block[], isDetailed = false): Bloc
  */
 export function renderBlocks(
   blocks: readonly Block[],
-  { paint = UNPAINTED, isDetailed, origin }: RenderOptions = {},
+  { paint = UNPAINTED, isDetailed, origin, hidesDetailsHints }: RenderOptions = {},
 ): string[] {
-  return selectBlocks(blocks, isDetailed).flatMap(({ label, lines, cites, painted }) => {
+  return selectBlocks(blocks, isDetailed).flatMap(({ label, cites, painted, ...texts }) => {
+    const lines = (hidesDetailsHints && texts.withoutHint) || texts.lines;
     const link = cites ? linkToRule(cites, origin) : null;
     return labelled(label, ...lines.map(visible), link && visible(link)).map((line, i) =>
       i === painted?.[0] ? paint(painted[1], line) : line,

@@ -29,6 +29,7 @@ import {
   run,
   runCli,
   script,
+  spawnCli,
   temporaryFolder,
   waitForPid,
   write,
@@ -202,6 +203,20 @@ describe.concurrent("scripts/action.sh", () => {
     expect(readFileSync(junit, "utf8")).toMatch(/^<\?xml /);
     expect(JSON.parse(readFileSync(sarif, "utf8"))).toMatchObject({ version: "2.1.0" });
     expect(examSchema.parse(JSON.parse(readFileSync(json, "utf8"))).cases).toHaveLength(1);
+  });
+
+  testRows(1, [
+    ["one program", [WRONG], false],
+    ["several programs", [RIGHT, WRONG], false],
+    ["a cross exam", [RIGHT, WRONG], true],
+  ])("doesn't suggest --details, which it has no input for: %s", async (_, programs, cross) => {
+    const flags = programs.map((command) => `--program=${command}`);
+    if (cross) flags.push("--cross");
+    const direct = await spawnCli(["exam", "--lab=zab", "--scenario=D", ...flags]);
+    expect(direct.stdout).toContain("--details");
+    const acted = await act({ programs: programs.join("\n"), cross: String(cross) });
+    expect(acted.code).toBe(1);
+    expect(acted.stdout + acted.summary).not.toContain("--details");
   });
 
   test("writes every format from one run, with the folder and list of known failures of the inputs", {
