@@ -107,3 +107,9 @@ test("nightly.yml runs the gate, and each check of npm run nightly as a job with
     matrix: { include: checks.map((check) => ({ check, minutes: expect.any(Number) })) },
   });
 });
+
+test("nightly.yml runs cross_test.sh on macOS", () => {
+  const { macos } = readWorkflow("nightly").jobs;
+  expect(macos["runs-on"]).toMatch(/^macos-/);
+  expect(commandsOf(macos)).toContain("bash scripts/cross_test.sh");
+});

@@ -30,6 +30,8 @@ jobs:
           - { check: sanitizers, minutes: 120 }
           - { check: mistakes, minutes: 120 }
           - { check: planted, minutes: 300 }
+          - { check: clang, minutes: 30 }
+          - { check: client, minutes: 20 }
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -47,3 +49,22 @@ jobs:
       - run: npm run nightly -- "$CHECK"
         env:
           CHECK: ${{ matrix.check }}
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          cache: npm
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: stable
+          cache: false
+      # The runner already has rustup, a C++ compiler and CMake.
+      - run: rustup toolchain install stable --profile minimal && rustup default stable
+      - run: bash scripts/cross_test.sh
