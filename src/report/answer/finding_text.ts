@@ -182,7 +182,11 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
   const shown = { ...failure, ...(summary && { summary }), note };
   const caseOptions = { ...renderOptions, hidesBytes: leadKind !== null, hidesCause: true };
-  const advice = answer.rows.find(({ name }) => name === failure.name)?.advice;
+  // A correct hash only makes the advice unlikely to help, so --details gives all of it.
+  const isWhole = lead.isOnlyDumpWrong && renderOptions.isDetailed;
+  const advice = isWhole
+    ? undefined
+    : answer.rows.find(({ name }) => name === failure.name)?.advice;
   return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions, advice));
 }
 

@@ -1,5 +1,6 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
+import { hasReversedField } from "../diagnosis/runbook_line.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import { examCommand } from "../suggested_steps.ts";
 import { type Block, block } from "../text_parts/block.ts";
@@ -132,7 +133,10 @@ export function suggestEventLogs(exam: Exam): SuggestedStep | null {
   const { lacks_events: lacking, wrong_ports = [] } = exam.cross ?? {};
   if (lacking === undefined || !isOfBuiltInLab(exam)) return null;
   // An encoding bug changes no event, and must be fixed before dumps can be compared.
-  if (wrong_ports.some(({ encoding_bugs }) => encoding_bugs)) return null;
+  const isReversed = exam.cases.some(({ cross }) =>
+    cross?.differences.some(({ report }) => report && hasReversedField(report)),
+  );
+  if (isReversed || wrong_ports.some(({ encoding_bugs }) => encoding_bugs)) return null;
   return {
     text: `Add --events to ${joinList(lacking)} (one line per send, delivery and timer) to see where the logs first differ. See:`,
     command: "docs/course.md#add-an-event-log",

@@ -105,6 +105,20 @@ test.each([
   },
 );
 
+test("an encoding bug leaves only the runbook's advice on the encoding", async () => {
+  const wrong = port(inEveryScenario(misnumbered), true);
+  const { answer } = await examine({ a: wrong, b: wrong, c: port({}, true) });
+  expect(answer).toMatch(/runbook .*Leading = 2\.$/m);
+});
+
+test("a reversed integer gets its row's advice, and no request for --events", async () => {
+  const reversed = (scenario) => simulate(scenario).with(17, 0).with(20, 1);
+  const wrong = port({ A: reversed }, true);
+  const { answer } = await examine({ a: wrong, b: wrong, c: port({}, true) });
+  expect(answer).toMatch(/runbook .*little-endian/);
+  expect(answer).not.toContain("Add --events");
+});
+
 let runs = 0;
 const varying = (scenario) => (runs++ === 0 ? idle(scenario) : Uint8Array.of(runs));
 
