@@ -18,7 +18,7 @@ export interface Listing {
 
 /** Matches the commands above a listing, up to the end of the line that runs the listing tool. */
 const COMMANDS =
-  /^[\s\S]{0,4096}?(?:^|[\s|])(?:xxd|hexdump|hd|od)(?:[ \t].*)?\r?\n(?=\s*(?:0000|(?:[0-9a-f]{2} ?){8}))/;
+  /^[\s\S]{0,4096}?(?:^|[\s|])(?:xxd|hexdump|hd|od)(?:[ \t].*)?\r?\n(?=\s*(?:0000|(?:[0-9a-fA-F]{2} ?){8}))/;
 /** A line like `2024: HASH` looks like one of xxd's rows, but is from a log. */
 const NUMBERED_HASH = /^\s*(?!0+:)\w+: +[0-9a-f]{64}/i;
 /** Matches a row, even a damaged one. Its character column may end like a prompt. */
