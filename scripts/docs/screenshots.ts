@@ -88,6 +88,10 @@ const STATES: Readonly<Record<string, State>> = {
       ".hash-choices",
     ),
   },
+  "verify-log-constant": {
+    address: "",
+    reach: pasteText(`zab_test.go:41: got ${hashA}, want ${wrongHash}`, ".hash-choices"),
+  },
   "verify-log-failures": { address: "", reach: pasteText(LONG_LOG, ".why[aria-busy=false]") },
   "verify-log-restored": {
     address: "",

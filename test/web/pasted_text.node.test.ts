@@ -49,8 +49,19 @@ testRows(1, PLACES)("a log in %s with only an expected hash offers nothing", asy
   await enter(page, `test.cc:4: Assertion \`h == "${CORRECT}"' failed.`);
   await page.locator(".hash-choices").waitFor();
   expect(await page.locator(".hash-choices").innerText()).toBe(
-    "This text has only the expected hash of ZAB, scenario A. Paste your program's command, with the hash that it printed on the next line.",
+    "This text has only the expected hash of ZAB, scenario A. If your program printed the expected hash, it may have added a newline or used capitals. Paste your program's command, with the hash that it printed on the next line.",
   );
+});
+
+test("a test's differing constant gets no verdict until the user chooses it", async () => {
+  const page = await open();
+  await intoBox(page, `got ${CORRECT}, want ${WRONG}`);
+  expect(await page.locator(".hash-choices p").innerText()).toBe(
+    `${CORRECT.slice(0, 8)}… is the correct hash for ZAB, scenario A. The test's constant differs. Assay inferred the scenario; check that it's the one you ran. If the test swaps its arguments, your program printed the marked hash instead.`,
+  );
+  expect(await page.locator(".verdict").count()).toBe(0);
+  await check(page, WRONG);
+  await waitForVerdict(page, "byte 29");
 });
 
 test("a published hash is offered as another scenario's output, and never becomes a match", async () => {
@@ -131,16 +142,20 @@ test("the user chooses among several scenarios, also on a result's page", async 
   expect(await page.locator(".hash-choices").count()).toBe(0);
 });
 
-test("a picked hash is never a match, even after its flags are entered and the page reloads", async () => {
+test("a log's hash is never a match, even after its flags are entered and the page reloads", async () => {
   const own = { seed: "5", nodes: "4", rounds: "400", proposals: "4" };
   const scenario = zab.scenario(new Map(Object.entries(own)));
   const page = await open();
   const texts = await recordTexts(page, "html");
   await paste(page, `want ${hash("sha256", dumpWith(scenario))}`);
+  await page.getByText("Which hash did your program print? Paste your program's").waitFor();
+  await page.getByText("(the test calls it the expected value)").waitFor();
+  await check(page, hash("sha256", dumpWith(scenario)));
   const flags = page.getByLabel("Paste your program's flags");
   await flags.fill(scenario.flags);
   await flags.press("Enter");
   await waitForVerdict(page, "it may be your test's expected value");
+  await page.getByText("it may have added a newline").waitFor();
   await settled(page);
   expect((await texts()).filter((text) => /MATCH|Match\./.test(text))).toEqual([]);
   await page.reload();

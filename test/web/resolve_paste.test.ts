@@ -170,14 +170,73 @@ test.each([
 test.each([
   [`got ${BAD}, want ${A.sha256}`, A.sha256],
   [`left: ${A.sha256}\nright: ${BAD}`, A.sha256],
+  [`${OWN_FLAGS}: got ${BAD}, want ${OWN}`, OWN],
+  [`${OWN_FLAGS}: ${OWN} != ${BAD}`, OWN],
   [`${A.flags}\ngo: ${BAD}`, null],
   [`${OWN_FLAGS}\ngot ${BAD}, want ${A.sha256}`, null],
 ])(
-  "only the run's own published hash could show that the test is wrong: %j",
+  "only the run's own correct hash could show that the test is wrong: %j",
   async (text, beside) => {
-    expect((await resolve(text)).hash.publishedBeside).toBe(beside);
+    expect((await resolve(text)).hash.correctBeside).toBe(beside);
   },
 );
+
+const describeOffer = ({ sha256, isWanted, correctBeside }) => [sha256, isWanted, correctBeside];
+
+test.each([
+  [`${OWN_FLAGS}: got ${OWN}, want ${BAD}`, BAD, OWN],
+  [`${OWN_FLAGS}\nexpected: "${BAD}"\nactual  : "${OWN}"`, BAD, OWN],
+  [`golden is ${BAD}\n${"building\n".repeat(9)}got ${A.sha256}, want ${BAD}`, BAD, A.sha256],
+  [`expected: <${BAD}> but was: <${A.sha256}>`, BAD, A.sha256],
+  [`${A.flags}: got ${A.sha256}, want ${B.sha256}`, B.sha256, A.sha256],
+])("a constant that differs from the correct output is only offered: %j", async (text, ...pair) => {
+  const { choices } = await resolve(text);
+  expect(choices.hashes.map(describeOffer)).toEqual([[pair[0], true, pair[1]]]);
+});
+
+test.each([
+  `want ${BAD}`,
+  `want:        "${BAD}"`,
+  `EXPECTED_SHA256=${BAD}`,
+  `wantHash = ${BAD}`,
+  `expected hash: ${BAD}`,
+  `${A.flags}\n${BAD} (expected)`,
+  `${A.flags}: got , want ${BAD}`,
+  `want "${BAD}", got "${BAD}\\n"`,
+  `want ${A.sha256}\nwant ${BAD}`,
+])("a wanted hash without a correct output is only offered: %j", async (text) => {
+  expect((await resolve(text)).choices.hashes.map(describeOffer)).toEqual([[BAD, true, null]]);
+});
+
+test.each([
+  `${A.flags}: got ${BAD}, want ${WORSE}`,
+  `${A.flags}\nrust: ${A.sha256}\ngo: got ${BAD}, want ${WORSE}`,
+])("the user chooses if neither the output nor the constant is correct: %j", async (text) => {
+  const { choices } = await resolve(text);
+  expect(choices.hashes).toMatchObject([
+    { sha256: BAD, isWanted: false },
+    { sha256: WORSE, isWanted: true, correctBeside: null },
+  ]);
+});
+
+test("a differing constant is offered beside another test's wrong output", async () => {
+  const { choices } = await resolve(`got ${A.sha256}, want ${WORSE}\ngot ${BAD}, want ${B.sha256}`);
+  expect(choices.hashes.map(describeOffer)).toEqual([
+    [WORSE, true, A.sha256],
+    [BAD, false, B.sha256],
+  ]);
+});
+
+test.each([
+  `want ${A.sha256}, got ${BAD}`,
+  `expected ${A.sha256} but got ${BAD}`,
+  `unexpected hash ${BAD}, want ${A.sha256}`,
+  `got ${BAD} (want ${A.sha256})`,
+  `assertion \`left == right\` failed\n  left: "${BAD}"\n right: "${A.sha256}"`,
+  `Expected equality of these values:\n  Hash()\n    Which is: "${BAD}"\n  kA\n    Which is: "${A.sha256}"`,
+])("a label for the other hash doesn't keep the output from being picked: %j", async (text) => {
+  expect(await resolve(text)).toMatchObject({ kind: "picked", hash: { sha256: BAD } });
+});
 
 test.each([
   ["blocks", block(A) + block(B, BAD) + block(C), "zab/B by flags"],
@@ -220,6 +279,7 @@ test.each([
   ["one line", hex(DUMP).toUpperCase()],
   ["rows as long as a hash", hex(DUMP).replace(/.{64}/g, "$&\n")],
   ["xxd -p, between prompts", `$ xxd -p d\n${hex(DUMP).replace(/.{60}/g, "$&\r\n")}\nme@box:~$ `],
+  ["xxd -p -u", `$ xxd -p -u d\n${hex(DUMP).toUpperCase().replace(/.{60}/g, "$&\n")}`],
   ["od -An", hex(DUMP).replace(/../g, " $&").replace(/.{48}/g, "$&\n")],
 ])("plain hex with a lab's magic is a listing: %s", async (_, text) => {
   expect(await resolve(text)).toEqual({ kind: "listing", dump: DUMP, subject: null });

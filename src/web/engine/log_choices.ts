@@ -12,15 +12,17 @@ import {
 /**
  * Decides which hash and scenario a pasted log is about, or lists what the user can choose. A log
  * has its test's expected hashes too, so a hash is never offered for a run that it would match.
+ * A hash that the log calls wanted or expected is never picked. It is still offered, because a test
+ * may swap its arguments.
  */
 
-export interface HashChoice extends Pick<LoggedHash, "sha256" | "lines"> {
+export interface HashChoice extends Pick<LoggedHash, "sha256" | "lines" | "isWanted"> {
   /** The title of a run that expects this hash, if any. It is never `run`. */
   readonly owner: string | null;
   /** The run that the hash seems to come from; null if the log doesn't say. */
   readonly run: LoggedRun | null;
-  /** The published hash of `run`, if the log has it beside this one. */
-  readonly publishedBeside: string | null;
+  /** The correct hash of `run`, if the log has it beside this one. */
+  readonly correctBeside: string | null;
 }
 
 export interface HashChoices {
@@ -59,7 +61,12 @@ export async function chooseInLog(log: Log, context: LogContext): Promise<LogDec
   const runs = await findLogRuns(log, context);
   const lines = Map.groupBy(log.mentions, ({ at }) => at);
   const unpublished = log.hashes.filter(({ sha256 }) => runs.ofPublished(sha256) === null);
-  const wrong = listFailures(lines, runs);
+  const wanted = log.mentions.filter(({ isWanted }) => isWanted);
+  const constants = new Set(wanted.map(({ sha256 }) => sha256));
+  // A hash that some run expects may be one test's constant and another test's wrong output.
+  const isConstant = ({ sha256, isWanted, owner }: HashChoice) =>
+    owner === null ? constants.has(sha256) : isWanted;
+  const wrong = listFailures(lines, runs).filter((failure) => !isConstant(failure));
   // Only the user can tell which of two published hashes the program printed.
   const firstWrong = wrong.find(({ sha256 }) => runs.ofPublished(sha256) === null);
   const isSettled = ({ sha256 }: LoggedHash) =>
@@ -69,10 +76,16 @@ export async function chooseInLog(log: Log, context: LogContext): Promise<LogDec
     return { kind: "picked", hash: firstWrong, failures: { hashes: wrong, omitted } };
   }
 
-  const hashes = runs.hashes.flatMap((hash) => offerHash(hash, lines, runs) ?? []);
+  const hashes = runs.hashes.flatMap((hash) => {
+    const label = wanted.find(
+      ({ sha256, section }) => sha256 === hash.sha256 && section === hash.section,
+    );
+    return offerHash({ ...hash, ...label }, lines, runs) ?? [];
+  });
   const [only, other] = new Set(unpublished.map(({ sha256 }) => sha256));
   const [first] = hashes;
-  if (first !== undefined && first.sha256 === only && other === undefined && !runs.hasSeveral) {
+  const isOnly = first !== undefined && first.sha256 === only && other === undefined;
+  if (isOnly && !isConstant(first) && !runs.hasSeveral) {
     return { kind: "picked", hash: first, failures: null };
   }
   const choices = {
@@ -96,7 +109,7 @@ function listFailures(lines: Lines, runs: LogRuns): HashChoice[] {
         isSameRun(run?.subject ?? null, beside?.subject ?? null) ||
         mention.command?.at === mention.at;
       if (run === null || !isOnLine) continue;
-      const choice = toChoice({ ...mention, lines: [mention.quote] }, run, beside, runs);
+      const choice = toChoice({ ...mention, lines: [mention.quote] }, run, line, runs);
       const key = `${mention.sha256} ${run.title}`;
       if (choice !== null && !failures.has(key)) failures.set(key, choice);
     }
@@ -106,24 +119,32 @@ function listFailures(lines: Lines, runs: LogRuns): HashChoice[] {
 
 /** Offers a hash with the run that its flags or its neighbours suggest; null if it is correct. */
 function offerHash(hash: LoggedHash, lines: Lines, runs: LogRuns): HashChoice | null {
+  const compared = findComparedWith(hash, lines);
   const isPublished = runs.ofPublished(hash.sha256) !== null;
-  const beside =
-    findPublishedRun(hash, findComparedWith(hash, lines), runs) ??
-    (isPublished ? null : findPublishedRun(hash, listNeighbours(hash, lines).flat(), runs));
-  return toChoice(hash, runs.ofFlags(hash) ?? beside, beside, runs);
+  const nearby = isPublished ? compared : listNeighbours(hash, lines).flat();
+  const run =
+    runs.ofFlags(hash) ??
+    findPublishedRun(hash, compared, runs) ??
+    findPublishedRun(hash, nearby, runs);
+  // Only the output that a constant was compared with can show that the constant is wrong.
+  const outputs = compared.filter(({ isWanted }) => !isWanted);
+  return toChoice(hash, run, hash.isWanted ? outputs : nearby, runs);
 }
 
-/** Returns null for an expected hash, unless it may be the wrong output of another run. */
+/** Returns null for an expected hash, unless it may be the wrong output or constant of `run`. */
 function toChoice(
   { sha256, lines, isWanted }: Pick<LoggedHash, "sha256" | "lines" | "isWanted">,
   run: RunWithHash | null,
-  beside: RunWithHash | null,
+  beside: readonly HashMention[],
   runs: LogRuns,
 ): HashChoice | null {
   const owner = runs.ownerOf(sha256);
-  if (owner !== null && (isWanted || run === null || run.expected === sha256)) return null;
-  const isOwnHashBeside = beside !== null && beside.expected === run?.expected;
-  return { sha256, lines, owner, run, publishedBeside: isOwnHashBeside ? beside.expected : null };
+  const correctBeside = beside.find((other) => other.sha256 === run?.expected)?.sha256 ?? null;
+  // If a test wants one published hash and got another, only flags can tell which run it was.
+  const isWrongConstant = correctBeside !== null && run?.source === "flags";
+  const isExpected = run === null || run.expected === sha256 || (isWanted && !isWrongConstant);
+  if (owner !== null && isExpected) return null;
+  return { sha256, lines, isWanted, owner, run, correctBeside };
 }
 
 /** Returns the run of the published hashes among `others`; null unless there is exactly one. */

@@ -45,8 +45,10 @@ export interface Log {
 /** Matches exactly 64 hex digits. After `sha256:`, they are a container image's digest. */
 const HASH = /(?<![0-9a-f]|sha256:)[0-9a-f]{64}(?![0-9a-f])/gi;
 const SCENARIO_NAME = /scenario[ _/]?(?!s\b)([a-z]\d{0,3})(?![a-z\d])/i;
-/** Matches the end of the text before a test's expected value. */
-const WANTED = /\b(?:want|wanted|expected)\W{0,4}$/i;
+/** Matches the text before a test's expected value: `want`, `expected_hash =`, `expected to be`. */
+const WANTED_BEFORE =
+  /(?<![a-z])(?:want|wanted|expected)(?:[ _-]?(?:hash|sha256|digest|value|output|to be))?\W*$/i;
+const WANTED_AFTER = /^["'`]? +\((?:want|wanted|expected)\)/i;
 const MAX_QUOTED_LINES = 3;
 /** How much of a long line is quoted on each side of the hash. */
 const QUOTED_CHARACTERS = 120;
@@ -73,7 +75,7 @@ export function readLog(lines: readonly string[], runFlags: RunFlags): Log {
     }
     lastName = name ?? lastName;
     if (name !== null) names.add(name);
-    for (const [sha256, column] of findHashes(line)) {
+    for (const [sha256, { column, isWanted }] of findHashes(line)) {
       if (runFlags.isValue(sha256)) continue;
       const mention = {
         sha256,
@@ -81,7 +83,7 @@ export function readLog(lines: readonly string[], runFlags: RunFlags): Log {
         section: section.index,
         at,
         command: section.command,
-        isWanted: WANTED.test(line.slice(Math.max(0, column - QUOTED_CHARACTERS), column)),
+        isWanted,
       };
       mentions.push(mention);
       const quotes = section.quotes.get(sha256) ?? [];
@@ -106,12 +108,19 @@ function newSection(index: number): Section {
   return { index, command: null, quotes: new Map() };
 }
 
-/** Maps each hash in a line to its column. */
-function findHashes(line: string): Map<string, number> {
+/** Maps each hash in a line to its last column, and to whether the line ever calls it expected. */
+function findHashes(line: string): Map<string, { column: number; isWanted: boolean }> {
   const leading = findLeadingHash(line);
-  const columns = new Map(leading === null ? [] : [[leading, 0]]);
-  for (const { 0: digits, index } of line.matchAll(HASH)) columns.set(digits.toLowerCase(), index);
-  return columns;
+  const hashes = new Map(leading === null ? [] : [[leading, { column: 0, isWanted: false }]]);
+  for (const { 0: digits, index: column } of line.matchAll(HASH)) {
+    const [sha256, end] = [digits.toLowerCase(), column + digits.length];
+    const isWanted =
+      hashes.get(sha256)?.isWanted ||
+      WANTED_BEFORE.test(line.slice(Math.max(0, column - QUOTED_CHARACTERS), column)) ||
+      WANTED_AFTER.test(line.slice(end, end + QUOTED_CHARACTERS));
+    hashes.set(sha256, { column, isWanted });
+  }
+  return hashes;
 }
 
 function quoteAround(line: string, column: number): string {

@@ -43,6 +43,7 @@ export function findPrintedHash(
   if (commands.length > 1 && command !== above.at(-1)) return null;
   if (sha256 === ofTool) return { sha256, command };
   const isLabelled =
+    logged?.isWanted ||
     LABEL.test(above.at(-1) ?? "") ||
     LABEL.test(lines[index] ?? "") ||
     (logged?.lines.length ?? 1) > 1;

@@ -3,8 +3,11 @@ import { plural } from "../../../base/text/plural.ts";
 import { isSameRun } from "../../../report/page_url.ts";
 import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
 
-export const ASK_FOR_OUTPUT =
+const ASK_FOR_OUTPUT =
   "Paste your program's command, with the hash that it printed on the next line.";
+
+/** A pasted hash is trimmed and may be in either case, so a later match would hide these bugs. */
+export const EXPECTED_HASH_ADVICE = `If your program printed the expected hash, it may have added a newline or used capitals. ${ASK_FOR_OUTPUT}`;
 
 /** Lists the hashes of a pasted log for the user to choose from, or says that all are expected. */
 export function HashChoiceList({
@@ -14,26 +17,29 @@ export function HashChoiceList({
   choices: HashChoices;
   onChoose(hash: HashChoice): void;
 }) {
-  const question = useRef<HTMLParagraphElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   // The user may have pasted while scrolled far down.
   useEffect(() => {
-    question.current?.scrollIntoView({ block: "nearest" });
+    list.current?.querySelector("p")?.scrollIntoView({ block: "nearest" });
   }, [hashes]);
   return (
-    <div class="hash-choices">
+    <div class="hash-choices" ref={list}>
       {hashes.length === 0 ? (
-        <p ref={question}>
-          <b>{describeOwners(owners, omitted)}</b> {ASK_FOR_OUTPUT}
+        <p>
+          <b>{describeOwners(owners, omitted)}</b> {EXPECTED_HASH_ADVICE}
         </p>
       ) : (
         <>
-          <p ref={question}>
-            <b>
-              {runs === null
-                ? "Which hash did your program print?"
-                : "This text has several scenarios. Which hash and scenario should Assay check?"}
-            </b>
-          </p>
+          {!hashes.every(hasDifferingConstant) && (
+            <p>
+              <b>
+                {runs === null
+                  ? "Which hash did your program print?"
+                  : "This text has several scenarios. Which hash and scenario should Assay check?"}
+              </b>{" "}
+              {hashes.every(({ isWanted }) => isWanted) && ASK_FOR_OUTPUT}
+            </p>
+          )}
           <ul>
             {hashes.map((hash, i) => (
               <Choice
@@ -69,6 +75,7 @@ function Choice({
   const selected = runs?.findIndex(({ subject }) => isSameRun(subject, run?.subject ?? null));
   return (
     <li>
+      {hasDifferingConstant(hash) && <DifferingConstantNote {...hash} />}
       <QuotedLines {...hash} />
       <div class="actions">
         <button type="button" onClick={() => onChoose({ ...hash, run })}>
@@ -91,9 +98,32 @@ function Choice({
             <option value={-1}>Let Assay infer the scenario</option>
           </select>
         )}
-        {hash.owner !== null && <span class="hint">(it is the expected hash of {hash.owner})</span>}
+        {hash.owner !== null ? (
+          <span class="hint">(it is the expected hash of {hash.owner})</span>
+        ) : (
+          hash.isWanted && <span class="hint">(the test calls it the expected value)</span>
+        )}
       </div>
     </li>
+  );
+}
+
+/** Whether the test got the run's correct hash, but wants this one. */
+function hasDifferingConstant({ isWanted, correctBeside }: HashChoice): boolean {
+  return isWanted && correctBeside !== null;
+}
+
+function DifferingConstantNote({ correctBeside, run }: HashChoice) {
+  return (
+    <p class="differing-constant">
+      <b>
+        {correctBeside?.slice(0, 8)}… is the correct hash for {run?.title}. The test's constant
+        differs.
+      </b>{" "}
+      {run?.source === "published" &&
+        "Assay inferred the scenario; check that it's the one you ran. "}
+      If the test swaps its arguments, your program printed the marked hash instead.
+    </p>
   );
 }
 

@@ -2,7 +2,7 @@ import { plural } from "../../../base/text/plural.ts";
 import { isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
-import { ASK_FOR_OUTPUT, QuotedLines } from "./hash_choices.tsx";
+import { EXPECTED_HASH_ADVICE, QuotedLines } from "./hash_choices.tsx";
 import type { PasteInput } from "./paste_input.ts";
 import type { PasteSource } from "./paste_source.ts";
 
@@ -52,8 +52,8 @@ export function PasteSourceNote({
         {run !== null && RUN_SOURCES[run.source]}{" "}
         {run !== null &&
           isPicked &&
-          shown.publishedBeside &&
-          `If your program printed ${shown.publishedBeside.slice(0, 8)}… instead, the test itself is wrong.`}
+          shown.correctBeside &&
+          `If your program printed ${shown.correctBeside.slice(0, 8)}… instead, the test itself is wrong.`}
       </p>
     </div>
   );
@@ -114,7 +114,7 @@ export function WithheldVerdict({ source, sentence }: { source: PasteSource; sen
       <p class="note">
         {source.kind === "listing"
           ? "Paste the whole listing, or drop the dump itself."
-          : ASK_FOR_OUTPUT}
+          : EXPECTED_HASH_ADVICE}
       </p>
     </>
   );

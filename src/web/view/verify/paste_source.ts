@@ -9,7 +9,7 @@ export interface LogSource extends Pick<HashChoice, "sha256" | "lines" | "run"> 
   readonly kind: "log";
   /** Whether Assay chose the hash, rather than the user. */
   readonly isPicked: boolean;
-  readonly publishedBeside?: HashChoice["publishedBeside"];
+  readonly correctBeside?: HashChoice["correctBeside"];
   /** All wrong hashes in the log, including this one, if Assay could tell their runs. */
   readonly failures?: LoggedFailures | null;
 }
