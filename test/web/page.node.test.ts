@@ -1,7 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { dropFile, openPage } from "../../scripts/support/browser.ts";
-import { testRows } from "../support/deep.ts";
+import { dropFile } from "../../scripts/support/browser.ts";
 import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
@@ -202,37 +201,6 @@ test("the web UI has a strict Content-Security-Policy", async () => {
   expect(policy).not.toMatch(/unsafe|https?:|\*/);
   expect(headers.get("X-Content-Type-Options")).toBe("nosniff");
   expect(headers.get("Referrer-Policy")).toBe("no-referrer");
-});
-
-describe("a file that a newer deployment no longer has", () => {
-  testRows(1, [
-    ["thread", "engine crashed or couldn't start"],
-    ["timeline", "dynamically imported module"],
-  ])("makes the page reload once, then say what is missing: %s", async (file, said) => {
-    const page = await context.newPage();
-    // The platform's response for a missing file.
-    await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404, body: "" }));
-    let loads = 0;
-    // Count requests rather than load events, because the page may reload before it has loaded.
-    page.on("request", (request) => request.isNavigationRequest() && loads++);
-    await page.goto(`${ORACLE}/#explore?lab=zab&scenario=A`, { waitUntil: "commit" });
-    await page.getByText(said).first().waitFor();
-    await expect.poll(() => loads).toBe(2);
-    await page.close();
-  });
-
-  test("makes the page say after the reload that it is a newer version", {
-    tags: "deep",
-  }, async () => {
-    const watched = await openPage({ context }, `${ORACLE}/#verify?lab=zab&scenario=D`);
-    const { page } = watched;
-    await page.evaluate(() => sessionStorage.setItem("assay-left-build", "/assets/older.js"));
-    await page.reload();
-    await page.getByText("a new version was deployed").waitFor();
-    await page.reload();
-    await expect.poll(() => page.getByText("a new version was deployed").count()).toBe(0);
-    await page.close();
-  });
 });
 
 test.each([

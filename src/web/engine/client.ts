@@ -1,6 +1,6 @@
 import type { HANDLERS } from "./engine.ts";
 import type { JobError, JobResponse, ProgressCallback } from "./protocol.ts";
-import { isModuleLoadError, reloadOnce } from "./reload_after_deploy.ts";
+import { isModuleLoadError, reloadIfOutdated } from "./reload_after_deploy.ts";
 
 type Handlers = typeof HANDLERS;
 
@@ -41,35 +41,42 @@ export function runJob<N extends JobName>(
 
 /** Cancels all pending jobs by terminating the engine's thread. Their promises never settle. */
 export function cancelJobs(): void {
-  if (pendingJobs.size === 0) return;
+  if (pendingJobs.size > 0) stop();
+}
+
+function stop(): void {
   thread?.terminate();
   thread = null;
   pendingJobs.clear();
 }
 
 function start(): Worker {
-  let isStarted = false;
   const worker = new Worker(new URL("./thread.ts", import.meta.url), { type: "module" });
   worker.addEventListener("message", ({ data }: MessageEvent<JobResponse>) => {
     const job = pendingJobs.get(data.id);
     if ("percent" in data) return job?.onProgress?.(data.percent);
+    if ("error" in data && data.error.items.some(({ detail }) => isModuleLoadError(detail))) {
+      return void discard(worker, data.error);
+    }
     pendingJobs.delete(data.id);
-    isStarted = true;
-    if ("error" in data) {
-      const { error } = data;
-      if (!error.items.some(({ detail }) => isModuleLoadError(detail)) || !reloadOnce()) {
-        job?.reject(new EngineError(error));
-      }
-    } else job?.resolve(data.result as never);
+    if ("error" in data) job?.reject(new EngineError(data.error));
+    else job?.resolve(data.result as never);
   });
   worker.addEventListener("error", ({ message }) => {
-    if (!isStarted && reloadOnce()) return;
-    // Discard a thread that never started, so that the next job tries a new one.
-    if (!isStarted && thread === worker) thread = null;
     const detail = `the engine crashed or couldn't start: ${message}`;
-    const error = new EngineError({ items: [{ detail }] });
-    for (const { reject } of pendingJobs.values()) reject(error);
-    pendingJobs.clear();
+    void discard(worker, { items: [{ detail }] });
   });
   return worker;
+}
+
+/**
+ * Stops a thread that crashed or couldn't load its code, and rejects its jobs unless the page
+ * reloads. The next job starts a new thread, because a browser may never retry a failed import.
+ */
+async function discard(worker: Worker, error: JobError): Promise<void> {
+  if (worker !== thread) return;
+  const jobs = [...pendingJobs.values()];
+  stop();
+  if (await reloadIfOutdated()) return;
+  for (const { reject } of jobs) reject(new EngineError(error));
 }

@@ -1,13 +1,15 @@
 /**
  * Reloads the page, once, after a new deployment. Asset names contain content hashes, and each
  * deployment serves only its own assets, so a page opened earlier can no longer load its lazy
- * modules.
+ * modules. A failed download alone doesn't prove a deployment: the network may be down, and Firefox
+ * aborts downloads when the user follows a link, which a reload would cancel.
  */
 
 /** The session storage key that records which build triggered the reload. */
 const PREVIOUS_BUILD_KEY = "assay-left-build";
-/** Identifies this build by its entry script, whose hashed name depends on all other scripts. */
-const BUILD = document.querySelector<HTMLScriptElement>("script[type=module]")?.src ?? "";
+const BUILD = buildOf(document);
+/** How long to wait for the server's page before reporting the original failure. */
+const CHECK_TIMEOUT_MS = 10_000;
 
 /** How browsers report a module that can't be loaded. */
 const MODULE_LOAD_ERROR = /dynamically imported module|module script failed/i;
@@ -16,8 +18,42 @@ export function isModuleLoadError(detail: string): boolean {
   return MODULE_LOAD_ERROR.test(detail);
 }
 
-/** Reloads the page, unless this build has already tried that. Returns whether it reloaded. */
-export function reloadOnce(): boolean {
+/** Identifies a build by its entry script, whose hashed name depends on all other scripts. */
+function buildOf(page: Document): string {
+  return page.querySelector("script[type=module]")?.getAttribute("src") ?? "";
+}
+
+let isReloading = false;
+
+/** Reloads the page if the server has another build. Resolves to whether the page is reloading. */
+export async function reloadIfOutdated(): Promise<boolean> {
+  const served = await fetchServedBuild();
+  if (served !== "" && served !== BUILD) isReloading ||= reloadOnce();
+  return isReloading;
+}
+
+/** Fetches the page that a reload would show, and returns its build; "" if that fails. */
+async function fetchServedBuild(): Promise<string> {
+  try {
+    const response = await fetch(location.pathname, {
+      headers: { Accept: "text/html" },
+      cache: "no-store",
+      // A login page has scripts too, but isn't another build.
+      redirect: "error",
+      signal: AbortSignal.timeout(CHECK_TIMEOUT_MS),
+    });
+    if (!response.ok) return "";
+    return buildOf(new DOMParser().parseFromString(await response.text(), "text/html"));
+  } catch {
+    return "";
+  }
+}
+
+/**
+ * Reloads the page, unless this build has already tried that: a cache may keep serving the old
+ * page. Returns whether it reloaded.
+ */
+function reloadOnce(): boolean {
   try {
     if (sessionStorage.getItem(PREVIOUS_BUILD_KEY) === BUILD) return false;
     sessionStorage.setItem(PREVIOUS_BUILD_KEY, BUILD);

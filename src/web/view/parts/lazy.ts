@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { reloadOnce } from "../../engine/reload_after_deploy.ts";
+import { reloadIfOutdated } from "../../engine/reload_after_deploy.ts";
 
 /**
  * Loads a module when it is first needed, and returns null until it has loaded. `load` must not
@@ -15,7 +15,7 @@ export function useLazyModule<T>(
     if (!isNeeded || loaded !== null) return;
     load().then(
       (part) => setLoaded({ part }),
-      ({ message }: Error) => reloadOnce() || onError(message),
+      async ({ message }: Error) => (await reloadIfOutdated()) || onError(message),
     );
   }, [isNeeded, loaded]);
   return loaded?.part ?? null;
