@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { joinList } from "../../../base/text/lists.ts";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { ExampleLink, TwoFilesExample } from "../parts/example_link.tsx";
@@ -37,12 +38,16 @@ export function Welcome({
 }) {
   const customLab = served.find(({ id }) => id === chosen);
   const lab = customLab ?? (labs.find(({ id }) => id === chosen) as LabPreview);
+  const labNames = joinList(
+    labs.map(({ name }) => name),
+    "or",
+  );
   return (
     <div class="welcome home">
       <h1>Find where your program goes wrong</h1>
       <p class="lead">
-        Assay checks your program against its own simulation, and reports the first wrong byte, its
-        field and often the bug.
+        Assay checks your {labNames} implementation against its own simulation, and reports the
+        first wrong byte, its field and often the bug.
       </p>
       <p class="labs">
         {[...served, ...labs].map(({ id, name }) => (
