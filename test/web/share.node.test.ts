@@ -116,6 +116,49 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
   },
 );
 
+/** Runs in the page. Holds back each search for causes until a `search` event. */
+function holdSearches(): void {
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (job) {
+    if (job.name !== "explain" && !job.input.diagnoses) return post.call(this, job);
+    document.body.dataset.searching = "";
+    addEventListener("search", () => post.call(this, job), { once: true });
+  };
+}
+
+const A = scenarioById(zab, "A");
+const WRONG_DUMP = dumpWith(A, { bug: "counter-from-zero", variant: 0 });
+
+testRows<[string, string, () => Promise<Files>]>(1, [
+  ["a dump", "#verify?lab=zab&scenario=A", async () => ({ "dump.bin": WRONG_DUMP })],
+  ["two dumps", "#compare", async () => ({ "a.bin": dumpWith(A), "b.bin": WRONG_DUMP })],
+  [
+    "an event log",
+    "#verify?lab=zab&scenario=A",
+    async () => {
+      const text = (await answer("zab/events?scenario=A")).toString();
+      return { "events.txt": Buffer.from(text.replace('"epoch":1', '"epoch":2')) };
+    },
+  ],
+])("a report can be copied or saved only after the search: %s", async (of, fragment, files) => {
+  const page = await open();
+  await page.evaluate(holdSearches);
+  await page.goto(`${ORACLE}/${fragment}`);
+  await page.locator(".slot, .expected-hash").first().waitFor();
+  await dropFiles(page, await files());
+  await page.locator("[data-searching]").waitFor();
+  const disabled = page.locator(".share :disabled, .folded :disabled");
+  expect((await disabled.allTextContents()).map((label) => label.trim())).toEqual([
+    "Save report",
+    "Copy as text",
+    ...(of === "an event log" ? [] : ["Report (JSON)"]),
+  ]);
+  await page.evaluate(() => dispatchEvent(new Event("search")));
+  const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
+  expect(text).toContain(of === "an event log" ? "line 34" : "(counter-from-zero)");
+  expect(await disabled.count()).toBe(0);
+});
+
 const CALM = { complaints: [], elsewhere: [] };
 
 test("the web UI says if a link is truncated, or if a run log is too large for a link", {

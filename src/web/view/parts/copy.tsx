@@ -14,19 +14,21 @@ export function CopyLine(line: { text: string; label: string; isPrimary?: boolea
 /** How long the button says "copied", in milliseconds. */
 const FEEDBACK_MS = 2000;
 
-/** Counts clicks on all copy buttons, so that a slow copy never overwrites a newer one. */
-let clicks = 0;
-
-/** Copies `text`. Pass a function to compute the text when the button is clicked. */
+/**
+ * Copies `text`. Pass a function to compute the text when the button is clicked. It can't be
+ * asynchronous, because WebKit rejects a copy that comes long after the click.
+ */
 export function CopyButton({
   text,
   label = "",
   isPrimary = false,
+  isDisabled = false,
   children = "Copy",
 }: {
-  text: string | (() => string | Promise<string>);
+  text: string | (() => string);
   label?: string;
   isPrimary?: boolean;
+  isDisabled?: boolean;
   children?: string;
 }) {
   const [state, setState] = useState<"" | "copied" | "can't copy here">("");
@@ -37,17 +39,19 @@ export function CopyButton({
   }, [state]);
   const copy = async () => {
     try {
-      const click = ++clicks;
-      const ready = typeof text === "function" ? await text() : text;
-      if (click !== clicks) return;
-      await navigator.clipboard.writeText(ready);
+      await navigator.clipboard.writeText(typeof text === "function" ? text() : text);
       setState("copied");
     } catch {
       setState("can't copy here");
     }
   };
   return (
-    <button type="button" class={isPrimary ? "quiet primary" : "quiet"} onClick={copy}>
+    <button
+      type="button"
+      class={isPrimary ? "quiet primary" : "quiet"}
+      onClick={copy}
+      disabled={isDisabled}
+    >
       {state === "" ? children : state}
       <span class="unseen"> {label}</span>
     </button>
@@ -80,29 +84,23 @@ export function saveFile(name: string, content: Uint8Array | string): void {
   URL.revokeObjectURL(url);
 }
 
-/** Saves `content` as a file. If it is a function, the button is disabled until it resolves. */
+/** Saves `content` as a file. Pass a function to build the content when the button is clicked. */
 export function DownloadButton({
   name,
   content,
+  isDisabled = false,
   children,
 }: {
   name: string;
-  content: Uint8Array | string | (() => Promise<string>);
+  content: Uint8Array | string | (() => string | Promise<string>);
+  isDisabled?: boolean;
   children: string;
 }) {
-  const [isWaiting, setWaiting] = useState(false);
-  const save = async () => {
-    setWaiting(true);
-    // Ignore a rejection, which means that another dump was submitted meanwhile.
-    const made = await Promise.resolve(typeof content === "function" ? content() : content).catch(
-      () => null,
-    );
-    setWaiting(false);
-    if (made !== null) saveFile(name, made);
-  };
+  const save = async () =>
+    saveFile(name, typeof content === "function" ? await content() : content);
   return (
-    <button type="button" onClick={save} disabled={isWaiting}>
-      {isWaiting ? `${children}: waiting for the search…` : children}
+    <button type="button" onClick={save} disabled={isDisabled}>
+      {children}
     </button>
   );
 }

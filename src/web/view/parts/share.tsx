@@ -19,6 +19,7 @@ export function Share({
   name,
   report,
   text,
+  isDiagnosing,
   children,
 }: {
   /** Null while the link is being built, or if the result is too large for a link. */
@@ -30,17 +31,21 @@ export function Share({
   /** Renders the report as HTML; null if there is no report to save. */
   report: (() => Promise<string>) | null;
   /** The report as the command line prints it. */
-  text(): Promise<string>;
+  text(): string;
+  /** Whether the search for causes is still running. Until it ends, the report is incomplete. */
+  isDiagnosing: boolean;
   children?: ComponentChildren;
 }) {
   return (
     <section class="share" aria-label="Share this result">
       {report !== null && (
         <>
-          <DownloadButton name={`${name}.html`} content={report}>
+          <DownloadButton name={`${name}.html`} content={report} isDisabled={isDiagnosing}>
             Save report
           </DownloadButton>
-          <CopyButton text={text}>Copy as text</CopyButton>
+          <CopyButton text={text} isDisabled={isDiagnosing}>
+            Copy as text
+          </CopyButton>
         </>
       )}
       {link !== null && <CopyButton text={link}>Copy link</CopyButton>}
@@ -64,7 +69,7 @@ export function ResultDetails({
   report,
   facts = [],
   notes,
-  complete,
+  shared,
   name,
   children,
 }: {
@@ -73,8 +78,8 @@ export function ResultDetails({
   facts?: readonly (readonly [label: string, text: string])[];
   /** Shown before the facts. */
   notes?: ComponentChildren;
-  /** Resolves to the report once the search for causes has finished. */
-  complete(): Promise<Report>;
+  /** The report to save; null until the search for causes has finished. */
+  shared: Report | null;
   /** The prefix of the report's file name. */
   name: string;
   children?: ComponentChildren;
@@ -93,7 +98,8 @@ export function ResultDetails({
       <div class="actions">
         <DownloadButton
           name={`${name}-report.json`}
-          content={async () => `${JSON.stringify(await complete(), null, 2)}\n`}
+          content={() => `${JSON.stringify(shared, null, 2)}\n`}
+          isDisabled={shared === null}
         >
           Report (JSON)
         </DownloadButton>

@@ -170,7 +170,7 @@ export function DumpDetails({
   lab,
   isAllCorrect,
   lacksFlags,
-  complete,
+  shared,
   onForget,
 }: {
   verified: VerifyResult;
@@ -179,8 +179,8 @@ export function DumpDetails({
   isAllCorrect: boolean;
   /** Whether the program seems not to support flags that the next scenario may need. */
   lacksFlags: boolean;
-  /** Resolves to the report once the search for causes has finished. */
-  complete: () => Promise<Report>;
+  /** The report to save; null until the search for causes has finished. */
+  shared: Report | null;
   /** Deletes the dump from the browser's storage; null if it isn't there. */
   onForget: (() => void) | null;
 }) {
@@ -215,7 +215,7 @@ export function DumpDetails({
     </>
   );
   return (
-    <ResultDetails {...{ report, facts, notes, complete, name }}>
+    <ResultDetails {...{ report, facts, notes, shared, name }}>
       <DownloadButton name={`${name}-expected.bin`} content={expected}>
         Expected dump
       </DownloadButton>

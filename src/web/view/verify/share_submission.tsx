@@ -2,7 +2,6 @@ import type { ComponentChildren } from "preact";
 import { LIMITS } from "../../../base/limits.ts";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
-import { withGuess } from "../../../report/guessed_report.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
 import {
   EMPTY_STATE,
@@ -19,12 +18,7 @@ import {
   summarizeWithNextStep,
 } from "../../../report/text.ts";
 import { type Block, block, renderParagraphs } from "../../../report/text_parts/block.ts";
-import type {
-  ExplainResult,
-  RunLogFile,
-  RunLogReport,
-  VerifyResult,
-} from "../../engine/protocol.ts";
+import type { RunLogFile, RunLogReport, VerifyResult } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { DumpFile } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
@@ -65,15 +59,16 @@ export function ShareDump({
   held,
   verified: { report, sides, expected },
   link,
-  explained,
+  dumpSetNote,
+  isDiagnosing,
   children,
   ...checked
 }: CheckedSubmission & {
   held: DumpFile | null;
   verified: VerifyResult;
   link: string;
-  /** Resolves once the search for causes has finished. */
-  explained: Promise<ExplainResult>;
+  dumpSetNote: string | null;
+  isDiagnosing: boolean;
   children?: ComponentChildren;
 }) {
   const holds = describeLinkContent(held, checked);
@@ -81,18 +76,11 @@ export function ShareDump({
   const run = scenario ?? describeParameters(report);
   const guess = guessIn(checked.state);
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
-  const complete = async () => {
-    const { report: whole, dumpSetNote } = await explained;
-    const sharedReport = withGuess(whole, guess);
-    const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
-    return {
-      sharedReport: withLink(sharedReport, link),
-      answer: summarizeWithNextStep(sharedReport, { isWeb: true }),
-      beside,
-    };
-  };
-  const text = async () => {
-    const { sharedReport, answer, beside } = await complete();
+  const sharedReport = withLink(report, link);
+  const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
+  const summarize = () => summarizeWithNextStep(report, { isWeb: true });
+  const text = () => {
+    const answer = summarize();
     const below = renderParagraphs([
       beside,
       ...submissionBlocks(sharedReport, answer, { isWeb: true }),
@@ -101,13 +89,12 @@ export function ShareDump({
     return renderVerdict({ ...sharedReport, scenario: named, guess: undefined }) + below;
   };
   const html = async () => {
-    const [{ sharedReport, answer, beside }, { htmlOfReport }, { savedDumps }, { quoteOfCause }] =
-      await Promise.all([
-        complete(),
-        import("../../../report/formats/html.ts"),
-        import("../../model/saved_dumps.ts"),
-        import("../../../report/diagnosis/rule_quote.ts"),
-      ]);
+    const answer = summarize();
+    const [{ htmlOfReport }, { savedDumps }, { quoteOfCause }] = await Promise.all([
+      import("../../../report/formats/html.ts"),
+      import("../../model/saved_dumps.ts"),
+      import("../../../report/diagnosis/rule_quote.ts"),
+    ]);
     const files = [
       { name: "expected.bin", bytes: expected },
       ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
@@ -125,7 +112,7 @@ export function ShareDump({
       name={`${lab}-${run.slice(0, MAX_NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
       // Offer no report if the run is unknown, since it might be for the wrong scenario.
       report={checked.subject === null ? null : html}
-      text={text}
+      {...{ text, isDiagnosing }}
     >
       {children}
     </Share>
@@ -150,8 +137,9 @@ function describeLinkContent(
 export function ShareRunLog({
   runLog,
   reported: { verdict, sentence, report, blocks, answer },
+  isDiagnosing,
   ...checked
-}: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport }) {
+}: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport; isDiagnosing: boolean }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
   const beside = renderParagraphs([[guessBlock(state)]]);
@@ -172,7 +160,8 @@ export function ShareRunLog({
       holds={isTooLarge ? "Your file is too large for a link." : "your file"}
       name={`${subject?.lab}-${runLog.of}-report`}
       report={html}
-      text={async () => text}
+      text={() => text}
+      isDiagnosing={isDiagnosing}
     />
   );
 }

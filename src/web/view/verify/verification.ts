@@ -16,8 +16,6 @@ interface Verification extends Omit<ExplainResult, "report" | "sides"> {
   readonly error: JobError | null;
   /** Whether the search for causes is still running. */
   readonly isDiagnosing: boolean;
-  /** Resolves once the search for causes has finished. Rejects if the submission changes first. */
-  readonly complete: Promise<ExplainResult>;
 }
 
 const NO_VERIFICATION: Verification = {
@@ -26,7 +24,6 @@ const NO_VERIFICATION: Verification = {
   dumpSetNote: null,
   error: null,
   isDiagnosing: false,
-  complete: new Promise(() => undefined),
 };
 
 /** Like useState, but resets as soon as a dependency changes, so no render shows a stale result. */
@@ -62,14 +59,8 @@ export function useVerification(
   useEffect(() => {
     if (dump === null && sha256 === null) return;
     let isCurrent = true;
-    let [resolve, reject] = [(_: ExplainResult): void => {}, (_: Error): void => {}];
-    const complete = new Promise<ExplainResult>((...settle) => {
-      [resolve, reject] = settle;
-    });
-    // `complete` is rarely awaited, so keep its rejection from being logged as unhandled.
-    complete.catch(() => undefined);
     const show = (next: Partial<Verification>) => {
-      if (isCurrent) setProgress({ ...NO_VERIFICATION, complete, ...next });
+      if (isCurrent) setProgress({ ...NO_VERIFICATION, ...next });
     };
     const verify = async () => {
       const input = {
@@ -80,19 +71,13 @@ export function useVerification(
       const verified = await runJob("verify", input);
       const isDiagnosing = verified.report.verdict !== "match";
       show({ verified, isDiagnosing });
-      if (!isCurrent || !isDiagnosing)
-        return resolve({ report: verified.report, otherMatches: [], dumpSetNote: null });
+      if (!isCurrent || !isDiagnosing) return;
       const { report, sides, ...extras } = await runJob("explain", { ...input, beside });
       show({ verified: { ...verified, report, sides: sides ?? verified.sides }, ...extras });
-      resolve({ report, ...extras });
     };
-    verify().catch((error: EngineError) => {
-      show({ error: error.error });
-      reject(error);
-    });
+    verify().catch((error: EngineError) => show({ error: error.error }));
     return () => {
       isCurrent = false;
-      reject(new Error("the submission has changed"));
       cancelJobs();
     };
   }, [subject, dump, sha256, beside]);
