@@ -1,6 +1,5 @@
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "playwright-core";
+import { findExecutable } from "./find_executable.ts";
 
 /** In order of preference: the headless shell needs a third of the CPU. */
 const NAMES = [
@@ -28,13 +27,8 @@ const FLAGS = [
  * passed.
  */
 function executable(): string {
-  const folders = ["/usr/bin", ...(process.env["PATH"] ?? "").split(delimiter)];
-  for (const name of NAMES) {
-    for (const folder of folders) {
-      const path = join(folder, name);
-      if (existsSync(path)) return path;
-    }
-  }
+  const path = findExecutable(NAMES);
+  if (path !== null) return path;
   throw new Error(
     "Chromium is missing: apt-get install chromium-headless-shell, or any Chrome on the PATH",
   );
