@@ -9,6 +9,7 @@ const PAGE = await (await fetch(ORACLE, { headers: { Accept: "text/html" } })).t
 /** The query makes the entry script's URL differ, as a new hash in its name would. */
 const NEWER_PAGE = PAGE.replace(/(<script type="module"[^>]* src="[^"]+)/, "$1?newer");
 const EXPLORE = `${ORACLE}/#explore?lab=zab&scenario=A`;
+const BUILD_CHECK = /\?build-check$/;
 const IMPORT_FAILED = "dynamically imported module";
 
 /** The engine's thread, a job's module and a lazy view, with the message if each can't be loaded. */
@@ -34,11 +35,8 @@ async function openWithout(
   const page = await context.newPage();
   let loads = 0;
   await page.route(`**/assets/${file}-*.js`, fail);
-  await page.route(`${ORACLE}/`, (route) => {
-    if (!route.request().isNavigationRequest()) return onCheck(route);
-    loads++;
-    return route.continue();
-  });
+  await page.route(BUILD_CHECK, onCheck);
+  page.on("request", (request) => request.isNavigationRequest() && loads++);
   await page.goto(EXPLORE, { waitUntil: "commit" });
   return { page, countLoads: () => loads };
 }
@@ -72,12 +70,18 @@ testRows(1, [
   expect(countLoads()).toBe(1);
 });
 
+test("the oracle responds to the build check with the web UI", async () => {
+  const response = await fetch(`${ORACLE}/?build-check`, { headers: { Accept: "text/html" } });
+  expect(await response.text()).toBe(PAGE);
+});
+
 test("the page says once that it reloaded into a newer version", { tags: "deep" }, async () => {
   const page = await context.newPage();
   await page.goto(ORACLE);
   await page.route("**/assets/thread-*.js", notFound);
+  await page.route(BUILD_CHECK, serve(NEWER_PAGE));
   await page.route(`${ORACLE}/`, async (route) => {
-    if (route.request().isNavigationRequest()) await page.unroute("**/assets/thread-*.js");
+    await page.unroute("**/assets/thread-*.js");
     await serve(NEWER_PAGE)(route);
   });
   await page.keyboard.press("Tab");

@@ -35,7 +35,8 @@ export async function reloadIfOutdated(): Promise<boolean> {
 /** Fetches the page that a reload would show, and returns its build; "" if that fails. */
 async function fetchServedBuild(): Promise<string> {
   try {
-    const response = await fetch(location.pathname, {
+    // The server ignores the query, which distinguishes this request from a page load.
+    const response = await fetch(`${location.pathname}?build-check`, {
       headers: { Accept: "text/html" },
       cache: "no-store",
       // A login page has scripts too, but isn't another build.
