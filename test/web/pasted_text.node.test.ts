@@ -133,6 +133,7 @@ test("the user chooses among several scenarios, also on a result's page", async 
   expect(await violations(page)).toEqual([]);
   await check(page, WRONG);
   await waitForVerdict(page, "byte 29");
+  expect(await page.locator(".paste-source").innerText()).toContain("the test itself is wrong");
   await paste(page, log);
   await page.getByLabel(`Scenario of ${WRONG.slice(0, 8)}`).selectOption({ index: 0 });
   expect(await page.locator(".hash-choices li").count()).toBe(1);
@@ -140,6 +141,7 @@ test("the user chooses among several scenarios, also on a result's page", async 
   await page.getByText("Checked as ZAB, scenario B").waitFor();
   await waitForVerdict(page, "MISMATCH");
   expect(await page.locator(".hash-choices").count()).toBe(0);
+  expect(await page.locator(".paste-source").innerText()).not.toContain("the test itself is wrong");
 });
 
 test("a log's hash is never a match, even after its flags are entered and the page reloads", async () => {

@@ -73,12 +73,14 @@ function Choice({
 }: Pick<HashChoices, "runs"> & { hash: HashChoice; onChoose(hash: HashChoice): void }) {
   const [run, setRun] = useState(hash.run);
   const selected = runs?.findIndex(({ subject }) => isSameRun(subject, run?.subject ?? null));
+  const isOwnRun = isSameRun(run?.subject ?? null, hash.run?.subject ?? null);
+  const correctBeside = isOwnRun ? hash.correctBeside : null;
   return (
     <li>
       {hasDifferingConstant(hash) && <DifferingConstantNote {...hash} />}
       <QuotedLines {...hash} />
       <div class="actions">
-        <button type="button" onClick={() => onChoose({ ...hash, run })}>
+        <button type="button" onClick={() => onChoose({ ...hash, run, correctBeside })}>
           Check <code>{hash.sha256.slice(0, 8)}…</code>
         </button>
         {/* An expected hash keeps its run, because another choice could end in a match. */}

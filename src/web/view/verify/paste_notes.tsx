@@ -51,7 +51,6 @@ export function PasteSourceNote({
         {isPicked ? "Assay picked the marked hash." : "You chose this hash."}{" "}
         {run !== null && RUN_SOURCES[run.source]}{" "}
         {run !== null &&
-          isPicked &&
           shown.correctBeside &&
           `If your program printed ${shown.correctBeside.slice(0, 8)}… instead, the test itself is wrong.`}
       </p>
