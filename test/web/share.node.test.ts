@@ -151,7 +151,7 @@ testRows<[string, string, () => Promise<Files>]>(1, [
   expect((await disabled.allTextContents()).map((label) => label.trim())).toEqual([
     "Save report",
     "Copy as text",
-    ...(of === "an event log" ? [] : ["Report (JSON)"]),
+    ...(of === "a dump" ? ["Report (JSON)"] : []),
   ]);
   await page.evaluate(() => dispatchEvent(new Event("search")));
   const text = await copiedBy(page.getByRole("button", { name: "Copy as text" }));
