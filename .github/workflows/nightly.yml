@@ -32,6 +32,7 @@ jobs:
           - { check: planted, minutes: 300 }
           - { check: clang, minutes: 30 }
           - { check: client, minutes: 20 }
+          - { check: firefox, minutes: 20 }
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # `npm run nightly [-- CHECK…]`: the checks that .ci/run leaves out, by default all of them, which
 # takes hours. nightly.yml gives each its own job and timeout. Needs the same tools as
-# cross_test.sh, plus Clang 19 with libc++ and Go 1.26. Ends with `=== OK ===`.
+# cross_test.sh, plus Clang 19 with libc++, Go 1.26 and Firefox. Ends with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-CHECKS=(startup causes judge laws exhaustive sanitizers mistakes planted clang client)
+CHECKS=(startup causes judge laws exhaustive sanitizers mistakes planted clang client firefox)
 [ $# != 0 ] || set -- "${CHECKS[@]}"
 for check; do
   for known in "${CHECKS[@]}"; do [ "$check" != "$known" ] || continue 2; done
@@ -37,6 +37,7 @@ for check; do
     planted) step "all planted bugs" node scripts/planted/main.ts ;;
     clang) step "cross_test.sh with Clang and libc++" bash scripts/ci/clang.sh ;;
     client) step "a generated Go client" node scripts/ci/generated_client/main.ts ;;
+    firefox) counted firefox node scripts/ci/firefox_check.ts ;;
   esac
 done
 finish nightly
