@@ -9,7 +9,7 @@ import { type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import { matchingCases, selectCasesByPattern } from "../exam/cases.ts";
 import { writeOutputs } from "../exam_output.ts";
-import { withFolderLock } from "../lab_folder/folder_lock.ts";
+import { type FolderLock, withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { createLabContext, folderCase } from "../lab_folder/lab_context.ts";
@@ -56,11 +56,12 @@ export async function run(call: Invocation): Promise<number> {
     throw new UsageError(`--lab ${name} isn't a folder; expected one with cases.tsv`);
   }
   const command = programOf(commandLine);
-  return withFolderLock(folder, () => recordIn(folder, commandLine, command, call));
+  return withFolderLock(folder, (lock) => recordIn(folder, lock, commandLine, command, call));
 }
 
 async function recordIn(
   folder: string,
+  lock: FolderLock,
   commandLine: CommandLine,
   command: string,
   call: Invocation,
@@ -76,7 +77,7 @@ async function recordIn(
   const updated = new Set(named.map(({ recordedCase }) => recordedCase.name));
   const context = await createLabContext(commandLine, folder, lab);
   const program = new UserProgram(command, context.programSettings);
-  const golden = new GoldenFolder(folder, lab);
+  const golden = new GoldenFolder(folder, lab, lock);
   const mayChange = (recordedCase: RecordedCase) => updated.has(recordedCase.name);
   const recorder = {
     context,

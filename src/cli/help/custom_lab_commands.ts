@@ -11,7 +11,7 @@ const RECORD: CommandHelp = {
     "List the cases in `FOLDER/cases.tsv`, one per line: the program's flags, a tab, and a name. Quote arguments that contain spaces; nothing is expanded. An optional `layout.ksy` describes the dump's fields.",
     "Alternatively, list input files in `lab.yaml`. Assay then passes no flags, and sends each file to the program's stdin. To get its path instead, put `{input}` in the command.",
     "By default, Assay adds `--dump` to the flags and reads the dump from stdout. It omits `--dump` if `lab.yaml` sets `output: stdout` (the program always prints its dump) or `output: hash` (it prints the dump's SHA-256), or if the command or flags use `{dump}` as the path of an output file. With `output: either`, which `assay export` sets, the program may print the hash, support `--dump`, or both.",
-    "Assay won't record a dump that doesn't fit `layout.ksy`. If `cases.tsv` gives a hash for a case, the dump must match it, even with `--update`. A recorded dump is replaced only when its case changes or you select it with `--update`, and a change that affects only ignored fields doesn't count. If another `assay record` is running in the same folder, this one waits for it.",
+    "Assay won't record a dump that doesn't fit `layout.ksy`. If `cases.tsv` gives a hash for a case, the dump must match it, even with `--update`. A recorded dump is replaced only when its case changes or you select it with `--update`, and a change that affects only ignored fields doesn't count. If another `assay record` is running in the same folder, this one waits for it. If it can't remove a stale lock (`.assay-record`), it exits with 2.",
   ],
   options: {
     Options: [

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { RunContext } from "../../base/run_context.ts";
 import { withCleanUp } from "../clean_up.ts";
-import { notice } from "../usage.ts";
+import { notice, UsageError } from "../usage.ts";
 
 const LOCK_FILE = ".assay-record";
 const POLL_MILLISECONDS = 100;
@@ -32,21 +32,38 @@ interface LockOptions {
   readonly runContext?: RunContext;
 }
 
+/** Permission to change a lab's folder. */
+export interface FolderLock {
+  /**
+   * Throws if the lock was lost, as it is when this process was suspended for long enough to count
+   * as dead. Call this just before writing.
+   */
+  confirm(): void;
+}
+
 /**
  * Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record`
- * holds it. Removes stale locks. If it can't take the lock, it runs `work` without one.
+ * holds it, and removes stale locks. Throws a UsageError if it can't take the lock, unless the
+ * folder is read-only: then `work` runs without one.
  */
 export function withFolderLock<T>(
   folder: string,
-  work: () => Promise<T>,
+  work: (lock: FolderLock) => Promise<T>,
   options: LockOptions = {},
 ): Promise<T> {
   const file = join(folder, LOCK_FILE);
   const lockText = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
   let heartbeatTimer: NodeJS.Timeout | undefined;
   const lockAndWork = async (): Promise<T> => {
-    if (await acquire(folder, lockText, options)) heartbeatTimer = startHeartbeat(file);
-    return work();
+    const failure = await acquire(folder, lockText, options);
+    if (failure === null) heartbeatTimer = startHeartbeat(file);
+    else if (!isReadOnly(folder)) throw new UsageError(failure);
+    return work({
+      confirm() {
+        if (failure === null && readLock(file)?.text !== lockText)
+          throw new UsageError(`another process removed the lock ${file}; run the command again`);
+      },
+    });
   };
   return withCleanUp(lockAndWork, () => {
     clearInterval(heartbeatTimer);
@@ -54,27 +71,26 @@ export function withFolderLock<T>(
   });
 }
 
-/**
- * Waits until the lock file can be created. Returns false if the folder is unwritable, or if a dead
- * lock can't be read or removed. An unreadable lock may be in a writable folder; then nothing keeps
- * two processes from writing at once.
- */
+/** Waits for the lock and takes it. Returns null on success, or else the reason for giving up. */
 async function acquire(
   folder: string,
   lockText: string,
   { staleMilliseconds = STALE_MILLISECONDS, runContext }: LockOptions,
-): Promise<boolean> {
+): Promise<string | null> {
   const file = join(folder, LOCK_FILE);
   let known = { heartbeat: "", since: 0, isReported: false };
   for (;;) {
-    const created = create(file, lockText);
-    if (created !== "known") return created === "new";
+    const error = create(file, lockText);
+    if (error === null) return null;
+    if (error.code !== "EEXIST") return `can't write ${file}: ${error.message}`;
     const owner = readLock(file);
     if (owner !== null && owner.heartbeat !== known.heartbeat)
       known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
     const isStale = performance.now() - known.since > staleMilliseconds;
     if (owner !== null && (isStale || isDead(owner.text ?? ""))) {
-      if (owner.text === null || !remove(file, owner.text)) return false;
+      // Leave an unreadable lock: only its content could show that nobody has just replaced it.
+      if (owner.text === null || !remove(file, owner.text))
+        return `can't remove the stale lock ${file}; delete it, and run the command again`;
     } else if (!known.isReported) {
       const name = nameOf(owner?.text ?? "");
       notice(`assay record: waiting for ${name} to finish recording ${folder}`);
@@ -84,6 +100,20 @@ async function acquire(
     await runContext?.pause();
     await setTimeout(POLL_MILLISECONDS);
   }
+}
+
+/** The errors for creating a file in a read-only folder, or in a served lab, which has none. */
+const READ_ONLY = ["EACCES", "EPERM", "EROFS", "ENOENT"];
+
+/**
+ * Tries to create a file, because permissions don't show what a sandbox or file server allows. A
+ * full disk isn't read-only, since space may be freed during the recording.
+ */
+function isReadOnly(folder: string): boolean {
+  const probe = join(folder, `${LOCK_FILE}-${randomUUID()}`);
+  const error = create(probe, "");
+  if (error === null) rmSync(probe);
+  return READ_ONLY.includes(error?.code ?? "");
 }
 
 function startHeartbeat(file: string): NodeJS.Timeout {
@@ -97,24 +127,17 @@ function startHeartbeat(file: string): NodeJS.Timeout {
   }, HEARTBEAT_MILLISECONDS).unref();
 }
 
-/**
- * Creates the lock file. Returns `known` if it exists, or `unwritable` for a read-only folder or a
- * full disk, where nothing can change, so no lock is needed.
- */
-function create(file: string, text: string): "new" | "known" | "unwritable" {
+/** Creates a file that doesn't exist yet. Returns the error, or null on success. */
+function create(file: string, text: string): NodeJS.ErrnoException | null {
   // Create the file before writing it, to be sure that a file left empty is this process's own.
-  let descriptor: number;
+  let descriptor: number | undefined;
   try {
     descriptor = openSync(file, "wx");
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EEXIST" ? "known" : "unwritable";
-  }
-  try {
     writeAndClose(descriptor, text);
-    return "new";
-  } catch {
-    rmSync(file, { force: true });
-    return "unwritable";
+    return null;
+  } catch (error) {
+    if (descriptor !== undefined) rmSync(file, { force: true });
+    return error as NodeJS.ErrnoException;
   }
 }
 

@@ -7,6 +7,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { CASES_FILE, openRecordedLab, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { isAbsent } from "../files.ts";
+import type { FolderLock } from "../lab_folder/folder_lock.ts";
 import { type CaseChange, GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
 import { runCases } from "../lab_folder/record_cases.ts";
@@ -31,18 +32,19 @@ export async function readCaseTableBytes({ files }: RecordedLab): Promise<Uint8A
 
 /**
  * Records new cases, and then writes their dumps and `cases.tsv` together. Throws without changing
- * the lab if any case can't be added. The caller holds the folder's lock.
+ * the lab if any case can't be added.
  */
 export async function addCases(
   { context, reference }: RandomPlan,
   addition: Addition,
+  lock: FolderLock,
   runContext: RunContext,
 ): Promise<void> {
   if (isServedLab(context.folder)) throw new UsageError("a served lab can't be changed remotely");
   const extended = appendLines(addition.table, addition.lines);
   const lab = await openWithTable(context.lab, extended);
   checkCases(lab.cases, [...addition.oldCases, ...addition.newCases]);
-  const golden = new GoldenFolder(context.folder, lab);
+  const golden = new GoldenFolder(context.folder, lab, lock);
   try {
     const args = ["--lab", context.folder, "--program", reference.command];
     const call = { assay: context.commandLine.assay, args };

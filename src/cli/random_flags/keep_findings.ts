@@ -3,7 +3,7 @@ import { InputText } from "../../base/text/input_text.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { withFolderLock } from "../lab_folder/folder_lock.ts";
+import { type FolderLock, withFolderLock } from "../lab_folder/folder_lock.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
@@ -26,9 +26,9 @@ export async function keepFindings(
     (random?.found ?? []).filter((_, i) => cases[i]?.report !== null).map(({ flags }) => flags),
   );
   if (findings.length === 0) return new Map();
-  const keep = async () => {
+  const keep = async (lock: FolderLock) => {
     const addition = await planAddition(context, findings);
-    if (addition.newCases.length > 0) await addCases(plan, addition, runContext);
+    if (addition.newCases.length > 0) await addCases(plan, addition, lock, runContext);
     return [...addition.oldCases, ...addition.newCases];
   };
   try {

@@ -1,10 +1,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readdirSync, rmdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { withFolderLock } from "../../../src/cli/lab_folder/folder_lock.ts";
 import {
   BIN,
   BIN_COMMAND,
@@ -20,7 +19,7 @@ import {
   write,
 } from "../support.ts";
 
-/** Tests that a command that ends early removes its own lock, and no other. */
+/** Tests that a command writes only while it holds the lock, and removes no other lock. */
 
 function createLab(): string {
   const lab = temporaryFolder();
@@ -132,37 +131,73 @@ test.each([
   expect(readFolder(lab)).toEqual(before);
 });
 
-test("a lock that can't be written is removed", async () => {
+test("a lock that can't be written is removed, and stops the recording", async () => {
   const lab = createLab();
   // A file size limit of 0 acts like a full disk.
   const line = `ulimit -f 0; exec ${BIN_COMMAND} "$@"`;
   const result = await run("sh", ["-c", line, "sh", ...recordArgs(lab, "echo x")]);
-  expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining("can't write") });
+  expect(result).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(`can't write ${lab}/.assay-record`),
+  });
   expect(readFolder(lab)).not.toHaveProperty([".assay-record"]);
 });
 
-test("a dead lock that can't be removed doesn't block the work", async () => {
+const DEAD = JSON.stringify({ pid: 2 ** 30, host: hostname() });
+const LOCKS = {
+  "no lock": () => {},
+  "a dead lock": (file) => writeFileSync(file, DEAD),
+  "a private file": (file) => writeFileSync(file, DEAD, { mode: 0 }),
+  "a folder": (file) => mkdirSync(file),
+  "a broken link": (file) => symlinkSync("missing", file),
+};
+const STALE = "can't remove the stale lock .assay-record; delete it, and run the command again";
+
+test.each([
+  ["read-only", "no lock", "worked"],
+  ["read-only", "a dead lock", "worked"],
+  ["read-only", "a private file", "worked"],
+  ["writable", "a private file", STALE],
+  ["writable", "a folder", STALE],
+  ["writable", "a broken link", STALE],
+])("only a read-only folder does without its lock: %s, with %s", async (access, lock, output) => {
   const lab = temporaryFolder();
-  write(lab, ".assay-record", JSON.stringify({ pid: 2 ** 30, host: hostname() }));
-  const before = readFolder(lab);
-  chmodSync(lab, 0o555);
+  LOCKS[lock](join(lab, ".assay-record"));
+  const before = readdirSync(lab);
+  chmodSync(lab, access === "writable" ? 0o777 : 0o555);
   onTestFinished(() => chmodSync(lab, 0o755));
   // Root ignores permissions, so it becomes the user `nobody`.
   const source = `import { withFolderLock } from "${ROOT}/src/cli/lab_folder/folder_lock.ts";
     process.chdir(process.argv[1]);
     if (process.getuid() === 0) process.setuid(65534);
-    await withFolderLock(".", async () => console.log("done"));`;
+    const work = async (lock) => lock.confirm() ?? "worked";
+    const done = withFolderLock(".", work, { staleMilliseconds: 50 });
+    console.log(await done.catch(({ message }) => message));`;
   const result = await run(process.execPath, ["--input-type=module", "-e", source, lab]);
-  expect(result).toMatchObject({ code: 0, stdout: "done\n", stderr: "" });
-  expect(readFolder(lab)).toEqual(before);
+  expect(result).toMatchObject({ code: 0, stdout: `${output}\n` });
+  expect(readdirSync(lab)).toEqual(before);
+});
+
+test("an unreadable lock that its owner removes is waited for, and then taken", async () => {
+  const lab = createLab();
+  mkdirSync(join(lab, ".assay-record"));
+  const { child } = startNode([BIN, ...recordArgs(lab, "echo x")]);
+  const exited = once(child, "exit");
+  await once(child.stderr, "data");
+  rmdirSync(join(lab, ".assay-record"));
+  expect(await exited).toEqual([0, null]);
+  expect(readFolder(lab)).toHaveProperty(["golden/nine.bin"]);
 });
 
 test.each([
-  ["a folder", (file) => mkdirSync(file)],
-  ["a broken link", (file) => symlinkSync("missing", file)],
-])("a stale lock that can't be read is left, and doesn't block the work: %s", async (_, make) => {
-  const lab = temporaryFolder();
-  make(join(lab, ".assay-record"));
-  expect(await withFolderLock(lab, async () => "done", { staleMilliseconds: 50 })).toBe("done");
-  expect(readdirSync(lab)).toEqual([".assay-record"]);
+  ["removed", "rm -f", {}],
+  ["replaced", "printf other >", { ".assay-record": "other" }],
+])("a recording whose lock was %s stores nothing", async (_, command, left) => {
+  const lab = createLab();
+  const before = readFolder(lab);
+  expect(await runCli(recordArgs(lab, `${command} ${lab}/.assay-record; echo x`))).toMatchObject({
+    code: 2,
+    stderr: `assay record: another process removed the lock ${lab}/.assay-record; run the command again\n`,
+  });
+  expect(readFolder(lab)).toEqual({ ...before, ...left });
 });
