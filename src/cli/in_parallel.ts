@@ -1,4 +1,7 @@
-/** Calls `work` on every item, `jobs` at a time. Results are in the order of the items. */
+/**
+ * Calls `work` on every item, `jobs` at a time. Results are in the order of the items. After an
+ * error, no further item is started.
+ */
 export async function inParallel<T, R>(
   items: readonly T[],
   jobs: number,
@@ -12,6 +15,10 @@ export async function inParallel<T, R>(
       results[index] = await work(items[index] as T, index);
     }
   };
-  await Promise.all(Array.from({ length: Math.min(jobs, items.length) }, worker));
+  try {
+    await Promise.all(Array.from({ length: Math.min(jobs, items.length) }, worker));
+  } finally {
+    next = items.length;
+  }
   return results;
 }

@@ -29,6 +29,12 @@ export class OracleError extends Error {
 /** The oracle didn't respond: it is down or busy, or a proxy or login page responded instead. */
 export class NoResponseError extends OracleError {}
 
+/**
+ * The temporary folder is full. Ends the whole command with 2, because the outputs of parallel runs
+ * may be truncated too.
+ */
+export class DiskFullError extends Error {}
+
 /** Standard output was closed early, as in `assay … | head`. */
 export class BrokenPipeError extends Error {}
 

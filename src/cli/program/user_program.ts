@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseKind } from "../../engine/verdict/ending.ts";
 import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
@@ -36,6 +36,7 @@ import {
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
+import { requireFreeSpace, throwIfDiskFull } from "./free_space.ts";
 import {
   type ExecutionSettings,
   type ProgramResult,
@@ -187,6 +188,8 @@ export class UserProgram {
         withDumpPath({ ...testCase, flags: args }, path),
         output,
       );
+      // Check after a failure too, or an error caused by a full disk could count as a rejection.
+      if (path !== "") requireFreeSpace(dirname(path));
       if (ended.kind === "trouble" || !this.writesFile(testCase) || !read || testCase.isRejected)
         return ended;
       const written = read(path);
@@ -194,6 +197,7 @@ export class UserProgram {
         ? { ...ended, stdout: written, size: written.length }
         : { kind: "trouble", trouble: written };
     } catch (error) {
+      throwIfDiskFull(error);
       if (!(error instanceof UsageError || error instanceof OracleError)) throw error;
       return { kind: "trouble", trouble: { kind: "oracle", message: error.message, stderr: "" } };
     } finally {
