@@ -1,6 +1,5 @@
 import { basename, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
-import { suiteOutcome } from "../../engine/verdict/decide_suite.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -26,7 +25,7 @@ import {
 import { checkOutputs } from "../output.ts";
 import { clearOutputs } from "../output_files/clear_reports.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { EXIT, EXIT_CODES, type Invocation, UsageError } from "../usage.ts";
+import { EXIT, exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
@@ -89,17 +88,7 @@ export async function randomRecordedLab(
     exam: { ...(exams[i] as Exam), ...interruptionFields(interruption) },
   }));
   writeExams(commandLine, named, (paint) => renderRandomText(named, storedNames, paint));
-  return exitCodeOf(exams, interruption.isOver);
-}
-
-/**
- * A run where only one side fails counts as a mismatch. Each program needs an agreeing run to pass.
- */
-function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
-  const all = exams.flatMap(({ random }) => random ?? []);
-  const passed = Math.min(...all.map(({ agreed }) => agreed));
-  const failed = Math.max(...all.map(({ differed }) => differed));
-  return EXIT_CODES[suiteOutcome({ passed, failed }, isInterrupted)];
+  return exitCodeOf(...named.map(({ exam }) => exam));
 }
 
 function list(commandLine: CommandLine, pattern: FlagPattern, draws: Draws): number {

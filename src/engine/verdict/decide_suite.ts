@@ -202,12 +202,19 @@ const BY_SEVERITY: readonly SuiteOutcome[] = ["trouble", "failed"];
 
 /** The combined outcome for all programs in an exam: `passed` if and only if each one passed. */
 export function examOutcome(...exams: readonly Exam[]): SuiteOutcome {
+  // A random run in which only one side fails is a mismatch, whatever became of its shrunk case.
+  if (exams.some(({ random }) => random?.differed)) return "failed";
   // With --fail-fast, one program's failure leaves the others unfinished. Report that failure, not
   // the unfinished suites.
   const hasFailure = exams.some((exam) => countBadCases(exam) > 0);
   const outcomes = exams.map((exam) =>
     suiteOutcome(
-      { ...exam.totals, stale_entries: exam.stale_entries.length },
+      {
+        ...exam.totals,
+        // Random runs that agree don't become cases.
+        passed: exam.random?.agreed ?? exam.totals.passed,
+        stale_entries: exam.stale_entries.length,
+      },
       hasFailure ? exam.interrupted !== undefined : decideExamStatus(exam) !== "passed",
     ),
   );
