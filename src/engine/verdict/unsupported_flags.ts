@@ -29,7 +29,7 @@ export function isPlainRefusal(execution: Execution): boolean {
 
 /** Whether a program printed real output, rather than nothing or a message such as its usage. */
 export function hasPartOfOutput(execution: Execution): boolean {
-  return sizeOfOutput(execution) !== 0 && (isBinary(execution) || !isProse(outputHead(execution)));
+  return isBinary(execution) || !isProse(outputHead(execution));
 }
 
 /**

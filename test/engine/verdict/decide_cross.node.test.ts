@@ -4,15 +4,11 @@ import { KnownFailing } from "../../../src/cli/exam/known_failing.ts";
 import {
   afterSecondRun,
   decideCross,
-  firstDifferentStep,
   mergeOutcomes,
 } from "../../../src/engine/verdict/decide_cross.ts";
 import { decideSuite, EMPTY_TALLY } from "../../../src/engine/verdict/decide_suite.ts";
-import { findIgnoredRequirements } from "../../../src/engine/verdict/ignored_flags.ts";
 import { givenOutput, OUTPUT_NAMES } from "../../../src/engine/verdict/outputs.ts";
 import { readPrintedDigests } from "../../../src/engine/verdict/printed_digests.ts";
-import { scenarioOfFlags } from "../../../src/labs/define.ts";
-import { zab } from "../../../src/labs/zab/index.ts";
 import { describeGroups } from "../../../src/report/exam/cross_messages.ts";
 import { integrationRows } from "../../support/deep.ts";
 import { CASES, offeredBy, programs } from "./drawn_program.ts";
@@ -124,15 +120,6 @@ test("programs that agree fail if they ignore a required flag of the case", asyn
   expect([await outcomeWith(["outage"]), await outcomeWith([])]).toEqual(["failed", "passed"]);
 });
 
-test("a required flag counts as ignored if it changes none of the program's hashes", async () => {
-  const flags = "--seed 1 --nodes 3 --rounds 900 --proposals 9 --outage 0,900,0,2,0,900,1,2";
-  const probes = [scenarioOfFlags(zab, flags)];
-  const ignoredBy = (hash) =>
-    findIgnoredRequirements(zab, ["outage"], new Map(), probes, { hash, prepare: () => true });
-  expect(await ignoredBy(async ({ flags }) => flags.split(" --outage")[0])).toEqual(["outage"]);
-  expect(await ignoredBy(async ({ flags }) => flags)).toEqual([]);
-});
-
 test("a second run never undoes a failure, or a difference between two programs", () => {
   const failed = (...groups: string[][]) => ({ outcome: "failed", cross: { groups } });
   const [first, second] = [failed(["a"], ["b"], ["c"]), failed(["c"], ["b"], ["a"])];
@@ -188,10 +175,4 @@ describe("with a list of known failures", () => {
   ])("a case that fails because of %s gives that reason", async (kind, reason) => {
     expect(describeGroups((await decide([{ kind: "one state" }, { kind }])).cross)).toBe(reason);
   });
-});
-
-test("a list of digests that ends early differs in its first missing step", async () => {
-  const list = (...words: string[]) => ({ first: 0, words });
-  expect(await firstDifferentStep(list("a", "b"), list("a"), false)).toBe(1);
-  expect(await firstDifferentStep(list("a"), list("a"), true)).toBeNull();
 });

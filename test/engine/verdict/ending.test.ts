@@ -1,6 +1,11 @@
 import { expect, test } from "vitest";
 import { errorSummary } from "../../../src/base/text/error_output.ts";
-import { classifyRunFailure } from "../../../src/engine/verdict/ending.ts";
+import {
+  classifyRunFailure,
+  describeProcessEnd,
+  isErrorExit,
+} from "../../../src/engine/verdict/ending.ts";
+import { traceback } from "./executions.ts";
 
 test.each([
   ["", ""],
@@ -45,3 +50,93 @@ test.each([
     expect(classifyRunFailure({ code, signal: null }, stderr, testCase)?.kind).toBe(kind);
   },
 );
+
+/** A number is an exit code, and a string is the signal that killed the program. */
+const endOf = (end: number | string) =>
+  typeof end === "number" ? { code: end, signal: null } : { code: null, signal: end };
+
+test.each([
+  [0, "", undefined, undefined],
+  [0, "warning: slow\n", undefined, undefined],
+  [0, OVERFLOW, "crashed", "crashed"],
+  [1, "", "crashed", "rejected"],
+  [2, "", "refused", "rejected"],
+  [3, "", "crashed", "rejected"],
+  [2, GO_PANIC, "crashed", "crashed"],
+  [2, OVERFLOW, "crashed", "crashed"],
+  [2, traceback("KeyError"), "crashed", "rejected"],
+  [1, "unknown flag\nexit status 2\n", "refused", "rejected"],
+  [1, "exit status 2 \r\n", "refused", "rejected"],
+  [1, "exit status 2", "refused", "rejected"],
+  [1, "exit status 3\n", "crashed", "rejected"],
+  [1, "exit status 22\n", "crashed", "rejected"],
+  [1, "child: exit status 2\n", "crashed", "rejected"],
+  [3, "exit status 2\n", "crashed", "rejected"],
+  [1, `${GO_PANIC}exit status 2\n`, "crashed", "crashed"],
+  [123, "", "crashed", "rejected"],
+  [124, "", "timed-out", "timed-out"],
+  [125, "", "crashed", "rejected"],
+  [126, "", "not-started", "not-started"],
+  [127, "", "not-started", "not-started"],
+  [128, "", "crashed", "rejected"],
+  [129, "", "crashed", "crashed"],
+  [152, "", "crashed", "crashed"],
+  [153, "", "bad-output", "bad-output"],
+  [192, "", "crashed", "crashed"],
+  [193, "", "crashed", "rejected"],
+  [255, "", "crashed", "rejected"],
+  [-1, "", "crashed", "crashed"],
+  ["SIGSEGV", "", "crashed", "crashed"],
+  ["SIGKILL", "", "crashed", "crashed"],
+])("ending with %j and %j is %s, or with an input file %s", (end, stderr, plain, withInput) => {
+  const caseKinds = [{}, { input: {} }, { input: {}, isRejected: true }];
+  const kinds = caseKinds.map((kind) => classifyRunFailure(endOf(end), stderr, kind)?.kind);
+  expect(kinds).toEqual([plain, withInput, withInput]);
+});
+
+test.each([
+  [3, [3, 4], "rejected"],
+  [4, [3, 4], "rejected"],
+  [2, [3, 4], "crashed"],
+  [0, [0], undefined],
+  [124, [124], "rejected"],
+  [124, [3], "timed-out"],
+  [127, [127], "not-started"],
+  ["SIGABRT", [134], "rejected"],
+  ["SIGSEGV", [134], "crashed"],
+  ["SIGSEGV", [139], "rejected"],
+  ["SIGUSR1", [134], "crashed"],
+  ["SIGUSR1", [128], "crashed"],
+])("ending with %j and the rejection codes %j is %s", (end, rejectionCodes, kind) => {
+  expect(classifyRunFailure(endOf(end), "", { input: {}, rejectionCodes })?.kind).toBe(kind);
+});
+
+test("rejection codes don't apply to a case without an input file", () => {
+  expect(classifyRunFailure(endOf(3), "", { rejectionCodes: [3] })?.kind).toBe("crashed");
+});
+
+test.each([
+  [1, "", true],
+  [0, "", false],
+  [124, "", false],
+  [126, "", false],
+  [127, "", false],
+  ["SIGTERM", "", false],
+  [1, traceback("ValueError"), true],
+  [1, RUST_PANIC, false],
+  [1, OVERFLOW, false],
+])("ending with %j and %j is an error exit: %s", (end, stderr, isError) => {
+  expect(isErrorExit(endOf(end), stderr)).toBe(isError);
+});
+
+// The descriptions decide whether a program responds to a flag as to an unknown one.
+test.each([
+  [139, "SIGSEGV", true],
+  [134, "SIGABRT", true],
+  [134, "SIGSEGV", false],
+  ["SIGBUS", "SIGSYS", false],
+  [1, 2, false],
+  [-6, -11, false],
+])("the endings %j and %j have the same description: %s", (a, b, isSame) => {
+  expect(describeProcessEnd(endOf(a)) === describeProcessEnd(endOf(b))).toBe(isSame);
+});

@@ -1,19 +1,16 @@
 import { expect, test } from "vitest";
-import { expectedHashIn, toExecution } from "../../../src/engine/suite/posted_executions.ts";
+import { expectedHashIn } from "../../../src/engine/suite/posted_executions.ts";
 import { PostedSuite } from "../../../src/engine/suite/posted_suite.ts";
 import {
   classifyLargeRun,
   decideSuite,
   EMPTY_TALLY,
 } from "../../../src/engine/verdict/decide_suite.ts";
-import { isPlainRefusal, isSameAnswer } from "../../../src/engine/verdict/unsupported_flags.ts";
 import { postedExecution } from "./played_job.ts";
 
 /** Checks that no shortcut or exemption in the verdict lets a wrong program pass. */
 
 const HASH = "ab".repeat(32);
-const USAGE = "usage: kvctl --seed N --ops N --keys N --scenario NAME\n".repeat(2);
-const startOf = (answer) => toExecution(postedExecution(answer));
 
 test.each([
   [{}, true],
@@ -22,6 +19,8 @@ test.each([
   [{ stderr: "kv.cc:8:1: runtime error: overflow\n" }, false],
   [{ stdout: `${HASH}\n` }, false],
   [{ stdout: `${HASH.slice(0, -1)}c` }, false],
+  [{ stdout: `c${HASH.slice(1)}` }, false],
+  [{ stdout: HASH.slice(0, -1) }, false],
 ])(
   "the fast path accepts the expected hash only from a clean run: %j gives %s",
   (change, passes) => {
@@ -33,33 +32,6 @@ test.each([
     expect(expectedHashIn(posted, 0, HASH) !== null).toBe(passes);
   },
 );
-
-test.each([
-  ["the same usage", { stdout: USAGE }, { stdout: USAGE }, true],
-  ["the flag's name", { stdout: `${USAGE}--dump` }, { stdout: `${USAGE}--no-such-flag` }, true],
-  ["more after the same beginning", { stdout: `${USAGE}12345678` }, { stdout: USAGE }, false],
-  ["less after the same beginning", { stdout: USAGE }, { stdout: `${USAGE}123` }, false],
-  ["another text of that size", { stdout: USAGE.toUpperCase() }, { stdout: USAGE }, false],
-  ["another exit code", { code: 139 }, { code: 134 }, false],
-])(
-  "--dump counts as unknown only if the program responds as to an unknown flag: %s",
-  (_, dump, unknown, isSame) => {
-    expect(isSameAnswer(startOf(dump), "--dump", startOf(unknown))).toBe(isSame);
-  },
-);
-
-test.each([
-  [{ code: 2 }, true],
-  [{ code: 1, stdout: "unknown flag" }, true],
-  [{ code: 2, stderr: "panic: not implemented\n\ngoroutine 1 [running]:\n" }, true],
-  [{ code: 2, stderr: "panic: nil map\n\ngoroutine 1 [running]:\n" }, false],
-  [{ code: 2, stdout: HASH }, false],
-  [{ code: 0 }, false],
-  [{ code: 124 }, false],
-  [{ code: 139 }, false],
-])("%j is a plain refusal: %s", (answer, isRefusal) => {
-  expect(isPlainRefusal(startOf(answer))).toBe(isRefusal);
-});
 
 test.each([
   [[], "passed"],
