@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sha256Hex } from "../../../src/base/sha256.ts";
 import {
   deriveCaseOutputs,
   planRecordedCase,
@@ -17,6 +18,7 @@ import {
   WITH_FLAGS,
 } from "./collected_case.ts";
 import {
+  bytesOf,
   DUMP,
   exited,
   goPanic,
@@ -30,6 +32,8 @@ import { DECLINED, RIGHT } from "./outputs.ts";
 
 const [REFUSAL, CRASH] = [exited(2), exited(139)];
 const [OWN_HASH, OWN_DUMP] = [printed(DUMP_HASH), printed(DUMP)];
+const WRONG_DIGESTS = printed("0 a\n1 x\n");
+const USAGE_HASH = await sha256Hex(bytesOf(USAGE));
 const UNCHECKED = { ...CRASH, output: uncheckedOutput("") };
 const panicked = (why: string) => exited(2, "", goPanic(why));
 
@@ -61,6 +65,14 @@ test.each([
   ["another hash with --dump", { dump: printed(OTHER_HASH) }, "trouble"],
   ["nothing with --digests", { digests: printed("") }, "trouble"],
   ["other text for any flag", { digests: printed("one"), unknown: printed("other") }, "trouble"],
+  ["wrong digests for any flag", { digests: WRONG_DIGESTS, unknown: WRONG_DIGESTS }, "failed"],
+  [
+    "no hash, and usage for any flag",
+    { hash: REFUSAL, dump: printed(USAGE), unknown: printed(USAGE) },
+    "trouble hash dump",
+  ],
+  ["only a posted text dump", { hash: null, dump: printed(USAGE) }, "failed"],
+  ["only a posted dump", { hash: null }, "passed"],
   ["only a dump", { hash: REFUSAL, digests: REFUSAL }, "passed hash digests"],
   ["only a dump, and a crash with --digests", { hash: REFUSAL, digests: CRASH }, "trouble hash"],
   [
@@ -116,6 +128,14 @@ const LARGE = { ...BUILT_IN, isLarge: true };
 
 test.each([
   ["a correct dump", CUSTOM, {}, "passed"],
+  ["only a posted text dump", CUSTOM_EITHER, { hash: null, dump: printed(USAGE) }, "failed"],
+  ["a wrong dump", CUSTOM, { dump: printed(USAGE) }, "failed"],
+  [
+    "a wrong text dump with its hash",
+    CUSTOM_EITHER,
+    { hash: printed(USAGE_HASH), dump: printed(USAGE), digests: CRASH, unknown: printed(USAGE) },
+    "failed",
+  ],
   ["a dump without digests", CUSTOM, { digests: REFUSAL }, "passed digests"],
   [
     "a required dump that crashes like an unknown flag",
@@ -151,7 +171,7 @@ test.each([
   [
     "wrong digests for any flag",
     CUSTOM,
-    { digests: printed("0 a\n1 x\n"), unknown: printed("0 a\n1 x\n") },
+    { digests: WRONG_DIGESTS, unknown: WRONG_DIGESTS },
     "failed",
   ],
   ["no digests on stdout", CUSTOM, { digests: printed("") }, "trouble"],
@@ -216,14 +236,32 @@ test.each([
   },
 );
 
-test.each([
-  ["the same crash", CRASH, "passed dump"],
-  ["another crash", exited(134), "trouble"],
-])("an earlier case's run with an unknown flag excuses %s: %#", async (_, dump, verdict) => {
-  const collector = new OutputCollector();
-  await collect(BUILT_IN, { dump: CRASH, unknown: CRASH }, collector);
-  expect(await decide(BUILT_IN, { dump, unknown: null }, collector)).toBe(verdict);
+const CRASHING = { dump: CRASH, unknown: CRASH };
+const everywhere = (execution) => ({
+  hash: execution,
+  dump: execution,
+  digests: execution,
+  unknown: execution,
 });
+
+test.each([
+  ["the same crash", CRASHING, { dump: CRASH }, "passed dump"],
+  ["another crash", CRASHING, { dump: exited(134) }, "trouble"],
+  [
+    "each case's dump",
+    everywhere(printed(OTHER_DUMP)),
+    everywhere(OWN_DUMP),
+    "passed hash digests",
+  ],
+  ["a dump, though unknown flags crash", CRASHING, everywhere(OWN_DUMP), "trouble hash"],
+])(
+  "an earlier case shows how unknown flags are treated: %s",
+  async (_, earlier, changes, verdict) => {
+    const collector = new OutputCollector();
+    await collect(BUILT_IN, earlier, collector);
+    expect(await decide(BUILT_IN, { ...changes, unknown: null }, collector)).toBe(verdict);
+  },
+);
 
 const PROBE = { ...WITH_FLAGS, isProbe: true };
 const NO_STATE = { hash: REFUSAL, dump: REFUSAL };
@@ -240,6 +278,7 @@ test.each([
     { hash: OWN_DUMP, "bare-dump": OWN_DUMP },
     false,
   ],
+  ["no bare dump to compare with", PROBE, { ...ANY_FLAG, "bare-dump": null }, false],
   ["a refusal", WITH_FLAGS, NO_STATE, true],
   ["a refusal without optional flags", BUILT_IN, NO_STATE, false],
   [

@@ -50,6 +50,7 @@ test.each([
   ["a hash and another dump", [{ outputs: { hash: given("y") } }, X], "failed", "a b"],
   ["equal hashes of other dumps", [CONTRADICTORY, CONTRADICTORY], "failed", "ab"],
   ["one hash of another dump", [CONTRADICTORY, X], "failed", "ab"],
+  ["a hash of another dump, and a difference", [CONTRADICTORY, Y], "failed", "a b"],
   ["a crash beside a majority", [X, X, ending(CRASHED)], "trouble", "ab"],
   ["a crash beside a difference", [X, Y, ending(CRASHED)], "trouble", "a b"],
   ["equal crashes", [ending(CRASHED), ending(CRASHED)], "trouble", ""],
@@ -151,4 +152,18 @@ test.each([
 ])("the outcomes %j with %j merge to %s", (outcomes, cross, merged) => {
   const row = outcomes.map((outcome) => ({ outcome, cross }));
   expect(mergeOutcomes(row, ["a", "b", "c"]).outcome).toBe(merged);
+});
+
+const IGNORING = {
+  ...state("x", { flags: ["outage"] }),
+  traits: { ...UNKNOWN_TRAITS, ignored: ["outage"] },
+};
+
+test.each([
+  [[X, X], undefined],
+  [[IGNORING, X], [{ name: "a", kind: "ignored-flag" }]],
+  [[CONTRADICTORY, X], [{ name: "a", kind: "other-hash" }]],
+  [[CONTRADICTORY, X, Y], [{ name: "a", kind: "other-hash", same_dump_as: "c" }]],
+])("a program that fails alone is listed with its reason (%#)", async (programs, failures) => {
+  expect((await decide(programs)).result.cross.own_failures).toEqual(failures);
 });

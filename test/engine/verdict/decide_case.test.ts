@@ -178,3 +178,12 @@ test.each([
   const outputs = { required: "dump", dump: withReport(UNCOMPARED, report) };
   expect([decide(outputs), decideCase(outputs).report]).toEqual([decided, report]);
 });
+
+test.each([
+  ["dump", DECLINED_BY_CRASH],
+  ["digests", SKIPPED],
+])("a required %s that wasn't compared counts as refused", (name, output) => {
+  expect(decide({ hash: RIGHT, [name]: output }, { required: [name] })).toBe(
+    `trouble ${name} refused`,
+  );
+});

@@ -35,13 +35,11 @@ export function answersOf(program) {
   return new Map(entries);
 }
 
-export async function byJob(answers, required: string[] = []) {
+export async function byJob(answers, required: string[] = [], plan = EVERY_OUTPUT) {
   const { result, requests } = await playJob(
     (flags) => answers.get(flags),
     (posted) =>
-      new ScenarioReader(posted, cases).readAll(
-        new Map(cases.map((testCase) => [testCase, EVERY_OUTPUT])),
-      ),
+      new ScenarioReader(posted, cases).readAll(new Map(cases.map((testCase) => [testCase, plan]))),
   );
   const outputs = result.map((caseResult) => caseResult.outputs);
   return { ...decideSuite(outputs, { ...EMPTY_TALLY, required }), outputs, requests };

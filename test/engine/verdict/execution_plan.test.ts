@@ -33,6 +33,7 @@ test.each([
   ["a hash", HASH_ONLY, {}, "hash"],
   ["a wrong hash", HASH_ONLY, { hash: WRONG_HASH }, "hash"],
   ["a correct hash that needs no dump", DUMPS_IF_WRONG, {}, "hash"],
+  ["a missing hash that needs no dump", DUMPS_IF_WRONG, { hash: null }, "hash"],
   ["a crash that needs no dump", DUMPS_IF_WRONG, { hash: CRASH }, "hash"],
   [
     "a wrong hash that needs a dump",
@@ -104,6 +105,20 @@ test.each([
   const hash = { execution: printed(DUMP_HASH), output: RIGHT };
   const planned = planCase(testCase, { hash }, { isAtOnce: true, ...options });
   expect(planned.map(({ name }) => name).join(" ")).toBe(names);
+});
+
+test("a job repeats the unknown flag in every case only once one run has proved too few", async () => {
+  const collector = new OutputCollector({ isAtOnce: true });
+  const repeats: boolean[] = [];
+  for (const changes of [{}, {}, { dump: CRASH }, {}])
+    repeats.push((await collect(BUILT_IN, changes, collector)).ran.includes("unknown"));
+  expect(repeats).toEqual([true, false, true, true]);
+});
+
+test("a known execution counts, and isn't repeated", async () => {
+  const known = { dump: { execution: CRASH, output: CRASHED } };
+  const { outputs } = await new OutputCollector().collect(CUSTOM, expect.unreachable, known);
+  expect(outputs.dump).toBe(CRASHED);
 });
 
 test.each([

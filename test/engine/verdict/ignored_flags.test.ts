@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { expectedHash } from "../../../src/engine/expected.ts";
 import {
   findIgnoredFlags,
@@ -31,6 +31,7 @@ test.each([
   ],
   ["an ignored flag", [[OUTAGE, ""]], ["--outage"]],
   ["one of two flags", [[BOTH, OUTAGE]], ["--partition"]],
+  ["one flag beside a harmless one", [[`${PARTITION} ${HARMLESS}`, ""]], ["--partition"]],
   ["both flags", [[BOTH, ""]], ["--partition", "--outage"]],
   [
     "each flag in its own run",
@@ -157,3 +158,10 @@ test.each([
     );
   },
 );
+
+test("a job is asked at once for each scenario with and without the flag", async () => {
+  const prepare = vi.fn(() => false);
+  await findIgnoredRequirements(zab, ["outage"], new Map(), [FIRST], { prepare });
+  const requested = prepare.mock.calls.map(([scenarios]) => scenarios.map(({ flags }) => flags));
+  expect(requested).toEqual([[FIRST.flags, withoutOutage(FIRST)]]);
+});

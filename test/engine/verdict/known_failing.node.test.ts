@@ -398,3 +398,65 @@ test.each(["line 3", '["a, b"].c#'])("a corrected list with the field %s can be 
   const { corrected } = check(`${B} ${ELSEWHERE}\n`, cases);
   expect(check(corrected, cases).outcomes).toEqual(["known-failing"]);
 });
+
+const inNode = (index: number): Case => {
+  const first_divergence = { ...mismatch.first_divergence, field: `nodes[${index}].role` };
+  return caseOf(A, "failed", { report: { ...mismatch, first_divergence } });
+};
+
+test.each([
+  [
+    "an entry for one program, which matches no case",
+    "go:zab/Z",
+    [passed(A), passed(A)],
+    ["passed", "passed"],
+    ["go:zab/Z"],
+  ],
+  [
+    "a refuted entry beside one that holds",
+    `${A}\ngo:${A}`,
+    [passed(A), failed(A)],
+    ["unexpectedly-passed", "known-failing"],
+    [],
+  ],
+  [
+    "a program's former name",
+    `./old:${A}`,
+    [failed(A), failed(A)],
+    ["failed", "known-failing"],
+    [],
+  ],
+  [
+    "a name that another program had before",
+    `rust:${A}`,
+    [failed(A), failed(A)],
+    ["failed", "known-failing"],
+    [],
+  ],
+  [
+    "a field with any index",
+    `${A} nodes[].role`,
+    [inNode(1), inNode(12)],
+    ["known-failing", "known-failing"],
+    [],
+  ],
+  [
+    "a field with one index",
+    `${A} nodes[1].role`,
+    [inNode(1), inNode(12)],
+    ["known-failing", "failed"],
+    [],
+  ],
+  ["a case that one program didn't run", A, [null, failed(A)], [undefined, "known-failing"], []],
+])("an entry applies only to what it names: %s", (_, text, row, outcomes, stale) => {
+  const list = new KnownFailing(text, "list.txt", [], ["go", "rust"], ["rust", "./old"]);
+  const checked = list.apply([row]);
+  expect([checked.rows[0].map((result) => result?.outcome), checked.stale]).toEqual([
+    outcomes,
+    stale,
+  ]);
+});
+
+test.each([`${A} ${B},role`, `${A},two words`, ",role"])("the line %j is refused", (line) => {
+  expect(() => new KnownFailing(line, "list.txt")).toThrow("list.txt, line 1");
+});

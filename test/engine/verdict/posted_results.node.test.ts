@@ -17,28 +17,41 @@ const SHA256 = hash("sha256", DUMP);
 /** Longer than the start that the job sends at first. */
 const DIGESTS = Array.from({ length: 30 }, (_, step) => `${step} d${step}\n`).join("");
 
-async function examinerWith(config: string) {
+async function examinerWith(config: string, { hasDigests = true, ...settings } = {}) {
   const entry = { flags: "--n 1", size_bytes: DUMP.length, sha256: SHA256, rules: "0.9" };
-  const cases = new Map([["a", { ...entry, digests_sha256: hash("sha256", DIGESTS) }]]);
+  const digests_sha256 = hasDigests ? hash("sha256", DIGESTS) : null;
+  const cases = new Map([["a", { ...entry, digests_sha256 }]]);
   const files = {
     "cases.tsv": "--n 1\ta\n",
     "lab.yaml": `assay: 1\n${config}\n`,
     [MANIFEST]: manifestText({ program: "P", revision: null, layout_sha256: null, cases }),
     "golden/a.bin": DUMP,
-    "golden/a.digests": DIGESTS,
+    ...(hasDigests && { "golden/a.digests": DIGESTS }),
   };
   const lab = await openRecordedLab("lab", {
     read: async (path) => (path in files ? Buffer.from(files[path]) : null),
   });
   const runContext = { counter: new YieldCounter(), pause: async () => undefined };
   const context = { ...NO_SETTINGS, located: 1, diagnoses: false, origin: "", runContext };
-  return (posted) => verifyRecordedSuite(lab, "all", cases, { ...context, posted });
+  return (posted) => verifyRecordedSuite(lab, "all", cases, { ...context, ...settings, posted });
 }
 
 const CORRECT = { hash: { stdout: SHA256 }, dump: { stdout: DUMP }, digests: { stdout: DIGESTS } };
 const [HASH, EITHER, IGNORING] = ["output: hash", "output: either", "ignore: [time]"];
 const [REFUSAL, OTHER_TIME] = [{ code: 2 }, { stdout: DUMP.replace("5", "6") }];
 const digests = (stdout: string) => ({ digests: { stdout } });
+const WRONG_DIGESTS = digests(DIGESTS.replace("d29", "x29"));
+const HASH_LINE = { stdout: `${SHA256}\n` };
+
+/** A brief log allows shortcuts, so this checks the outcome with and without them. */
+async function expectJobOutcome(outcome: string, config: string, changes, settings = {}) {
+  const answers = { ...CORRECT, ...changes };
+  const program = (flags: string) => answers[flags.split(" --")[1] ?? "hash"] ?? REFUSAL;
+  for (const isBrief of [false, true]) {
+    const { result } = await playJob(program, await examinerWith(config, { ...settings, isBrief }));
+    expect(examOutcome(result)).toBe(outcome);
+  }
+}
 
 test.each([
   ["a correct program", "", {}, "passed"],
@@ -48,26 +61,67 @@ test.each([
   ["no --digests", "", { digests: REFUSAL }, "passed"],
   ["a crash after the digests", "", { digests: { stdout: DIGESTS, code: 139 } }, "trouble"],
   ["digests with CR LF", "", digests(DIGESTS.replaceAll("\n", "\r\n")), "passed"],
-  ["a wrong last digest", "", digests(DIGESTS.replace("d29", "x29")), "failed"],
+  ["a wrong last digest", "", WRONG_DIGESTS, "failed"],
   ["a missing last digest", "", digests(DIGESTS.replace("29 d29\n", "")), "failed"],
   ["an unreadable last digest", "", digests(`${DIGESTS}done\n`), "trouble"],
   ["no common digest", "", digests(DIGESTS.replaceAll("d", "x")), "passed"],
+  ["the dump for any flag", "", { digests: CORRECT.dump, "no-such-flag": CORRECT.dump }, "passed"],
+  [
+    "broken digests, and the dump for an unknown flag",
+    "",
+    { ...digests(`${DIGESTS}done\n`), "no-such-flag": CORRECT.dump },
+    "trouble",
+  ],
   ["a correct hash", HASH, {}, "passed"],
   ["a wrong hash", HASH, { hash: { stdout: "0".repeat(64) } }, "failed"],
-  ["a hash with a newline", HASH, { hash: { stdout: `${SHA256}\n` } }, "trouble"],
-  ["a correct hash and wrong digests", HASH, digests(DIGESTS.replace("d29", "x29")), "failed"],
+  ["a hash with a newline", HASH, { hash: HASH_LINE }, "trouble"],
+  ["a correct hash and wrong digests", HASH, WRONG_DIGESTS, "failed"],
   ["only a hash", EITHER, { dump: REFUSAL }, "passed"],
+  [
+    "a hash line for any flag",
+    EITHER,
+    { hash: HASH_LINE, dump: HASH_LINE, digests: HASH_LINE },
+    "passed",
+  ],
   ["only a dump", EITHER, { hash: REFUSAL }, "passed"],
   ["a correct hash and a wrong dump", EITHER, { dump: OTHER_TIME }, "failed"],
   ["neither", EITHER, { hash: REFUSAL, dump: REFUSAL }, "trouble"],
   ["a change in an ignored field", IGNORING, { dump: OTHER_TIME }, "passed"],
+  ["digests that may include an ignored field", IGNORING, WRONG_DIGESTS, "passed"],
   ["a change in another field", IGNORING, { dump: { stdout: DUMP.replace("1", "2") } }, "failed"],
 ])("the curl job decides a custom lab: %s", async (_, config, changes, outcome) => {
-  const answers = { ...CORRECT, ...changes };
-  const program = (flags: string) => answers[flags.split("--")[2] ?? "hash"] ?? REFUSAL;
-  const { result } = await playJob(program, await examinerWith(config));
-  expect(examOutcome(result)).toBe(outcome);
+  await expectJobOutcome(outcome, config, changes);
 });
+
+const NO_DIGESTS = { hasDigests: false };
+
+test.each([
+  ["a correct hash alone", HASH, WRONG_DIGESTS, NO_DIGESTS, "passed"],
+  ["a wrong hash alone", HASH, { hash: { stdout: "0".repeat(64) } }, NO_DIGESTS, "failed"],
+  ["a correct hash of a wrong dump", EITHER, { dump: OTHER_TIME }, NO_DIGESTS, "failed"],
+  ["a hash instead of the dump", "", { dump: CORRECT.hash }, NO_DIGESTS, "failed"],
+  ["excluded digests", "", WRONG_DIGESTS, { without: ["digests"] }, "passed"],
+  ["required digests", "", {}, { required: ["digests"] }, "passed"],
+  [
+    "required digests that are refused",
+    "",
+    { digests: REFUSAL },
+    { required: ["digests"] },
+    "trouble",
+  ],
+  [
+    "required digests that the lab lacks",
+    "",
+    {},
+    { ...NO_DIGESTS, required: ["digests"] },
+    "trouble",
+  ],
+])(
+  "the recording and the settings decide what is compared: %s",
+  async (_, config, changes, settings, outcome) => {
+    await expectJobOutcome(outcome, config, changes, settings);
+  },
+);
 
 const hashOnly = (text: string) => ({ standsFor: { sha256: hash("sha256", text), size: null } });
 

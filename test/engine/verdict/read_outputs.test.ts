@@ -175,6 +175,13 @@ test.each([
   ["a repeated step", "0 a\n0 a\n", null, null, false],
   ["another separator", "0=a\n1=b\n", null, null, false],
   ["another separator, from step 1", "1=a\n2=b\n", null, null, false],
+  [
+    "many numbered lines",
+    Array.from({ length: 12 }, (_, i) => `${i}=a\n`).join(""),
+    null,
+    null,
+    false,
+  ],
   ["other numbers", "5=a\n9=b\n", null, null, true],
   ["a single line", "0=a\n", null, null, true],
   ["one valid line of two", "7 a\nx\n", null, null, false],
@@ -219,4 +226,16 @@ test.each([
 ])("against the digests abc, steps from %i with %s give %j", async (first, words, output) => {
   const expected = { first: 0, words: [..."abc"] };
   expect(await checkDigestList(expected, { first, words: [...words] })).toMatchObject(output);
+});
+
+test("compared digests are hashed in the format of a recording", async () => {
+  const { check } = await checkDigestList(
+    { first: 5, words: ["a", "b"] },
+    { first: 5, words: ["a", "x"] },
+  );
+  expect(check).toMatchObject({
+    verdict: "mismatch",
+    expected_sha256: await sha256Hex(bytesOf("5 a\n6 b\n")),
+    actual_sha256: await sha256Hex(bytesOf("5 a\n6 x\n")),
+  });
 });

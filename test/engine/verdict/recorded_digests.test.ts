@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { recordedDigestsReport } from "../../../src/engine/recorded_digests.ts";
+import { readDigests } from "../../../src/recorded/digest_list.ts";
 
 const EXPECTED = { first: 0, words: [..."abcd"] };
 
@@ -26,3 +27,11 @@ test.each([
     expect(recordedDigestsReport({}, {}, EXPECTED, actual, whole, {}).verdict).toBe(verdict);
   },
 );
+
+test.each([
+  ["1 a\n3 b\n5 c\n", ["a", "b", "c"]],
+  ["1 a\n2 b\n", undefined],
+  ["1 a\n3 b\n6 c\n", undefined],
+])("with a stride of 2, %j has the digests %j", (text, words) => {
+  expect(readDigests(text, null, 2).words).toEqual(words);
+});

@@ -7,6 +7,7 @@ import { UNKNOWN_TRAITS } from "../../../src/engine/verdict/decide_case.ts";
 import type { Execution } from "../../../src/engine/verdict/outputs.ts";
 import {
   enforceInvariants,
+  isCheckStopped,
   type PeerDumpSource,
   SharedInvariants,
 } from "../../../src/engine/verdict/shared_invariants.ts";
@@ -109,12 +110,20 @@ test.each<[string, Setup, object, runs: number, enforced: string]>([
   async (_, setup, verdict, runs, enforced) => {
     const checked = await check(setup);
     expect(checked).toMatchObject({ result: { outcome: "passed" }, verdict, runs });
-    expect(enforceInvariants(checked.result).outcome).toBe(enforced);
+    const { outcome, cross } = enforceInvariants(checked.result);
+    expect([outcome, cross.invariants.fails_case ?? false]).toEqual([
+      enforced,
+      enforced === "failed",
+    ]);
+    expect(isCheckStopped(checked.result)).toBe(setup.execution === null);
   },
 );
 
 test("a failed case isn't checked", async () => {
-  expect(await check({ outcome: "failed" })).toMatchObject({ verdict: undefined, runs: 0 });
+  const checked = await check({ outcome: "failed" });
+  expect(checked).toMatchObject({ verdict: undefined, runs: 0 });
+  expect(enforceInvariants(checked.result)).toBe(checked.result);
+  expect(isCheckStopped(checked.result)).toBe(false);
 });
 
 test.each([

@@ -60,6 +60,10 @@ test.each([
     { ...failing("refused"), cross: { failures: [failing("crashed")], differences: [] } },
     "compared",
   ],
+  [
+    { ...failing("refused"), cross: { failures: [failing("timed-out")], differences: [] } },
+    "refused",
+  ],
   [{ ...failing("refused"), cross: { failures: [], differences: [{}] } }, "compared"],
 ])("the large run with %j counts as %s", (result, expected) => {
   expect(classifyLargeRun(result)).toBe(expected);
