@@ -115,7 +115,9 @@ test.each([
   ["a timeout", stopped("timed-out"), {}, "timed-out"],
 ])("only an input file may have an empty dump: %s", (_, execution, caseKind, failure) => {
   for (const flag of [null, "--dump"])
-    expect(requireDump(execution, caseKind, flag).trouble?.kind).toBe(failure);
+    expect(requireDump(execution, caseKind, flag)).toMatchObject(
+      failure ? { kind: "trouble", trouble: { kind: failure } } : execution,
+    );
 });
 
 test.each([
