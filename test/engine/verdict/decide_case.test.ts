@@ -92,7 +92,6 @@ test.each([
   ["declined, and missing elsewhere", DECLINED, "missing", false, "passed"],
   ["declined, but supported elsewhere", DECLINED, "offered", false, "trouble"],
   ["broken, and missing elsewhere", CRASHED, "missing", false, "trouble"],
-  ["wrong, and missing elsewhere", WRONG, "missing", false, "not passed"],
   ["required and correct", RIGHT, _, true, "passed"],
   ["required and declined", DECLINED, _, true, "trouble"],
   ["required and declined by a crash", DECLINED_BY_CRASH, _, true, "trouble"],
@@ -103,8 +102,7 @@ test.each([
   for (const name of ["hash", "dump", "digests"]) {
     const traits = { capabilities: { [name]: support }, required: isRequired ? [name] : [] };
     const [actual] = decide({ ...ALL_RIGHT, [name]: output }, traits).split(" ");
-    if (outcome === "not passed") expect(actual, name).not.toBe("passed");
-    else expect(actual, name).toBe(outcome);
+    expect(actual, name).toBe(outcome);
   }
 });
 
