@@ -179,6 +179,15 @@ check     Check how --dump is written and passed on: it must be exactly the byte
   });
 });
 
+test("the errata are a detail beside damage that fits every diagnosed failure", async () => {
+  const encoded = edited(dumpsOf(paxoses.build([])), (dump) =>
+    Buffer.from(dump.toString("base64")),
+  );
+  const { exam, answer } = await examine(paxos, programOf(encoded));
+  expect(exam.conclusion.in_common).toMatchObject([{ bug: "base64-text" }]);
+  expect(answer.errata).toMatchObject({ isDetail: true });
+});
+
 describe("an integer in reverse order", () => {
   /** Reverses node 0's promised.round, and adds a bug that nothing reproduces. */
   const reverse = (dump) => {

@@ -1,7 +1,7 @@
 import { allOf } from "../../base/text/plural.ts";
 import { type Cause, fromOneScenario } from "../cause.ts";
 import { describeWrongKind } from "../diagnosis/diagnosis_messages.ts";
-import { bugOf } from "../diagnosis/findings.ts";
+import { bugOf, reproducingFindings } from "../diagnosis/findings.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { summarizeDumpCause, withDumpCause } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
@@ -114,9 +114,11 @@ function summarizeConclusion(conclusion: Conclusion, exam: Exam): ReportSummary 
   if (divergence?.is_foundation) return isExplained(summary) ? summary : { ...summary, causes: [] };
   // Don't quote the rule where the divergence appears: the cause may break a different one.
   if (namesExplanation(summary)) return { ...summary, rule: null };
+  const caseFindings = exam.cases.flatMap((testCase) => reproducingFindings(testCase.report));
   const common = in_common.map((finding) => ({
     ...plainCause(bugOf(finding) ?? finding.bug, finding.title),
     bug: bugOf(finding),
+    kind: caseFindings.find((other) => bugOf(other) === bugOf(finding))?.kind ?? null,
     isPair: finding.with !== null,
     evidence: "This fits every diagnosed failure",
     fix: finding.fix,
