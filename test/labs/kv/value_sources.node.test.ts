@@ -170,11 +170,11 @@ describe("a report", () => {
     expect(renderText(report)).toContain(report.first_divergence.culprit.text);
   });
 
-  test("shows the origin beside a partial cause, but not beside a whole one", async () => {
+  test("has the origin beside a partial cause in its details, but not beside a whole one", async () => {
     const signed = { shift: (value, bits) => BigInt.asUintN(64, BigInt.asIntN(64, value) >> bits) };
     const [partial, whole] = await Promise.all(
       [signed, IGNORES_DEL].map(async (porting) =>
-        renderText(await reportOn(dumpOf(porting), undefined, "bugs")),
+        renderText(await reportOn(dumpOf(porting), undefined, "bugs"), undefined, true),
       ),
     );
     expect(partial).toMatch(/^ +origin .*^ +cause +in part/ms);
