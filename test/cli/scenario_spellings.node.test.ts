@@ -193,7 +193,7 @@ describe("a correct follower's snapshot after heal()", () => {
     const { code, stdout } = await verify(dump);
     expect(code).toBe(1);
     expect(stdout).toContain("scenario B when heal() returns");
-    expect(stdout).not.toMatch(/acknowledge|quorum/i);
+    expect(stdout).not.toMatch(/acknowledge|replicate|quorum/i);
     const [, flags = ""] = /Use (.*) to verify/.exec(stdout) ?? [];
     expect(await verify(dump, ...flags.split(" "))).toMatchObject({ code: 0 });
     const response = await fetch(`${oracle.url}/v1/verify?format=text`, {
@@ -205,7 +205,7 @@ describe("a correct follower's snapshot after heal()", () => {
 
   test("still gets a cause if it is submitted as the final state", async () => {
     const { stdout } = await verify((await expected(follower)).dump, "--lab=kv", "--scenario=B");
-    expect(stdout).toMatch(/^ *cause.*acknowledge/m);
+    expect(stdout).toMatch(/^ *cause +likely: .*\n +if so +propose: /m);
   });
 
   test("isn't recognised if a byte is wrong", async () => {
