@@ -23,7 +23,7 @@ export function registerWebUi(url: string): void {
 
 /** The URL of the web UI that runs on this machine; null if none is running. */
 export function localWebUiUrl(): string | null {
-  const [, pid, url = ""] = /^(\d+) (http:\/\/127\.0\.0\.1:\d+)$/.exec(readAddressFile()) ?? [];
+  const [, pid, url = ""] = /^(\d+) (http:\/\/[\da-f.:[\]]+)$/.exec(readAddressFile()) ?? [];
   try {
     process.kill(Number(pid), 0);
     return url;

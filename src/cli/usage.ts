@@ -30,10 +30,10 @@ export class OracleError extends Error {
 export class NoResponseError extends OracleError {}
 
 /**
- * The temporary folder is full. Ends the whole command with 2, because the outputs of parallel runs
- * may be truncated too.
+ * The temporary folder is full or can't be written. Ends the whole command with 2, because it
+ * affects every run: on a full disk, the outputs of parallel runs may be truncated too.
  */
-export class DiskFullError extends Error {}
+export class TemporaryFolderError extends Error {}
 
 /** Standard output was closed early, as in `assay … | head`. */
 export class BrokenPipeError extends Error {}

@@ -1,6 +1,5 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { firstDifferentLine } from "../../engine/files/first_different_line.ts";
@@ -9,6 +8,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LogDifference } from "../../report/exam/exam.ts";
 import { longText } from "../long_files.ts";
 import type { UserProgram } from "../program/user_program.ts";
+import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { UsageError } from "../usage.ts";
 
 /** Compares two programs' --events output as plain text. This never changes a verdict. */
@@ -41,7 +41,7 @@ export async function compareEventLogs(
   odd: LoggingProgram,
   testCase: RecordedCase,
 ): Promise<LogFindings> {
-  const folder = mkdtempSync(join(tmpdir(), "assay-events-"));
+  const folder = makeTemporaryFolder("assay-events-");
   try {
     const oddLog = await saveLog(odd, testCase, join(folder, "odd"));
     const lacking = oddLog.kind === "lacking" ? [odd.name] : [];

@@ -184,12 +184,14 @@ const DIFF: CommandHelp = {
 const SERVE: CommandHelp = {
   name: "serve",
   summary: "Start the API and the web UI on this machine",
-  usage: ["[--port N] [--lab FOLDER]..."],
-  paragraphs: [
-    "Starts the API and the web UI on 127.0.0.1. Both work offline. Press Ctrl-C to stop.",
-  ],
+  usage: ["[--host IP] [--port N] [--lab FOLDER]..."],
+  paragraphs: ["Starts the API and the web UI. Both work offline. Press Ctrl-C to stop."],
   options: {
     Options: [
+      [
+        "--host IP",
+        "Listen on this address instead of 127.0.0.1, and log each request. With 0.0.0.0, other machines can connect, without a login.",
+      ],
       ["--port N", `The port to listen on (default: ${DEFAULT_PORT}). Use 0 to pick a free port.`],
       [
         "--lab FOLDER",

@@ -56,7 +56,7 @@ export function compatibility(): Compatibility {
   return { compatibilityDate, compatibilityFlags: texts("compatibility_flags") };
 }
 
-/** Builds a Worker and starts it under Miniflare on 127.0.0.1. */
+/** Builds a Worker and starts it under Miniflare. */
 export async function startOracle({
   main = "src/api/worker.ts",
   hasPage = true,

@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { DiskFullError } from "../usage.ts";
+import { TemporaryFolderError } from "../usage.ts";
 
 /** As many as the curl job writes. They are random, so that no file system can compress them. */
 const PROBE_BYTES = 16 * 1024;
@@ -11,7 +11,7 @@ const PROBE_BYTES = 16 * 1024;
 const NO_SPACE = ["ENOSPC", "EDQUOT", "EFBIG"];
 
 /** Remembered, because a parallel run may end after the first one's files have freed space. */
-let diskFull: DiskFullError | null = null;
+let diskFull: TemporaryFolderError | null = null;
 
 /**
  * Throws if a temporary folder has no free space, because a program may then have truncated a file
@@ -28,11 +28,11 @@ export function requireFreeSpace(folder: string): void {
   }
 }
 
-/** Throws a DiskFullError if writing to the temporary folder failed for lack of space. */
+/** Throws a TemporaryFolderError if writing to the temporary folder failed for lack of space. */
 export function throwIfDiskFull(error: unknown): void {
   const { code = "" } = error as NodeJS.ErrnoException;
   if (!NO_SPACE.includes(code)) return;
-  diskFull = new DiskFullError(
+  diskFull = new TemporaryFolderError(
     `${tmpdir()} is full (${code}), so files written there may be truncated; free some disk space, or set TMPDIR`,
   );
   throw diskFull;

@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { InterruptedError } from "../../base/run_context.ts";
 import type { ProcessEnd } from "../../engine/verdict/ending.ts";
+import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
 import { type LauncherEvent, type LaunchRequest, runLauncher } from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
@@ -133,8 +133,9 @@ class Launcher {
   private lastCancelledId = 0;
 
   constructor() {
-    const folder = mkdtempSync(
-      join(tmpdir().length < MAX_FOLDER_LENGTH ? tmpdir() : "/tmp", "assay-"),
+    const folder = makeTemporaryFolder(
+      "assay-",
+      tmpdir().length < MAX_FOLDER_LENGTH ? tmpdir() : "/tmp",
     );
     this.pipes = new NamedPipes(folder);
     const isWindows = process.platform === "win32";

@@ -1,13 +1,4 @@
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseKind } from "../../engine/verdict/ending.ts";
@@ -35,6 +26,7 @@ import {
 } from "../../recorded/input_command.ts";
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
+import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { requireFreeSpace, throwIfDiskFull } from "./free_space.ts";
 import {
@@ -164,7 +156,7 @@ export class UserProgram {
     const args = joinWords(testCase.flags, flag);
     let folder: string | undefined;
     const temporary = (name: string): string => {
-      folder ??= mkdtempSync(join(tmpdir(), "assay-dump-"));
+      folder ??= makeTemporaryFolder("assay-dump-");
       return join(folder, name);
     };
     try {

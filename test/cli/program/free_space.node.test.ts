@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import {
+  BIN,
   BIN_COMMAND,
   readFolder,
   run,
@@ -89,5 +90,19 @@ test("a program that removes the temporary folder is blamed for its missing dump
   expect(result).toMatchObject({
     code: 2,
     stdout: expect.stringContaining("didn't write its dump"),
+  });
+});
+
+test.each([
+  ["writes {dump}", programWith('printf x >"$1"')],
+  ["prints its dump", ON_STDOUT],
+])("an unusable TMPDIR gets one line, for a program that %s", async (_, program) => {
+  // Not even root can write below a file.
+  const TMPDIR = "/dev/null/tmp";
+  const args = [BIN, "record", "--lab", createLab(), "--program", program];
+  expect(await run(process.execPath, args, { env: { TMPDIR } })).toMatchObject({
+    code: 2,
+    stdout: "",
+    stderr: `assay record: can't write to ${TMPDIR} (ENOTDIR); set TMPDIR to a writable folder\n`,
   });
 });

@@ -1,0 +1,18 @@
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { throwIfDiskFull } from "./program/free_space.ts";
+import { TemporaryFolderError } from "./usage.ts";
+
+/** Creates a folder whose name starts with `prefix`. Throws a TemporaryFolderError if it can't. */
+export function makeTemporaryFolder(prefix: string, parent = tmpdir()): string {
+  try {
+    return mkdtempSync(join(parent, prefix));
+  } catch (error) {
+    throwIfDiskFull(error);
+    const { code } = error as NodeJS.ErrnoException;
+    throw new TemporaryFolderError(
+      `can't write to ${parent} (${code}); set TMPDIR to a writable folder`,
+    );
+  }
+}
