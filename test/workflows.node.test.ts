@@ -113,3 +113,10 @@ test("nightly.yml runs cross_test.sh on macOS", () => {
   expect(macos["runs-on"]).toMatch(/^macos-/);
   expect(commandsOf(macos)).toContain("bash scripts/cross_test.sh");
 });
+
+test("nightly.yml builds the Dockerfile, and runs the curl job against its image", () => {
+  const commands = commandsOf(readWorkflow("nightly").jobs.container).join("\n");
+  expect(commands).toMatch(
+    /docker build .*examples\/Dockerfile.*docker run .*bash post_dumps\.sh/s,
+  );
+});

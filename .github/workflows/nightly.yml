@@ -69,3 +69,32 @@ jobs:
       # The runner already has rustup, a C++ compiler and CMake.
       - run: rustup toolchain install stable --profile minimal && rustup default stable
       - run: bash scripts/cross_test.sh
+
+  container:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    env:
+      ORACLE: http://127.0.0.1:8787
+      LAB: zab
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm run tarball
+      - run: docker build --tag assay --file conformance/examples/Dockerfile .
+      - run: docker run --detach --name assay --read-only --tmpfs /tmp --publish 127.0.0.1:8787:8787 assay
+      - run: curl -fsS --retry 30 --retry-delay 2 --retry-all-errors "$ORACLE/healthz"
+      - run: curl -fsSO "$ORACLE/post_dumps.sh"
+      - name: A correct program passes
+        run: PROGRAM='bin/assay mutant zab none' bash post_dumps.sh
+      - name: A wrong program fails
+        run: |
+          if PROGRAM='bin/assay mutant zab counter-from-zero' bash post_dumps.sh >wrong.log; then exit 1; fi
+          grep counter-from-zero wrong.log
+          grep -E '^[0-9]+ passed, [1-9][0-9]* failed, 0 in trouble$' wrong.log
+      - if: always()
+        run: docker logs assay

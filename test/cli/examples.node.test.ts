@@ -43,10 +43,11 @@ function repository(paths: { package: string; program: string }, damage?: Damage
 
 // Tested elsewhere: depot and the clients by scripts/examples/, post_dumps.sh and its workflows by
 // post_dumps.node.test.ts, three_ports.yml and oracle.test.mjs in packaged/.
-// docs/reference/layouts.md links to sketch.ksy.
+// nightly.yml builds the Dockerfile. docs/reference/layouts.md links to sketch.ksy.
 test("every example is tested", () => {
   expect(readdirSync(EXAMPLES).toSorted()).toEqual(
     [
+      "Dockerfile",
       "clients",
       "cpp.yml",
       "cpp_curl.yml",
@@ -151,6 +152,28 @@ describe.concurrent("exam.sh", () => {
     });
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(/^\d passed, \d failed/m) });
     expect(readFileSync(join(folder, "assay.xml"), "utf8")).toMatch(/^<\?xml /);
+  });
+
+  test.each([
+    ["uses npm's own cache, and runs the command itself", "cache", "755", /^own direct$/m],
+    ["uses a private cache if npm's can't be written", "file/cache", "755", /^private direct$/m],
+    ["starts a command that isn't executable with node", "cache", "644", /^own node$/m],
+  ])("%s", async (_, cacheFolder, mode, printed) => {
+    const cwd = temporaryFolder();
+    const cache = join(cwd, cacheFolder);
+    write(cwd, "file", "");
+    // Both sh and Node can run this command.
+    write(cwd, "command", '#!/bin/sh\n":" //; echo direct; exit\nconsole.log("node");\n');
+    const npm = `#!/bin/sh
+      [ "$1" = config ] && exec echo "$npm_config_cache"
+      while [ "$1" != --prefix ]; do shift; done
+      if [ "$npm_config_cache" = '${cache}' ]; then echo own; else echo private; fi >used
+      mkdir -p "$2/node_modules/.bin" && install -m ${mode} command "$2/node_modules/.bin/assay"`;
+    chmodSync(write(cwd, "npm", npm), 0o755);
+    const settings = { ASSAY: "./a.tgz", LAB: "zab", PROGRAM: "true", npm_config_cache: cache };
+    const env = { ...settings, PATH: `${cwd}:${process.env.PATH}` };
+    const { stdout } = await run("sh", [script], { cwd, env });
+    expect(`${readFileSync(join(cwd, "used"), "utf8").trim()} ${stdout}`).toMatch(printed);
   });
 
   testRows<[string, NodeJS.Signals, string]>(2, [
