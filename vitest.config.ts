@@ -15,6 +15,7 @@ const COMMANDS = "test/cli/**/*.test.ts";
 const MAIN_PATHS = [
   "test/cli/main.node.test.ts",
   "test/cli/commands/serve.node.test.ts",
+  "test/cli/commands/serve_host.node.test.ts",
   "test/cli/job_exit_code.node.test.ts",
 ];
 

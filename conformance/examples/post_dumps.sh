@@ -622,6 +622,7 @@ describe_answer() {
     *problem+json*) describe_problem "$1" ;;
     3*) echo "$none: HTTP $status redirect to $(header '[Ll]ocation' | cut -d '?' -f 1); $remedy" ;;
     403:text/html*) echo "$none: HTTP $status with $type; $remedy. $bots" ;;
+    413:*) echo "$none: HTTP 413; a proxy refused the upload as too large, so raise its limit" ;;
     429:* | 5*) echo "$none: HTTP $status; try again later" ;;
     *) echo "$none: HTTP $status with ${type:-no content type}; $remedy" ;;
   esac

@@ -17,7 +17,7 @@ if (folder === undefined) throw new Error("usage: node scripts/support/documents
 const page = readFileSync(join(folder, "index.html"), "utf8");
 const [searchScript] = globSync("assets/search_box-*.js", { cwd: folder });
 if (searchScript === undefined) throw new Error(`${folder} has no script for the manual's search`);
-const manual = manualFiles(page, `/${searchScript}`);
+const manual = await manualFiles(page, `/${searchScript}`);
 const headers = ["/_headers", HEADERS_FILE] as const;
 const script = readFileSync(
   join(import.meta.dirname, "../../conformance/examples", JOB_SCRIPT),

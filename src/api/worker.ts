@@ -3,10 +3,12 @@ import { createApp } from "./app.ts";
 import { forward } from "./forward.ts";
 import type { Bindings } from "./http/app_env.ts";
 import { durableObjectsIn } from "./http/bindings.ts";
+import { withForwardedScheme } from "./http/forwarded_scheme.ts";
 
 const app = createApp();
 
-async function respond(request: Request, env: Bindings): Promise<Response> {
+async function respond(received: Request, env: Bindings): Promise<Response> {
+  const request = withForwardedScheme(received);
   const response = await app.fetch(request, env);
   if (!env.DRAIN_BODIES || response.ok || request.body === null || response.body === null) {
     return response;

@@ -1,4 +1,5 @@
 import { hex } from "./hex.ts";
+import { sha256 } from "./sha256_digest.ts";
 import { utf8Bytes } from "./utf8_bytes.ts";
 
 /** The part of Node's `crypto` module used here. Other runtimes may lack `hash`. */
@@ -21,10 +22,6 @@ const hashSync =
   navigator?.userAgent === "Cloudflare-Workers"
     ? null
     : (process?.getBuiltinModule?.("node:crypto")?.hash ?? null);
-
-export async function sha256(bytes: Uint8Array): Promise<Uint8Array> {
-  return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>));
-}
 
 /** Returns the SHA-256 as 64 lower-case hex digits. */
 export async function sha256Hex(bytes: Uint8Array): Promise<string> {

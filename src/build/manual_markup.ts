@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { Marked, type Token, type Tokens } from "marked";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
+import { withRedirectCheck } from "../report/text_parts/curl_command.ts";
 import { withoutBugMarkers } from "./bug_markers.ts";
 import { renderCodeBlock } from "./manual_code.ts";
 import { readSource, SPECIFICATION_FOLDER } from "./manual_sources.ts";
@@ -15,6 +16,8 @@ const LOCAL_ORACLE = "http://127.0.0.1:8787";
 /** Replaces LOCAL_ORACLE in served pages, until a script fills in the real host. */
 const SOME_ORACLE = "https://YOUR_ORACLE";
 const CODE_BLOCK = /^```[\s\S]*?^```$/gm;
+/** A curl command's first options, and the rest of it, including continuation lines. */
+const CURL_COMMAND = /\b(curl(?: -f?sS)?(?: --fail-with-body)?)( (?:\\\n|.)*)/g;
 /** A relative link. Code is matched too, so that it can be skipped. */
 const CODE_OR_LINK =
   /^```[\s\S]*?^```$|`[^`\n]*`|\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:)([^)#\s]+)(#[^)]*)?\)/gm;
@@ -52,9 +55,7 @@ export interface LinkTargets {
 
 export function renderPage(file: string, targets: LinkTargets): RenderedPage {
   const folder = dirname(file);
-  const text = withoutBugMarkers(String(readSource(file))).replace(CODE_BLOCK, (code) =>
-    code.replaceAll(LOCAL_ORACLE, SOME_ORACLE),
-  );
+  const text = withoutBugMarkers(String(readSource(file))).replace(CODE_BLOCK, forAnyOracle);
   const headings: Heading[] = [];
   const ids = new Set<string>();
   const idOf = (title: string): string => {
@@ -115,6 +116,17 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
     headings,
     markup,
   };
+}
+
+/** Rewrites a code block's commands for the oracle that serves it, which may be behind a proxy. */
+function forAnyOracle(code: string): string {
+  return code
+    .replaceAll(LOCAL_ORACLE, SOME_ORACLE)
+    .replace(CURL_COMMAND, (command, curl: string, rest: string) => {
+      const decidesJob = /fail=1|\/post_dumps\.sh/.test(rest);
+      const isChecked = rest.includes("--max-redirs");
+      return decidesJob && !isChecked ? withRedirectCheck(curl, SOME_ORACLE) + rest : command;
+    });
 }
 
 /** Points Markdown links at the served files, whose paths differ from those in the repository. */

@@ -1,7 +1,8 @@
 /** Builds the manual's static files: the guide, the reference and the specification. */
 
 import { createHash } from "node:crypto";
-import { transformSync } from "rolldown/utils";
+import { join } from "node:path";
+import { build } from "rolldown";
 import { indexPage } from "./manual_index.ts";
 import { type RenderedPage, renderPage } from "./manual_markup.ts";
 import {
@@ -12,7 +13,7 @@ import {
   type Section,
 } from "./manual_sources.ts";
 
-const SCRIPT_SOURCE = "src/web/manual.ts";
+const SCRIPT_SOURCE = join(import.meta.dirname, "../web/manual.ts");
 const STYLE_SOURCES = ["src/web/style/manual.css", "src/web/style/manual_search.css"];
 
 type BuiltPage = Page & RenderedPage;
@@ -22,10 +23,10 @@ type BuiltPage = Page & RenderedPage;
  * the web UI's built HTML, whose stylesheets they share. `searchScript` is the URL of the search
  * box's bundle.
  */
-export function manualFiles(
+export async function manualFiles(
   webUi: string,
   searchScript: string,
-): ReadonlyMap<string, string | Buffer> {
+): Promise<ReadonlyMap<string, string | Buffer>> {
   const sections = manualSections();
   const attached = attachments();
   const addresses = new Map([
@@ -51,7 +52,7 @@ export function manualFiles(
   const indexPath = hashedAssetPath("json", index);
   const style = STYLE_SOURCES.map(readSource).join("\n");
   const stylePath = hashedAssetPath("css", style);
-  const script = transformSync(SCRIPT_SOURCE, String(readSource(SCRIPT_SOURCE))).code;
+  const script = await bundleScript();
   const scriptPath = hashedAssetPath("js", script);
   const files = new Map<string, string | Buffer>([
     [stylePath, style],
@@ -154,4 +155,14 @@ ${markup}</main>
 </body>
 </html>
 `;
+}
+
+/** Bundles the manual's script. Minifying drops the comments, which contain paths. */
+async function bundleScript(): Promise<string> {
+  const { output } = await build({
+    input: SCRIPT_SOURCE,
+    write: false,
+    output: { format: "iife", minify: true },
+  });
+  return output[0].code;
 }

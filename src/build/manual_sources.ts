@@ -47,7 +47,9 @@ export function attachments(): ReadonlyMap<string, string> {
   const text = pageFiles().map(readSource).join();
   const isLinked = (file: string) => text.includes(`/${basename(file)})`);
   const images = filesMatching("docs/images/*").filter(isLinked);
-  const examples = filesMatching("action.yml", "conformance/examples/*.*").filter(isLinked);
+  const examples = filesMatching("action.yml", "conformance/examples/{*.*,Dockerfile}").filter(
+    isLinked,
+  );
   return new Map([
     ...images.map((file) => [file, manualPageOf(`images/${basename(file)}`)] as const),
     // Add `.txt`, so that browsers display these files instead of downloading them.

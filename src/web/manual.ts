@@ -1,7 +1,6 @@
-/**
- * The script for the served manual. It runs before the first paint as a classic script, so it can't
- * import anything.
- */
+/** The script for the served manual. It runs before the first paint, as a classic script. */
+
+import { copyToClipboard } from "./clipboard.ts";
 
 const COPY_FEEDBACK_MS = 2000;
 
@@ -11,26 +10,6 @@ function applySavedTheme(): void {
     if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
   } catch {
     // Storage is blocked, so the system theme applies.
-  }
-}
-
-/** Returns whether the text reached the clipboard. */
-async function copyToClipboard(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    // Pages served over plain HTTP have no Clipboard API, but can still copy a selection.
-    const field = Object.assign(document.createElement("textarea"), {
-      className: "copy-buffer",
-      readOnly: true,
-      value: text,
-    });
-    document.body.append(field);
-    field.select();
-    const isCopied = document.execCommand("copy");
-    field.remove();
-    return isCopied;
   }
 }
 
@@ -46,7 +25,6 @@ function addCopyButton(snippet: Element): void {
   let timer: number | undefined;
   button.addEventListener("click", async () => {
     const isCopied = await copyToClipboard(inputs.map((input) => input.textContent).join("\n"));
-    button.focus();
     button.textContent = isCopied ? "Copied" : "Can't copy. Select the text instead.";
     clearTimeout(timer);
     if (isCopied) timer = window.setTimeout(() => button.replaceChildren("Copy"), COPY_FEEDBACK_MS);

@@ -304,6 +304,13 @@ test.each([
     "<p>",
     "ASSAY_HEADERS. On Cloudflare, also check Bot Fight Mode and Browser Integrity Check.\n",
   ],
+  [
+    413,
+    { "Content-Type": "text/html" },
+    "<p>",
+    "HTTP 413; a proxy refused the upload as too large, so raise its limit\n",
+  ],
+  [413, { "Content-Type": "application/problem+json" }, "too long", "the oracle says: too long\n"],
   [200, { "Assay-Verdict": "matching" }, "", "no response from the oracle"],
   [400, { "Content-Type": "application/problem+json" }, 'no lab "zap"', 'says: no lab "zap"\n'],
   [

@@ -14,7 +14,7 @@ const folder = temporaryFolder();
 let search: ManualSearch;
 
 beforeAll(async () => {
-  const [, index] = [...manualFiles("", "")].find(([path]) => path.endsWith(".json"));
+  const [, index] = [...(await manualFiles("", ""))].find(([path]) => path.endsWith(".json"));
   search = await createManualSearch(JSON.parse(String(index)));
 });
 

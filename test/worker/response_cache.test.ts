@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { StreamedDigest } from "../../src/api/http/digest.ts";
 import { hex } from "../../src/base/hex.ts";
-import { sha256 } from "../../src/base/sha256.ts";
+import { sha256 } from "../../src/base/sha256_digest.ts";
 import { call, dumpOf, post } from "./client.ts";
 
 const EXPECTED = "/v1/labs/zab/expected?scenario=C";

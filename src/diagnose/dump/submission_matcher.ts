@@ -1,5 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
-import { sha256, sha256Hex } from "../../base/sha256.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { sha256 } from "../../base/sha256_digest.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { FindingEvidence } from "../findings.ts";
 import type { TransportCorruption } from "../transport/corruption_bugs.ts";

@@ -18,6 +18,7 @@ import {
   suggestExplain,
   textStep,
 } from "../suggested_steps.ts";
+import { downloadJobCommand } from "../text_parts/curl_command.ts";
 import { givenParameters } from "../text_parts/local_commands.ts";
 import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
@@ -109,6 +110,6 @@ function suggestExam(
     return { text, command, note };
   }
   const settings = `ORACLE=${origin} LAB=${lab}${suite ? ` SUITE=${suite}` : ""} PROGRAM=${YOUR_PROGRAM}`;
-  const command = `curl -fsSO ${origin}/post_dumps.sh && ${settings} bash post_dumps.sh`;
+  const command = `${downloadJobCommand(origin)} && ${settings} bash post_dumps.sh`;
   return { text, command, note };
 }

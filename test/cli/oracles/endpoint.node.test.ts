@@ -185,6 +185,17 @@ describe("an oracle over HTTP", () => {
       (_, __, response) => response.writeHead(403, { "Content-Type": "text/html" }).write("<h1>"),
       "it needs. On Cloudflare, also check Bot Fight Mode and Browser Integrity Check.",
     ],
+    [
+      "a proxy's 413",
+      (_, __, response) => response.writeHead(413, { "Content-Type": "text/html" }).write("<h1>"),
+      /HTTP 413; a proxy refused the upload as too large, so raise its limit$/,
+    ],
+    [
+      "its own 413",
+      (_, __, response) =>
+        response.writeHead(413, { "Content-Type": "application/problem+json" }).write("{}"),
+      /returned HTTP 413: \{\}$/,
+    ],
   ])("that answers %s is an error", async (_, handler, message) => {
     const { url } = await serve(handler);
     await expect(

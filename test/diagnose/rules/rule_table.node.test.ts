@@ -69,8 +69,9 @@ test("the build rejects a step id that isn't in the specification", () => {
   );
 });
 
+const pages = await manualFiles("", "");
+
 test("every rule and step has exactly one anchor in its page, and headings keep theirs", () => {
-  const pages = manualFiles("", "");
   const ids = RULES.flatMap(({ id, steps }) =>
     steps.length > 0 ? [id, ...steps.map((step) => step.id)] : [],
   );
@@ -82,13 +83,13 @@ test("every rule and step has exactly one anchor in its page, and headings keep 
 });
 
 test("bug markers appear neither in quoted rules nor in the served manual", () => {
-  const leaking = [...manualFiles("", "")].filter(([, text]) => /!-- ?bugs/.test(String(text)));
+  const leaking = [...pages].filter(([, text]) => /!-- ?bugs/.test(String(text)));
   expect(leaking.map(([path]) => path)).toEqual([]);
   expect(JSON.stringify(RULES)).not.toContain("<!--");
 });
 
 test("in the served manual, a known bug links to its step instead of the heading", () => {
-  const markup = String(manualFiles("", "").get("/specification/zab.html"));
+  const markup = String(pages.get("/specification/zab.html"));
   expect(markup).toContain('<a href="#become_leader.3">become_leader, step 3</a>');
   expect(markup).toContain('<a href="/specification/kernel#splitmix64.c">splitmix64</a>');
 });

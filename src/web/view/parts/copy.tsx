@@ -1,4 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
+import { isLoopback } from "../../../report/text_parts/curl_command.ts";
+import { copyToClipboard } from "../../clipboard.ts";
 import { withoutFlagBreaks } from "./flag_text.tsx";
 
 /** A line of code, with a button that copies it. */
@@ -38,12 +40,8 @@ export function CopyButton({
     return () => clearTimeout(timer);
   }, [state]);
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(typeof text === "function" ? text() : text);
-      setState("copied");
-    } catch {
-      setState("can't copy here");
-    }
+    const isCopied = await copyToClipboard(typeof text === "function" ? text() : text);
+    setState(isCopied ? "copied" : "can't copy here");
   };
   return (
     <button
@@ -59,7 +57,7 @@ export function CopyButton({
 }
 
 /** Whether this page has a loopback URL, which other computers can't open. */
-export const IS_LOCAL = /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
+export const IS_LOCAL = isLoopback(location.origin);
 
 /** Copies the link to the current view. Shows a hint if other computers can't open it. */
 export function CopyLink({ link }: { link: string | (() => string) }) {

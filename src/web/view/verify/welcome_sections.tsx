@@ -3,6 +3,7 @@ import { specificationOf } from "../../../report/diagnosis/specification_address
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { manualPageOf } from "../../../report/manual_address.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
+import { downloadJobCommand } from "../../../report/text_parts/curl_command.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { withoutFlagBreaks } from "../parts/flag_text.tsx";
 
@@ -65,7 +66,7 @@ function ServedHint({ lab: { id, total, replaces, error } }: { lab: ServedPrevie
 export function CiSection({ lab, origin, Copy }: SectionProps & { origin: string }) {
   const suite = "suite" in lab ? ` SUITE=${lab.suite}` : "";
   const text = [
-    `curl -fsS -O '${origin}/post_dumps.sh'`,
+    `${downloadJobCommand(origin)} &&`,
     `ORACLE='${origin}' LAB=${lab.id}${suite} PROGRAM=./${lab.program} bash post_dumps.sh`,
   ].join("\n");
   return (

@@ -1,0 +1,23 @@
+/** Returns whether the text reached the clipboard. Call this directly from a click's handler. */
+export async function copyToClipboard(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return copyAsSelection(text);
+  }
+}
+
+/** Pages served over plain HTTP have no Clipboard API, but can still copy a selection. */
+function copyAsSelection(text: string): boolean {
+  const focused = document.activeElement;
+  const field = Object.assign(document.createElement("textarea"), { readOnly: true, value: text });
+  // Keep the field inside the window, or selecting it would scroll the page.
+  Object.assign(field.style, { position: "fixed", top: "0", opacity: "0" });
+  document.body.append(field);
+  field.select();
+  const isCopied = document.execCommand("copy");
+  field.remove();
+  if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+  return isCopied;
+}

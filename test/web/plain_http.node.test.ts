@@ -1,0 +1,56 @@
+import { chromium } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
+import { dropFile, launchOptions } from "../../scripts/support/browser.ts";
+import { ORACLE } from "./pages.ts";
+
+/** Opens the web UI under `host`, in a browser of its own. `urls` collects what it loads. */
+async function openUnder(host: string) {
+  const { hostname, port } = new URL(ORACLE);
+  const options = launchOptions();
+  const rules = [`--host-resolver-rules=MAP ${host} ${hostname}`, "--no-proxy-server"];
+  const browser = await chromium.launch({ ...options, args: [...options.args, ...rules] });
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  const urls: string[] = [];
+  page.context().on("request", (request) => urls.push(request.url()));
+  page.setDefaultTimeout(60_000);
+  await page.goto(`http://${host}:${port}/`, { waitUntil: "networkidle" });
+  const dump = await (await fetch(`${ORACLE}/v1/labs/zab/expected?scenario=A&format=dump`)).bytes();
+  dump[29] = 4;
+  const checkWrongDump = async () => {
+    await dropFile(page, "zab-A.bin", dump);
+    await page.getByText("last_zxid.counter").first().waitFor();
+  };
+  return { page, urls, checkWrongDump };
+}
+
+const isFallback = (url: string) => url.includes("/sha2-");
+
+test("over plain HTTP, the page copies commands and reports on a dump", async () => {
+  const { page, urls, checkWrongDump } = await openUnder("assay.test");
+  expect(await page.evaluate(() => isSecureContext)).toBe(false);
+  const button = page.getByRole("button", { name: "the commands for CI" });
+  await button.click();
+  expect(await button.evaluate((element) => element === document.activeElement)).toBe(true);
+  await page.evaluate(() =>
+    addEventListener(
+      "paste",
+      (event) => {
+        document.title = event.clipboardData.getData("text/plain");
+        event.stopImmediatePropagation();
+      },
+      { capture: true, once: true },
+    ),
+  );
+  await page.keyboard.press("ControlOrMeta+V");
+  await expect.poll(() => page.title()).toMatch(/^curl .* --max-redirs 0 http:.* && ORACLE=/);
+  await checkWrongDump();
+  expect(urls.some(isFallback)).toBe(true);
+  expect(await page.getByRole("alert").allTextContents()).toEqual([]);
+});
+
+test("on localhost, the page uses WebCrypto", async () => {
+  const { urls, checkWrongDump } = await openUnder("localhost");
+  await checkWrongDump();
+  expect(urls.filter(isFallback)).toEqual([]);
+});
