@@ -61,7 +61,7 @@ export async function buildLabs(labs: string, page: string, check?: Check): Prom
       served.push({ id, version: lab.sha256 });
       const labFileCount = countFiles(join(fresh, id));
       assets += labFileCount;
-      warnings.push(...findWarnings(folder, lab).map((warning) => `${folder}: ${warning}`));
+      warnings.push(...(await findWarnings(folder, lab)).map((warning) => `${folder}: ${warning}`));
       warnings.push(...checkAssetCount(folder, labFileCount, assets));
     }
     if (served.length === 0) rmSync(built, { recursive: true, force: true });
@@ -105,9 +105,9 @@ function findLinkedLabs(labs: string): string[] {
     .sort();
 }
 
-function findWarnings(folder: string, lab: RecordedLab): string[] {
+async function findWarnings(folder: string, lab: RecordedLab): Promise<string[]> {
   const warnings = [...lab.warnings];
-  const unrecorded = describeUnrecordedCases(lab);
+  const unrecorded = await describeUnrecordedCases(lab);
   if (unrecorded !== null) warnings.push(unrecorded);
   // Warn about a nested copy, which repeating `cp -r NAME labs/NAME` creates.
   if (globSync(`${lab.id}/${LAB_MARKERS}`, { cwd: folder }).length > 0) {

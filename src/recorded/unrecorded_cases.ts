@@ -1,7 +1,13 @@
 import { plural } from "../base/text/plural.ts";
 import { CONFIG_FILE } from "./lab_files.ts";
 import type { RecordedCase } from "./read_cases.ts";
-import { CASES_FILE, expectationOf, inputError, type RecordedLab } from "./recorded_lab.ts";
+import {
+  CASES_FILE,
+  expectationOf,
+  hasChangedInput,
+  inputError,
+  type RecordedLab,
+} from "./recorded_lab.ts";
 
 const SHOWN_CASES = 12;
 
@@ -11,15 +17,14 @@ export function describeCases(cases: readonly RecordedCase[]): string {
 }
 
 /** Describes the cases to record before an oracle can serve the suite; null if there are none. */
-export function describeUnrecordedCases(lab: RecordedLab): string | null {
+export async function describeUnrecordedCases(lab: RecordedLab): Promise<string | null> {
   const missing = lab.cases.filter(
     (testCase) => !testCase.isRejected && expectationOf(lab, testCase) === undefined,
   );
   if (missing.length === 0) return null;
+  const changed = missing.find((testCase) => hasChangedInput(lab, testCase));
+  if (changed !== undefined) return inputError(lab, changed);
   const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
   const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES_FILE, "flags"];
-  return (
-    missing.map((testCase) => inputError(lab, testCase)).find((text) => text !== null) ??
-    `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`
-  );
+  return `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`;
 }

@@ -33,7 +33,7 @@ export interface LabAdapter {
   readonly withCaching: CachingWrapper;
   document(): Promise<LabDocument>;
   /** The published scenarios. */
-  scenarios(): ScenarioDocument[];
+  scenarios(): Promise<ScenarioDocument[]>;
   scenario(id: string): Promise<ScenarioDocument>;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;

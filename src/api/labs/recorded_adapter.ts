@@ -106,7 +106,7 @@ export async function adaptRecordedLab(
     suites: async () => recordedSuites(lab),
     suite: async (name) => ({
       summary: findOrThrow(recordedSuites(lab), name, "suite", `${id} has no suite`),
-      scenarios: allScenarios(lab),
+      scenarios: await allScenarios(lab),
     }),
     ...(lab.hasInputs && { inputs: lab.cases, leftOut: lab.leftOut }),
     printsHash: lab.printsHash,
@@ -121,8 +121,8 @@ export async function adaptRecordedLab(
  * Lists the scenarios. Throws a Problem if any case is unrecorded, so that a CI job can't pass by
  * skipping it.
  */
-function allScenarios(lab: RecordedLab): ScenarioDocument[] {
-  const issue = describeUnrecordedCases(lab);
+async function allScenarios(lab: RecordedLab): Promise<ScenarioDocument[]> {
+  const issue = await describeUnrecordedCases(lab);
   if (issue === null) return recordedScenarios(lab);
   const detail = `${lab.id}/${issue}`;
   throw new Problem("lab-file", [{ detail }]);

@@ -39,7 +39,7 @@ export function adaptSimulatedLab(
       return response;
     },
     document: async () => labDocument(lab, await computeVersions(lab)),
-    scenarios: () => lab.scenarios.map(toDocument),
+    scenarios: async () => lab.scenarios.map(toDocument),
     async scenario(name) {
       const namedScenario = await lookUpScenario(lab, name);
       if (namedScenario === null) {

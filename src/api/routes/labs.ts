@@ -64,7 +64,7 @@ export const listScenarios = defineEndpoint({
   isForAnyLab: true,
   responses: { 200: { description: "The scenarios", content: json(scenariosSchema) } },
   handle: ({ lab }) =>
-    lab.withCaching(["scenarios"], async () => jsonResponse({ scenarios: lab.scenarios() })),
+    lab.withCaching(["scenarios"], async () => jsonResponse({ scenarios: await lab.scenarios() })),
 });
 
 export const getScenario = defineEndpoint({

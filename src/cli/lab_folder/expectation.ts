@@ -5,7 +5,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   digestsSha256,
   expectationOf,
-  inputError,
+  hasChangedInput,
   type RecordedLab,
 } from "../../recorded/recorded_lab.ts";
 import { UsageError } from "../usage.ts";
@@ -59,7 +59,7 @@ export async function servedExpectation(
   lab: RecordedLab,
   testCase: RecordedCase,
 ): Promise<Expectation> {
-  const known = inputError(lab, testCase) === null ? expectationOf(lab, testCase) : undefined;
+  const known = hasChangedInput(lab, testCase) ? undefined : expectationOf(lab, testCase);
   if (known === undefined) return readExpectation(source, testCase);
   const dump = once(() => orNoExpectation(source.dumpOf(testCase)));
   const digests = once(() => orNoExpectation(source.digestsOf(testCase)));

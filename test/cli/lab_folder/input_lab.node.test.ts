@@ -132,6 +132,25 @@ test("outputs can be recorded, and an input that changed since isn't the program
   expect((await assay("record", lab, "cat")).code).toBe(2);
 });
 
+test.each([
+  [
+    "a\nb\n",
+    "a\r\nb\r\n",
+    `a.in: only its line ends changed after recording, from LF to CRLF. To stop git from converting them, add the line "* -text" to .gitattributes in the lab's folder. Then delete the inputs and check them out again before you commit.`,
+  ],
+  ["a\r\nb\r\n", "a\nb\n", /from CRLF to LF\..* copy them from where the lab was recorded\.$/],
+  ["a\nb\n", "a\r\nc\r\n", /the input changed after recording/],
+  ["a\nb\n", "a\rb\r", /the input changed after recording/],
+  ["a\nb\n", "a\nb", /the input changed after recording/],
+])("an input that changed from %j to %j is an error", async (before, after, message) => {
+  const lab = writeLab("input: '*.in'", { "a.in": before });
+  await assay("record", lab, "cat");
+  write(lab, "a.in", after);
+  const { code, cases } = await exam(lab, "cat");
+  expect(code).toBe(2);
+  expect(cases[0]?.trouble?.message).toMatch(message);
+});
+
 const PROTO = {
   "p/a.proto": 'syntax = "proto3"; import "b.proto"; message A { int32 id = 1; B b = 2; }',
   "b.proto": 'syntax = "proto3"; message B {}',
