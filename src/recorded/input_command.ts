@@ -3,9 +3,12 @@ import { copyName } from "./input_cases.ts";
 import type { CaseInput } from "./read_cases.ts";
 
 /** Stands for the input's path in a command. Without it, the input goes to stdin. */
-const INPUT_PLACEHOLDER = "{input}";
+export const INPUT_PLACEHOLDER = "{input}";
 /** Matches the placeholder, and the quoted or escaped parts of a command. */
 const PARTS = /\{input\}|'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
+
+/** The files that replace a command's placeholders, by placeholder: `{input}` and `{dump}`. */
+export type PlaceholderPaths = Readonly<Record<string, string | undefined>>;
 
 export function takesPath(command: string): boolean {
   return command.includes(INPUT_PLACEHOLDER);

@@ -6,10 +6,16 @@ import { InterruptedError } from "../../base/run_context.ts";
 import type { ProcessEnd } from "../../engine/verdict/ending.ts";
 import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
-import { type LauncherEvent, type LaunchRequest, runLauncher } from "./launcher_process.ts";
+import {
+  type Launch,
+  type LauncherEvent,
+  type LauncherOrder,
+  runLauncher,
+} from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { defineProcessGroups, processGroups } from "./process_groups.ts";
-import { plainWords } from "./program_command.ts";
+import { IS_WINDOWS } from "./windows_command.ts";
+import { killWindowsTree } from "./windows_process.ts";
 
 /**
  * Starts programs from a small helper process, the launcher. Each spawn copies the parent's page
@@ -68,7 +74,14 @@ class PendingProgram {
   }
 }
 
-/** A program in its own process group. */
+/** What the launcher does for a started program. */
+interface ProgramControls {
+  /** Kills the program and its background processes. */
+  kill(): void;
+  forget(): void;
+}
+
+/** A program in its own process group, except on Windows. */
 export class StartedProgram {
   /** Null while the program runs. */
   ending: ProcessEnd | null = null;
@@ -80,16 +93,16 @@ export class StartedProgram {
   /** `ended` resolves when the process exits, `closed` when its output has been read as well. */
   readonly ended: Promise<ProcessEnd>;
   readonly closed: Promise<ProcessEnd>;
-  private readonly forget: () => void;
+  private readonly controls: ProgramControls;
 
   constructor(
     group: number,
     streams: readonly [Socket, Socket],
     ended: Promise<ProcessEnd>,
-    forget: () => void,
+    controls: ProgramControls,
   ) {
     this.group = group;
-    this.forget = forget;
+    this.controls = controls;
     [this.stdout, this.stderr] = streams;
     this.ended = ended.then((ending) => {
       this.ending = ending;
@@ -104,7 +117,7 @@ export class StartedProgram {
 
   /** Kills the program and its background processes. */
   kill(): void {
-    processGroups.signalGroup(this.group, "SIGKILL");
+    this.controls.kill();
     // Close the streams, which a child that left the group could otherwise hold open forever.
     this.stdout.destroy();
     this.stderr.destroy();
@@ -113,13 +126,13 @@ export class StartedProgram {
   /** Frees the program's resources. Call this once its result is known. */
   release(): void {
     this.kill();
-    this.forget();
+    this.controls.forget();
   }
 }
 
 /** Kills programs that Assay stops early, with their descendants in other process groups. */
 export function abortPrograms(programs: readonly StartedProgram[]): void {
-  processGroups.killWithDescendants(programs.map(({ group }) => group));
+  if (!IS_WINDOWS) processGroups.killWithDescendants(programs.map(({ group }) => group));
   for (const program of programs) program.kill();
 }
 
@@ -138,14 +151,14 @@ class Launcher {
       tmpdir().length < MAX_FOLDER_LENGTH ? tmpdir() : "/tmp",
     );
     this.pipes = new NamedPipes(folder);
-    const isWindows = process.platform === "win32";
-    const address = isWindows ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, "programs");
+    const address = IS_WINDOWS ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, "programs");
     createServer((socket) => this.accept(socket))
       .on("error", (error) => this.end(error))
       .listen(address)
       .unref();
     const args = [folder, address, HEADER_BYTES].map((value) => JSON.stringify(value));
-    const script = `(${runLauncher})(require, ${defineProcessGroups}, ${args})`;
+    const killTree = IS_WINDOWS ? killWindowsTree : null;
+    const script = `(${runLauncher})(require, ${defineProcessGroups}, ${killTree}, ${args})`;
     const { NODE_OPTIONS: _, ...env } = process.env;
     // Detach the launcher, so that Ctrl-C in a terminal doesn't kill it before the programs.
     this.child = spawn(process.execPath, [...MINIMAL_NODE_FLAGS, "-e", script], {
@@ -162,7 +175,7 @@ class Launcher {
   }
 
   async start(
-    line: string,
+    launch: Launch,
     env: NodeJS.ProcessEnv,
     cwd: string,
     stdin?: string,
@@ -175,15 +188,14 @@ class Launcher {
     const forget = (): void => {
       this.pending.delete(id);
       this.programs.delete(id);
-      this.child.send({ ended: id });
+      this.send({ ended: id });
       if (this.pending.size === 0) this.child.channel?.unref();
     };
     const unread: (NamedPipe | null)[] = [];
     try {
       for (const _ of pending.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
-      const words = plainWords(line);
-      this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies LaunchRequest);
+      this.send({ id, ...launch, cwd, env, stdin, pipes });
       const group = await pending.group.promise;
       for (const stream of pending.streams) {
         const pipe = unread.shift();
@@ -191,7 +203,9 @@ class Launcher {
       }
       const [stdout, stderr] = pending.streams;
       const streams = [await stdout.promise, await stderr.promise] as const;
-      const program = new StartedProgram(group, streams, pending.ending.promise, forget);
+      const kill = () =>
+        IS_WINDOWS ? this.send({ kill: id }) : processGroups.signalGroup(group, "SIGKILL");
+      const program = new StartedProgram(group, streams, pending.ending.promise, { kill, forget });
       this.programs.set(id, program);
       if (id <= this.lastCancelledId) abortPrograms([program]);
       return program;
@@ -205,6 +219,10 @@ class Launcher {
   killAll(): void {
     this.lastCancelledId = this.lastId;
     abortPrograms([...this.programs.values()]);
+  }
+
+  private send(order: LauncherOrder): void {
+    this.child.send(order);
   }
 
   /** If the launcher dies, fails its programs with its stderr. */
@@ -255,18 +273,18 @@ let current: Launcher | null = null;
 let isStopped = false;
 
 /**
- * Starts a shell command, with the file `stdin` or nothing as its input. Throws an InterruptedError
+ * Starts a program, with the file `stdin` or nothing as its input. Throws an InterruptedError
  * after {@link stopPrograms}.
  */
 export async function startProgram(
-  line: string,
+  launch: Launch,
   env: NodeJS.ProcessEnv,
   cwd = process.cwd(),
   stdin?: string,
 ): Promise<StartedProgram> {
   if (isStopped) throw new InterruptedError();
   current ??= new Launcher();
-  return current.start(line, env, cwd, stdin);
+  return current.start(launch, env, cwd, stdin);
 }
 
 /**

@@ -1,20 +1,29 @@
-import type { SpawnOptions } from "node:child_process";
+import type { ChildProcess, SpawnOptions } from "node:child_process";
 import type { Socket } from "node:net";
 import type { defineProcessGroups } from "./process_groups.ts";
+import type { killWindowsTree } from "./windows_process.ts";
 
 /** The code of the launcher process, and its messages. launcher.ts starts it. */
 
-export interface LaunchRequest {
-  readonly id: number;
-  readonly line: string;
-  /** `line` split into words, if it needs no shell. A shell costs as much as a short program. */
+/** How to start a program. At least one of the two ways is given. */
+export interface Launch {
+  /** The program and its arguments, if it needs no shell, which costs as much as a short run. */
   readonly words: readonly string[] | null;
+  /** The command for the shell, to use if `words` is null or can't be started. */
+  readonly line: string | null;
+}
+
+export interface LaunchRequest extends Launch {
+  readonly id: number;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
   readonly stdin: string | undefined;
   /** Named pipes for stdout and stderr. A null stream uses a socket instead. */
   readonly pipes: readonly (string | null)[];
 }
+
+/** Assay's message to start a program, to kill one (only on Windows), or to forget one. */
+export type LauncherOrder = LaunchRequest | { readonly kill: number } | { readonly ended: number };
 
 /** The launcher's message that a program has started, failed to start, or exited. */
 export type LauncherEvent = { readonly id: number } & (
@@ -30,15 +39,20 @@ export type LauncherEvent = { readonly id: number } & (
 export function runLauncher(
   load: NodeJS.Require,
   defineGroups: typeof defineProcessGroups,
+  killTree: typeof killWindowsTree | null,
   folder: string,
   address: string,
   headerBytes: number,
 ): void {
-  const { spawn }: typeof import("node:child_process") = load("node:child_process");
+  const { spawn, spawnSync }: typeof import("node:child_process") = load("node:child_process");
   const { connect }: typeof import("node:net") = load("node:net");
   const { closeSync, constants, openSync, rmSync }: typeof import("node:fs") = load("node:fs");
   const { killWithDescendants } = defineGroups(load("node:fs"), load("node:child_process"));
-  const groups = new Map<number, number>();
+  const children = new Map<number, ChildProcess>();
+  const killed = new WeakSet<ChildProcess>();
+  const kill = (child: ChildProcess | undefined): void => {
+    if (child && !killed.has(child) && killTree?.(child, spawnSync, process.env)) killed.add(child);
+  };
   const send = (event: LauncherEvent): void => {
     if (process.connected) process.send?.(event);
   };
@@ -47,25 +61,21 @@ export function runLauncher(
       const socket = connect(address).on("error", reject);
       socket.write(header.padStart(headerBytes), () => resolve(socket));
     });
-  const withoutShell = ([file = "", ...args]: readonly string[], options: SpawnOptions) => {
+  const withoutShell = ([file = "", ...args]: readonly string[], options: SpawnOptions) =>
+    // Set PWD, as a shell would.
+    spawn(file, args, { ...options, env: { ...options.env, PWD: `${options.cwd}` } });
+  const spawnProgram = ({ words, line }: Launch, options: SpawnOptions): ChildProcess => {
+    if (line === null) return withoutShell(words ?? [], options);
     try {
-      // Set PWD, as a shell would.
-      const env = { ...options.env, PWD: `${options.cwd}` };
-      const child = spawn(file, args, { ...options, env }).on("error", () => {});
-      return child.pid === undefined ? null : child;
+      const child = words && withoutShell(words, options).on("error", () => {});
+      if (child?.pid !== undefined) return child;
     } catch {
-      return null;
+      // The shell either finds the command, or prints why it can't.
     }
+    return spawn(line, { ...options, shell: true });
   };
-  const start = async ({
-    id,
-    line,
-    words,
-    cwd,
-    env,
-    stdin,
-    pipes,
-  }: LaunchRequest): Promise<void> => {
+  const start = async (request: LaunchRequest): Promise<void> => {
+    const { id, cwd, env, stdin, pipes } = request;
     const outputs: (number | Socket)[] = [];
     let input: number | undefined;
     // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's
@@ -76,21 +86,22 @@ export function runLauncher(
         outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
       }
       if (stdin !== undefined) input = openSync(stdin, "r");
-      // Give the program its own process group, so that its children can be killed with it.
-      const options: SpawnOptions = {
-        detached: true,
+      const child = spawnProgram(request, {
+        // Give the program its own process group, so that its children can be killed with it. On
+        // Windows, detaching would instead take away its console, and with it a shell's output.
+        detached: killTree === null,
+        windowsHide: true,
         stdio: [input ?? "ignore", ...outputs],
         cwd,
         env,
-      };
-      // If the direct spawn fails, fall back to the shell, which either finds the command or prints
-      // why it can't.
-      const child =
-        (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
+      });
       child.on("error", ({ message }) => send({ id, error: message }));
-      child.on("exit", (code, signal) => send({ id, code, signal }));
+      // Windows gives a killed process the exit code 1, which would look like a rejection.
+      child.on("exit", (code, signal) =>
+        send(killed.has(child) ? { id, code: null, signal: "SIGKILL" } : { id, code, signal }),
+      );
       if (child.pid !== undefined) {
-        groups.set(id, child.pid);
+        children.set(id, child);
         send({ id, pid: child.pid });
       }
     } finally {
@@ -102,13 +113,15 @@ export function runLauncher(
       }
     }
   };
-  process.on("message", (message: LaunchRequest | { readonly ended: number }) => {
-    if ("ended" in message) groups.delete(message.ended);
+  process.on("message", (message: LauncherOrder) => {
+    if ("ended" in message) children.delete(message.ended);
+    else if ("kill" in message) kill(children.get(message.kill));
     else start(message).catch((error) => send({ id: message.id, error: String(error) }));
   });
   process.on("disconnect", () => {
     rmSync(folder, { recursive: true, force: true });
-    killWithDescendants([...groups.values()]);
+    if (killTree !== null) children.forEach(kill);
+    else killWithDescendants([...children.values()].map(({ pid }) => pid as number));
     process.exit();
   });
 }

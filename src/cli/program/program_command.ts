@@ -1,8 +1,16 @@
 import { spawnSync } from "node:child_process";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
+import { DUMP_PLACEHOLDER } from "../../recorded/case_output.ts";
+import {
+  INPUT_PLACEHOLDER,
+  type PlaceholderPaths,
+  withPath,
+} from "../../recorded/input_command.ts";
 import { isFile, isFolder } from "../files.ts";
 import { type CommandLine, requireText } from "../options.ts";
+import type { Launch } from "./launcher_process.ts";
+import { findWindowsProgram, IS_WINDOWS, planWindowsLaunch } from "./windows_command.ts";
 
 /**
  * The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing.
@@ -17,7 +25,9 @@ export function programOf(commandLine: CommandLine): string {
  */
 export function quoteProgram(command: string): string {
   const ends = [...command.matchAll(/ |$/g)].map(({ index }) => index);
-  const end = ends.find((offset) => isFile(command.slice(0, offset)));
+  const isProgram = (path: string) =>
+    isFile(path) || (IS_WINDOWS && findWindowsProgram(path) !== null);
+  const end = ends.find((offset) => isProgram(command.slice(0, offset)));
   return end === undefined ? command : shellWord(command.slice(0, end)) + command.slice(end);
 }
 
@@ -27,16 +37,29 @@ export function quoteProgram(command: string): string {
  */
 const NEEDS_SHELL = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read|type)$|=/;
 
+/** Puts the paths into a command for a POSIX shell. */
+export function withPaths(command: string, paths: PlaceholderPaths = {}): string {
+  const { [DUMP_PLACEHOLDER]: dump = DUMP_PLACEHOLDER, [INPUT_PLACEHOLDER]: input } = paths;
+  const withDump = command.replaceAll(DUMP_PLACEHOLDER, dump);
+  return input === undefined ? withDump : withPath(withDump, input);
+}
+
+/** Decides how to start a command with `args` on this system. */
+export function planLaunch(command: string, args = "", paths: PlaceholderPaths = {}): Launch {
+  if (IS_WINDOWS) return planWindowsLaunch(command, args, paths);
+  const line = `${withPaths(command, paths)} ${args}`;
+  return { words: plainWords(line), line };
+}
+
 /** Splits a command line into words if it can run without a shell. Otherwise returns null. */
 export function plainWords(line: string): string[] | null {
-  if (process.platform === "win32" || shellSyntaxIn(line) !== null) return null;
+  if (shellSyntaxIn(line) !== null) return null;
   const words = splitWords(line);
   return NEEDS_SHELL.test(words[0] ?? "") ? null : words;
 }
 
 /** Returns the shell's error message if a command line has a syntax error, or null. */
 export function shellSyntaxError(commandLine: string): string | null {
-  if (process.platform === "win32") return null;
   const { status, stderr } = spawnSync("/bin/sh", ["-n", "-c", commandLine], { encoding: "utf8" });
   return status === 0 ? null : (stderr.trim().split("\n")[0] ?? "");
 }

@@ -1,6 +1,7 @@
 import { type ProcessEnd, SHELL } from "../../engine/verdict/ending.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_command.ts";
+import { IS_WINDOWS, withCmdAdvice } from "./windows_command.ts";
 
 /** A shell's exit code for a command that it can't parse. */
 const SYNTAX_ERROR_CODE = 2;
@@ -12,6 +13,7 @@ export function withShellAdvice(
   command: string,
   args: string,
 ): RunFailure {
+  if (IS_WINDOWS) return withCmdAdvice(failure);
   if (failure.kind === "not-started") {
     const remedy = code === SHELL.notFound ? notFoundHint(command) : notExecutableHint(command);
     return remedy === null ? failure : { ...failure, message: `${failure.message}; ${remedy}` };

@@ -21,8 +21,8 @@ import { copyName } from "../../recorded/input_cases.ts";
 import {
   canSubstitutePath,
   commandWithInput,
+  INPUT_PLACEHOLDER,
   takesPath,
-  withPath,
 } from "../../recorded/input_command.ts";
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
@@ -163,17 +163,18 @@ export class UserProgram {
       const path = joinWords(this.command, args).includes(DUMP_PLACEHOLDER)
         ? temporary(DUMP_FILE)
         : "";
-      const program = this.command.replaceAll(DUMP_PLACEHOLDER, path);
-      const fed = testCase.input && (await provideInput(program, testCase.input, temporary));
+      const program = this.command;
+      const input = testCase.input && (await provideInput(program, testCase.input, temporary));
       const timed = {
         ...this.settings,
         // Don't apply --without to the case's own flags, whatever they are called.
         without: [],
         program,
+        paths: { [DUMP_PLACEHOLDER]: path, [INPUT_PLACEHOLDER]: input },
+        stdin: takesPath(program) ? undefined : input,
         environment: this.environment,
         isPerturbed,
         inputCase: testCase,
-        ...fed,
       };
       const ended = await runProgram(
         timed,
@@ -198,12 +199,12 @@ export class UserProgram {
   }
 }
 
-/** Passes the input to a command: the original file if possible, else a temporary copy. */
+/** Returns the input's path for a command: the original file if possible, else a temporary copy. */
 async function provideInput(
   program: string,
   input: CaseInput,
   temporary: (name: string) => string,
-) {
+): Promise<string> {
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
   // Check that the file exists, or the program's failure to open it would count as a rejection.
@@ -213,7 +214,7 @@ async function provideInput(
     file = temporary(copyName(input));
     writeFileSync(file, bytes);
   }
-  return takesPath(program) ? { program: withPath(program, file) } : { stdin: file };
+  return file;
 }
 
 export function outputFlag(after: number | null): string {

@@ -19,6 +19,14 @@ export const USAGE_EXIT_CODE = 2;
  */
 export const SHELL = { timedOut: 124, notExecutable: 126, notFound: 127, signal: 128 };
 const MAX_SIGNAL = 64;
+/** The exit code of a batch file whose program is missing. */
+const CMD_NOT_FOUND = 9009;
+const NOT_STARTED = [SHELL.notExecutable, SHELL.notFound, CMD_NOT_FOUND];
+/**
+ * The statuses with which Windows ends a crashed program, such as 0xC0000005 for an access
+ * violation. Higher ones come from a small negative exit code, as in `exit(-1)`.
+ */
+const WINDOWS_CRASH = { min: 0x8000_0000, max: 0xfffe_ffff };
 /** The signals that have the same number on Linux and macOS. */
 const SIGNALS: Readonly<Record<string, number>> = {
   SIGHUP: 1,
@@ -57,7 +65,7 @@ export function classifyRunFailure(
     );
   }
   if (code === 0) return null;
-  if (code === SHELL.notFound || code === SHELL.notExecutable) {
+  if (code !== null && NOT_STARTED.includes(code)) {
     return failure("not-started", `the shell could not run the program (exit code ${code})`);
   }
   if (caseKind.input === undefined) {
@@ -67,7 +75,10 @@ export function classifyRunFailure(
     }
   } else if (caseKind.rejectionCodes?.includes(shellCodeOf(end)) ?? isErrorExit(end, stderr)) {
     const what = caseKind.isRejected ? "the input" : "a valid input";
-    return failure("rejected", `the program rejected ${what} (exit code ${shellCodeOf(end)})`);
+    return failure(
+      "rejected",
+      `the program rejected ${what} (exit code ${code ?? shellCodeOf(end)})`,
+    );
   }
   if (code === SHELL.timedOut)
     return failure("timed-out", "the program didn't finish within the time limit");
@@ -82,16 +93,22 @@ export function classifyRunFailure(
  * sanitizer report.
  */
 export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
-  if (code === null || [0, SHELL.timedOut, SHELL.notExecutable, SHELL.notFound].includes(code))
-    return false;
+  if (code === null || [0, SHELL.timedOut, ...NOT_STARTED].includes(code)) return false;
+  if (isWindowsCrash(code)) return false;
   const isSignal = code < 0 || (code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL);
   // An uncaught exception counts as an error exit, because many parsers reject input that way.
   return !isSignal && [null, "exception"].includes(crashIn(stderr));
 }
 
+function isWindowsCrash(code: number): boolean {
+  return code >= WINDOWS_CRASH.min && code <= WINDOWS_CRASH.max;
+}
+
 /** For example, `was killed by SIGSEGV` or `exited with code 3`. */
 export function describeProcessEnd({ code, signal }: ProcessEnd): string {
   if (code !== null && code < 0) return `was killed by a signal (exit code ${code})`;
+  if (code !== null && isWindowsCrash(code))
+    return `crashed with Windows status 0x${code.toString(16).toUpperCase()}`;
   const name =
     signal ??
     Object.keys(SIGNALS).find(
@@ -108,6 +125,9 @@ function describeRejection({ rejectionCodes }: CaseKind, stderr: string): string
     : "a rejection";
 }
 
+/** The exit code as a POSIX shell would report it. */
 function shellCodeOf({ code, signal }: ProcessEnd): number {
+  // Keep the low byte of `exit(-1)`, so that the same rejection-codes work on Windows.
+  if (code !== null && code > WINDOWS_CRASH.max) return code & 0xff;
   return code ?? SHELL.signal + (SIGNALS[signal ?? ""] ?? MAX_SIGNAL);
 }

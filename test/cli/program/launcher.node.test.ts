@@ -1,7 +1,7 @@
 import { chmodSync } from "node:fs";
 import { expect, test } from "vitest";
 import { startProgram } from "../../../src/cli/program/launcher.ts";
-import { plainWords } from "../../../src/cli/program/program_command.ts";
+import { plainWords, planLaunch } from "../../../src/cli/program/program_command.ts";
 import { ROOT, run, temporaryFolder, write } from "../support.ts";
 
 /** program.node.test.ts covers reading a program's output and stopping it. */
@@ -9,7 +9,11 @@ import { ROOT, run, temporaryFolder, write } from "../support.ts";
 test("programs that run at once get their own output, environment and folder", async () => {
   const folders = Array.from({ length: 8 }, temporaryFolder);
   const printed = folders.map(async (folder, i) => {
-    const program = await startProgram('echo "$WHO $PWD"; exit $WHO', { WHO: `${i}` }, folder);
+    const program = await startProgram(
+      planLaunch('echo "$WHO $PWD"; exit $WHO'),
+      { WHO: `${i}` },
+      folder,
+    );
     const chunks: Buffer[] = [];
     program.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
     program.stderr.resume();
@@ -21,12 +25,14 @@ test("programs that run at once get their own output, environment and folder", a
 });
 
 test("a program in a folder that doesn't exist gets an error", async () => {
-  await expect(startProgram("true", process.env, "/nowhere/here")).rejects.toThrow("ENOENT");
+  await expect(startProgram(planLaunch("true"), process.env, "/nowhere/here")).rejects.toThrow(
+    "ENOENT",
+  );
 });
 
 test("a line that can't be started gets an error, and leaves nothing to wait for", async () => {
   const script = `const { startProgram } = await import("${ROOT}/src/cli/program/launcher.ts");
-    await startProgram("echo \\0", process.env).catch(() => console.log("refused"));`;
+    await startProgram({ words: null, line: "echo \\0" }, process.env).catch(() => console.log("refused"));`;
   const ended = await run(process.execPath, ["--input-type=module", "-e", script]);
   expect(ended).toMatchObject({ code: 0, stdout: "refused\n" });
 });

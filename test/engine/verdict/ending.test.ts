@@ -140,3 +140,26 @@ test.each([
 ])("the endings %j and %j have the same description: %s", (a, b, isSame) => {
   expect(describeProcessEnd(endOf(a)) === describeProcessEnd(endOf(b))).toBe(isSame);
 });
+
+test.each([
+  [0x7fff_ffff, undefined, "rejected"],
+  [0x8000_0000, undefined, "crashed"],
+  [0xc000_0005, undefined, "crashed"],
+  [0xc000_0005, [5], "crashed"],
+  [0xfffe_ffff, undefined, "crashed"],
+  [0xfffe_ffff, [255], "crashed"],
+  [0xffff_0000, undefined, "rejected"],
+  [0xffff_ffff, undefined, "rejected"],
+  [0xffff_ffff, [255], "rejected"],
+  [0xffff_ffff, [1], "crashed"],
+  [3, undefined, "rejected"],
+  [9009, undefined, "not-started"],
+])("on Windows, the status %i with the rejection codes %j is %s", (code, rejectionCodes, kind) => {
+  const testCase = { input: {}, isRejected: true, rejectionCodes };
+  expect(classifyRunFailure(endOf(code), "", testCase)?.kind).toBe(kind);
+});
+
+test("a Windows crash is shown in hex, and never counts as declining a flag", () => {
+  expect(describeProcessEnd(endOf(0xc000_0005))).toBe("crashed with Windows status 0xC0000005");
+  expect(isErrorExit(endOf(0xc000_0005), "")).toBe(false);
+});
