@@ -1,5 +1,6 @@
 // kvctl: runs the kv scenario that the flags describe, and prints the result.
 
+#include "binary_stdout.hpp"
 #include "events.hpp"
 #include "flags.hpp"
 #include "kv/cluster.hpp"
@@ -47,6 +48,7 @@ int main(int argc, char* argv[]) try {
     const std::string_view steps_flag = parameters.ends_at_heal() ? "--cut-until + 1" : "--ops";
     const Output output = cli::parse_output(flags, steps_flag, parameters.steps());
 
+    cli::use_binary_stdout();
     run(parameters, output);
     if (!std::cout.flush()) {
         std::cerr << "kvctl: cannot write to standard output\n";

@@ -1,6 +1,7 @@
 // The program of a cluster lab: runs the scenario that its flags describe and prints the result.
 #pragma once
 
+#include "binary_stdout.hpp"
 #include "cluster/cluster.hpp"
 #include "cluster/parameters.hpp"
 #include "events.hpp"
@@ -46,6 +47,7 @@ int run_program(std::string_view name, int argc, char* argv[]) try {
     const Parameters parameters = parse_parameters(flags);
     const cli::Output output = cli::parse_output(flags, "--rounds", parameters.rounds);
 
+    cli::use_binary_stdout();
     run<Node>(parameters, output);
     if (!std::cout.flush()) {
         std::cerr << name << ": cannot write to standard output\n";
