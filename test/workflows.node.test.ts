@@ -120,3 +120,17 @@ test("nightly.yml builds the Dockerfile, and runs the curl job against its image
     /docker build .*examples\/Dockerfile.*docker run .*bash post_dumps\.sh/s,
   );
 });
+
+test("nightly.yml examines the ports on Windows, with a package from Ubuntu", () => {
+  const { pack, windows } = readWorkflow("nightly").jobs;
+  expect([pack["runs-on"], windows["runs-on"], windows.needs]).toEqual([
+    "ubuntu-latest",
+    "windows-latest",
+    "pack",
+  ]);
+  expect(commandsOf(windows).at(-1)).toMatch(/for port in go cpp.*assay exam/s);
+});
+
+test("git converts no line ends, which would break the scripts in a clone made on Windows", () => {
+  expect(readFileSync(".gitattributes", "utf8")).toMatch(/^\* -text\n/);
+});

@@ -98,3 +98,61 @@ jobs:
           grep -E '^[0-9]+ passed, [1-9][0-9]* failed, 0 in trouble$' wrong.log
       - if: always()
         run: docker logs assay
+
+  pack:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm run tarball
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: package
+          path: assay.tgz
+          retention-days: 1
+
+  windows:
+    needs: pack
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        # Unlike PowerShell, bash ends a step at the first command that fails.
+        shell: bash
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: stable
+          cache: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: package
+      - run: npm install --global ./assay.tgz
+      - run: go build -C conformance/ports/go -o build/ ./cmd/...
+      # The runner already has MinGW, CMake and Ninja. Link statically, because Git's bash puts
+      # another version of MinGW's libraries on the PATH.
+      - name: Build the C++ port with MinGW
+        working-directory: conformance/ports/cpp
+        run: |
+          cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER=g++ -DCMAKE_EXE_LINKER_FLAGS=-static
+          cmake --build build --target programs
+      - name: Examine both ports
+        run: |
+          for port in go cpp; do
+            for lab in zab raft paxos kv; do
+              assay exam --lab "$lab" --suite basic --require dump,digests --program "conformance/ports/$port/build/${lab}ctl.exe"
+            done
+          done

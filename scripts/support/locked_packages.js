@@ -93,7 +93,11 @@ export function installSubset({ root, folder, names, title, runsScripts = false 
   // These override the user's settings, and those inherited from an npm that runs this script.
   const overrides = ["--include=optional", "--dry-run=false", `--ignore-scripts=${!runsScripts}`];
   const args = ["ci", ...overrides, "--no-audit", "--no-fund", "--loglevel=error"];
-  if (spawnSync("npm", args, { cwd: folder, stdio: "inherit" }).status !== 0) process.exit(2);
+  const { error, signal, status } = spawnSync("npm", args, { cwd: folder, stdio: "inherit" });
+  // In these two cases, npm hasn't printed a reason itself.
+  if (error !== undefined) console.error(`npm could not be started: ${error.message}`);
+  if (signal) console.error(`npm was killed by ${signal}`);
+  if (status !== 0) process.exit(2);
 }
 
 /**
