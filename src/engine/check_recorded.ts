@@ -114,17 +114,13 @@ async function findDamage(
   if (actual.length === expected.length || actual.length === 0) return null;
   // Skip large dumps, because each attempt copies the dump.
   if (Math.max(expected.length, actual.length) > 4 * LIMITS.diagnosed_dump_bytes) return null;
-  const { findLostNuls, findTransportBug, findWrapping } = await import(
-    "../diagnose/transport/damage.ts"
-  );
+  const { findTransportBug, findWrapping } = await import("../diagnose/transport/damage.ts");
   const isBinary = !isText(expected);
   // For text, check only for wrapping. The text comparison reports line endings and encodings
-  // itself. Suspect `curl -d` only for binary dumps, since a forgotten newline looks the same.
-  const damage =
-    !isBinary && findings.layout === null
-      ? findWrapping(expected, actual)
-      : await findTransportBug(expected, actual, { mayBePosted: isSubmitted && isBinary });
-  return damage ?? findLostNuls(expected, actual);
+  // itself.
+  if (!isBinary && findings.layout === null) return findWrapping(expected, actual);
+  // Suspect stripped bytes only in binary dumps. In text, a forgotten newline would look the same.
+  return findTransportBug(expected, actual, { mayBePosted: isSubmitted && isBinary });
 }
 
 /**

@@ -13,6 +13,7 @@ import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
 import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
+import { hasDoubtfulDamage } from "./files/custom_lab.ts";
 import { causeOfFiles } from "./files/files_cause_messages.ts";
 import type {
   DiagnosisDocument,
@@ -330,7 +331,7 @@ export function describeUntried(diagnosis: DiagnosisDocument | null): string | u
 
 /**
  * Lists the causes for a user's files. Corruption in transit and an encoding bug may both fit: an
- * integer that lost its zero bytes looks like a narrower one.
+ * integer that lost its zero bytes looks like a narrower one. Doubtful damage is listed last.
  */
 function causesInUserFiles(report: Report): Cause[] {
   const causes: Cause[] = [];
@@ -348,7 +349,9 @@ function causesInUserFiles(report: Report): Cause[] {
   }
   const mistake = causeOfFiles(report);
   if (mistake !== null) causes.push(plainCause("files", mistake, "reproduces"));
-  return causes.map((cause) => ({ ...cause, isOnly: causes.length === 1 }));
+  const isDoubtful = hasDoubtfulDamage(report);
+  const isOnly = causes.length === 1 && !isDoubtful;
+  return (isDoubtful ? causes.toReversed() : causes).map((cause) => ({ ...cause, isOnly }));
 }
 
 function causesOfDump(report: Report): Cause[] {

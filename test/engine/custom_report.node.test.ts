@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { recordedLabDocument } from "../../src/api/labs/recorded_documents.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
@@ -6,8 +6,8 @@ import { hashInsteadOf } from "../../src/base/text/sent_instead.ts";
 import { checkRecorded } from "../../src/engine/check_recorded.ts";
 import { compareInMemory } from "../../src/engine/files/compare_bytes.ts";
 import { openRecordedLab, recordedCase } from "../../src/recorded/recorded_lab.ts";
-import { certaintyLabel } from "../../src/report/cause.ts";
-import { shownDivergence } from "../../src/report/exam/summary.ts";
+import { certaintyLabel, isSure } from "../../src/report/cause.ts";
+import { reportInOneLine, shownDivergence } from "../../src/report/exam/summary.ts";
 import { summarizeReport } from "../../src/report/report_summary.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { renderText, reportBlocks } from "../../src/report/text.ts";
@@ -123,7 +123,6 @@ test.for([
   ["hex-text", Buffer.from(CORRECT.toString("hex"))],
   ["base64-text", Buffer.from(CORRECT.toString("base64"))],
   ["form-data", STRIPPED],
-  ["shell-variable", CORRECT.filter((byte) => byte !== 0)],
 ] as const)("damage in transit is the cause, and hides the row: %s", async ([bug, dump]) => {
   for (const layout of [BOOK, null]) {
     const report = await check(dump, { layout });
@@ -146,17 +145,32 @@ test.for<[string, Uint8Array, Setup]>([
   expect(report.files?.damage).toBeUndefined();
 });
 
-test.for([
-  ["a binary dump", "\x01\0\0\x07ab\0"],
-  ["long text", `${"line\n".repeat(2000)}a\0b\n`],
-])("a program that loses the NULs of %s isn't said to use curl", async ([, text]) => {
-  const dump = Buffer.from(text.replaceAll("\0", "").trimEnd());
-  const report = await check(dump, {
-    layout: null,
-    correct: Buffer.from(text),
-    isSubmitted: false,
+/** Each dump has a 0A, which `curl -d` would have removed too. */
+describe.for([
+  ["a missing terminator", "type: strz, encoding: ASCII", "ab\0", ["files"]],
+  ["missing padding", "size: 6", "ab\0\0\0\0", []],
+  ["a narrow integer", "type: u4", "\x05\0\0\0", ["files"]],
+  ["UTF-8 instead of UTF-16", "type: str, encoding: UTF-16LE, size: 4", "a\0b\0", []],
+])("%s, which loses every NUL,", ([, type, field, causesInLayout]) => {
+  const layout = `seq: [{id: head, size: 2}, {id: body, ${type}, -assay-culprit: Mind the body.}]`;
+  const correct = Buffer.from(`\x01\n${field}`);
+  const dump = correct.filter((byte) => byte !== 0);
+
+  test("isn't blamed on a shell variable in an exam", async () => {
+    for (const setup of [{ layout }, { layout: null }]) {
+      const report = await check(dump, { ...setup, correct, isSubmitted: false });
+      expect(report.files?.damage).toBeUndefined();
+    }
   });
-  expect(report.files?.damage?.bug).toBe("shell-variable");
+
+  test("keeps its row and its cause ahead of a shell variable if it is posted", async () => {
+    const report = await check(dump, { layout, correct });
+    const { causes } = summarizeReport(report);
+    expect(causes.map(({ id }) => id)).toEqual([...causesInLayout, "shell-variable"]);
+    expect(causes.some(isSure)).toBe(false);
+    expect(report.first_divergence?.culprit?.text).toBe("Mind the body.");
+    expect(reportInOneLine(report).includes("shell-variable")).toBe(causesInLayout.length === 0);
+  });
 });
 
 test("a file that lacks another's only 00 isn't blamed on a shell variable", async () => {

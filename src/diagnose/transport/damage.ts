@@ -1,7 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { CURL_FORM_DATA, CURL_OR_SHELL, SHELL_VARIABLE, STRAY_TEXT } from "./corruption_bugs.ts";
-import { isKeptInVariable, possibleCorruptions } from "./transport_corruption.ts";
+import { possibleCorruptions } from "./transport_corruption.ts";
 import { applyTransportBugs } from "./transports.ts";
 import { possibleWrappings } from "./wrappings.ts";
 
@@ -24,11 +24,6 @@ export async function findTransportBug(
       ({ bug, matches }) => !excluded.includes(bug) && matches(expected),
     )?.bug ?? null
   );
-}
-
-/** Like {@link findTransportBug}, but only for a shell variable. */
-export function findLostNuls(expected: Uint8Array, actual: Uint8Array): Bug | null {
-  return isKeptInVariable(expected, actual) ? SHELL_VARIABLE : null;
 }
 
 /** Like {@link findTransportBug}, but only for HTTP request encodings (wrappings.ts). */

@@ -92,7 +92,7 @@ export async function possibleCorruptions(
  * Whether `received` is the dump as $(...) keeps it: without any 00, and without final newlines,
  * of which echo adds one back. Requires a lost 00, since text often just lacks its final newline.
  */
-export function isKeptInVariable(dump: Uint8Array, received: Uint8Array): boolean {
+function isKeptInVariable(dump: Uint8Array, received: Uint8Array): boolean {
   const end = dump.findLastIndex((byte) => byte !== NUL && byte !== LINE_FEED) + 1;
   let length = 0;
   for (let i = 0; i < end; i++) if (dump[i] !== NUL && dump[i] !== received[length++]) return false;

@@ -12,9 +12,20 @@ export function hasCustomLayout({ provenance, files }: LabReport): boolean {
   return (provenance === "recorded" || provenance === "reference") && files?.read_as === "layout";
 }
 
+/** Duplicated from corruption_bugs.ts, to avoid loading the bug catalogue for a report. */
+const SHELL_VARIABLE = "shell-variable";
+
+/**
+ * Whether the damage may be a coincidence. A shell variable drops every NUL, but in a small dump so
+ * does a missing terminator, missing padding, a narrow integer or UTF-8 instead of UTF-16.
+ */
+export function hasDoubtfulDamage({ files }: Pick<Report, "files">): boolean {
+  return files?.damage?.bug === SHELL_VARIABLE;
+}
+
 /** Whether damage in transit is the only explanation, which makes the dump's values meaningless. */
 export function isDamaged({ files }: Pick<Report, "files">): boolean {
-  return files?.damage !== undefined && !files.cause;
+  return files?.damage !== undefined && !files.cause && !hasDoubtfulDamage({ files });
 }
 
 /**
