@@ -24,7 +24,7 @@ export const brokenRules: BrokenRules = {
 const stateMachine = state(
   "state machine",
   "the state machine",
-  "A replica doesn't store or apply operations correctly, or has the wrong id",
+  "Committed operations aren't applied correctly",
 );
 const value = workload("r3", "the generation of values", "The wrong values are generated");
 const drawn = workload(
@@ -47,7 +47,7 @@ export const places: Places = {
   },
   "u64.ts": workload("% keys", "the modulo operation", "The wrong keys or values are generated"),
   "state_machine.ts": stateMachine,
-  "operation_log.ts": { ...stateMachine, about: "the storage of the log" },
+  "operation_log.ts": { ...stateMachine, about: "the state machine or the storage of the log" },
   "memory.ts": { ...stateMachine, about: "the storage of the log or the state machine" },
   state: stateMachine,
   hold: stateMachine,

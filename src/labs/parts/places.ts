@@ -1,6 +1,7 @@
 /**
  * Describes a simulation function in the specification's terms, since users don't know its name.
- * `about` and `wrong` must be true of every mutation that is reported under them.
+ * `about` must be true of every mutation that is reported under it. The title, `wrong`, need only
+ * fit nearly all of them: widening it for a rare mutation would mislead about the common ones.
  */
 export interface RulePlace {
   /** Set for a helper that all rules call. A missing call is then blamed on the caller's rule. */
