@@ -28,9 +28,11 @@ export function renderJunit(answers: readonly Answer[]): string {
     ...(answer.exam.not_run > 0 ? [testOfNotRun(answer.exam.not_run)] : []),
     ...listProgramFailures(answers, i).map(testOfFailure),
   ]);
+  // junit-10.xsd allows `skipped` only on <testsuite>.
+  const { skipped: _, ...totals } = totalsOf(tests.flat());
   const lines = [
     `<?xml version="1.0" encoding="UTF-8"?>`,
-    `<testsuites${attributes({ name: TOOL })}${counts(tests.flat())}>`,
+    `<testsuites${attributes({ name: TOOL, ...totals })}>`,
     ...answers.flatMap((answer, i) => suite(answer, tests[i] ?? [])),
     "</testsuites>",
   ];
@@ -69,17 +71,17 @@ function testOfFailure({ kind, name, message }: ExamFailure): Test {
   return { name, result: { element, message, type: kind, body: message } };
 }
 
-function counts(tests: readonly Test[]): string {
+function totalsOf(tests: readonly Test[]) {
   const count = (element: string): number =>
     tests.filter(({ result }) => result?.element === element).length;
   const times = tests.flatMap(({ seconds }) => seconds ?? []);
-  return attributes({
+  return {
     tests: tests.length,
     failures: count("failure"),
     errors: count("error"),
     skipped: count("skipped"),
     time: times.length > 0 ? times.reduce((sum, time) => sum + time).toFixed(3) : null,
-  });
+  };
 }
 
 function suite(answer: Answer, tests: readonly Test[]): string[] {
@@ -90,7 +92,7 @@ function suite(answer: Answer, tests: readonly Test[]): string[] {
   const parts = [...(name === "" ? [] : [name.replaceAll(".", "_")]), exam.lab, exam.suite];
   const className = parts.join(".");
   return [
-    `  <testsuite${attributes({ name: title.join(" ") })}${counts(tests)}>`,
+    `  <testsuite${attributes({ name: title.join(" "), ...totalsOf(tests) })}>`,
     "    <properties>",
     ...Object.entries(exam.versions).map(
       ([name, value]) => `      <property${attributes({ name, value })}/>`,
