@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { paxos } from "../../src/labs/paxos/index.ts";
 import { describeMutation, ruleBrokenAt } from "../../src/report/diagnosis/mutation_messages.ts";
 
 const page = (name: string) => readFileSync(`docs/specification/${name}.md`, "utf8");
@@ -39,4 +40,18 @@ test.each(LABS)("causes and titles of $id correspond one to one", (lab) => {
   const pairs = new Set(titles.map(([key, title]) => `${ruleBrokenAt(lab, key)}: ${title}`));
   expect(new Set(titles.map(([, title]) => title)).size).toBe(pairs.size);
   expect(new Set(titles.map(([key]) => ruleBrokenAt(lab, key))).size).toBe(pairs.size);
+});
+
+test("a field with its sibling's value may be set or dumped wrongly, unlike a wider one", async () => {
+  const { changes } = await hypothesesOf(paxos);
+  const checkOf = async (id: string) => {
+    const [change] = await changes
+      .find((hypothesis) => hypothesis.id === `layout:${id}`)
+      .describe();
+    return describeMutation(paxos, change).fix;
+  };
+  expect(await checkOf("nodes[].my_ballot:value-of-promised")).toBe(
+    'Check where your program sets nodes[].my_ballot, and check how it is dumped against paxos.md, "Canonical dump".',
+  );
+  expect(await checkOf("nodes[].role:u32le")).not.toContain("sets");
 });

@@ -368,5 +368,8 @@ export interface ByteChange {
   readonly span_bytes?: number;
 }
 
+/** Begins the change in the id of a {@link ByteChange} that writes a sibling field's value. */
+export const VALUE_OF_SIBLING = "value-of-";
+
 /** The label that reports show for a {@link ByteChange} with an empty `kind`. */
 export const ALL_FIELDS = "all fields";

@@ -5,6 +5,7 @@ import {
   type IntegerField,
   type RepeatField,
   type TextField,
+  VALUE_OF_SIBLING,
 } from "./layout.ts";
 import {
   countFieldOf,
@@ -43,7 +44,7 @@ function addNeighbourChanges(
   for (const other of fields) {
     if (other === field || shapeOf(other) !== shape) continue;
     const sentence = `${kind} has the value of ${prefix}${other.name}.`;
-    changes.at(kind, `value-of-${other.name}`, sentence, { ...other, name: field.name });
+    changes.at(kind, VALUE_OF_SIBLING + other.name, sentence, { ...other, name: field.name });
   }
 }
 

@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { withoutFullStop } from "../../base/text/sentences.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses/hypotheses.ts";
-import { ALL_FIELDS } from "../../dumps/layout/layout.ts";
+import { ALL_FIELDS, VALUE_OF_SIBLING } from "../../dumps/layout/layout.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
@@ -124,9 +124,13 @@ export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
 }
 
 /** Says what to check. Mentions `name` only if it can't be mistaken for a plain word. */
-function fixOf({ of, section }: MutationDescription, name: string): string {
+function fixOf({ id, of, section }: MutationDescription, name: string): string {
+  const reference = section ?? "the specification";
+  // A wrong assignment gives the same bytes as writing the wrong field to the dump.
+  if (of === "layout" && id.includes(`:${VALUE_OF_SIBLING}`))
+    return `Check where your program sets ${name}, and check how it is dumped against ${reference}.`;
   const isNamed = of !== "simulation" || isIdentifier(name);
   const fieldPhrase = name === ALL_FIELDS ? name : `your ${name}`;
   const what = isNamed ? fieldPhrase : "your program";
-  return `Check ${what} against ${section ?? "the specification"}.`;
+  return `Check ${what} against ${reference}.`;
 }
