@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { scoreFirstLead } from "../../scripts/planted/first_lead.ts";
@@ -42,6 +43,7 @@ const CORRECT = rafts.build([]);
 /** A hash that no cause reproduces. */
 const UNKNOWN = "ab".repeat(32);
 
+const withTrailingBytes = (dump) => Buffer.concat([dump, dump.subarray(9, 30)]);
 const hashesOf = (program) => (line) => program.run(line, []);
 const examine = async (lab, run, suite = lab.suites[0]) =>
   (await examineProgram(lab, run, { suite, context })).exam;
@@ -173,6 +175,17 @@ next      `);
     for (const [format, output] of renderAll(exam)) expect(output, format).not.toContain("errata");
   });
 
+  test("lists them only with --details if the dump shown has trailing bytes", async () => {
+    const exam = await examine(raft, (line) => {
+      const { stdout, ...rest } = CORRECT.run(line.replace(/( --dump)?$/, " --dump"), ["dump"]);
+      if (stdout === undefined) return rest;
+      const dump = withTrailingBytes(stdout);
+      return { stdout: line.endsWith(" --dump") ? dump : hash("sha256", dump) };
+    });
+    const { failure, errata } = chooseAnswer(exam);
+    expect([failure.report.verdict, errata.isDetail]).toEqual(["trailing-bytes", true]);
+  });
+
   test("isn't scored by what the errata mention", () => {
     const [list] = /^errata .*(\n {10}.*)*/m.exec(renderExamText(EXAM));
     const plant = { lab: "raft", rules: ["prev_index"], is: ["splitmix64"] };
@@ -223,6 +236,7 @@ describe("the report on one dump or hash", () => {
         return reportOn(scenario, dump);
       },
     ],
+    ["it has trailing bytes", async () => reportOn(F, withTrailingBytes((await expected(F)).dump))],
     ["it isn't a dump", () => reportOn(F, Buffer.from("usage: raftctl FLAGS\n"))],
     ["the scenario isn't published", () => reportOn(scenarioById(raft, "B01"), UNKNOWN)],
     ["the state isn't final", () => reportOn(afterStep(F, "200"), UNKNOWN)],

@@ -120,7 +120,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     hasCaseCause,
     broken,
     cross: null,
-    errata: chooseErrata(exam, lead),
+    errata: chooseErrata(exam, lead, failure),
     next: suggestAfterExam(
       exam,
       next,

@@ -1,5 +1,6 @@
+import { rulesOutErrata } from "../course/errata.ts";
 import { pointsToEncoding } from "../encoding_evidence.ts";
-import type { Exam } from "../exam/exam.ts";
+import type { Case, Exam } from "../exam/exam.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import type { Answer } from "./answer.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
@@ -8,13 +9,19 @@ import { hasWrongPublishedHash } from "./rank_failures.ts";
  * Returns the course's errata if an exam's log should list them. A crash or a wrong event is a fact
  * about this program, and so a better place to start. A nondeterministic program has no conclusion.
  */
-export function chooseErrata(exam: Exam, lead: ReportSummary): Answer["errata"] {
+export function chooseErrata(
+  exam: Exam,
+  lead: ReportSummary,
+  failure: Case | undefined,
+): Answer["errata"] {
   const { divergence } = lead;
   const hasCrashed = exam.cases.some(({ trouble }) => trouble?.kind === "crashed");
   const hasWrongEvent = divergence !== null && divergence.section !== null;
   const lines = exam.conclusion?.course_errata;
   if (!lines || hasCrashed || hasWrongEvent || isExplainedByIgnoredFlags(exam)) return null;
-  return { lines, isDetail: pointsToEncoding(lead) };
+  // The errata may still explain the other failures, which only --details shows.
+  const isRuledOut = failure?.report != null && rulesOutErrata(failure.report);
+  return { lines, isDetail: isRuledOut || pointsToEncoding(lead) };
 }
 
 /** Whether every wrong published hash is from a scenario with a flag that the program ignores. */

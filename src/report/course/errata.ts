@@ -1,6 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import type { Errata } from "../../labs/parts/errata.ts";
 import type { Cause } from "../cause.ts";
+import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { pointsToEncoding, type ShownEvidence } from "../encoding_evidence.ts";
 import { linkToManual } from "../manual_address.ts";
 import type { Report } from "../schema.ts";
@@ -38,12 +39,15 @@ interface ErrataLink {
  * Returns the link for one submitted dump or hash, unless it has a better cause than a mutation. A
  * guessed scenario gets none, because the run may not be a published one.
  */
-export function chooseErrataLink(
-  { has_course_errata, guess, reproduce }: Report,
-  causes: readonly Cause[],
-): ErrataLink {
-  const isLinked = has_course_errata && guess === undefined && causes.every(isMutation);
-  return isLinked ? { errataLink: linkToErrata(reproduce.origin) } : {};
+export function chooseErrataLink(report: Report, causes: readonly Cause[]): ErrataLink {
+  const { has_course_errata, guess, reproduce } = report;
+  if (!has_course_errata || guess !== undefined || rulesOutErrata(report)) return {};
+  return causes.every(isMutation) ? { errataLink: linkToErrata(reproduce.origin) } : {};
+}
+
+/** Whether the dump holds every expected byte, so that no erratum can have changed its run. */
+export function rulesOutErrata(report: Report): boolean {
+  return withRebuiltDump(report).verdict === "trailing-bytes";
 }
 
 function isMutation({ bug, findings }: Cause): boolean {
