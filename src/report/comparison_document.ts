@@ -20,6 +20,7 @@ interface DivergenceFacts extends Partial<EntryAndShift> {
   readonly is_advice_one_sided?: boolean;
   readonly other_leader?: OtherLeader | null;
   readonly string?: WrongString | null;
+  readonly unreadable?: string | null;
 }
 
 function rowDocument({ id, where, culprit, published_text, encoding, source }: Row) {
@@ -46,6 +47,7 @@ export function divergenceDocument(
     shift,
     entry,
     string,
+    unreadable,
   }: DivergenceFacts,
   values?: Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">,
 ): Report["first_divergence"] {
@@ -69,6 +71,7 @@ export function divergenceDocument(
     // A dump may parse by chance despite a shift, which makes its length meaningless.
     ...(string && !shift && { string }),
     ...(shift && { shift }),
+    ...(unreadable && { unreadable }),
     ...(entry && { entry }),
     ...(other_leader && { other_leader }),
     culprit: row && rowDocument(row),

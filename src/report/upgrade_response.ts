@@ -115,6 +115,7 @@ function downgradeDivergence(first: Members, isOfDump: boolean): Members {
     "other_leader",
     "shift",
     "string",
+    "unreadable",
   ];
   const { culprit } = first;
   return {

@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { YieldCounter } from "../../src/base/work.ts";
+import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
 import { expected } from "../../src/engine/expected.ts";
 import { verify } from "../../src/engine/verify.ts";
 import { afterStep, scenarioById } from "../../src/labs/define.ts";
@@ -11,6 +12,7 @@ import { raft } from "../../src/labs/raft/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { chooseAnswer } from "../../src/report/answer/choose_answer.ts";
+import { buildDumpPairReport } from "../../src/report/build.ts";
 import { chooseAdvice } from "../../src/report/dump/dump_advice.ts";
 import { pointsToEncoding } from "../../src/report/encoding_evidence.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
@@ -186,6 +188,48 @@ test("the errata are a detail beside damage that fits every diagnosed failure", 
   const { exam, answer } = await examine(paxos, programOf(encoded));
   expect(exam.conclusion.in_common).toMatchObject([{ bug: "base64-text" }]);
   expect(answer.errata).toMatchObject({ isDetail: true });
+});
+
+describe("a dump that can't be parsed", () => {
+  const A = scenarioById(kv, "A");
+  const store = (dump) => (line) => runStore({ has: ["dump"], porting: { dump } }, line);
+  const dumpWrittenBy = (write) => store(write)(`${A.flags} --dump`).stdout;
+  /** Writes a wrong commit_index, whose runbook row is about the protocol. */
+  const miscount = (dump) => dump.fill(7, 9, 12);
+  /** Also garbles the lengths of the first entry, if there is one. */
+  const garble = (dump) => miscount(dump).fill(7, 28, Math.min(dump.length, 40));
+
+  test("gets no advice on the protocol in any case of an exam, whose log says why", async () => {
+    const { answer, log } = await examine(kv, store(garble));
+    expect(answer.rows.map(({ advice }) => advice.runbook)).not.toContain("advice");
+    expect(log).toContain("The dump can't be parsed: entries[].key at byte 32 overruns the dump.");
+    expect(answer.lead.divergence.shorter_runs).toBeDefined();
+  });
+
+  test.each([
+    ["gets none", garble, "details"],
+    ["unlike one that parses, which gets it", miscount, "advice"],
+  ])("%s without a diagnosis, or beside another program's dump", async (_, write, extent) => {
+    const [correct, dump] = [await expected(A), dumpWrittenBy(write)];
+    const alone = await verify(correct, dump, { ...context, until: "place" });
+    const pair = buildDumpPairReport(
+      await checkDumps(kv, [correct.dump, dump]),
+      alone.versions,
+      "",
+    );
+    for (const report of [alone, pair])
+      expect(chooseAdvice(report, EMPTY_SUMMARY).runbook).toBe(extent);
+  });
+
+  test("keeps the advice beside a protocol bug that helps to reproduce it", async () => {
+    const report = await verify(await expected(A), dumpWrittenBy(garble), {
+      ...context,
+      until: "place",
+    });
+    const causes = [{ ...plainCause("pair", "A pair of bugs", "reproduces"), kind: "protocol" }];
+    const lead = { namesBug: false, needsRunbook: true };
+    expect(chooseAdvice(report, { ...EMPTY_SUMMARY, causes }, lead).runbook).toBe("advice");
+  });
 });
 
 describe("an integer in reverse order", () => {

@@ -17,7 +17,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { lightRunContext, type RunContext, runInSlices } from "../../base/run_context.ts";
 import { unitsOfDump, type Work } from "../../base/work.ts";
 import type { Comparison } from "../../dumps/compare/comparator.ts";
-import { dumpParseError, isWellFormed } from "../../dumps/layout/fields.ts";
+import { malformedDumpError } from "../../dumps/layout/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
 import { isHealedFollower } from "../../labs/healed.ts";
 import type { Lab, RunbookRow } from "../../labs/lab.ts";
@@ -203,8 +203,7 @@ class DumpDiagnoser {
     const weighed = weighForLaggingFollower(findings, this.expected, this.mismatch);
     const diagnosis = await this.buildDiagnosis(weighed, classes);
     const { field_map } = this.lab;
-    const isBroken = this.isUnexplained && bytes !== null && !isWellFormed(field_map, bytes);
-    const unreadable = isBroken && dumpParseError(field_map, bytes);
+    const unreadable = this.isUnexplained && bytes !== null && malformedDumpError(field_map, bytes);
     return unreadable ? { ...diagnosis, unreadable } : diagnosis;
   }
 

@@ -51,6 +51,11 @@ export function dumpParseError(map: FieldMap, dump: Uint8Array): string | null {
   return mismatch?.message ?? null;
 }
 
+/** Why a dump isn't {@link isWellFormed}; null if it is. */
+export function malformedDumpError(map: FieldMap, dump: Uint8Array): string | null {
+  return isWellFormed(map, dump) ? null : dumpParseError(map, dump);
+}
+
 /** Whether the dump ends in the middle of its fields, and no wrong `_len` field explains that. */
 export function endsEarly(map: FieldMap, dump: Uint8Array): boolean {
   return mismatchIn(map, dump) instanceof TruncatedDump && findWrongLengthField(map, dump) === null;

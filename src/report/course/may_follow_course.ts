@@ -62,8 +62,9 @@ function isWrongByAnyRules(facts: CourseFacts): boolean {
 }
 
 function isWrongDump(report: Report): boolean {
-  const hasNotConverged = report.first_divergence?.culprit?.id === CATCH_UP_ROW;
-  return hasNotConverged || isMalformed(report) || findCourseViolation(report) !== undefined;
+  const { culprit, unreadable } = report.first_divergence ?? {};
+  if (culprit?.id === CATCH_UP_ROW || unreadable !== undefined) return true;
+  return isMalformed(report) || findCourseViolation(report) !== undefined;
 }
 
 /** Whether the dump's structure is wrong in a way that different protocol rules can't explain. */

@@ -16,6 +16,7 @@ import { pointsToEncoding } from "../encoding_evidence.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import { mayBeOtherRun } from "../guessed_report.ts";
 import {
+  isExplained,
   namedCauseOf,
   namesExplanation,
   type ReportSummary,
@@ -92,8 +93,8 @@ function fitsInPart(cause: Cause): boolean {
  * either, because another run's values come from other operations.
  */
 function findRelevantSource(report: Report, cause: Cause | undefined): ValueSourceDocument | null {
-  const isExplained = cause !== undefined && !fitsInPart(cause);
-  return isExplained || report.guess ? null : (report.origin ?? null);
+  const explainsAll = cause !== undefined && !fitsInPart(cause);
+  return explainsAll || report.guess ? null : (report.origin ?? null);
 }
 
 /** The findings that the runbook's advice might contradict. */
@@ -118,7 +119,9 @@ function chooseRunbookExtent(
   // In both cases, the advice would assume an expected dump that may not be the correct one.
   if (mayBeOtherRun(report) || report.first_divergence?.is_advice_one_sided) return "name";
   if (yieldsToFindings(report, row, rivals)) return "details";
-  if (!pointsToEncoding(summary)) return "advice";
+  // A dump that can't be parsed may have garbled values, unless a cause accounts for all its bytes.
+  const isGarbled = report.first_divergence?.unreadable !== undefined && !isExplained(summary);
+  if (!isGarbled && !pointsToEncoding(summary)) return "advice";
   return row.encoding_text === undefined ? "details" : "encoding";
 }
 

@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Report } from "../schema.ts";
+import { isFromBuiltInLab } from "./unknown_program.ts";
 
 /** Messages about a wrong dump that supplement the report's first line. */
 
@@ -15,6 +16,16 @@ export function describeOtherLeader({ first_divergence: first }: Report): string
   if (first?.other_leader === undefined) return null;
   const { actual, expected } = first.other_leader;
   return `Only the leader differs: it is node ${actual}, expected node ${expected}. Any change in order or timing can elect a different node.`;
+}
+
+/**
+ * Says why a program's dump can't be parsed. Returns null if it can, if the very first field is
+ * wrong (it may not be a dump at all), and for two files, of which "the dump" could be either.
+ */
+export function describeUnreadable(report: Report): string | null {
+  const first = report.first_divergence;
+  if (!first?.unreadable || first.field_offset === 0 || !isFromBuiltInLab(report)) return null;
+  return `The dump can't be parsed: ${first.unreadable}.`;
 }
 
 export const ONLY_A_HASH =

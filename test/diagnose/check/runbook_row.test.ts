@@ -131,6 +131,12 @@ async function reportOnChange(id, kind, by = 1) {
 /** Most changed fields also break an invariant, which would withhold Assay's advice. */
 const withoutViolations = (report) => ({ ...report, violations: [] });
 
+/** A changed count or length leaves the dump unparsable, which would withhold the advice too. */
+function withoutParseError(report) {
+  const { unreadable: _, ...first_divergence } = report.first_divergence;
+  return { ...report, first_divergence };
+}
+
 function idsOf({ first_divergence: { culprit, published_row } }) {
   return [culprit.id, published_row === null ? null : published_row.id];
 }
@@ -164,7 +170,7 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
         expect(details).toContain(`: ${corrected_advice ?? culprit.text}\n`);
         // The short report cites one row, preferably the published one, but gives the advice of the
         // most specific row.
-        const short = renderText(withoutViolations(report));
+        const short = renderText(withoutParseError(withoutViolations(report)));
         const [, where, advice] = /runbook .*?"(.*?)".*?: (.*)\n(?! {3})/.exec(short);
         expect([where, advice]).toEqual([named.where, corrected_advice ?? culprit.text]);
       }
@@ -357,7 +363,7 @@ test("advice cites its source if it comes from Assay, or from a later wrong fiel
   const dump = changed(scenario, "nodes[].last_zxid.counter", -1);
   const both = await reportOn(scenario, changed({ ...scenario, dump }, "nodes[].history_len", -1));
   expect(idsOf(both)).toEqual(["last_zxid", "last_zxid"]);
-  expect(describeRunbook(both)).toMatch(
+  expect(describeRunbook(withoutParseError(both))).toMatch(
     /^Row "a node's last_zxid". Assay's advice: The history has too few or too many entries/,
   );
 });
