@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { formatLogs, LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
@@ -14,7 +14,7 @@ import { expectCommandsToParse, renderEveryFormat } from "../../report/answer/co
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";
-import { runCli } from "../support.ts";
+import { runCli, write } from "../support.ts";
 import { CORRECT, COUNTER_FROM_ZERO, listProgramsByFile, STORES, UNFINISHED } from "./programs.ts";
 
 /**
@@ -102,6 +102,7 @@ const EXAMS_BY_FILE = {
     [{ port: UNFINISHED.stalledByCut }, []],
     [{ port: STORES.missingDigit }, []],
     [{ port: STORES.twoBugs }, ["dump"]],
+    [{ port: STORES.decimalHeader }, ["dump"]],
   ],
   cross_exams: [
     [{ a: CORRECT.courseZab, b: CORRECT.courseZab }, [], "--cross"],
@@ -110,6 +111,7 @@ const EXAMS_BY_FILE = {
     [{ a: CORRECT.courseZab, b: UNFINISHED.unsentPropose }, ["dump", "events"], "--cross"],
     [{ a: CORRECT.courseZab, b: COUNTER_FROM_ZERO }, ["dump"], "--cross"],
     [{ a: STORES.staleValue, b: STORES.staleValue }, [], "--cross"],
+    [{ a: CORRECT.store, b: STORES.decimalHeader }, ["dump"], "--cross"],
   ],
 };
 
@@ -119,8 +121,36 @@ test.each(Object.keys(EXAMS_BY_FILE))("the command line's logs match %s.txt", as
   await expectPinned(file, logs);
 });
 
+const GREETING_LAYOUT = `meta: {id: greeting}
+seq:
+  - {id: kind, type: u1}
+  - {id: text, type: strz, encoding: ASCII, -assay-culprit: The text is a C string.}
+`;
+
+test("a custom lab's logs match custom_labs.txt", async () => {
+  // The 0A rules out `curl -d`, so that only a shell variable gives the same bytes as the bug.
+  const unterminated = "\x01hello\nworld";
+  const cwd = await servePrograms({
+    reference: () => ({ stdout: `${unterminated}\0` }),
+    port: () => ({ stdout: unterminated }),
+  });
+  mkdirSync(join(cwd, "greeting"));
+  write(cwd, "greeting/cases.tsv", "--lines 2\ttwo\n");
+  write(cwd, "greeting/layout.ksy", GREETING_LAYOUT);
+  write(cwd, "dump.bin", unterminated);
+  await runCli(["record", "--lab=./greeting", "--program=./reference"], { cwd });
+  const logs = [];
+  for (const command of ["exam --program ./port", "verify --scenario two dump.bin"]) {
+    const { code, stdout } = await runCli([...command.split(" "), "--lab=./greeting"], { cwd });
+    const title = `A string is written without its NUL terminator. [${command}]`;
+    const portable = stdout.replace(/^machine .*\n\n/m, "");
+    logs.push({ title, text: `${portable}(exit code ${code})\n` });
+  }
+  await expectPinned("custom_labs", logs);
+});
+
 test("fixtures/logs has no file that these tests don't compare", () => {
-  const compared = Object.keys({ ...PROGRAMS_BY_FILE, ...EXAMS_BY_FILE }).map(
+  const compared = [...Object.keys({ ...PROGRAMS_BY_FILE, ...EXAMS_BY_FILE }), "custom_labs"].map(
     (file) => `${file}.txt`,
   );
   expect(readdirSync(LOGS_FOLDER).filter((file) => !compared.includes(file))).toEqual([]);

@@ -92,6 +92,11 @@ const keepOldValue = ([key, value], state) => [
   value === null ? null : (state.get(key) ?? value),
 ];
 
+function writeHeaderAsText(dump: Buffer): Buffer {
+  const numbers = [dump.readBigUInt64LE(8), dump.readBigUInt64LE(16), dump.readUInt32LE(24)];
+  return Buffer.concat([dump.subarray(0, 8), Buffer.from(numbers.join("")), dump.subarray(28)]);
+}
+
 export const STORES = {
   missingDigit: buildStore("splitmix64's last multiplier lacks a digit.", {
     multipliers: [0xbf58476d1ce4e7b5n, 0x94d049bb13311ebn],
@@ -106,6 +111,12 @@ export const STORES = {
   twoBugs: buildStore("splitmix64 has Vigna's multiplier. And: A Put never overwrites a value.", {
     multipliers: [0xbf58476d1ce4e5b9n, 0x94d049bb133111ebn],
     entry: keepOldValue,
+  }),
+  unapplied: buildStore("Entries are stored and committed, but never applied.", {
+    apply: () => undefined,
+  }),
+  decimalHeader: buildStore("The snapshot's three header numbers are written as decimal text.", {
+    dump: writeHeaderAsText,
   }),
 };
 
