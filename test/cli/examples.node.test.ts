@@ -166,8 +166,8 @@ describe.concurrent("exam.sh", () => {
     write(cwd, "command", '#!/bin/sh\n":" //; echo direct; exit\nconsole.log("node");\n');
     const npm = `#!/bin/sh
       [ "$1" = config ] && exec echo "$npm_config_cache"
+      case "$*" in *--cache=*) echo private ;; *) echo own ;; esac >used
       while [ "$1" != --prefix ]; do shift; done
-      if [ "$npm_config_cache" = '${cache}' ]; then echo own; else echo private; fi >used
       mkdir -p "$2/node_modules/.bin" && install -m ${mode} command "$2/node_modules/.bin/assay"`;
     chmodSync(write(cwd, "npm", npm), 0o755);
     const settings = { ASSAY: "./a.tgz", LAB: "zab", PROGRAM: "true", npm_config_cache: cache };
