@@ -54,6 +54,7 @@ describe("the first screen", () => {
     const written = await seen(page.locator("#page"));
     await plain.close();
     expect(written).toContain("Find where your program goes wrong");
+    expect(written).toContain("your ZAB, key/value store, Raft or Multi-Paxos implementation");
     const { flags, listed } = published(zab, "A");
     expect(written).toContain(`${flags}\n${listed?.sha256}`);
     const scripted = await open();

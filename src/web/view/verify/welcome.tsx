@@ -39,7 +39,7 @@ export function Welcome({
   const customLab = served.find(({ id }) => id === chosen);
   const lab = customLab ?? (labs.find(({ id }) => id === chosen) as LabPreview);
   const labNames = joinList(
-    labs.map(({ name }) => name),
+    labs.map(({ name }) => formatInSentence(name)),
     "or",
   );
   return (
@@ -66,6 +66,11 @@ export function Welcome({
       <LocalSection {...{ lab, Copy, onScript }} />
     </div>
   );
+}
+
+/** A name in sentence case is a common noun, so it loses its capital letter in mid-sentence. */
+function formatInSentence(labName: string): string {
+  return /^[A-Z][^A-Z]* [^A-Z]+$/.test(labName) ? labName.toLowerCase() : labName;
 }
 
 /**
