@@ -40,14 +40,15 @@ export function useResettingState<T>(
 }
 
 /**
- * Verifies the submission whenever it or the subject changes, then diagnoses a mismatch. `beside`
- * lists the same program's results in other scenarios.
+ * Verifies the submission whenever it or the subject changes, then diagnoses a mismatch if
+ * `diagnoses` is set. `beside` lists the same program's results in other scenarios.
  */
 export function useVerification(
   subject: Subject,
   held: DumpFile | null,
   sha256: string | null,
   beside: string | null = null,
+  diagnoses = true,
 ): Verification {
   const dump = held?.dump ?? null;
   const [progress, setProgress] = useResettingState(NO_VERIFICATION, [
@@ -55,6 +56,7 @@ export function useVerification(
     dump,
     sha256,
     beside,
+    diagnoses,
   ]);
   useEffect(() => {
     if (dump === null && sha256 === null) return;
@@ -69,7 +71,7 @@ export function useVerification(
         origin: IS_LOCAL ? null : location.origin,
       };
       const verified = await runJob("verify", input);
-      const isDiagnosing = verified.report.verdict !== "match";
+      const isDiagnosing = diagnoses && verified.report.verdict !== "match";
       show({ verified, isDiagnosing });
       if (!isCurrent || !isDiagnosing) return;
       const { report, sides, ...extras } = await runJob("explain", { ...input, beside });
@@ -80,7 +82,7 @@ export function useVerification(
       isCurrent = false;
       cancelJobs();
     };
-  }, [subject, dump, sha256, beside]);
+  }, [subject, dump, sha256, beside, diagnoses]);
   return progress;
 }
 
