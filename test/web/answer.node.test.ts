@@ -34,7 +34,7 @@ async function savedBy(page: Page, name: string): Promise<string> {
   return content;
 }
 
-/** Confirms a guessed scenario, or chooses another, in the dropdown. */
+/** Confirms a guessed scenario, or chooses another, in the report's dropdown. */
 async function confirm(page: Page, id: string): Promise<void> {
   await page.getByLabel("You ran").selectOption(id);
   await page.getByRole("button", { name: "Confirm" }).click();
@@ -204,7 +204,7 @@ test("a correct dump of other parameters never looks like a mismatch", {
   const own = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
   const page = await open();
   const results = await recordTexts(page, ".result");
-  const lines = await recordTexts(page, ".asked summary");
+  const lines = await recordTexts(page, ".asked");
   await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
   await page.getByText("Which run wrote this dump?").waitFor();
   const all = (await results()).join("\n");
@@ -221,10 +221,10 @@ test("if a mutation reproduces a dump that may be correct, the web UI asks for t
   const results = await recordTexts(page, ".result");
   await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
   await page.getByRole("heading", { name: "Did you run scenario A?" }).waitFor();
-  await page.getByLabel("You ran").locator("[value=T07]").waitFor({ state: "attached" });
+  await page.getByLabel("Scenario").locator("[value=T07]").waitFor({ state: "attached" });
   expect(await violations(page)).toEqual([]);
   expect((await results()).join("\n")).not.toContain("MISMATCH");
-  await confirm(page, "A");
+  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.getByText("MISMATCH", { exact: true }).waitFor();
 });
 
@@ -248,11 +248,7 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   const page = await open();
   await dropFile(page, "dump.bin", dumpWith(right).with(24, 9).with(16, 7).with(33, 9));
   await page.getByText("Which run wrote this dump?").waitFor();
-  const list = page.getByLabel("You ran");
-  expect(await list.inputValue()).toBe("A");
-  // Scenario B isn't offered, because it has more nodes.
-  expect(await list.locator("[value=B]").count()).toBe(0);
-  await confirm(page, "A");
+  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".next-step").getByText("--program ./YOUR_PROGRAM").waitFor();
   await page.getByText(`Runbook: Assay's row "a node's current_term"`).waitFor();
   // The dump violates an invariant, so a link replaces the advice.
@@ -278,9 +274,9 @@ test("a field written with too few bytes shows its value, and isn't called missi
 test("an error keeps the fields of its row aligned", { tags: "deep" }, async () => {
   const page = await open("#verify?lab=raft&seed=abc&nodes=3&rounds=9&proposals=1");
   await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")));
-  await page.locator(".asked .faulty").waitFor();
+  await page.locator(".run-choice .faulty").waitFor();
   const rows = await page
-    .locator(".asked .subject > :is(label, .field)")
+    .locator(".run-choice > :is(label, .field)")
     .evaluateAll((all) =>
       all.map((field) => field.getBoundingClientRect()).map(({ top, bottom }) => ({ top, bottom })),
     );

@@ -236,6 +236,7 @@ test("a match in an inferred scenario names it, and lets the user choose another
   await page.getByRole("button", { name: "Confirm" }).click();
   await page.locator(".verdict.mismatch").waitFor();
   expect(await page.getByLabel("You ran").count()).toBe(0);
+  expect(await page.locator(".result:focus").count()).toBe(1);
 });
 
 testRows(1, [[0], [3]])("the progress line after stage %i links its section", async (stages) => {

@@ -294,6 +294,8 @@ describe("a dropped file", () => {
     );
     expect(page.url()).toContain("lab=raft&scenario=B&guess=B&dump_bytes=");
     await page.getByText("change", { exact: true }).click();
+    // The form's list of scenarios replaces the report's.
+    await page.getByLabel("You ran").waitFor({ state: "detached" });
     await page.getByLabel("Scenario").selectOption("A");
     await page.getByText("Checked as Raft, scenario A").waitFor();
     await page.getByRole("link", { name: "Assay", exact: true }).click();
@@ -314,7 +316,7 @@ describe("a dropped file", () => {
     const command = page.getByLabel("Paste your program's flags");
     await expect.poll(() => isFocused(command)).toBe(true);
     expect(await field("nodes").count()).toBe(0);
-    await page.getByRole("button", { name: "Choose a lab, or fill in the flags" }).click();
+    await page.getByLabel("Scenario").selectOption("other flags…");
     expect(await field("nodes").inputValue()).toBe("3");
     expect(await violations(page)).toEqual([]);
     for (const [name, value] of Object.entries({ ...own, seed: "5x" })) {
@@ -327,22 +329,23 @@ describe("a dropped file", () => {
     await field("seed").fill("5");
     await page.keyboard.press("Tab");
     expect(await isFocused(field("nodes"))).toBe(true);
-    await page.getByRole("button", { name: "Check", exact: true }).click();
+    await page.getByRole("button", { name: "Check with these flags" }).click();
     await page.locator(".verdict.match").waitFor();
-    await expect.poll(() => isFocused(page.locator(".asked summary"))).toBe(true);
+    await expect.poll(() => isFocused(page.locator(".result"))).toBe(true);
     await page.getByText("Checked as Raft, seed 5, 3 nodes, 700 rounds, 4 proposals").waitFor();
-    await page.keyboard.press("Enter");
-    await command.fill("./raft --seed 6 \\\n --nodes=3 --rounds 700 --proposals 4 --dump");
+    await page.getByRole("button", { name: "change" }).press("Enter");
     expect(await field("rounds").inputValue()).toBe("700");
+    await command.fill("./raft --seed 6 \\\n --nodes=3 --rounds 700 --proposals 4 --dump");
     expect(await page.locator(".verdict").count()).toBe(0);
     await command.press("Enter");
     await page.locator(".verdict.mismatch").waitFor();
-    await page.locator(".asked summary").click();
+    await page.getByRole("button", { name: "change" }).click();
     await command.fill("./raft --seed 6 --fast");
     await page.getByText("raftctl doesn't support --fast").waitFor();
-    await page.getByRole("button", { name: "Check", exact: true }).click();
+    await page.getByRole("button", { name: "Check with these flags" }).click();
     await expect.poll(() => isFocused(command)).toBe(true);
     await command.fill("./raft --scenario K02");
+    await page.getByRole("button", { name: "Check as scenario K02" }).click();
     await page.getByText("Checked as Raft, scenario K02").waitFor();
   });
 
@@ -481,8 +484,8 @@ test("a dump that identifies no scenario gets no verdict until the user names on
   await dropFile(page, "dump.bin", published(kv, "A").start().dump());
   await page.getByText("It is correct in scenario K02, but").waitFor();
   expect(await page.locator(".verdict.match").count()).toBe(0);
-  await page.getByLabel("You ran").selectOption("A");
-  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.getByLabel("Scenario").selectOption("A");
+  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".finding").getByText("nothing-proposed").first().waitFor();
   await page.getByText(/^Runbook: .*row ".*: /i).waitFor();
 });

@@ -140,7 +140,7 @@ describe("a dropped dump", () => {
     await page.getByText("change", { exact: true }).click();
     await page.getByRole("combobox", { name: "Scenario" }).selectOption("other flags…");
     await page.getByRole("textbox", { name: "nodes" }).fill("many");
-    await page.getByRole("button", { name: "Check", exact: true }).click();
+    await page.getByRole("button", { name: "Check with these flags" }).click();
     await page.getByText('nodes is "many"; expected a decimal integer').waitFor();
     await page.getByRole("textbox", { name: "nodes" }).fill("1");
     await page.keyboard.press("Enter");

@@ -64,8 +64,8 @@ test("an unrecognised hash needs only its scenario", async () => {
   expect(await page.locator(".question").innerText()).not.toContain("--dump");
   expect(await page.locator(".verdict.mismatch").count()).toBe(0);
   expect(await violations(page)).toEqual([]);
-  await page.getByLabel("You ran").selectOption("A");
-  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.getByLabel("Scenario").selectOption("A");
+  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".verdict", { hasText: "byte 17" }).waitFor();
 });
 
@@ -76,7 +76,7 @@ test("the command for an unrecognised hash may come with that hash, but no other
   const page = await open(`#verify?sha256=${sha256}`);
   const field = page.getByLabel("Paste your program's flags");
   await field.fill(TRANSCRIPT);
-  await page.locator(".pasted [role=alert]").waitFor();
+  await page.locator(".run-choice [role=alert]").waitFor();
   await field.fill(TRANSCRIPT.replace(WRONG, sha256));
   await field.press("Enter");
   await page.locator(".verdict", { hasText: "byte 17" }).waitFor();

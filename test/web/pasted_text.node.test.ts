@@ -34,7 +34,7 @@ testRows(1, PLACES)("a log in %s gets a report that quotes its line as text", as
   const line = `<b>zab_test.go:41</b>: got ${WRONG}, want ${CORRECT}`;
   await enter(page, `--- FAIL: TestHash\n    ${line}\nFAIL`);
   await waitForVerdict(page, "byte 29");
-  expect(await page.locator(".asked summary").innerText()).toContain("Checked as ZAB, scenario A");
+  expect(await page.locator(".asked").innerText()).toContain("Checked as ZAB, scenario A");
   expect(await page.locator(".paste-source code").innerText()).toBe(line);
   expect(await page.locator(".paste-source mark").innerText()).toBe(WRONG);
   await page

@@ -16,7 +16,6 @@ async function openDump(query: string, request: ScenarioRequest): Promise<Page> 
 }
 
 const verdicts = (page: Page) => page.locator(".verdict", { hasText: /MATCH/ });
-const pressCheck = (page: Page) => page.getByRole("button", { name: "Check", exact: true }).click();
 
 test.each([
   ["MATCH", FOLLOWER],
@@ -43,33 +42,9 @@ test.each([
 
 test("the form takes a scenario's name with --replica and --stop", async () => {
   const page = await openDump("", FOLLOWER);
-  expect(await page.locator(".question code").innerText()).toBe("--scenario B --stop heal");
   await page
     .getByLabel("Paste your program's flags")
     .fill("--scenario B --replica 3 --stop heal --dump > follower.bin");
-  await pressCheck(page);
+  await page.getByRole("button", { name: "Check with these flags" }).click();
   expect(await verdicts(page).first().innerText()).toMatch(/\bMATCH/);
-});
-
-test("an empty form asks for its parameters", async () => {
-  const numbers = { seed: "9", ops: "700", keys: "50" };
-  const page = await openDump("", { lab: "kv", parameters: { ...numbers, workload: "default" } });
-  await pressCheck(page);
-  await expect
-    .poll(() => page.getByRole("alert").filter({ hasText: "is missing" }).count())
-    .toBe(4);
-  expect(await verdicts(page).count()).toBe(0);
-  for (const [name, text] of Object.entries(numbers)) {
-    await page.getByLabel(name, { exact: true }).fill(text);
-  }
-  await page.getByLabel("workload").selectOption("default");
-  await pressCheck(page);
-  expect(await verdicts(page).first().innerText()).toMatch(/\bMATCH/);
-});
-
-test("a guessed scenario can still be confirmed after an empty form was checked", async () => {
-  const page = await openDump("", FOLLOWER);
-  await pressCheck(page);
-  await page.getByRole("button", { name: "Confirm" }).click();
-  expect(await verdicts(page).first().innerText()).toContain("MISMATCH");
 });

@@ -2,6 +2,7 @@ import { didYouMean } from "../../base/text/near_names.ts";
 import { asSentence } from "../../base/text/sentences.ts";
 import { SCENARIO_FLAG } from "../../labs/expand_scenario.ts";
 import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
+import type { Subject } from "../../report/page_url.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { expandRun, type SummaryNames } from "./named_scenario.ts";
 import { parseTableRow } from "./table_row.ts";
@@ -86,6 +87,17 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
 }
 
 export const NO_FLAGS = "Found no flags. Paste the command that you ran.";
+
+/** Parses a command into a subject of `lab`. The subject is null if there are errors. */
+export function parseSubject(
+  text: string,
+  lab: LabFlags,
+): { readonly subject: Subject | null; readonly errors: readonly string[] } {
+  const command = parseRunCommand(text, lab);
+  if (command === null) return { subject: null, errors: [NO_FLAGS] };
+  const { errors, ...run } = command;
+  return { subject: errors.length > 0 ? null : { lab: lab.id, ...run }, errors };
+}
 
 /**
  * Finds the custom lab's cases that match a command. Flags may be in any order, and the words

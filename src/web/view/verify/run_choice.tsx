@@ -1,86 +1,158 @@
+import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
-import type { GuessedScenario, Subject } from "../../../report/page_url.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
-import { isGuess, parameterHints } from "../../model/unknown_run.ts";
-import { SubjectForm } from "../parts/subject_form.tsx";
-import { CommandField } from "./command_field.tsx";
-import { QUESTION_ID, RunQuestion, ScenarioList, SubjectLine } from "./intake.tsx";
+import { defaultSubject } from "../../../report/page_url.ts";
+import { commandOfSelection, hasFlags, labOfDraft } from "../../model/run_draft.ts";
+import { parameterHints } from "../../model/unknown_run.ts";
+import { withoutFlagBreaks } from "../parts/flag_text.tsx";
+import { SubjectFields } from "../parts/subject_fields.tsx";
+import { LabSelect, ScenarioSelect } from "../parts/subject_form.tsx";
+import { isFocusFree } from "../parts/view_focus.ts";
+import { QUESTION_ID, RunQuestion } from "./question.tsx";
 import type { RunForm } from "./run_form.ts";
-import type { SubmissionState } from "./submission.ts";
-import { needsGuessNote, type SubmissionCheck } from "./submission_check.ts";
+import type { SubmissionCheck } from "./submission_check.ts";
 
-/** Shows which run the submission is checked against, and lets the user choose another. */
+const NO_SCENARIOS = { scenarios: [], unlisted: [] };
+const ERRORS_ID = "run-errors";
+
+/** Lets the user choose the run to check against: as a scenario, as flags or field by field. */
 export function RunChoice({
   labs,
-  lab,
-  subject,
-  recognised,
   check,
   form,
-}: Pick<SubmissionState, "recognised"> & {
+}: {
   labs: readonly LabPreview[];
-  lab: LabSummary;
-  subject: Subject;
   check: SubmissionCheck;
   form: RunForm;
 }) {
-  const { what, guess, result, run } = check;
-  const error = form.missing ?? check.error;
-  const { isAsking, isTyping } = form;
-  const recognition = recognised === "unknown" ? null : recognised;
+  const { question, draft, lab, decision, errors } = form;
+  const element = useFormFocus(form.isRejected);
+  const isTyped = hasFlags(draft);
+  const selected = isTyped ? null : draft.selected;
+  const labId = labOfDraft(draft, labs);
+  const recognition = question?.recognised === "unknown" ? null : question?.recognised;
+  const isRecognisedLab = recognition?.subject.lab === labId;
+  // Only a dump's magic leaves no doubt about the lab.
+  const isLabCertain = isRecognisedLab && recognition.is_certain && check.what === "dump";
+  const command = lab && commandOfSelection(draft, lab, question);
+  const hasParameters = selected?.scenario === null;
+  const run = decision?.kind === "run" ? decision : null;
+  const finalState = run?.finalState;
   return (
-    <SubjectLine
-      {...{ lab, subject, recognised }}
-      run={result?.run ?? null}
-      isSought={run === "sought" || (isGuess(recognised) && result === null)}
-      isAsking={isTyping}
-      isGuess={needsGuessNote(check) && !recognition?.is_right}
-      isOpen={error !== null || isTyping}
+    <form
+      ref={element}
+      class="subject run-choice column"
+      aria-label="What to run"
+      onKeyDown={submitOnEnter}
+      onSubmit={(event) => {
+        event.preventDefault();
+        form.submit();
+      }}
     >
-      {isAsking && (
-        <RunQuestion {...{ what, lab, recognised }} isListing={check.source?.kind === "listing"} />
-      )}
-      {isAsking && (recognition !== null || what === "hash") && (
-        <LikelyScenarios {...{ lab, guess, recognised }} choose={form.takeCommand} />
-      )}
-      <SubjectForm
-        {...{ labs, lab, error }}
-        subject={form.subject}
-        isBehindButton={isAsking}
-        hints={parameterHints(recognised)}
-        onCheck={form.check}
-        onChange={form.edit}
-      >
-        <CommandField
-          {...{ labs, lab }}
-          sha256={typeof check.submitted === "string" ? check.submitted : null}
-          question={isAsking ? QUESTION_ID : null}
-          onSubject={form.takeCommand}
-          onInvalid={form.setCommandInvalid}
+      {question !== null && (
+        <RunQuestion
+          what={check.what}
+          question={question}
+          isListing={check.source?.kind === "listing"}
         />
-      </SubjectForm>
-    </SubjectLine>
+      )}
+      {!isLabCertain && (
+        <LabSelect labs={labs} value={labId} onChange={(next) => form.selectLab(next.lab)} />
+      )}
+      <ScenarioSelect
+        lab={lab ?? NO_SCENARIOS}
+        value={selected}
+        guess={isRecognisedLab ? (question?.guess ?? null) : null}
+        placeholder={lab === null ? "Loading…" : isTyped ? "the flags below" : "Choose a scenario…"}
+        isDisabled={lab === null}
+        onChange={form.selectScenario}
+      />
+      {command && (
+        <code class={isTyped ? "command replaced" : "command"}>{withoutFlagBreaks(command)}</code>
+      )}
+      <FlagsField
+        text={draft.flags}
+        isInvalid={isTyped && errors.length > 0}
+        isAnswer={question !== null}
+        onChange={form.setFlags}
+      />
+      <SubjectFields
+        {...{ errors, hasParameters }}
+        lab={lab}
+        subject={selected ?? defaultSubject(labId)}
+        hasAfter={hasParameters || (selected !== null && question === null)}
+        hints={parameterHints(question?.recognised ?? null)}
+        errorsId={ERRORS_ID}
+        isLive
+        onChange={form.setField}
+      />
+      <p class="choices">
+        <button type="submit" class="primary">
+          {run?.label ?? (isTyped || hasParameters ? "Check with these flags" : "Check")}
+        </button>
+        {finalState !== undefined && (
+          <button type="button" onClick={() => form.send(finalState)}>
+            Check the final state
+          </button>
+        )}
+        <span class="hint" role="status">
+          {form.isRejected &&
+            decision?.kind === "empty" &&
+            "Choose a scenario, or enter your flags."}
+        </span>
+      </p>
+    </form>
   );
 }
 
-/** Lists the scenarios that the submission may be from, with the guessed ones first. */
-export function LikelyScenarios({
-  lab,
-  guess,
-  recognised,
-  choose,
-}: Pick<SubmissionState, "recognised" | "choose"> & {
-  lab: LabSummary;
-  guess: GuessedScenario | null;
+function FlagsField({
+  text,
+  isInvalid,
+  isAnswer,
+  onChange,
+}: {
+  text: string;
+  isInvalid: boolean;
+  /** Whether the field answers a question. */
+  isAnswer: boolean;
+  onChange(text: string): void;
 }) {
-  const recognition = recognised === "unknown" ? null : recognised;
-  const likely = guess === null ? [] : [guess.id, ...guess.others];
+  const id = useId();
   return (
-    <ScenarioList
-      key={String(likely)}
-      {...{ lab, likely }}
-      possible={recognition?.possible ?? null}
-      onSubject={choose}
-    />
+    <div class="field pasted">
+      <label for={id}>Or paste your program's flags</label>
+      <textarea
+        id={id}
+        rows={2}
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck={false}
+        value={text}
+        aria-invalid={isInvalid}
+        aria-describedby={isInvalid ? ERRORS_ID : isAnswer ? QUESTION_ID : undefined}
+        onInput={({ currentTarget }) => onChange(currentTarget.value)}
+      />
+    </div>
   );
+}
+
+/** Browsers submit a form on Enter only from its single-line fields and buttons. */
+function submitOnEnter(event: KeyboardEvent): void {
+  if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
+  const { target } = event;
+  if (!(target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement)) return;
+  event.preventDefault();
+  target.form?.requestSubmit();
+}
+
+/** Focuses the form when it appears, and the control to correct when its draft is rejected. */
+function useFormFocus(isRejected: boolean) {
+  const form = useRef<HTMLFormElement>(null);
+  const find = (selector: string) => form.current?.querySelector<HTMLElement>(selector);
+  useLayoutEffect(() => {
+    if (isFocusFree()) (find("[aria-invalid=true]") ?? find("textarea"))?.focus();
+  }, []);
+  useLayoutEffect(() => {
+    if (isRejected) (find("[aria-invalid=true]") ?? find(".scenario select"))?.focus();
+  }, [isRejected]);
+  return form;
 }

@@ -34,6 +34,8 @@ export interface SubmissionState extends PasteInput {
   readonly isTooLarge: boolean;
   /** The recognised run; `unknown` if nothing matches; null if the user or a link specified it. */
   readonly recognised: RecognisedSubject | "unknown" | null;
+  /** Counts new submissions, chosen runs and followed links. Each makes a draft obsolete. */
+  readonly navigations: number;
   /** Why the last file or hash was rejected. */
   readonly error: string | null;
   /**
@@ -151,7 +153,7 @@ export function useSubmission(
     ...files,
     ...pasteInput,
     takeFiles: input.takeFiles,
-    ...{ set, isCheckingFiles, recognised, error, choose },
+    ...{ set, isCheckingFiles, recognised, navigations, error, choose },
     open: (setDump) => open(setDump, set),
     openEvents: (setDump) => open(setDump, set, true),
     submitDump(name, dump, subject) {

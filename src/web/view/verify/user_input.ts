@@ -1,7 +1,8 @@
 import { useCallback } from "preact/hooks";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { labOfCommand } from "../../model/run_command.ts";
+import { runJob } from "../../engine/client.ts";
+import { labOfCommand, parseSubject } from "../../model/run_command.ts";
 import { readSubmittedFile } from "../parts/drop.tsx";
 import { fileSubmission, type NewSubmission, type Refusal } from "./new_submission.ts";
 import { inServedLab } from "./recognise_submission.ts";
@@ -37,8 +38,8 @@ export function useUserInput({
   );
   const takeCommand = useCallback(
     async (text: string) => {
-      const { readCommand } = await import("./command_field.tsx");
-      const { subject, errors } = await readCommand(text, labs, null);
+      const lab = await runJob("lab", { lab: labOfCommand(text, labs)?.id ?? "" });
+      const { subject, errors } = parseSubject(text, lab);
       if (subject === null) onError(errors.join(" "));
       else onSubject(inServedLab(subject, served));
     },
