@@ -99,7 +99,7 @@ function scriptOf(tokens: readonly RegExpExecArray[], paths: PlaceholderPaths): 
     }
     const value = unquote(text, paths);
     const word = value === text.replaceAll('"', "") ? text : cmdWord(value);
-    // cmd.exe would read ./zabctl as a command with the option /zabctl.
+    // cmd.exe would read ./sim as a command with the option /sim.
     script += isName ? word.replaceAll("/", "\\") : word;
     isName = false;
   }

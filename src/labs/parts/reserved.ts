@@ -49,6 +49,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "known_failing",
   "count",
   "budget",
+  "host",
   "port",
   "output",
   "color",
