@@ -35,7 +35,7 @@ export async function describeConvertedInput(
     `${path}: only its line ends changed after recording, from ${recorded} to ${actual}.`,
     `To stop git from converting them, add the line "* -text" to .gitattributes in ${folder}.`,
     "Then delete the inputs and check them out again before you commit.",
-    // git stores converted files with LF, so no checkout may have the recorded bytes.
+    // git stores converted files with LF, so checking them out again may not restore CRLF.
     ...(wasLf ? [] : ["If they still have LF, copy them from where the lab was recorded."]),
   ].join(" ");
 }

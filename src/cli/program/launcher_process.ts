@@ -7,7 +7,7 @@ import type { killWindowsTree } from "./windows_process.ts";
 
 /** How to start a program. At least one of the two ways is given. */
 export interface Launch {
-  /** The program and its arguments, if it needs no shell, which costs as much as a short run. */
+  /** The program and its arguments, if it needs no shell. A shell takes as long as a short run. */
   readonly words: readonly string[] | null;
   /** The command for the shell, to use if `words` is null or can't be started. */
   readonly line: string | null;
