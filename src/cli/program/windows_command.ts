@@ -7,8 +7,8 @@ import type { Launch } from "./launcher_process.ts";
 
 /**
  * Decides how to start a program on Windows. Assay quotes flags as for a POSIX shell, which cmd.exe
- * doesn't understand, so they are split into words here. Only batch files and commands that use
- * cmd.exe's own syntax go through cmd.exe.
+ * doesn't understand, so they are split into words here. Only scripts, built-in commands and
+ * commands with cmd.exe's own syntax go through cmd.exe.
  */
 
 export const IS_WINDOWS = process.platform === "win32";
@@ -39,7 +39,7 @@ const TOKEN = new RegExp(
   "gs",
 );
 
-/** The commands that exist only inside cmd.exe. */
+/** The common commands that are built into cmd.exe. */
 const BUILT_IN =
   /^@?(call|cd|chdir|copy|del|dir|echo|erase|exit|for|if|md|mkdir|move|pushd|rd|ren|rmdir|set|start|type)$/i;
 
@@ -72,7 +72,8 @@ export function planWindowsLaunch(
   const file = requireProgram(name, search);
   const call = [file, ...others, ...flags];
   if (/^cmd\.exe$/i.test(win32.basename(file))) {
-    requireInert([...flags, ...Object.values(paths)]);
+    const placeholders = Object.keys(paths).filter((placeholder) => command.includes(placeholder));
+    requireInert([...flags, ...placeholders.map((placeholder) => paths[placeholder])]);
   }
   // An executable gets no fallback to cmd.exe, which would turn a failed start into an exit code.
   return EXECUTABLE.test(file)

@@ -80,6 +80,12 @@ test.each(["%OS%", 'a"&mkdir ran&rem "', "!PATH!", "a\nb", "a\rb"])(
   },
 );
 
+test("the name of an input that goes to stdin is never refused", () => {
+  for (const command of ["wrap", "x | x", "cmd /c wrap"]) {
+    expect(plan(command, "", { "{input}": "R&D 5%.txt" })).toEqual(plan(command));
+  }
+});
+
 test.each([
   ["missing.exe", "", "missing.exe wasn't found"],
   ["missing | x", "", "missing wasn't found"],
