@@ -61,6 +61,10 @@ export function planWindowsLaunch(
   const flags = splitWords(args);
   const words = tokens.flatMap(({ groups }) => groups?.["word"] ?? []);
   const [name = "", ...others] = words.map((word) => unquote(word, paths));
+  if (callsCmd([name, ...others, ...flags])) {
+    const placeholders = Object.keys(paths).filter((placeholder) => command.includes(placeholder));
+    requireInert([...flags, ...placeholders.map((placeholder) => paths[placeholder])]);
+  }
   const isBuiltIn = BUILT_IN.test(name);
   if (isBuiltIn || tokens.some(({ groups }) => groups?.["operator"] !== undefined)) {
     // cmd.exe exits with 1 for a missing program, which would count as a rejection. A variable is
@@ -71,10 +75,6 @@ export function planWindowsLaunch(
   }
   const file = requireProgram(name, search);
   const call = [file, ...others, ...flags];
-  if (/^cmd\.exe$/i.test(win32.basename(file))) {
-    const placeholders = Object.keys(paths).filter((placeholder) => command.includes(placeholder));
-    requireInert([...flags, ...placeholders.map((placeholder) => paths[placeholder])]);
-  }
   // An executable gets no fallback to cmd.exe, which would turn a failed start into an exit code.
   return EXECUTABLE.test(file)
     ? { words: call, line: null }
@@ -117,6 +117,13 @@ function cmdWord(text: string): string {
   }
   // Programs read a backslash before the closing quote as an escape, unless it is doubled.
   return /^[\w@+:./\\-]+$/.test(text) ? text : `"${text.replace(/\\+$/, "$&$&")}"`;
+}
+
+/** Whether the words contain the user's own `cmd /c …`, which may follow an operator. */
+function callsCmd(words: readonly string[]): boolean {
+  return words.some(
+    (word, i) => /^@?cmd(\.exe)?$/i.test(win32.basename(word)) && words[i + 1]?.startsWith("/"),
+  );
 }
 
 /** In the user's own `cmd /c …`, quotes can't protect text, because cmd.exe may remove them. */

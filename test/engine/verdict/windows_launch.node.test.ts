@@ -80,6 +80,19 @@ test.each(["%OS%", 'a"&mkdir ran&rem "', "!PATH!", "a\nb", "a\rb"])(
   },
 );
 
+test.each(["cmd /c wrap", "x | cmd /c wrap", r`cd a && C:\Windows\CMD.EXE /d /c wrap`])(
+  "%s refuses an operator, which quotes wouldn't protect",
+  (command) => {
+    const withInput = () => plan(`${command} {input}`, "", { "{input}": "a&b" });
+    expect(withInput).toThrow("remove cmd /c");
+    expect(() => plan(command, "'a&b'")).toThrow("remove cmd /c");
+  },
+);
+
+test("an argument named cmd isn't taken for cmd.exe", () => {
+  expect(plan("x cmd", "--name 'a&b'").words).toEqual([r`.\x.exe`, "cmd", "--name", "a&b"]);
+});
+
 test("the name of an input that goes to stdin is never refused", () => {
   for (const command of ["wrap", "x | x", "cmd /c wrap"]) {
     expect(plan(command, "", { "{input}": "R&D 5%.txt" })).toEqual(plan(command));
