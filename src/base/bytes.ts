@@ -122,3 +122,8 @@ export function mixHash(hash: number, bytes: Uint8Array): number {
     result = Math.imul(result ^ (bytes[i] as number), 0x01000193);
   return result;
 }
+
+/** Converts each CRLF to LF. A CR on its own stays. */
+export function withLf(bytes: Uint8Array): Uint8Array {
+  return bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
+}

@@ -1,12 +1,9 @@
+import { withLf } from "../base/bytes.ts";
 import { sha256Hex } from "../base/sha256.ts";
 
 /** Recognises an input whose line ends were converted after recording, as Git for Windows does. */
 
 const [CR, LF] = [0x0d, 0x0a];
-
-function withLf(bytes: Uint8Array): Uint8Array {
-  return bytes.filter((byte, i) => byte !== CR || bytes[i + 1] !== LF);
-}
 
 function withCrlf(bytes: Uint8Array): Uint8Array {
   const converted = new Uint8Array(2 * bytes.length);

@@ -1,3 +1,4 @@
+import { withLf } from "../../../base/bytes.ts";
 import { TEXT_ENCODING } from "../../../base/pasted/contents.ts";
 import { joinPhrases, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
@@ -45,8 +46,7 @@ function find(pattern: RegExp, text: string, from: number): RegExpExecArray | nu
  * difference.
  */
 function addText(out: BinaryNodeTable, name: string, start: number, end: number): void {
-  const bytes = out.bytes.subarray(start, end);
-  const text = bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
+  const text = withLf(out.bytes.subarray(start, end));
   if (start < end) out.member(name).value(METADATA_TEXT, start, end, text);
 }
 
