@@ -1,6 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
 import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
-import { mergeOutcomes } from "../../engine/verdict/decide_cross.ts";
 import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
 import { enforceInvariants } from "../../engine/verdict/shared_invariants.ts";
 import { describeDifferingRuns } from "../../report/exam/cross_messages.ts";
@@ -11,7 +10,7 @@ import { isBad } from "../../report/exam/summary.ts";
 import { findArtifact } from "../artifact.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { ExaminedLab, ResultRow } from "../exam/examine.ts";
-import { readKnownFailing } from "../exam/known_failing.ts";
+import { printCorrection, readKnownFailing } from "../exam/known_failing.ts";
 import { type ExamPlanner, interruptionFields } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
@@ -41,9 +40,7 @@ export async function runCrossExam<TCase extends NamedCase>(
   const known = readKnownFailing(commandLine.text("known-failing"), all, names);
   // Apply --invariants outside the examiner, which treats a failure as a disagreement to explain.
   const enforce = commandLine.has("invariants") ? enforceInvariants : (result: Case) => result;
-  const rowOf = (result: Case): ResultRow => names.map(() => enforce(result));
-  const check = (result: Case) =>
-    known ? mergeOutcomes(known.check(rowOf(result)), names) : enforce(result);
+  const check = (result: Case) => known?.check([enforce(result)])[0] ?? enforce(result);
 
   const shouldStopAfter = ([result]: ResultRow) =>
     commandLine.has("fail-fast") && isBad(check(result as Case).outcome);
@@ -66,7 +63,10 @@ export async function runCrossExam<TCase extends NamedCase>(
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);
 
   const others = all.filter((testCase) => !results.has(testCase)).map(({ name }) => name);
-  const checked = known?.apply([...results.values()].map(rowOf), others);
+  const checked = known?.apply(
+    [...results.values()].map((result) => [enforce(result)]),
+    others,
+  );
   const cases = [...results.values()].map(check);
   const suiteResults = {
     suite,
@@ -82,7 +82,7 @@ export async function runCrossExam<TCase extends NamedCase>(
     { ...suiteResults, ...concluded },
     interruption,
   );
-  if (checked) known?.printCorrection(checked, others);
+  printCorrection(checked?.correction ?? null);
   return code;
 }
 

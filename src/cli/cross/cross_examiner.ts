@@ -55,6 +55,8 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
   readonly programs: readonly Participant<TCase>[];
   readonly checkInvariants: InvariantChecker<TCase> | undefined;
   private readonly planner: Planner<TCase>;
+  /** Whether a known-failing list will be checked against the results. */
+  private readonly needsFields: boolean;
   private plan: SuitePlan<TCase> = new Map();
   /** The cases in which two programs computed their digests differently. */
   private readonly withOtherDigests = new Set<TCase>();
@@ -73,6 +75,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     this.lab = lab;
     this.checkInvariants = checkInvariants;
     this.planner = planner;
+    this.needsFields = commandLine.text("known-failing") !== undefined;
     this.programs = parsePrograms(commandLine).map((named) => {
       const program = new UserProgram(named.command, lab.settings);
       const runner = new PlannedRuns(
@@ -284,6 +287,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       must_reject: recorded.isRejected,
       stepName: lab.stepName,
       hasSpecifiedDigests: lab.hasSpecifiedDigests,
+      needsFields: this.needsFields,
       compare: (a, b) => lab.compare(testCase, a, b),
       baselineOf: (outputs) => lab.baselineOf(testCase, outputs),
       commandOf: ({ program, verdict }) => lab.commandOf(program, testCase, verdict),

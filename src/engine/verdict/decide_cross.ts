@@ -7,10 +7,10 @@ import {
 } from "../../recorded/digest_list.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
 import type { Case, Cross } from "../../report/exam/exam.ts";
-import { failedCheckOf } from "../../report/exam/invariant_messages.ts";
 import { groupOutputs, type PairDifference } from "../files/group_outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput, type Output } from "./outputs.ts";
+import { firstFieldNames } from "./standing.ts";
 
 /** Decides a case in which programs are compared with each other. */
 
@@ -34,6 +34,8 @@ export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" |
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
   readonly hasSpecifiedDigests: boolean;
+  /** Whether to find `first_fields`, which takes two more comparisons for each differing pair. */
+  readonly needsFields?: boolean;
   /** Compares the final states; null if no difference counts. */
   compare(a: DecidedPeer<P>, b: DecidedPeer<P>): Promise<PairDifference | null>;
   /** Finds the programs that match the lab's dump and digests. This doesn't affect the outcome. */
@@ -58,6 +60,8 @@ export async function decideCross<P extends PeerOutputs>(
   const answered = decided.filter(({ verdict }) => verdict.trouble === null);
   const incomparable = new Set<string>();
   const grouping = await groupOutputs(answered, (a, b) => comparePair(a, b, rules, incomparable));
+  const hasFields = rules.needsFields && grouping.groups.length > 1;
+  const first_fields = hasFields ? await findFirstFields(answered, rules) : [];
   const baseline = await rules.baselineOf(answered);
   const outputs = answered.map((peer) => ({
     name: peer.name,
@@ -80,6 +84,7 @@ export async function decideCross<P extends PeerOutputs>(
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
+    ...(first_fields.length > 0 && { first_fields }),
     flags,
     must_reject,
     outputs,
@@ -100,6 +105,21 @@ export async function decideCross<P extends PeerOutputs>(
     note: [...notes, ...incomparable].join("; ") || null,
   };
   return { result, hasOtherDigests: incomparable.size > 0 };
+}
+
+/** Compares every pair in both directions, because any program may stand in as the expected one. */
+async function findFirstFields<P extends PeerOutputs>(
+  peers: readonly DecidedPeer<P>[],
+  rules: CrossRules<P>,
+): Promise<NonNullable<Cross["first_fields"]>> {
+  const pairs: Cross["first_fields"] = [];
+  for (const from of peers) {
+    for (const peer of peers.filter((other) => other !== from)) {
+      const fields = firstFieldNames((await rules.compare(from, peer))?.report ?? null);
+      if (fields.length > 0) pairs.push({ from: from.name, name: peer.name, fields });
+    }
+  }
+  return pairs;
 }
 
 /**
@@ -184,23 +204,4 @@ export function afterSecondRun(first: Case, second: Case | null): Case {
   const agreedBefore = (names: readonly string[]) =>
     first.cross?.groups.some((group) => names.every((name) => group.includes(name)));
   return second.cross?.groups.every(agreedBefore) ? second : first;
-}
-
-/**
- * Merges the programs' outcomes for one case, after applying the known-failing list. The failure is
- * known if the unlisted programs agree and none fails individually. A failed invariant check counts
- * against every program.
- */
-export function mergeOutcomes(row: readonly (Case | null)[], names: readonly string[]): Case {
-  const find = (outcome: Case["outcome"]) => row.find((testCase) => testCase?.outcome === outcome);
-  const first = row[0] as Case;
-  const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");
-  const agreeing = [...(first.cross?.groups ?? []), ...(first.cross?.also_agree ?? [])];
-  const failsAlone =
-    failedCheckOf(first.cross) !== undefined ||
-    first.cross?.own_failures?.some(({ name }) => unlisted.includes(name));
-  const isKnown =
-    unlisted.length === 0 ||
-    (!failsAlone && agreeing.some((group) => unlisted.every((name) => group.includes(name))));
-  return find("unexpectedly-passed") ?? find(isKnown ? "known-failing" : "failed") ?? first;
 }

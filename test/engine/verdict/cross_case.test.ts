@@ -1,10 +1,6 @@
 import { expect, test } from "vitest";
 import { UNKNOWN_TRAITS } from "../../../src/engine/verdict/decide_case.ts";
-import {
-  decideCross,
-  firstDifferentStep,
-  mergeOutcomes,
-} from "../../../src/engine/verdict/decide_cross.ts";
+import { decideCross, firstDifferentStep } from "../../../src/engine/verdict/decide_cross.ts";
 import { CRASHED, DECLINED, failing, REJECTED, UNCOMPARED } from "./outputs.ts";
 
 const RULES = {
@@ -124,35 +120,6 @@ test.each([
     expect(await Promise.all(steps)).toEqual([specified, free]);
   },
 );
-
-const SPLIT = { groups: [["a", "b"], ["c"]] };
-const AGREED = { groups: [["a", "b", "c"]] };
-const BROKEN = { ...AGREED, invariants: { result: "broken", fails_case: true } };
-const [KNOWN, REFUTED] = ["known-failing", "unexpectedly-passed"];
-
-test.each([
-  [["passed", "passed", "passed"], AGREED, "passed"],
-  [["passed", "passed", REFUTED], AGREED, REFUTED],
-  [["trouble", "trouble", "trouble"], SPLIT, "trouble"],
-  [["failed", "failed", "failed"], SPLIT, "failed"],
-  [["failed", "failed", KNOWN], SPLIT, KNOWN],
-  [[KNOWN, "failed", "failed"], SPLIT, "failed"],
-  [[KNOWN, "failed", "failed"], { ...SPLIT, also_agree: [["b", "c"]] }, KNOWN],
-  [[KNOWN, KNOWN, "failed"], SPLIT, KNOWN],
-  [[KNOWN, KNOWN, "failed"], { groups: [["a", "b"]] }, "failed"],
-  [[KNOWN, KNOWN, KNOWN], { groups: [] }, KNOWN],
-  [[KNOWN, "failed", "failed"], { ...AGREED, own_failures: [{ name: "a" }] }, KNOWN],
-  [
-    [KNOWN, "failed", "failed"],
-    { ...AGREED, own_failures: [{ name: "a" }, { name: "b" }] },
-    "failed",
-  ],
-  [[KNOWN, KNOWN, "failed"], BROKEN, "failed"],
-  [[KNOWN, KNOWN, KNOWN], BROKEN, KNOWN],
-])("the outcomes %j with %j merge to %s", (outcomes, cross, merged) => {
-  const row = outcomes.map((outcome) => ({ outcome, cross }));
-  expect(mergeOutcomes(row, ["a", "b", "c"]).outcome).toBe(merged);
-});
 
 const IGNORING = {
   ...state("x", { flags: ["outage"] }),

@@ -1,11 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { KnownFailing } from "../../../src/cli/exam/known_failing.ts";
-import {
-  afterSecondRun,
-  decideCross,
-  mergeOutcomes,
-} from "../../../src/engine/verdict/decide_cross.ts";
+import { afterSecondRun, decideCross } from "../../../src/engine/verdict/decide_cross.ts";
 import { decideSuite, EMPTY_TALLY } from "../../../src/engine/verdict/decide_suite.ts";
 import { givenOutput, OUTPUT_NAMES } from "../../../src/engine/verdict/outputs.ts";
 import { readPrintedDigests } from "../../../src/engine/verdict/printed_digests.ts";
@@ -156,11 +152,11 @@ describe("with a list of known failures", () => {
         const names = all.map((_, i) => `p${i}`);
         const list = names.filter((_, i) => all[i].isListed).map((name) => `${name}:kv/a`);
         const known = new KnownFailing(list.join("\n"), "known.txt", [], names);
-        const { outcome } = mergeOutcomes(known.check(names.map(() => result)), names);
+        const [{ outcome }] = known.check([result]);
         const unlisted = new Set(all.filter(({ isListed }) => !isListed).map(({ kind }) => kind));
         const isExcused =
           unlisted.size <= 1 && [...unlisted].every((kind) => kind.endsWith("state"));
-        expect(outcome).toBe(isExcused ? "known-failing" : "failed");
+        expect(outcome !== "failed").toBe(isExcused);
       },
     );
     await fc.assert(property, { seed: 1, numRuns: 300 });

@@ -19,17 +19,15 @@ const gone = (name: string): Case =>
 
 function check(text: string, given: readonly Case[], others: readonly string[] = []) {
   const list = new KnownFailing(text, "list.txt");
-  const checked = list.apply(
-    given.map((testCase) => [testCase]),
-    others,
-  );
+  const rows = given.map((testCase) => [testCase]);
+  const checked = list.apply(rows, others);
   const cases = checked.rows.flatMap(([testCase]) => testCase ?? []);
   return {
     outcomes: cases.map(({ outcome }) => outcome),
     notes: cases.map(({ note }) => note),
     stale: checked.stale,
-    isWrong: list.isWrong(checked),
-    corrected: list.corrected(checked.rows, others),
+    isWrong: checked.correction !== null,
+    corrected: list.correct(rows, others),
   };
 }
 
@@ -241,13 +239,10 @@ describe("a known-failing list", () => {
 
   const actual = { ...mismatch.actual, size_bytes: null };
   const hashReport = { ...mismatch, actual, first_divergence: null };
-  const crossOf = (...hashes: string[]) => ({ outputs: hashes.map((sha256) => ({ sha256 })) });
   test.each([
     ["a wrong hash", { report: hashReport }, true],
     ["a rebuilt hash", { report: { ...hashReport, rebuilt: mismatch } }, true],
-    ["ports with different hashes", { report: null, cross: crossOf("a", "b") }, true],
     ["wrong digests", { report: { ...hashReport, verdict: "match" } }, false],
-    ["ports with different digests", { report: null, cross: crossOf("a", "a") }, false],
   ])("with a field asks for --dump only if that would help: %s", (_, fields, needsDump) => {
     const { outcomes, notes } = check(`${B} ${FIELD}\n`, [caseOf(B, "failed", fields)]);
     expect(outcomes).toEqual(["failed"]);
@@ -377,8 +372,8 @@ describe("a known-failing list of two programs", () => {
         row.map((testCase) => `${testCase?.outcome ?? null}`).join(" "),
       ),
       stale: checked.stale,
-      isWrong: list.isWrong(checked),
-      corrected: list.corrected(checked.rows),
+      isWrong: checked.correction !== null,
+      corrected: list.correct(rows),
     };
   };
 
@@ -459,4 +454,21 @@ test.each([
 
 test.each([`${A} ${B},role`, `${A},two words`, ",role"])("the line %j is refused", (line) => {
   expect(() => new KnownFailing(line, "list.txt")).toThrow("list.txt, line 1");
+});
+
+const BINARY = { recognised_by: "option", differences: [{ path: "rows[1].id" }, { path: "sum" }] };
+
+test.each([
+  ["the path", BINARY, "rows[1].id", null],
+  ["the path without its index", BINARY, "rows[].id", null],
+  ["the offset", BINARY, "@0x03", null],
+  ["a later difference", BINARY, "sum", "rows[1].id"],
+  ["a path in a damaged file", { ...BINARY, faults: [{ is_limit: false }] }, "rows[].id", "@0x03"],
+  ["a path in a whole-file difference", { ...BINARY, differences: [{ path: "" }] }, "sum", "@0x03"],
+])("in a binary format, an entry names %s", (_, files, field, correction) => {
+  const report = { ...mismatch, files, first_divergence: { field: "@0x03" } };
+  expect(check(`${B} ${field}\n`, [caseOf(B, "failed", { report })])).toMatchObject({
+    outcomes: [correction === null ? "known-failing" : "failed"],
+    corrected: `${B} ${correction ?? field}\n`,
+  });
 });

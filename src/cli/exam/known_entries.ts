@@ -1,0 +1,126 @@
+import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../base/text/line_cells.ts";
+import { UsageError } from "../usage.ts";
+import { globMatcher, type NamedCase, nameMatcher } from "./cases.ts";
+
+/**
+ * The syntax of a known-failing list: one `GLOB [FIELD]` per line, with `#` comments.
+ * `PROGRAM:GLOB` applies to one program, and is ignored if that program isn't in the exam. A
+ * spreadsheet export may have a heading row, and comments in another column.
+ */
+
+/** An entry of a known-failing list: the cases that fail, and the first wrong field if given. */
+export interface KnownEntry {
+  readonly glob: string;
+  /**
+   * The program before the colon; null if the entry is for all programs, of which at least one must
+   * fail.
+   */
+  readonly prefix: string | null;
+  readonly appliesTo: (program: number) => boolean;
+  readonly matches: (name: string) => boolean;
+  /** A pattern for the first wrong field, with or without indexes; null for any field. */
+  readonly field: string | null;
+  /**
+   * The line's trailing comment with its `#`, or a table row's other cells as `# …`. Empty if there
+   * is neither.
+   */
+  readonly comment: string;
+}
+
+/** Takes the place of a field's name if there is no dump. Only a wildcard matches it. */
+export const UNKNOWN_FIELD = "*";
+
+/** The column indexes of the case and the field, unless a heading row says otherwise. */
+const PLAIN_COLUMNS = [0, 1];
+const FIELD_HEADING = /^(first )?(wrong )?fields?$/i;
+
+/** A line of the list. `entry` is null for comments, headings and blank lines. */
+export interface KnownLine {
+  readonly text: string;
+  readonly entry: KnownEntry | null;
+}
+
+/**
+ * Throws a UsageError for an invalid line. `suite` supplies the cases' aliases. `programs` has the
+ * programs' names, if any, and `formerNames` those that earlier versions gave them.
+ */
+export function parseKnownLines(
+  text: string,
+  file: string,
+  suite: readonly NamedCase[],
+  programs: readonly string[],
+  formerNames: readonly string[],
+): KnownLine[] {
+  const aliases = new Map(suite.map(({ name, aliases = [] }) => [name, aliases]));
+  const matching = (glob: string) => {
+    const isMeant = nameMatcher(glob);
+    return (name: string): boolean => [name, ...(aliases.get(name) ?? [])].some(isMeant);
+  };
+  let isFirst = true;
+  let columns = PLAIN_COLUMNS;
+  return text.split(/\r?\n/).map((line, index) => {
+    const content = line.replace(/#.*/, "");
+    if (isIgnorableLine(content.trim())) return { text: line, entry: null };
+    const isTable = /[,;]/.test(content);
+    const cells = splitLineCells(content);
+    const [first = ""] = cells;
+    const heading = isFirst ? cells.findIndex((cell) => CASE_HEADING.test(cell)) : -1;
+    isFirst = false;
+    if ((heading === 0 || (heading > 0 && isTable)) && ![...aliases.keys()].some(matching(first))) {
+      const named = cells.findIndex((cell) => FIELD_HEADING.test(cell));
+      columns = [heading, named >= 0 ? named : heading === 0 ? 1 : 0];
+      return { text: line, entry: null };
+    }
+    // Choose the columns per line, because `corrected` writes plain lines below a table's
+    // heading.
+    const used = isTable ? columns : PLAIN_COLUMNS;
+    const [glob = "", field = ""] = used.map((at) => cells[at]);
+    const others = cells.filter((cell, at) => cell !== "" && !used.includes(at));
+    const unread = isTable ? [glob, field].find((word) => /\s/.test(word)) : others[0];
+    if (unread !== undefined || glob === "") {
+      throw new UsageError(
+        `${file}, line ${index + 1}: unexpected word ${JSON.stringify(unread ?? field)}; expected GLOB [FIELD]`,
+      );
+    }
+    const reason = isTable ? others.join(", ") : "";
+    const comment = reason === "" ? line.slice(content.length) : `# ${reason}`;
+    const colon = glob.indexOf(":");
+    const prefix = colon < 0 ? null : glob.slice(0, colon);
+    const names = prefix === null || programs.some(globMatcher(prefix)) ? programs : formerNames;
+    const appliesTo =
+      prefix === null
+        ? () => true
+        : (program: number) =>
+            program < programs.length && globMatcher(prefix)(names[program] ?? "");
+    const matches = matching(glob.slice(colon + 1));
+    return {
+      text: line,
+      entry: { glob, prefix, appliesTo, matches, field: field === "" ? null : field, comment },
+    };
+  });
+}
+
+/** Writes an entry for exactly one case. A null `program` or `field` is omitted. */
+export function formatKnownEntry(
+  program: string | null,
+  name: string,
+  field: string | null,
+  comment: string,
+): string {
+  const glob = `${program === null ? "" : `${program}:`}${patternOf(name).replaceAll(/[:"]/g, "?")}`;
+  return [glob, field && patternOf(field), comment].filter(Boolean).join(" ");
+}
+
+/** Turns a name into a glob without separators: `line 3` becomes `line?3`. */
+function patternOf(name: string): string {
+  return name.replaceAll(/[\s#,;]/g, "?") || "*";
+}
+
+/** Whether an entry's FIELD covers a failure whose first wrong field has these names. */
+export function coversField({ field }: KnownEntry, names: readonly string[]): boolean {
+  if (field === null) return true;
+  const matches = globMatcher(field);
+  return (names.length > 0 ? names : [UNKNOWN_FIELD]).some(
+    (name) => matches(name) || matches(name.replace(/\[\d+\]/g, "[]")),
+  );
+}

@@ -1,0 +1,162 @@
+import type { Case, Cross } from "../../report/exam/exam.ts";
+import { failedCheckOf } from "../../report/exam/invariant_messages.ts";
+import type { Report } from "../../report/schema.ts";
+
+/**
+ * Says how each program did in a case, which is what a known-failing list is checked against. A
+ * cross exam has no expected output, so some of its programs stand in for it.
+ */
+
+export interface Standing {
+  /**
+   * `unknown`: the case didn't run or has no verdict. `stand-in`: the program supplies the expected
+   * output for the others in a failed case, so it can't be said to pass or fail.
+   */
+  readonly kind: "passed" | "failed" | "unknown" | "stand-in";
+  /** The names of the first differing field, the preferred one first. Empty if it is unknown. */
+  readonly fields: readonly string[];
+  /** Whether a final state differs, but there was no dump to compare. */
+  readonly lacksDump?: boolean;
+}
+
+/** What a known-failing list says about one case. */
+export interface Claims {
+  /** Whether an entry has no program prefix, and so lists every program. */
+  readonly hasPlainEntry: boolean;
+  isListed(program: string): boolean;
+  /** Whether one of the program's entries allows a failure in these fields. */
+  allows(program: string, fields: readonly string[]): boolean;
+}
+
+const PASSED: Standing = { kind: "passed", fields: [] };
+const UNKNOWN: Standing = { kind: "unknown", fields: [] };
+
+/**
+ * The names of a report's first wrong field. In a binary format such as CBOR, these are the path
+ * that the verdict shows, and the offset. A rebuilt dump doesn't count, because an exam rebuilds
+ * only one case.
+ */
+export function firstFieldNames(report: Report | null): string[] {
+  const { recognised_by, differences, faults } = report?.files ?? {};
+  const isPathShown = recognised_by !== undefined && !faults?.some(({ is_limit }) => !is_limit);
+  const names = [isPathShown ? differences?.[0]?.path : "", report?.first_divergence?.field];
+  return names.flatMap((name) => name || []);
+}
+
+/** A program's standing against the expected output. */
+export function standingOf(result: Case | null): Standing {
+  if (result === null || result.outcome === "trouble") return UNKNOWN;
+  const { outcome, report } = result;
+  if (outcome === "passed" || outcome === "unexpectedly-passed") return PASSED;
+  const lacksDump =
+    report !== null && report.verdict !== "match" && report.actual.size_bytes === null;
+  return { kind: "failed", fields: firstFieldNames(report), lacksDump };
+}
+
+/**
+ * The standings in a cross exam's case, in the order of `programs`. The unlisted programs stand in
+ * for the expected output. If there are none, the group of agreeing programs that best fits the
+ * list does. Only a program that doesn't fail on its own can stand in.
+ */
+export function findCrossStandings(
+  result: Case & { readonly cross: Cross },
+  programs: readonly string[],
+  claims: Claims,
+): Standing[] {
+  if (result.outcome !== "failed") return programs.map(() => standingOf(result));
+  const peers = new Peers(result.cross, programs);
+  const eligible = programs.filter((name) => !peers.failsAlone(name));
+
+  const unlisted = eligible.filter((name) => !claims.isListed(name));
+  if (unlisted.length > 0) {
+    // Within a tolerance, two programs may agree with the unlisted ones but not with each other.
+    // Both then fail, because the case can't pass until one of them changes.
+    const near = eligible.filter((name) => unlisted.every((other) => peers.agree(name, other)));
+    return programs.map((name) =>
+      peers.standingAgainst(name, near.includes(name) ? near : unlisted),
+    );
+  }
+
+  const countContradicted = (group: readonly string[]): number =>
+    programs.filter((name) => {
+      const { kind, fields } = peers.standingAgainst(name, group);
+      return kind === "failed" && !claims.allows(name, fields);
+    }).length;
+  const groups = peers.findGroups(eligible);
+  // An entry without a program must not be satisfied by blaming the majority.
+  const [group = programs] = groups
+    .filter(({ length }) => !claims.hasPlainEntry || length === groups[0]?.length)
+    .toSorted((a, b) => countContradicted(a) - countContradicted(b));
+  return programs.map((name) =>
+    eligible.includes(name) && group.includes(name)
+      ? { ...peers.standingAgainst(name, programs), kind: "stand-in" }
+      : peers.standingAgainst(name, group),
+  );
+}
+
+/** Answers questions about pairs of programs in one case of a cross exam. */
+class Peers {
+  private readonly cross: Cross;
+  /** The programs that produced an output to compare. */
+  private readonly compared: readonly string[];
+
+  constructor(cross: Cross, programs: readonly string[]) {
+    this.cross = cross;
+    this.compared = programs.filter((name) => cross.groups.some((group) => group.includes(name)));
+  }
+
+  /** Whether a program fails whatever the others print. A failed invariant counts against all. */
+  failsAlone(name: string): boolean {
+    const { own_failures = [] } = this.cross;
+    return (
+      !this.compared.includes(name) ||
+      own_failures.some((failure) => failure.name === name) ||
+      failedCheckOf(this.cross) !== undefined
+    );
+  }
+
+  agree(a: string, b: string): boolean {
+    const { groups, also_agree } = this.cross;
+    return [...groups, ...also_agree].some((group) => group.includes(a) && group.includes(b));
+  }
+
+  /**
+   * Lists the groups of agreeing programs that no other program can join, largest first. Unlike
+   * `cross.groups`, they may overlap, and don't depend on the order of the programs.
+   */
+  findGroups(names: readonly string[]): string[][] {
+    const isWithin = (part: readonly string[], whole: readonly string[]) =>
+      part.every((name) => whole.includes(name));
+    let groups: string[][] = [];
+    for (const name of names) {
+      const joined = groups.map((group) => group.filter((other) => this.agree(name, other)));
+      groups = [...groups, ...[...joined, []].map((group) => [...group, name])]
+        .sort((a, b) => b.length - a.length)
+        .filter((group, i, all) => !all.slice(0, i).some((larger) => isWithin(group, larger)));
+    }
+    return groups;
+  }
+
+  standingAgainst(name: string, others: readonly string[]): Standing {
+    const differing = this.compared.includes(name)
+      ? others.filter((other) => this.compared.includes(other) && !this.agree(name, other))
+      : [];
+    if (differing.length === 0 && !this.failsAlone(name)) return PASSED;
+    // Either dump can supply the field's name, because a report may show the pair either way round.
+    const fields = [
+      ...differing.flatMap((other) => this.fieldsBetween(other, name)),
+      ...differing.flatMap((other) => this.fieldsBetween(name, other)),
+    ];
+    const hasOtherState = differing.some((other) => this.hashOf(other) !== this.hashOf(name));
+    return { kind: "failed", fields, lacksDump: hasOtherState && fields.length === 0 };
+  }
+
+  private fieldsBetween(from: string, name: string): readonly string[] {
+    const pairs = this.cross.first_fields ?? [];
+    return pairs.find((pair) => pair.from === from && pair.name === name)?.fields ?? [];
+  }
+
+  private hashOf(name: string): string | undefined {
+    return this.cross.outputs?.find((output) => output.name === name)?.sha256;
+  }
+}
