@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
 import { readTextFile } from "../files.ts";
 import { UsageError } from "../usage.ts";
+import { respellRange } from "./number_notations.ts";
 
 /** A part of a word: fixed text, or something that varies from run to run. */
 export type PatternSegment =
@@ -92,12 +93,20 @@ function varies(word: PatternWord): boolean {
   return word.some(({ kind }) => kind !== "fixed");
 }
 
+/** Matches a value that is enclosed in one pair of brackets: `{a|b}`, but not `{a}|{b}`. */
+const BRACKETED = /^(\{[^{}]*\}|\([^()]*\)|<[^<>]*>|\[[^[\]]*\])$/;
+
 function readWord(text: string): PatternWord {
   // In --frost=none|late, only the value has alternatives.
   const [, start = "", rest = ""] = /^(-[^=|]*=)?(.*)$/su.exec(text) ?? [];
   const before: PatternWord = start === "" ? [] : [{ kind: "fixed", text: start }];
   const options = rest.split("|");
   if (options.length === 1) return [...before, ...readSegments(rest)];
+  if (BRACKETED.test(rest)) {
+    throw new UsageError(
+      `${text} would pass its brackets to the program; write ${start}${rest.slice(1, -1)}`,
+    );
+  }
   if (options.includes("")) {
     throw new UsageError(`${text} has an empty alternative; for an optional flag, write [--flag]`);
   }
@@ -110,6 +119,9 @@ const RANGE = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
 const MALFORMED_RANGE = /^text:|\d\.\.|\.\.\d/;
 
 function readSegments(text: string): PatternWord {
+  const respelled = respellRange(text);
+  if (respelled !== null)
+    throw new UsageError(`${text} has a bound that isn't in plain digits; write ${respelled}`);
   const parts = text.split(RANGE);
   const isCut = parts.some(
     (part, i) => i % 2 === 0 && /^\.\d|\d\.$/.test(part) && parts.length > 1,
@@ -121,12 +133,29 @@ function readSegments(text: string): PatternWord {
   }
   return parts.flatMap((part, i): PatternWord => {
     if (i % 2 === 0) return part === "" ? [] : [{ kind: "fixed", text: part }];
-    return [part.startsWith("text:") ? textSegment(part) : numberSegment(part)];
+    if (part.startsWith("text:")) return [textSegment(part)];
+    if (!startsWithHyphen(part, parts.slice(0, i).join(""))) return [numberSegment(part)];
+    return [{ kind: "fixed", text: "-" }, numberSegment(part.slice(1))];
   });
 }
 
+/**
+ * Whether a range's `-` belongs to the text before it, as in `2024-1..12` and `node-1..5`. It is a
+ * minus sign in `UTC-12..14`, and after a single letter, which may be a flag or an exponent's `e`.
+ */
+function startsWithHyphen(range: string, before: string): boolean {
+  if (!range.startsWith("-")) return false;
+  const [from, to] = boundsOf(range.slice(1));
+  if (/\d$/.test(before)) return from <= to;
+  return /\p{L}\d*\p{L}$/u.test(before) && from <= 1n && to > 1n;
+}
+
+function boundsOf(range: string): [from: bigint, to: bigint] {
+  return range.split("..").map(BigInt) as [bigint, bigint];
+}
+
 function numberSegment(range: string): PatternSegment {
-  const [from, to] = range.split("..").map(BigInt) as [bigint, bigint];
+  const [from, to] = boundsOf(range);
   if (from > to) throw new UsageError(`${range} is empty; put the smaller number first`);
   return { kind: "number", from, to };
 }

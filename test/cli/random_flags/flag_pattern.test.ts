@@ -58,6 +58,64 @@ describe("a pattern", () => {
     expect(() => readPattern(words)).toThrow(message);
   });
 
+  test.each([
+    ["1..10_000", "1..10000"],
+    ["1_000..5000", "1000..5000"],
+    ["1..1'000'000", "1..1000000"],
+    ["1..10,000", "1..10000"],
+    ["0..65,535", "0..65535"],
+    ["1..1e6", "1..1000000"],
+    ["-1E3..1E+3", "-1000..1000"],
+    ["0x00..0xFF", "0..255"],
+    ["0..0b111", "0..7"],
+    ["0..2^64", "0..18446744073709551616"],
+    ["-2**31..2**31-1", "-2147483648..2147483647"],
+    ["0..1<<20", "0..1048576"],
+    ["1..1M", "1..1000000"],
+    ["text:0..1_000", "text:0..1000"],
+    ["--len=1..1k", "1..1000"],
+    ["none|1..1e3", "1..1000"],
+    ["{a|b}", "a|b"],
+    ["(1..3|none)", "1..3|none"],
+    ["--mode=<a|b>", "--mode=a|b"],
+  ])("refuses %s, and suggests %s", (value, spelling) => {
+    const ending = new RegExp(`; write ${RegExp.escape(spelling)}$`);
+    expect(() => readPattern(["--v", value])).toThrow(ending);
+    expect(() => readPattern(["--v", spelling])).not.toThrow();
+  });
+
+  test.each([
+    ["1..1e6", "1..1e6 has a bound that isn't in plain digits; write 1..1000000"],
+    ["{a|b}", "{a|b} would pass its brackets to the program; write a|b"],
+  ])("says why %s is refused", (value, message) => {
+    expect(() => readPattern([value])).toThrow(message);
+  });
+
+  test.each([
+    ["node-1..3", "node-1 node-2 node-3"],
+    ["k8s-0..2", "k8s-0 k8s-1 k8s-2"],
+    ["2024-11..12", "2024-11 2024-12"],
+    ["1..2-3..4", "1-3 1-4 2-3 2-4"],
+    ["2024-2..-1", "2024-1 2024-2"],
+    ["UTC-2..0", "UTC-1 UTC-2 UTC0"],
+    ["UTC-1..1", "UTC-1 UTC0 UTC1"],
+    ["-n-1..2", "-n-1 -n0 -n1 -n2"],
+    ["--x=-1..2", "--x=-1 --x=0 --x=1 --x=2"],
+    ["5e-1..2", "5e-1 5e0 5e1 5e2"],
+    ["1..2ms", "1ms 2ms"],
+    ["1..2M", "1M 2M"],
+    ["1..2e-3", "1e-3 2e-3"],
+    ["1e0..2", "1e0 1e1 1e2"],
+    ["1e3|2e3", "1e3 2e3"],
+    ["1..2e0..1", "1e0 1e1 2e0 2e1"],
+    ["0..1x1..2", "0x1 0x2 1x1 1x2"],
+    ["cam1..2_001.png", "cam1_001.png cam2_001.png"],
+    ["1..2,128,128", "1,128,128 2,128,128"],
+    ["{a}|{b}", "'{a}' '{b}'"],
+  ])("draws from %s exactly %s", (value, expected) => {
+    expect([...new Set(drawn(200, value))].sort().join(" ")).toBe(expected);
+  });
+
   test("is read from a file with comments and quotes", () => {
     expect(wordsOfFile("random.txt", "# all\n--name 'a b' [--snow 1..2] # end\n")).toEqual([
       "--name",
