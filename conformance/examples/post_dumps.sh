@@ -109,8 +109,7 @@ EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
 ^(terminate called |libc[+][+]abi.*: terminating)
 ^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )
-^[!-~]+:[0-9]+:in .*Error[)]
-^signal: "
+^[!-~]+:[0-9]+:in .*Error[)]"
 
 say() {
   printf 'post_dumps.sh: %s\n' "${1//[[:cntrl:]]/ }" >&2

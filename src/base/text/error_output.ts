@@ -26,8 +26,6 @@ export const CRASH_LINES = {
     "^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )",
     // Ruby. Avoid `[^ ]+`, which matches newlines and would take quadratic time.
     "^[!-~]+:[0-9]+:in .*Error[)]",
-    // `go run`, for a program that a signal killed.
-    "^signal: ",
   ],
 } as const;
 

@@ -5,6 +5,7 @@ import { plural } from "../../base/text/plural.ts";
 import { describeProcessEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
 import type { ParsedHashOutput } from "../../engine/verdict/printed_hash.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
+import { unwrapEnd } from "../../engine/verdict/wrappers.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import { simulate } from "../../labs/expected.ts";
@@ -261,7 +262,9 @@ function checkRefusal(result: ProgramResult): Finding {
     );
   }
   if (kind === "crashed" && result.ending)
-    return broken(`the program ${describeProcessEnd(result.ending)}; expected exit code 2`);
+    return broken(
+      `the program ${describeProcessEnd(unwrapEnd(result.ending, stderr))}; expected exit code 2`,
+    );
   if (kind !== "refused") return failureFinding(result);
   return stderr.replace(GO_RUN_REFUSAL, "").trim() === ""
     ? broken("exited with code 2, but stderr is empty")

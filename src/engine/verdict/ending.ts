@@ -1,6 +1,7 @@
 import { crashIn } from "../../base/text/error_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
+import { unwrapEnd } from "./wrappers.ts";
 
 /** Classifies the end of a process as a success, a refusal, a rejection or a crash. */
 
@@ -50,11 +51,12 @@ export const GO_RUN_REFUSAL = /^exit status 2\s*$/m;
 
 /** Says why a process gave no output to compare; null if it succeeded. */
 export function classifyRunFailure(
-  end: ProcessEnd,
+  outer: ProcessEnd,
   stderr: string,
   caseKind: CaseKind = {},
 ): RunFailure | null {
   const failure = (kind: RunFailure["kind"], message: string) => ({ kind, message, stderr });
+  const end = unwrapEnd(outer, stderr);
   const { code } = end;
   // Check this before the exit code, because some sanitizers let the program continue and exit with
   // 0.
@@ -73,7 +75,7 @@ export function classifyRunFailure(
     if (isUsageError && crashIn(stderr) === null) {
       return failure("refused", `the program rejected its flags (exit code ${USAGE_EXIT_CODE})`);
     }
-  } else if (caseKind.rejectionCodes?.includes(shellCodeOf(end)) ?? isErrorExit(end, stderr)) {
+  } else if (isRejection(outer, stderr, caseKind)) {
     const what = caseKind.isRejected ? "the input" : "a valid input";
     return failure(
       "rejected",
@@ -88,11 +90,18 @@ export function classifyRunFailure(
   return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);
 }
 
+/** A lab's `rejection-codes` may list the program's exit code, or that of its wrapper. */
+function isRejection(outer: ProcessEnd, stderr: string, { rejectionCodes }: CaseKind): boolean {
+  if (rejectionCodes === undefined) return isErrorExit(outer, stderr);
+  return [outer, unwrapEnd(outer, stderr)].some((end) => rejectionCodes.includes(shellCodeOf(end)));
+}
+
 /**
  * Whether the program chose to exit with an error, as opposed to a signal, timeout, panic or
  * sanitizer report.
  */
-export function isErrorExit({ code }: ProcessEnd, stderr: string): boolean {
+export function isErrorExit(outer: ProcessEnd, stderr: string): boolean {
+  const { code } = unwrapEnd(outer, stderr);
   if (code === null || [0, SHELL.timedOut, ...NOT_STARTED].includes(code)) return false;
   if (isWindowsCrash(code)) return false;
   const isSignal = code < 0 || (code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL);

@@ -3,6 +3,7 @@ import { latin1Text } from "../../base/text/byte_characters.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
 import { describeProcessEnd, isErrorExit } from "./ending.ts";
 import { type Execution, HEAD_BYTES, sizeOfOutput } from "./outputs.ts";
+import { unwrapEnd } from "./wrappers.ts";
 
 /**
  * Detects that a program doesn't support a flag: it either refuses the flag outright, or treats it
@@ -113,5 +114,6 @@ function describeAnswer(execution: Execution): string {
   if (execution.kind === "output") return "";
   const { ending, trouble } = execution;
   const reason = crashIn(trouble.stderr) === null ? "" : errorSummary(trouble.stderr);
-  return `${ending ? describeProcessEnd(ending) : trouble.kind}: ${reason.replace(VARYING, "")}`;
+  const end = ending ? describeProcessEnd(unwrapEnd(ending, trouble.stderr)) : trouble.kind;
+  return `${end}: ${reason.replace(VARYING, "")}`;
 }

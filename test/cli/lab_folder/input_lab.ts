@@ -35,4 +35,8 @@ export const EXIT_CASES = [
   ...[1, 2, 128, 255].map((code) => [`exit ${code}`, true] as const),
   ...[124, 126, 127, 139].map((code) => [`exit ${code}`, false] as const),
   ["kill -9 $$", false] as const,
+  ["echo 'signal: killed' >&2; exit 1", false] as const,
+  ["echo 'make: *** [run] Error 1' >&2; exit 2", true] as const,
+  // The wrapper's line must survive the truncation of a long stderr.
+  ["seq 9999 >&2; echo 'make: *** [run] Error 139' >&2; exit 2", false] as const,
 ];

@@ -1,0 +1,91 @@
+import type { ProcessEnd } from "./ending.ts";
+
+/**
+ * Finds out how a program ended behind a wrapper that exits with a code of its own: `go run`, make,
+ * or Git Bash.
+ */
+
+/** How Go, glibc, musl and macOS describe each signal, in lower case. */
+const SIGNAL_DESCRIPTIONS: Readonly<Record<string, readonly string[]>> = {
+  SIGHUP: ["hangup"],
+  SIGINT: ["interrupt"],
+  SIGQUIT: ["quit"],
+  SIGILL: ["illegal instruction"],
+  SIGTRAP: ["trace/breakpoint trap", "trace/bpt trap"],
+  SIGABRT: ["aborted", "abort trap"],
+  SIGBUS: ["bus error"],
+  SIGFPE: ["floating point exception", "arithmetic exception"],
+  SIGKILL: ["killed"],
+  SIGUSR1: ["user defined signal 1"],
+  SIGSEGV: ["segmentation fault"],
+  SIGUSR2: ["user defined signal 2"],
+  SIGPIPE: ["broken pipe"],
+  SIGALRM: ["alarm clock"],
+  SIGTERM: ["terminated"],
+  SIGXCPU: ["cpu time limit exceeded", "cputime limit exceeded"],
+  SIGXFSZ: ["file size limit exceeded", "filesize limit exceeded"],
+  SIGSYS: ["bad system call"],
+};
+
+/** macOS adds the signal's number to its description. */
+const SIGNAL_SUFFIX = /(: \d+)?( \(core dumped\))?$/;
+
+const MAKE = String.raw`(?:g|mingw32-)?make(?:\.exe)?(?:\[\d+\])?: `;
+/** make may print these lines after the one that reports the failure. */
+const MAKE_AFTERWORD = new RegExp(
+  String.raw`^${MAKE}(\*\*\* Deleting |\*\*\* Waiting for |Target .* not remade )`,
+);
+
+/** The line in which a wrapper says how the program ended, by the wrapper's own exit code. */
+const WRAPPER_LINES: ReadonlyMap<number | null, RegExp> = new Map([
+  [1, /^signal: (?<description>.+)$/],
+  [2, new RegExp(String.raw`^${MAKE}\*\*\* \[.+\] (?:Error (?<code>-?\d+)|(?<description>.+))$`)],
+]);
+
+/**
+ * Cygwin's numbers for the signals of a crash. Git Bash, which is built on Cygwin, gives a native
+ * parent that number as the exit code's second byte (`pinfo::exit` in winsup/cygwin/pinfo.cc).
+ */
+const CYGWIN_CRASHES: Readonly<Record<number, string>> = {
+  4: "SIGILL",
+  5: "SIGTRAP",
+  6: "SIGABRT",
+  8: "SIGFPE",
+  9: "SIGKILL",
+  10: "SIGBUS",
+  11: "SIGSEGV",
+  12: "SIGSYS",
+};
+const CYGWIN_CORE_FLAG = 0x80;
+
+/** Returns the end of the innermost program, which is `end` itself if there was no wrapper. */
+export function unwrapEnd(end: ProcessEnd, stderr: string): ProcessEnd {
+  const lines = stderr
+    .trimEnd()
+    .split(/\r?\n/)
+    .filter((line) => !MAKE_AFTERWORD.test(line));
+  // Wrappers can be nested, and each prints its line after those of the program that it ran.
+  let inner = end;
+  for (const line of lines.toReversed()) {
+    const reported = parseWrapperLine(inner.code, line);
+    if (reported === null) break;
+    inner = reported;
+  }
+  return findCygwinCrash(inner) ?? inner;
+}
+
+function parseWrapperLine(wrapperCode: number | null, line: string): ProcessEnd | null {
+  const { code, description } = WRAPPER_LINES.get(wrapperCode)?.exec(line)?.groups ?? {};
+  // A failure must never turn into a success, whatever the program printed.
+  if (code !== undefined) return Number(code) === 0 ? null : { code: Number(code), signal: null };
+  const wanted = description?.replace(SIGNAL_SUFFIX, "").toLowerCase() ?? "";
+  const [signal] =
+    Object.entries(SIGNAL_DESCRIPTIONS).find(([, all]) => all.includes(wanted)) ?? [];
+  return signal === undefined ? null : { code: null, signal };
+}
+
+function findCygwinCrash({ code }: ProcessEnd): ProcessEnd | null {
+  if (code === null || (code & 0xff) !== 0) return null;
+  const signal = CYGWIN_CRASHES[(code >>> 8) & ~CYGWIN_CORE_FLAG];
+  return signal === undefined ? null : { code: null, signal };
+}
