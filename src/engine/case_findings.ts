@@ -1,7 +1,7 @@
 import type { Lab } from "../labs/lab.ts";
 import type { Case, Exam } from "../report/exam/exam.ts";
 import { hasMalformedHash } from "../report/exam/summary.ts";
-import { findUntestedHeal, findUntestedPartition } from "./heal_coverage.ts";
+import { comparedRunOf, findUntested } from "./heal_coverage.ts";
 import type { LabCase } from "./plan/suite_case.ts";
 import { findSharedProperty } from "./shared_property.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";
@@ -32,8 +32,7 @@ export function summarizeCaseOutcomes(
     ({ scenario, result }) => scenario.published && hasMalformedHash(result),
   );
   return {
-    ...findUntestedHeal(lab, examined, probeResults),
-    ...findUntestedPartition(lab, examined),
+    ...findUntested(lab, examined.map(comparedRunOf), probeResults),
     ...(isMalformed && { has_malformed_published_hash: true }),
     ...findSharedProperty(lab, examined),
   };

@@ -4,6 +4,7 @@ import type { Lab } from "../labs/lab.ts";
 import { computeVersions } from "../labs/version.ts";
 import { explainResponse } from "../report/explain/explain_document.ts";
 import type { ExplainResponse } from "../report/explain/explain_schema.ts";
+import { findUntested } from "./heal_coverage.ts";
 
 /**
  * Finds the bug that explains all of a program's output, or the scenarios to run next. `origin` is
@@ -15,9 +16,15 @@ export async function explain(
   options: ExplainOptions,
   origin: string | null = null,
 ): Promise<ExplainResponse> {
+  const runs = runOutputs.map(({ scenario, sha256, digests, digests_sha256 }) => {
+    const hasDigests = (digests ?? digests_sha256) !== null;
+    // The response uses these only if every output is correct.
+    return { scenario, hasDigests, isCorrect: { dump: sha256 !== null, digests: hasDigests } };
+  });
   return explainResponse(
     await explainRunOutputs(lab, runOutputs, options),
     await computeVersions(lab),
     origin,
+    findUntested(lab, runs, {}),
   );
 }

@@ -1,25 +1,57 @@
 import { healBefore } from "../labs/healed.ts";
-import type { Lab } from "../labs/lab.ts";
+import type { Lab, Scenario } from "../labs/lab.ts";
 import { catchUpFlagsOf } from "../labs/scenario_flags.ts";
-import type { Case, Exam } from "../report/exam/exam.ts";
+import type { Untested } from "../report/exam/untested_schema.ts";
 import type { ExaminedScenario } from "./shared_property.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";
 
+/** What was compared in one scenario. */
+export interface ComparedRun {
+  readonly scenario: Scenario;
+  /** Whether digests were compared. A digest covers every replica, including followers. */
+  readonly hasDigests: boolean;
+  /** Which outputs are known to match Assay's own. */
+  readonly isCorrect: Readonly<Record<"dump" | "digests", boolean>>;
+}
+
+export function comparedRunOf({ scenario, result }: ExaminedScenario): ComparedRun {
+  const { report, listing, cross } = result;
+  return {
+    scenario,
+    hasDigests:
+      listing !== undefined || !!cross?.outputs?.some((output) => output.digests_command !== null),
+    isCorrect: {
+      // Ports that merely agree with each other may all skip the partition.
+      dump: report?.verdict === "match" || !!cross?.baseline?.agreeing.length,
+      digests: listing?.verdict === "match",
+    },
+  };
+}
+
+/** Finds the parts of a lab's recovery that these runs can't have tested. */
+export function findUntested(
+  lab: Lab,
+  runs: readonly ComparedRun[],
+  probeResults: Capabilities,
+): Untested {
+  return { ...findUntestedHeal(lab, runs, probeResults), ...findUntestedPartition(lab, runs) };
+}
+
 /**
- * Builds the exam's `untested_heal` field, unless a follower was compared right after a heal.
+ * Builds the `untested_heal` field, unless a follower was compared right after a heal.
  * Support for the replica flag comes from `probeResults`. Healed runs can't reveal it, because all
  * their replicas are equal.
  */
-export function findUntestedHeal(
+function findUntestedHeal(
   lab: Lab,
-  examined: readonly ExaminedScenario[],
+  runs: readonly ComparedRun[],
   probeResults: Capabilities,
-): Pick<Exam, "untested_heal"> {
+): Untested {
   const flags = catchUpFlagsOf(lab);
   if (lab.catch_up === undefined || flags === null) return {};
-  const healed = examined.flatMap(({ scenario, result }) => {
+  const healed = runs.flatMap(({ scenario, hasDigests }) => {
     const heal = healBefore(scenario);
-    return heal === null ? [] : { ...heal, hasDigests: hasDigests(result) };
+    return heal === null ? [] : { ...heal, hasDigests };
   });
   const followers = healed.filter(({ follower }) => follower !== null);
   const { procedure, parameters } = lab.catch_up;
@@ -28,7 +60,7 @@ export function findUntestedHeal(
 
   const isMissing = (name: string, flag: string) =>
     probeResults[flag] === undefined
-      ? !examined.some(({ scenario }) => scenario.query.some(([parameter]) => parameter === name))
+      ? !runs.some(({ scenario }) => scenario.query.some(([parameter]) => parameter === name))
       : probeResults[flag] !== "offered";
   const flag_names = (["replica", "stop"] as const)
     .filter((name) => isMissing(parameters[name], flags[name]))
@@ -43,28 +75,13 @@ export function findUntestedHeal(
 }
 
 /**
- * Builds the exam's `untested_partition` field, unless a correct output has a follower behind the
+ * Builds the `untested_partition` field, unless a correct output has a follower behind the
  * leader. Healed replicas are all equal, so they also pass if nothing was ever cut off.
  */
-export function findUntestedPartition(
-  { catch_up }: Lab,
-  examined: readonly ExaminedScenario[],
-): Pick<Exam, "untested_partition"> {
+function findUntestedPartition({ catch_up }: Lab, runs: readonly ComparedRun[]): Untested {
   if (catch_up === undefined) return {};
-  const isLagSeen = examined.some(({ scenario, result: { report, listing, cross } }) =>
-    catch_up.outputsWithLag(scenario.parameters).some((output) =>
-      output === "digests"
-        ? listing?.verdict === "match"
-        : // Ports that merely agree with each other may all skip the partition.
-          report?.verdict === "match" || !!cross?.baseline?.agreeing.length,
-    ),
+  const isLagSeen = runs.some(({ scenario, isCorrect }) =>
+    catch_up.outputsWithLag(scenario.parameters).some((output) => isCorrect[output]),
   );
   return isLagSeen ? {} : { untested_partition: true };
-}
-
-/** Whether digests were compared. A digest covers every replica, including followers. */
-function hasDigests({ listing, cross }: Case): boolean {
-  return (
-    listing !== undefined || !!cross?.outputs?.some((output) => output.digests_command !== null)
-  );
 }

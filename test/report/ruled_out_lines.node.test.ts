@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { YieldCounter } from "../../src/base/work.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses/hypotheses.ts";
-import { findUntestedPartition } from "../../src/engine/heal_coverage.ts";
+import { comparedRunOf, findUntested } from "../../src/engine/heal_coverage.ts";
 import { verify } from "../../src/engine/verify.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
@@ -142,9 +142,8 @@ describe("kv's partition counts as tested only if a follower is seen to lag", ()
     ["--cut 1,2,3", { report, listing: report }, false],
   ])("%s, with %j: %s", (flags, result, isTested) => {
     const scenario = scenarioOfFlags(kv, `--seed 1 --ops 8 --keys 4 --scenario partition ${flags}`);
-    expect(findUntestedPartition(kv, [{ scenario, result }])).toEqual(
-      isTested ? {} : { untested_partition: true },
-    );
+    const { untested_partition } = findUntested(kv, [comparedRunOf({ scenario, result })], {});
+    expect(untested_partition).toBe(isTested ? undefined : true);
   });
 });
 

@@ -107,6 +107,29 @@ describe("explain", () => {
     });
   });
 
+  test("says that correct hashes haven't tested the heal, until a run stops at it", async () => {
+    const kv = findLab("kv");
+    const observations = listedScenarios(kv).map(({ id, sha256 }) => ({ scenario: id, sha256 }));
+    const body = JSON.stringify({ observations });
+    const text = await (await post("/v1/labs/kv/explain?format=text", body, JSON_TYPE)).text();
+    expect(text).toMatch(/^ +untested +heal\(\) was only partly tested/m);
+    expect(text).toContain(
+      "To test heal(), also send a follower's output (--replica) from a run with --stop heal.",
+    );
+    expect(await explained("kv", observations)).toMatchObject({
+      status: "right",
+      untested_heal: { followers_seen: "later", needs_flags: ["--stop heal"] },
+    });
+
+    const parameters = { seed: "1", ops: "40", keys: "4", workload: "partition" };
+    const stopped = { ...parameters, replica: "3", stop: "heal" };
+    const run = kv.scenario(new Map(Object.entries(stopped))).start({});
+    const follower = { parameters: stopped, sha256: (await hashRun(run)).dump_sha256 };
+    const tested = await explained("kv", [...observations, follower]);
+    expect([tested.status, tested.untested_heal]).toEqual(["right", undefined]);
+    expect((await explained("kv", [])).untested_heal).toBeUndefined();
+  });
+
   test.each([
     ["text", "text/plain; charset=utf-8", /^OPEN {2}more output is needed/],
     ["markdown", "text/markdown; charset=utf-8", /^## OPEN {2}more output is needed/],

@@ -89,7 +89,7 @@ export async function diagnoseProgram(
         faults[0] && { conclusion: concludeFromEvent(faults[0], explanation.course) }),
     },
   );
-  const answer = explainResponse(explanation, versions, input.origin);
+  const answer = explainResponse(explanation, versions, input.origin, patterns);
   return { exam, answer, faults, smallest: smallest?.commands ?? null, search };
 }
 

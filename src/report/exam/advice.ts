@@ -13,12 +13,7 @@ import { EXPLANATION } from "../text_parts/local_commands.ts";
 import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
-import {
-  describeUntestedHeal,
-  describeUntestedPartition,
-  suggestHealTest,
-  suggestPartitionTest,
-} from "./heal_advice.ts";
+import { suggestHealTest, suggestPartitionTest, untestedBlock, untestedIn } from "./heal_advice.ts";
 import { describeInvariantCoverage } from "./invariant_messages.ts";
 
 /** Advice about a program as a whole, shared by all report formats. */
@@ -103,7 +98,7 @@ export function remarkBlocks(exam: Exam): Block[] {
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
     block("compared", compared, ...(compared ? describeInvariantCoverage(exam) : [])),
-    block("untested", describeUntestedHeal(exam), describeUntestedPartition(exam)),
+    untestedBlock(untestedIn(exam)),
   ];
 }
 

@@ -2,15 +2,26 @@ import { joinList } from "../../base/text/lists.ts";
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { autoCommand, crossCommand } from "../course/next_exams.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
+import { type Block, block } from "../text_parts/block.ts";
 import type { Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
+import type { Untested } from "./untested_schema.ts";
 
 /** Warns that a passing exam hasn't tested how followers catch up, and says how to test it. */
 
-/** Says how far the heal was tested; null if it was fully tested, or the exam didn't pass. */
-export function describeUntestedHeal(exam: Exam): string | null {
-  if (exam.untested_heal === undefined || decideExamStatus(exam) !== "passed") return null;
-  const { procedure, followers_seen } = exam.untested_heal;
+/** What an exam left untested. Empty unless it passed, because a failure matters more. */
+export function untestedIn(exam: Exam): Untested {
+  return decideExamStatus(exam) === "passed" ? exam : {};
+}
+
+export function untestedBlock(untested: Untested): Block {
+  return block("untested", describeUntestedHeal(untested), describeUntestedPartition(untested));
+}
+
+/** Says how far the heal was tested; null if it was fully tested. */
+export function describeUntestedHeal({ untested_heal }: Untested): string | null {
+  if (untested_heal === undefined) return null;
+  const { procedure, followers_seen } = untested_heal;
   switch (followers_seen) {
     case "never":
       return `${procedure} wasn't tested: no follower's snapshot was compared after it.`;
@@ -22,9 +33,9 @@ export function describeUntestedHeal(exam: Exam): string | null {
 }
 
 /** Warns that a passing program may never cut off a replica; null if one was seen to lag. */
-export function describeUntestedPartition(exam: Exam): string | null {
-  if (!exam.untested_partition || decideExamStatus(exam) !== "passed") return null;
-  const caveat = exam.untested_heal ? "" : " The result for the heal assumes that one did.";
+function describeUntestedPartition({ untested_heal, untested_partition }: Untested): string | null {
+  if (!untested_partition) return null;
+  const caveat = untested_heal ? "" : " The result for the heal assumes that one did.";
   return `The partition wasn't tested: Assay saw no follower fall behind.${caveat}`;
 }
 

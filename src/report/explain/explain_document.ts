@@ -19,17 +19,22 @@ import {
   leftOutDocument,
   SIMILAR_BUG_EVIDENCE,
 } from "../diagnosis/diagnosis_messages.ts";
+import type { Untested } from "../exam/untested_schema.ts";
 import { EMPTY_STATE, fragmentOf, scenarioToSubject } from "../page_url.ts";
 import { stepSummaryDocument } from "../runs/trace_schema.ts";
 import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 
 type ExplanationDocument = ExplainResponse["explanations"][number];
 
-/** Builds the response of `explain`. `origin` is the oracle's URL; null for a local run. */
+/**
+ * Builds the response of `explain`. `origin` is the oracle's URL; null for a local run. What is
+ * untested is reported only if nothing is wrong.
+ */
 export function explainResponse(
   analysis: ProgramExplanation,
   versions: Versions,
   origin: string | null,
+  { untested_heal, untested_partition }: Untested = {},
 ): ExplainResponse {
   const { lab, extent, first_wrong, diagnosis, several, next } = analysis;
   const explanations = explanationsOf(analysis);
@@ -61,6 +66,8 @@ export function explainResponse(
     },
     left_out: [...(diagnosis?.left_out ?? []), ...(several?.left_out ?? [])].map(leftOutDocument),
     next: next && questionDocument(next),
+    ...(status === "right" && untested_heal && { untested_heal }),
+    ...(status === "right" && untested_partition && { untested_partition }),
     versions,
     page: first_wrong && pageOf(origin ?? "", first_wrong),
   };

@@ -8,6 +8,7 @@ import { isSure } from "../cause.ts";
 import { excuseBlock } from "../course/next_exams.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describePredictions } from "../diagnosis/tried_messages.ts";
+import { untestedBlock } from "../exam/heal_advice.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import { stepSummaryLines } from "../runs/trace_messages.ts";
 import { asDetails, type Block, block, renderParagraphs } from "../text_parts/block.ts";
@@ -58,8 +59,10 @@ export function layOutResponse(
         ...findingBlocks(answer),
         ...(answer.mayFollowCourse ? [excuseBlock(excuse, { lab: lab.id, program: "" })] : []),
         seenBlock(response),
+        untestedBlock(response),
         block("rerun", first?.command),
         block("next", next && `Send the output of ${next.why}:`, ...commands),
+        block("next", suggestHealRun(lab, response)),
       ],
       asDetails(first === null ? [] : stateBlocks(lab, first)),
       asDetails([
@@ -69,6 +72,13 @@ export function layOutResponse(
       ]),
     ],
   };
+}
+
+function suggestHealRun(lab: Lab, { untested_heal }: ExplainResponse): string | null {
+  if (untested_heal === undefined || lab.catch_up === undefined) return null;
+  const { parameters } = lab.catch_up;
+  const [replica, stop] = [lab.parameters[parameters.replica], lab.parameters[parameters.stop]];
+  return `To test ${untested_heal.procedure}, also send a follower's output (${replica?.flag}) from a run with ${stop?.flag} ${stop?.example}.`;
 }
 
 export function describeStatus(
