@@ -21,6 +21,7 @@ import { columnLines, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOptions = {}): string {
   const { paint = UNPAINTED, isDetailed } = renderOptions;
   const answers = chooseAnswers(value);
+  const { failures, totals } = mergeAnswers(answers);
   const width = Math.max(...answers.map(({ name }) => name.length)) + 2;
   const rows = programsTable(answers);
   const isCut = sharedCases(answers.map(({ rows }) => rows)).length > LISTED_CASES && !isDetailed;
@@ -33,10 +34,10 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
     labelledExams(answers).flatMap((exam, i) =>
       exam.folder === undefined ? [] : caveatLines(exam, answers[i]?.name),
     ),
-    failureLines(mergeAnswers(answers).failures, paint),
+    failureLines(failures, paint),
     machineLines(answers.map(({ exam }) => exam)),
     renderRemarks(answers, renderOptions),
-    answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
+    [...answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`), totals],
   ]);
 }
 

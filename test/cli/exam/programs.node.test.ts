@@ -67,6 +67,7 @@ test("an exam prints the answer for each program, then a table and the totals", 
     "rust  6 passed, 0 failed, 0 in trouble",
     "go    4 passed, 2 failed, 0 in trouble",
     "c++   5 passed, 1 failed, 0 in trouble",
+    "15 passed, 3 failed, 0 in trouble",
     "",
   ]);
 });
@@ -116,7 +117,9 @@ test("--fail-fast still runs the failing case on every program", async () => {
     "zab/A  passed           passed",
     "zab/B  failed, byte 29  passed",
   ]);
-  expect(stdout).toMatch(/\nright +2 passed, 0 failed, 0 in trouble, 4 not run\n$/);
+  expect(stdout).toMatch(
+    /\nright +2 passed, 0 failed, 0 in trouble, 4 not run\n\d+ passed, 1 failed, .*\n$/,
+  );
 });
 
 test("Ctrl-C ends all programs and reports the cases that didn't run", async () => {
@@ -131,7 +134,7 @@ test("Ctrl-C ends all programs and reports the cases that didn't run", async () 
   const { code, stdout } = await ended;
   expect(code).toBe(2);
   expect(stdout).toMatch(/^zab\/A {2}passed {2}not run$/m);
-  expect(stdout).toMatch(/\nslow +0 passed, 0 failed, 0 in trouble, 6 not run\n$/);
+  expect(stdout).toMatch(/\nslow +0 passed, 0 failed, 0 in trouble, 6 not run\n\d+ passed, .*\n$/);
   await expectEnded(pid);
 });
 
