@@ -1,5 +1,5 @@
 import { sha256Hex, textSha256 } from "../../src/base/sha256.ts";
-import { randomCases } from "../../src/cli/exam/cases.ts";
+import { failoverCases, randomCases } from "../../src/cli/exam/cases.ts";
 import { eventFlags } from "../../src/cli/program/event_range.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { instantiateScenario, offeredScenarios } from "../../src/labs/define.ts";
@@ -15,6 +15,7 @@ import { formatScore, printRow } from "./table.ts";
 const SEED = { hi: 0, lo: 20 };
 /** How many runs each port gets in each lab. Every port gets different ones. */
 const RANDOM_RUNS = 100;
+const FAILOVER_RUNS = 50;
 /**
  * How many of the random runs also compare the digests of all ticks and the events of the middle
  * third.
@@ -65,6 +66,7 @@ function recordedDigests(lab: Lab): ExpectedOutput[] {
 /** Compares the ports with the engine on random runs: final dumps, digests and events. */
 export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void> {
   const draws = new Draws(SEED);
+  const failoverDraws = new Draws(SEED);
   const built = await ports();
   printRow(
     "",
@@ -76,8 +78,13 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
       const program = programOf(port, lab.program);
       const random = randomCases(lab, draws, RANDOM_RUNS).map(({ scenario }) => scenario);
       const logged = random.slice(0, LOGGED_RUNS);
+      const failovers =
+        lab.failovers && failoverCases(lab, lab.failovers, failoverDraws, FAILOVER_RUNS);
       const groups = {
         "random runs": await Promise.all(random.map(hashOf)),
+        ...(failovers && {
+          failovers: await Promise.all(failovers.map(({ scenario }) => hashOf(scenario))),
+        }),
         digests: [...recordedDigests(lab), ...(await Promise.all(logged.map(digestsOf)))],
         events: await Promise.all(logged.map(eventsOf)),
       };
@@ -89,7 +96,8 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
         let passed = 0;
         for (const [i, { flags, sha256 }] of expected.entries()) {
           const printed = answers[i]?.printed ?? "";
-          const actual = name === "random runs" ? printed : await textSha256(printed);
+          const isLog = name === "digests" || name === "events";
+          const actual = isLog ? await textSha256(printed) : printed;
           if (tally.check(actual === sha256, `${program} ${flags}`)) passed++;
         }
         rows.set(name, [...(rows.get(name) ?? []), formatScore(passed, expected.length)]);

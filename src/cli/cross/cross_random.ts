@@ -1,9 +1,11 @@
 import { errorSummary } from "../../base/text/error_output.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Lab } from "../../labs/lab.ts";
+import type { FailoverPlan } from "../../labs/parts/failover_plan.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";
 import { joinedNotes, type ResultRow } from "../exam/examine.ts";
+import { requireFailoverFlag } from "../exam/failovers.ts";
 import { customLabPlanner, type Planner, withEveryOutput } from "../exam/planned_runs.ts";
 import { notesOnUndrawnFlags } from "../exam/random_planner.ts";
 import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
@@ -21,13 +23,18 @@ import { explainCross } from "./cross_findings.ts";
 import { folderCrossLab } from "./cross_recorded_lab.ts";
 import { simulatedCrossLab } from "./cross_simulated.ts";
 
+interface RandomSuite {
+  readonly suite: string;
+  readonly planner: Planner<SuiteCase>;
+  readonly failovers: FailoverPlan | null;
+}
+
 /** `assay random --cross` in a built-in lab. Returns the exit code. */
 export async function crossRandomScenarios(
   lab: Lab,
   commandLine: CommandLine,
   settings: ProgramSettings,
-  suite: string,
-  planner: Planner<SuiteCase>,
+  { suite, planner, failovers }: RandomSuite,
   interruption: Interruption,
 ): Promise<number> {
   const examiner = new CrossExaminer(
@@ -44,6 +51,8 @@ export async function crossRandomScenarios(
   };
   clearOutputs(commandLine);
   const plan = await examiner.open(schedule);
+  for (const { name, tally } of examiner.programs)
+    if (failovers) requireFailoverFlag(failovers, tally.probeResults, name);
   const undrawn = notesOnUndrawnFlags(
     examiner.capabilities,
     planner.settings,
@@ -52,8 +61,11 @@ export async function crossRandomScenarios(
   const results = await examiner.examineAll(plan, schedule);
   const cases = await shrinkFailures(examiner, results, async ({ name, scenario }, fails) => ({
     name,
-    scenario: await shrink(scenario, commandLine.effort.shrinkAttempts, (simpler) =>
-      fails({ name, scenario: simpler }),
+    scenario: await shrink(
+      scenario,
+      commandLine.effort.shrinkAttempts,
+      (simpler) => fails({ name, scenario: simpler }),
+      failovers,
     ),
   }));
   const not_run = plan.size - cases.length;

@@ -8,17 +8,20 @@ import {
 } from "../../engine/verdict/capabilities.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { randomCases, type SuiteCase } from "./cases.ts";
+import type { FailoverPlan } from "../../labs/parts/failover_plan.ts";
+import { failoverCases, randomCases, type SuiteCase } from "./cases.ts";
 import { type Planner, withEveryOutput } from "./planned_runs.ts";
 
 /**
- * Creates a planner that draws `count` scenarios, using only flags that the probes show to work.
+ * Creates a planner that draws `count` scenarios: those of `failovers`, or else ordinary ones that
+ * use only flags that the probes show to work.
  */
 export async function randomPlanner(
   lab: Lab,
   draws: Draws,
   count: number,
   settings: FlagSettings,
+  failovers: FailoverPlan | null,
 ): Promise<Planner<SuiteCase>> {
   return {
     settings,
@@ -26,9 +29,11 @@ export async function randomPlanner(
     limitsTimeouts: true,
     plan: (capabilities) =>
       withEveryOutput(
-        randomCases(lab, draws, count, (parameters) =>
-          takesParameters(lab, parameters, capabilities),
-        ),
+        failovers
+          ? failoverCases(lab, failovers, draws, count)
+          : randomCases(lab, draws, count, (parameters) =>
+              takesParameters(lab, parameters, capabilities),
+            ),
       ),
   };
 }

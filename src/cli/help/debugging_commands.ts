@@ -19,6 +19,10 @@ const RANDOM: CommandHelp = {
       ],
       ["--count N", "The number of scenarios (default: 1000)."],
       ["--seed S", "The random seed (default: 1). The same seed gives the same scenarios."],
+      [
+        "--failovers",
+        "Make every scenario a long series of outages, so that the leader keeps changing. Needs a built-in lab with elections, and a program that supports `--outage`.",
+      ],
       ["--cross", "Compare the programs with each other, without a reference."],
       SHARED.names,
       SHARED.without,

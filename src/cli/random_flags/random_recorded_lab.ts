@@ -34,7 +34,7 @@ import { runRandomFlags } from "./random_runs.ts";
 
 const OPTIONS = [
   ...([...PROGRAM_OPTIONS, "lab", "jobs", "names", "reference"] as const),
-  ...(["count", "minutes", "seed", "list", "keep", "cross"] as const),
+  ...(["count", "minutes", "seed", "list", "keep", "cross", "failovers"] as const),
   ...DUMP_OPTIONS,
   ...REPORT_OPTIONS,
 ] as const;
@@ -53,6 +53,8 @@ export async function randomRecordedLab(
     repeated: ["program"],
   });
   await checkOutputs(call, commandLine);
+  if (commandLine.has("failovers"))
+    throw new UsageError("--failovers needs a built-in lab; a custom lab draws only your flags");
   const pattern = readPatternOf(folder, call.args.slice(end + 1));
   const draws = new Draws(seedOf(commandLine));
   if (commandLine.has("list")) return list(commandLine, pattern, draws);

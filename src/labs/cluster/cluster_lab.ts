@@ -1,4 +1,5 @@
 import { clusterCuts } from "./cluster_cuts.ts";
+import { clusterFailovers } from "./cluster_failovers.ts";
 import {
   type ClusterParameters,
   declaration,
@@ -24,6 +25,7 @@ export function clusterLab(id: string, prefix: string) {
     shortening: clusterShortening,
     large: OVERFLOW_SCENARIO,
     cuts: clusterCuts,
+    failovers: clusterFailovers,
     timer_constants: clusterTimerConstants(`${id}.md`),
     layout_section: `${id}.md, "Canonical dump"`,
     shown_parameters: [

@@ -63,6 +63,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "reference",
   "test",
   "cross",
+  "failovers",
   "invariants",
   "no_cause",
   "steps",
