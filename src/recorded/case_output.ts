@@ -1,5 +1,5 @@
 import { latin1Text } from "../base/text/byte_characters.ts";
-import { shellWord } from "../base/text/shell_word.ts";
+import { fillPlaceholder, shellWord } from "../base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../base/text/split_words.ts";
 import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
 
@@ -85,9 +85,9 @@ export function printedHashOf(testCase: OutputTraits, output: Uint8Array): strin
 export function withDumpPath(testCase: CaseCall, path = DUMP_FILE): string {
   const { flags } = testCase;
   if (!namesDumpPath(testCase)) return flags;
-  const replace = (text: string) => text.replaceAll(DUMP_PLACEHOLDER, () => path);
   // Don't requote flags with shell syntax: an earlier version recorded them with expansion.
-  if (shellSyntaxIn(flags) !== null) return replace(flags);
+  if (shellSyntaxIn(flags) !== null) return fillPlaceholder(flags, DUMP_PLACEHOLDER, path);
+  const replace = (text: string) => text.replaceAll(DUMP_PLACEHOLDER, () => path);
   return splitWords(flags).map(replace).map(shellWord).join(" ");
 }
 

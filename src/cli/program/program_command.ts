@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { shellWord } from "../../base/text/shell_word.ts";
+import { fillPlaceholder, shellWord } from "../../base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import { DUMP_PLACEHOLDER } from "../../recorded/case_output.ts";
 import {
@@ -39,8 +39,8 @@ const NEEDS_SHELL = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read
 
 /** Puts the paths into a command for a POSIX shell. */
 export function withPaths(command: string, paths: PlaceholderPaths = {}): string {
-  const { [DUMP_PLACEHOLDER]: dump = DUMP_PLACEHOLDER, [INPUT_PLACEHOLDER]: input } = paths;
-  const withDump = command.replaceAll(DUMP_PLACEHOLDER, dump);
+  const { [DUMP_PLACEHOLDER]: dump, [INPUT_PLACEHOLDER]: input } = paths;
+  const withDump = dump === undefined ? command : fillPlaceholder(command, DUMP_PLACEHOLDER, dump);
   return input === undefined ? withDump : withPath(withDump, input);
 }
 

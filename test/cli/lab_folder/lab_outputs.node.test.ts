@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
@@ -168,4 +168,18 @@ test("hashes in a column not titled sha256 still decide after a recording", asyn
   expect(await codeOf("record", lab, programOf("both", "new"))).toBe(0);
   expect(await codeOf("record", lab, programOf("both", "old"), "--update=*")).toBe(2);
   expect(await codeOf("exam", lab, programOf("hash", "new"))).toBe(0);
+});
+
+test.each([
+  ["--out={dump}", "1"],
+  ['"--out={dump}"', "1"],
+  ["", "--out={dump}"],
+])("{dump} may have a space, in the command %j with the flags %j", async (word, flags) => {
+  const parent = temporaryFolder();
+  const TMPDIR = join(parent, "my tmp");
+  mkdirSync(TMPDIR);
+  const lab = writeLab("", tableOf("new", flags), "spaced");
+  const program = `${script(folder, "save.sh", 'printf new >"$(echo "$1" | cut -c7-)"')} ${word}`;
+  const { code } = await runCli(["exam", "--lab", lab, "--program", program], { env: { TMPDIR } });
+  expect([code, readdirSync(parent)]).toEqual([0, ["my tmp"]]);
 });
