@@ -31,8 +31,7 @@ export class SubmittedLines {
   private decoder: InstanceType<typeof TextDecoder> | null = null;
 
   /**
-   * Set `isExact` for raw program output: lines are passed on unchanged, and must end with LF
-   * alone.
+   * Set `isExact` for raw program output: every line is passed on, and loses only its LF or CR LF.
    */
   constructor(
     maxBytes: number,
@@ -108,8 +107,7 @@ export class SubmittedLines {
    */
   private currentLine(): Uint8Array | null {
     const line = this.pending.subarray(0, this.length);
-    if (this.isExact && line.at(-1) === CARRIAGE_RETURN) throw this.malformed("ends with CR LF");
-    const content = this.isExact ? line : trimmed(line);
+    const content = this.isExact ? withoutFinalReturn(line) : trimmed(line);
     if (!this.isExact && isIgnorable(content)) {
       if (this.number - this.count <= LIMITS.silent_lines) return null;
       const others = `like ${LIMITS.silent_lines} lines before it`;
@@ -136,6 +134,10 @@ function isIgnorable(content: Uint8Array): boolean {
     first === undefined ||
     (IGNORABLE_FIRST_BYTES.has(first) && isIgnorableLine(new TextDecoder().decode(content)))
   );
+}
+
+function withoutFinalReturn(line: Uint8Array): Uint8Array {
+  return line.at(-1) === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
 }
 
 function trimmed(line: Uint8Array): Uint8Array {

@@ -1,3 +1,4 @@
+import { withLf } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import {
   type CaseOutputs,
@@ -75,7 +76,8 @@ export async function findDifferingDigests(
 ): Promise<DifferingRuns | null> {
   if (steps === 0 || steps > LIMITS.kept_lines) return null;
   const args = `${flags} --digests`;
-  const isWellFormed = (output: Buffer): boolean => digestsParseError(output, steps) === null;
+  const isWellFormed = (output: Buffer): boolean =>
+    digestsParseError(withLf(output), steps) === null;
   const outputs = await outputsOf(timed, args, isWellFormed);
   const step = firstDifferentLine(outputs.map(String));
   if (step !== null)

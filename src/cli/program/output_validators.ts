@@ -19,7 +19,7 @@ export class DigestsValidator {
     this.wanted = new Set(wanted);
   }
 
-  push(chunk: Buffer): void {
+  push(chunk: Uint8Array): void {
     this.printed.push(chunk);
   }
 
@@ -48,7 +48,7 @@ export class DigestsValidator {
 }
 
 /** The error in the format or line count of a complete --digests output; null if it is valid. */
-export function digestsParseError(output: Buffer, steps: number): string | null {
+export function digestsParseError(output: Uint8Array, steps: number): string | null {
   const validator = new DigestsValidator();
   validator.push(output);
   return validator.parseError ?? lengthError(validator, steps);

@@ -83,6 +83,16 @@ test("bare CR line endings are accepted in a whole file, but rejected in a strea
   await expect(lines.push(saved)).rejects.toThrow("the lines end with CR alone");
 });
 
+test.each([1, 100])("a program's lines lose only LF or CR LF, in chunks of %i", async (size) => {
+  const received: string[] = [];
+  const take = async (line: Uint8Array) => void received.push(new TextDecoder().decode(line));
+  const lines = new SubmittedLines(20, "a line", take, true);
+  const bytes = utf8("a\r\n b \n\r\n#\rc\r\r\n");
+  for (let i = 0; i < bytes.length; i += size) await lines.push(bytes.subarray(i, i + size));
+  await lines.finish();
+  expect(received).toEqual(["a", " b ", "", "#\rc\r"]);
+});
+
 test("non-Unicode input is read as windows-1252, and marked as such", () => {
   const given = new InputText(Uint8Array.of(0x41, 0x20, 0xfc));
   expect([given.text, given.isUnicode]).toEqual(["A ü", false]);
