@@ -49,7 +49,17 @@ const EXTENSIONS = [".com", ".exe", ".bat", ".cmd"];
 /** The files that Windows starts without cmd.exe. */
 const EXECUTABLE = /\.(exe|com)$/i;
 
-/** Throws an Error that says why, if the program is missing or can't get its arguments safely. */
+/**
+ * The scripts that cmd.exe would open by file association, by default in Notepad, in a new window
+ * and in Windows Script Host. Python's own association runs a `.py` file properly.
+ */
+const INTERPRETERS: Readonly<Record<string, string>> = {
+  ".ps1": "powershell -File",
+  ".sh": "bash",
+  ".js": "node",
+};
+
+/** Throws an Error that says why, if the program can't start or can't get its arguments safely. */
 export function planWindowsLaunch(
   command: string,
   args: string,
@@ -137,19 +147,31 @@ function requireInert(texts: readonly (string | undefined)[]): void {
 
 function requireProgram(name: string, search: ProgramSearch): string {
   const file = findWindowsProgram(name, search);
-  if (file === null) throw new Error(`${name} wasn't found`);
-  return file;
+  if (file === null) throw new Error(describeMissingProgram(name, search));
+  const interpreter = INTERPRETERS[win32.extname(file).toLowerCase()];
+  if (interpreter === undefined) return file;
+  throw new Error(`${name} needs its interpreter on Windows; put "${interpreter}" before it`);
+}
+
+function describeMissingProgram(name: string, { env, isFile }: ProgramSearch): string {
+  return searchedPaths(name, env).some(isFile)
+    ? `${name} has no extension, so Windows can't start it; build it as ${name}.exe or, if it is a script, put its interpreter before it`
+    : `${name} wasn't found`;
 }
 
 /** Finds a program in the working directory or on the PATH. Its name may lack the extension. */
 export function findWindowsProgram(name: string, { env, isFile } = THIS_MACHINE): string | null {
-  const folders = (env["PATH"] ?? "").replaceAll('"', "").split(";").filter(Boolean);
   const extensions = win32.extname(name) === "" ? EXTENSIONS : ["", ...EXTENSIONS];
-  const stems = /[\\/:]/.test(name)
-    ? [name.replaceAll("/", "\\")]
-    : [`.\\${name}`, ...folders.map((folder) => win32.join(folder, name))];
+  const stems = searchedPaths(name, env);
   const files = stems.flatMap((stem) => extensions.map((extension) => stem + extension));
   return files.find(isFile) ?? null;
+}
+
+/** The paths that a program's name may refer to, before an extension is added. */
+function searchedPaths(name: string, env: NodeJS.ProcessEnv): string[] {
+  if (/[\\/:]/.test(name)) return [name.replaceAll("/", "\\")];
+  const folders = (env["PATH"] ?? "").replaceAll('"', "").split(";").filter(Boolean);
+  return [`.\\${name}`, ...folders.map((folder) => win32.join(folder, name))];
 }
 
 /**

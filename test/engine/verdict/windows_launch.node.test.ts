@@ -11,6 +11,11 @@ const FILES = [
   r`.\wrap.cmd`,
   r`.\node.js`,
   r`.\script`,
+  r`.\x`,
+  r`.\run.ps1`,
+  r`.\RUN.SH`,
+  r`.\zab.py`,
+  r`.\tool.js.cmd`,
   r`my dir\y.exe`,
   r`my dir\w.bat`,
   r`O'Brien\x.exe`,
@@ -38,6 +43,7 @@ test.each([
     r`node ..\_a\ "b\" 'c & d' 50% ""`,
     [r`C:\Program Files\node.exe`, "..\\_a\\", "b\\", "c & d", "50%", ""],
   ],
+  ["node node.js", [r`C:\Program Files\node.exe`, "node.js"]],
   ["cmd /c wrap", [r`C:\Windows\cmd.exe`, "/c", "wrap"]],
 ])("%s starts without a shell", (command, words) => {
   expect(plan(command)).toEqual({ words, line: null });
@@ -64,6 +70,8 @@ test.each([
   ["./x {input} 2>&1 | ./x a/b", "'(a)'", r`.\x "C:\in\a&b.txt" 2>&1 | .\x a/b "(a)"`],
   [r`cd "my dir" && y.exe %TEMP%`, "-n 1", r`cd "my dir" && y.exe %TEMP% -n 1`],
   [r`%TOOLS%\z <{input}`, "", r`%TOOLS%\z <"C:\in\a&b.txt"`],
+  ["./zab.py", "", r`.\zab.py`],
+  ["tool.js", "", r`.\tool.js.cmd`],
   ["type {input}", "", r`type "C:\in\a&b.txt"`],
 ])("%s with %s goes through cmd.exe", (command, args, line) => {
   expect(plan(command, args, { "{input}": r`C:\in\a&b.txt` })).toEqual({ words: null, line });
@@ -102,7 +110,16 @@ test("the name of an input that goes to stdin is never refused", () => {
 test.each([
   ["missing.exe", "", "missing.exe wasn't found"],
   ["missing | x", "", "missing wasn't found"],
-  ["./script", "", "./script wasn't found"],
+  [
+    "./script",
+    "",
+    "./script has no extension, so Windows can't start it; build it as ./script.exe or, if it is a script, put its interpreter before it",
+  ],
+  ["script | x", "", "script has no extension"],
+  ["./run.ps1", "", './run.ps1 needs its interpreter on Windows; put "powershell -File" before it'],
+  ["RUN.SH | x", "", 'put "bash"'],
+  ["node.js", "", 'put "node"'],
+  ["missing.js", "", "missing.js wasn't found"],
   ['x " | x', "'a&b'", 'missing closing quote (")'],
   ["cmd /c wrap", "'a&b'", 'cmd.exe would interpret "a&b"; remove cmd /c from the command'],
   ["wrap", "5%", 'the "%" in "5%"; start an .exe directly, without a wrapper or shell syntax'],
