@@ -145,7 +145,6 @@ test.for<[string, Uint8Array, Setup]>([
   expect(report.files?.damage).toBeUndefined();
 });
 
-/** Each dump has a 0A, which `curl -d` would have removed too. */
 describe.for([
   ["a missing terminator", "type: strz, encoding: ASCII", "ab\0", ["files"]],
   ["missing padding", "size: 6", "ab\0\0\0\0", []],
@@ -153,25 +152,43 @@ describe.for([
   ["UTF-8 instead of UTF-16", "type: str, encoding: UTF-16LE, size: 4", "a\0b\0", []],
 ])("%s, which loses every NUL,", ([, type, field, causesInLayout]) => {
   const layout = `seq: [{id: head, size: 2}, {id: body, ${type}, -assay-culprit: Mind the body.}]`;
-  const correct = Buffer.from(`\x01\n${field}`);
-  const dump = correct.filter((byte) => byte !== 0);
+  const dumpsWith = (head: string) => {
+    const correct = Buffer.from(head + field);
+    return { correct, dump: correct.filter((byte) => byte !== 0) };
+  };
 
-  test("isn't blamed on a shell variable in an exam", async () => {
+  test.for(["\x01\n", "\x01\x02"])("isn't blamed on damage in an exam (head: %j)", async (head) => {
+    const { correct, dump } = dumpsWith(head);
     for (const setup of [{ layout }, { layout: null }]) {
       const report = await check(dump, { ...setup, correct, isSubmitted: false });
       expect(report.files?.damage).toBeUndefined();
     }
   });
 
-  test("keeps its row and its cause ahead of a shell variable if it is posted", async () => {
+  // A remaining 0A rules out `curl -d`.
+  test.for([
+    ["shell-variable", "\x01\n"],
+    ["form-data", "\x01\x02"],
+  ])("keeps its row and its cause ahead of %s if it is posted", async ([bug, head]) => {
+    const { correct, dump } = dumpsWith(head);
     const report = await check(dump, { layout, correct });
     const { causes } = summarizeReport(report);
-    expect(causes.map(({ id }) => id)).toEqual([...causesInLayout, "shell-variable"]);
+    expect(causes.map(({ id }) => id)).toEqual([...causesInLayout, bug]);
     expect(causes.some(isSure)).toBe(false);
     expect(report.first_divergence?.culprit?.text).toBe("Mind the body.");
-    expect(reportInOneLine(report).includes("shell-variable")).toBe(causesInLayout.length === 0);
+    expect(reportInOneLine(report).includes(bug)).toBe(causesInLayout.length === 0);
   });
 });
+
+test.for(["\x01\na\0\0", "\x01\ra\0\0", "\x01a\0\0\n"])(
+  "curl -d is certain if %j also loses its 0A or 0D",
+  async (text) => {
+    const layout = "seq: [{id: body, size: 5, -assay-culprit: Mind the body.}]";
+    const report = await check(Buffer.from("\x01a"), { layout, correct: Buffer.from(text) });
+    expect(summarizeReport(report).causes.filter(isSure)).toMatchObject([{ bug: "form-data" }]);
+    expect(report.first_divergence?.culprit).toBeNull();
+  },
+);
 
 test("a file that lacks another's only 00 isn't blamed on a shell variable", async () => {
   const { damage } = await compareInMemory({

@@ -16,11 +16,12 @@ export function hasCustomLayout({ provenance, files }: LabReport): boolean {
 const SHELL_VARIABLE = "shell-variable";
 
 /**
- * Whether the damage may be a coincidence. A shell variable drops every NUL, but in a small dump so
- * does a missing terminator, missing padding, a narrow integer or UTF-8 instead of UTF-16.
+ * Whether the damage may be a coincidence. A shell variable and `curl -d` drop every NUL, but in a
+ * small dump so does a missing terminator, missing padding, a narrow integer or UTF-8 instead of
+ * UTF-16.
  */
 export function hasDoubtfulDamage({ files }: Pick<Report, "files">): boolean {
-  return files?.damage?.bug === SHELL_VARIABLE;
+  return files?.damage?.bug === SHELL_VARIABLE || files?.damage?.lacks_only_nuls === true;
 }
 
 /** Whether damage in transit is the only explanation, which makes the dump's values meaningless. */

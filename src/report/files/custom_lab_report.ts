@@ -1,3 +1,4 @@
+import { areEqual } from "../../base/bytes.ts";
 import type { FilesFindings } from "../../files/diff/files_findings.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import type { Report } from "../schema.ts";
@@ -18,7 +19,7 @@ export function withRunbookAndDamage(
   const { kind = "", runbookRow = null, culprit: hint = null } = findings.layout?.wrong ?? {};
   const files = {
     ...report.files,
-    ...(damage && { damage: { bug: damage.id, title: damage.title, fix: damage.fix } }),
+    ...(damage && { damage: damageDocument(damage, findings) }),
     order: orderDocument(findings, { givesAdvice: runbookRow === null }),
     // Show Assay's own hint as a note, so that it isn't mistaken for the lab's runbook row.
     notes:
@@ -29,4 +30,10 @@ export function withRunbookAndDamage(
       ? null
       : { id: kind, where: kind, text: runbookRow, source: "published" as const };
   return { ...report, first_divergence: { ...first, culprit }, files };
+}
+
+function damageDocument({ id, title, fix }: Bug, { expected, actual }: FilesFindings) {
+  const withoutNuls = expected.bytes.filter((byte) => byte !== 0);
+  const lacksOnlyNuls = areEqual(withoutNuls, actual.bytes);
+  return { bug: id, title, fix, ...(lacksOnlyNuls && { lacks_only_nuls: true as const }) };
 }

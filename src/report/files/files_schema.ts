@@ -67,6 +67,10 @@ export const filesSchema = z.strictObject({
       bug: z.string().describe("The id of a transport bug, as in the built-in labs"),
       title: z.string(),
       fix: z.string(),
+      lacks_only_nuls: z
+        .literal(true)
+        .optional()
+        .describe("Nothing but NUL bytes is missing, which a bug in the program could also cause"),
     })
     .optional()
     .describe(
