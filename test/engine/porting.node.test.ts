@@ -1,8 +1,10 @@
 import { hash } from "node:crypto";
 import { expect, test } from "vitest";
+import { kv } from "../../src/labs/kv/index.ts";
 import { renderExamText } from "../../src/report/exam/exam_text.ts";
 import { examByJob, IN_ONE_TICK } from "../report/answer/drawn_ports.ts";
-import { examineStore } from "./store_job.ts";
+import { runStore } from "../support/simple_store.ts";
+import { AUTO, examineProgram, examineStore } from "./store_job.ts";
 
 /** Tests the curl job's reports on bugs outside the simulation, such as in parsing or hashing. */
 
@@ -76,6 +78,24 @@ test("inserted bytes that change between runs are blamed on padding, not on a ha
   expect(linesOf(log, "next")).toEqual([
     expect.stringContaining("The inserted bytes may be uninitialised struct padding."),
   ]);
+});
+
+const cutShort = (dump: Buffer) => dump.subarray(0, 12);
+
+test.each([
+  ["is cut short", true, cutShort, /--dump$/],
+  ["is cut short and wrong", false, (dump) => Buffer.from(cutShort(dump)).fill(9, 11), /--dump$/],
+  ["is cut short before it is hashed", false, cutShort, /./],
+])("if a dump %s on some runs, truncation is the cause: %s", async (_, isCause, dump, affected) => {
+  let runs = 0;
+  const program = (line: string) => {
+    const isDamaged = affected.test(line) && runs++ % 3 === 0;
+    return runStore({ has: ["dump"], porting: isDamaged ? { dump } : {} }, line);
+  };
+  const { exam, log } = await examineProgram(kv, program, { suite: AUTO, without: "short" });
+  expect(exam.differing_runs).toBeDefined();
+  expect(/^cause .*\(truncated\)$/m.test(log)).toBe(isCause);
+  expect(log.includes("hash map")).toBe(!isCause);
 });
 
 test.each([

@@ -16,7 +16,7 @@ import {
 } from "../report_summary.ts";
 import { summarizeDiagnosis } from "../suggested_steps.ts";
 import type { LeadFacts } from "./leads.ts";
-import { findPatterns } from "./pattern.ts";
+import { findPatterns, mayHaveWrongHash } from "./pattern.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
 
 /** The evidence about a program's bug, gathered from all of an exam's cases. */
@@ -27,11 +27,14 @@ export interface ExamFindings extends LeadFacts {
 }
 
 export function collectFindings(exam: Exam, failure: Case | undefined): ExamFindings {
-  const { conclusion, differing_runs, ignored_flags, folder } = exam;
+  const { cases, conclusion, differing_runs, ignored_flags, folder } = exam;
   const { summary, doubtful } = summarizeExam(exam, failure);
   // If a program is nondeterministic or ignores a flag, a simulated cause may match one of its
-  // dumps by chance. Custom labs are exempt, because their causes are read from the bytes.
-  const mayFitByChance = folder === undefined && (differing_runs ?? ignored_flags) !== undefined;
+  // dumps by chance. Causes that are read from the bytes are exempt: those in a custom lab, and
+  // truncation, if every hash is correct.
+  const isTruncated = failure?.report?.verdict === "truncated" && !cases.some(mayHaveWrongHash);
+  const isSimulated = folder === undefined && !isTruncated;
+  const mayFitByChance = isSimulated && (differing_runs ?? ignored_flags) !== undefined;
   return {
     isNondeterministic: differing_runs !== undefined,
     ignoresFlags: ignored_flags !== undefined,

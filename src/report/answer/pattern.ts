@@ -61,7 +61,7 @@ function findWrongDumpOutput({ cases, differing_runs }: Exam): Pattern | undefin
   };
 }
 
-function mayHaveWrongHash(testCase: Case): boolean {
+export function mayHaveWrongHash(testCase: Case): boolean {
   const { report, listing, is_only_dump_wrong } = testCase;
   if (hasMalformedHash(testCase) || listing?.verdict === "mismatch") return true;
   return report !== null && report.verdict !== "match" && !is_only_dump_wrong;
