@@ -42,5 +42,5 @@ export function describePastedHint(
 function describeFirst(report: Report): string {
   const first = report.first_divergence;
   if (first === null) return "they differ";
-  return `byte ${reportedOffset(report.files) ?? first.offset}: ${describeFilesDivergence(report, first)}`;
+  return `byte ${reportedOffset(report.files, first.offset) ?? first.offset}: ${describeFilesDivergence(report, first)}`;
 }
