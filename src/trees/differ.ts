@@ -619,7 +619,9 @@ class Differ {
     const order = (): OrderDifference => {
       const sideOf = (tree: Tree, node: number) => {
         const side = this.findings.sideOf(tree, node);
-        return of === "fields" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
+        if (of !== "fields") return side;
+        const name = tree.name(node);
+        return { ...side, text: tree.hasTextKey?.(node) === false ? name : JSON.stringify(name) };
       };
       const [i, j] = firstMoved(partners);
       const divergence = [

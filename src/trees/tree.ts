@@ -48,6 +48,8 @@ export interface Tree {
   parts(node: number): ArrayLike<number>;
   /** The name of a record's member. Duplicate names are allowed. */
   name(part: number): string;
+  /** Whether a member's key is a string, which reports put in quotes. The default is true. */
+  hasTextKey?(part: number): boolean;
   /**
    * The first member with this name, or NO_NODE. Implement it if a lookup is faster than listing
    * all {@link parts}.

@@ -113,6 +113,11 @@ export class BinaryTree implements Tree {
       : this.wholeText(key);
   }
 
+  hasTextKey(part: number): boolean {
+    const key = this.table.nameOf(part);
+    return typeof key === "string" || this.table.type(key).isText === true;
+  }
+
   /** Formats a key without truncating or rounding, because members are paired by this text. */
   private wholeText(node: number): string {
     const { variant, isText, shape } = this.table.type(node);
