@@ -37,8 +37,6 @@ export type DifferenceShape =
       readonly kind: "other-order";
       /** The list's path: `nodes[0].learned`. */
       readonly list: string;
-      /** The number of elements that both dumps share. */
-      readonly count: number;
       /** The field that the list is sorted by; null if it isn't sorted, as in a log. */
       readonly key: { readonly name: string; readonly isText: boolean } | null;
       /** Whether lists of this kind are the only difference. */
@@ -90,10 +88,10 @@ export function detectImpossibleNumber(
 export function detectReordering({ reordered, swapped, edits }: Alignment): DifferenceShape | null {
   const [first] = reordered;
   if (first === undefined) return null;
-  const { path, order, names } = first;
+  const { path, names } = first;
   const key = names && sortKeyOf(names.leaf);
   const isAll = reordered.length + swapped.length + edits.length === 1;
-  return { kind: "other-order", list: path, count: order.length, key, isAll };
+  return { kind: "other-order", list: path, key, isAll };
 }
 
 /** Describes a field if it is its list's sort key. Nodes are sorted by id. */
@@ -116,7 +114,7 @@ export function detectKeyReordering(
     // A key that occurs twice is a wrong key, not a moved one.
     if (new Set(order).size < order.length) continue;
     if (order.every((place, i) => place > (order[i - 1] ?? -1))) continue;
-    return { kind: "other-order", list, count: order.length, key, isAll: false };
+    return { kind: "other-order", list, key, isAll: false };
   }
   return null;
 }

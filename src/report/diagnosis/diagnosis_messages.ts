@@ -238,7 +238,7 @@ export function describeBugsOrMutations(
 function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Partial<FindingText> {
   switch (shape.kind) {
     case "other-order": {
-      const { list, count, key, isAll } = shape;
+      const { list, key, isAll } = shape;
       const how = key?.isText ? "as bytes" : "ascending";
       return {
         kind: key !== null && isAll ? "encoding" : null,
@@ -247,7 +247,7 @@ function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Part
             ? `The order of ${list} is wrong`
             : `The dump doesn't sort ${list} by ${key.name}`,
         explanation: isAll
-          ? `Your dump has the same ${count} elements of ${list}, ${IN_ANOTHER_ORDER}.`
+          ? `Your dump has the same elements of ${list}, ${IN_ANOTHER_ORDER}.`
           : `Your dump has ${list} ${IN_ANOTHER_ORDER}, and something else differs too.`,
         fix:
           key === null

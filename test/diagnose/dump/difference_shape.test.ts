@@ -85,6 +85,8 @@ test("a wrong order that no known bug gives is the only cause, and the report sa
   expect(findings).toMatchObject([
     {
       title: "The dump doesn't sort entries by key",
+      // No count: an exam may print this cause beside another case's dump.
+      explanation: "Your dump has the same elements of entries, in another order.",
       fix: expect.stringContaining("Sort entries by key, as bytes"),
     },
   ]);
@@ -98,7 +100,7 @@ test("reordered keys are found alongside another bug, and moved entries aren't r
   entries.push(...entries.splice(0, 7).slice(1));
   const submission = await buildDumpSubmission(expected, dumpOf(parts));
   const { shape, alignment } = await checkSubmission(expected, submission, "alignment", REGISTRY);
-  expect(shape).toMatchObject({ kind: "other-order", list: "entries", count: 24, isAll: false });
+  expect(shape).toMatchObject({ kind: "other-order", list: "entries", isAll: false });
   const edits = alignment !== null && "edits" in alignment ? alignment.edits : [];
   const gaps = edits.map(({ root }) => Math.abs(root.expected_size - root.actual_size));
   // Only one entry is missing.
