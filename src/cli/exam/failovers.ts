@@ -1,7 +1,7 @@
 import { type Capabilities, type FlagSettings, lacks } from "../../engine/verdict/capabilities.ts";
-import { tryScenario } from "../../labs/define.ts";
-import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { FailoverPlan, ParameterChanges } from "../../labs/parts/failover_plan.ts";
+import { changeScenario } from "../../labs/define.ts";
+import type { Lab, ParameterChanges, Scenario } from "../../labs/lab.ts";
+import type { FailoverPlan } from "../../labs/parts/failover_plan.ts";
 import { UsageError } from "../usage.ts";
 
 /** The parts of `assay random` that only --failovers needs. */
@@ -43,10 +43,7 @@ export async function dropPeriods(
 ): Promise<Scenario> {
   let current = failing;
   const tryChanges = async (changes: ParameterChanges): Promise<boolean> => {
-    const parameters = Object.entries({ ...Object.fromEntries(current.query), ...changes }).flatMap(
-      ([name, text]) => (text === null ? [] : [[name, text] as const]),
-    );
-    const simpler = tryScenario(current.lab, new Map(parameters));
+    const simpler = changeScenario(current.lab, new Map(current.query), changes);
     if (simpler === null || !(await stillFails(simpler))) return false;
     current = simpler;
     return true;

@@ -1,7 +1,5 @@
 import type { Draws } from "../kernel/draws.ts";
-
-/** New values for some of a scenario's parameters. Null removes a parameter. */
-export type ParameterChanges = Readonly<Record<string, string | null>>;
+import type { ParameterChanges } from "../lab.ts";
 
 /**
  * Generates and edits the scenarios of `assay random --failovers`. Such a run is a series of
