@@ -1,11 +1,11 @@
-import { fileWord, QUOTED_PARTS, shellWord } from "../base/text/shell_word.ts";
+import { fileWord, shellWord } from "../base/text/shell_word.ts";
 import { copyName } from "./input_cases.ts";
 import type { CaseInput } from "./read_cases.ts";
 
 /** Stands for the input's path in a command. Without it, the input goes to stdin. */
 export const INPUT_PLACEHOLDER = "{input}";
 /** Matches the placeholder, and the quoted or escaped parts of a command. */
-const PARTS = new RegExp(`\\{input\\}|${QUOTED_PARTS.source}`, "gs");
+const PARTS = /\{input\}|'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
 
 /** The files that replace a command's placeholders, by placeholder: `{input}` and `{dump}`. */
 export type PlaceholderPaths = Readonly<Record<string, string | undefined>>;

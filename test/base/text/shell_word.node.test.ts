@@ -14,6 +14,17 @@ test.each(["/tmp/a", "/my tmp/a", "/O'Brien/a", '/"$& $HOME `x` \\/*;'])(
   },
 );
 
+test.each([
+  `"$(printf %s "{p}")"`,
+  `"$(printf %s {p})"`,
+  '"`printf %s "{p}"`"',
+  `"$(printf '')"{p}`,
+  `"$(printf '' ')')"'{p}'`,
+])("the shell reads a path with a space literally in %s", (word) => {
+  const command = fillPlaceholder(`printf '[%s]' ${word}`, "{p}", "/my tmp/it's");
+  expect(execFileSync("sh", ["-c", command], { encoding: "utf8" })).toBe("[/my tmp/it's]");
+});
+
 test("a path that needs no quotes gets none", () => {
   expect(fillPlaceholder(`x {p} "{p}" '{p}'`, "{p}", "/a")).toBe(`x /a "/a" '/a'`);
 });
