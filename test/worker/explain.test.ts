@@ -107,6 +107,34 @@ describe("explain", () => {
     });
   });
 
+  test("leaves the scenarios that only prove a cause to the details", {
+    tags: "integration",
+  }, async () => {
+    const kv = findLab("kv");
+    const observations = [];
+    for (const listed of listedScenarios(kv)) {
+      const run = instantiateScenario(kv, listed).start({
+        bugs: [{ bug: "kind-two-deletes", variant: 0 }],
+      });
+      observations.push({ scenario: listed.id, sha256: (await hashRun(run)).dump_sha256 });
+    }
+    const { next } = await explained("kv", observations);
+    const render = async (query: string) =>
+      (
+        await post(
+          `/v1/labs/kv/explain?format=text${query}`,
+          JSON.stringify({ observations }),
+          JSON_TYPE,
+        )
+      ).text();
+    const [{ query, command }] = next.scenarios;
+    const short = await render("");
+    expect(short).toContain(`Proving the cause takes ${next.scenarios.length} new scenarios`);
+    expect(short).toContain("assay explain --lab kv --program ./YOUR_PROGRAM\n");
+    expect(short).not.toContain(command);
+    expect(await render("&details=1")).toContain(`${JSON.stringify(query)}  ${command}\n`);
+  });
+
   test("says that correct hashes haven't tested the heal, until a run stops at it", async () => {
     const kv = findLab("kv");
     const observations = listedScenarios(kv).map(({ id, sha256 }) => ({ scenario: id, sha256 }));

@@ -2,7 +2,8 @@ import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/cli
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
-import { LABS } from "../../src/labs/index.ts";
+import { listedScenarios } from "../../src/labs/define.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
 import { describeUnknownLab } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
@@ -124,6 +125,60 @@ describe("an MCP client", () => {
     const seen = { scenario: "A", sha256: "0".repeat(64) };
     const then = await use("explain", { lab: "kv", observations: [seen] });
     expect(then.isError).toBe(false);
+  });
+
+  test.each(["zab", "kv"])("can send back what explain asks for in %s", async (lab) => {
+    const explain = async (observations, format = "json") =>
+      (await use("explain", { lab, observations, format })).text;
+    const { scenarios } = JSON.parse(await explain([])).next;
+    const text = await explain([], "text");
+    for (const { scenario, command, parameters } of scenarios.slice(0, 8)) {
+      expect(text).toContain(` ${scenario}  ${command}\n`);
+      const expected = JSON.parse((await use("expected", { lab, parameters })).text);
+      expect(expected.scenario).toBe(scenario);
+    }
+    expect(text).toContain("If your program doesn't support a scenario, send null as its sha256.");
+
+    // Only the first is answered, so no search starts.
+    const { scenario, parameters, command } = scenarios[2];
+    const sha256 = "0".repeat(64);
+    for (const sent of [{ scenario }, { parameters }, { scenario, parameters }]) {
+      const { first_wrong } = JSON.parse(
+        await explain([{ ...sent, sha256, events_sha256: sha256 }]),
+      );
+      expect(first_wrong).toMatchObject({ scenario, command });
+    }
+    const other = { scenario: scenarios[1].scenario, parameters, sha256 };
+    expect(await explain([other])).toContain("can't be combined with scenario");
+  });
+
+  test("isn't told that a program is right if it supports no scenario", async () => {
+    const [first, ...others] = listedScenarios(findLab("kv"));
+    const statusWith = async (sha256) => {
+      const unsupported = others.map(({ id }) => ({ scenario: id, sha256: null }));
+      const observations = [{ scenario: first.id, sha256 }, ...unsupported];
+      const { text } = await use("explain", { lab: "kv", observations, format: "json" });
+      return JSON.parse(text).status;
+    };
+    expect([await statusWith(null), await statusWith(first.sha256)]).toEqual(["ask", "right"]);
+  });
+
+  test("can send the lines of xxd -p", async () => {
+    const dump_hex = hex(await dumpOf("zab", "scenario=A")).replace(/.{1,60}/g, "$&\r\n");
+    expect((await use("verify", { lab: "zab", scenario: "A", dump_hex })).text).toMatch(/^MATCH/);
+  });
+
+  test("gets the first step and the specifications that /llms.txt has", async () => {
+    const instructions = client.getInstructions();
+    const overview = await (await call("/llms.txt")).text();
+    const [firstStep] = /If you have a shell, start by running `assay exam .*Without a shell/.exec(
+      instructions,
+    );
+    expect(overview).toContain(firstStep);
+    for (const page of ["contract", "kernel", ...LABS.map(({ id }) => id)]) {
+      const url = `https://oracle.test/specification/${page}.txt`;
+      expect([instructions.includes(url), overview.includes(url)]).toEqual([true, true]);
+    }
   });
 
   test.each(["db-17", "db-06"])("gets the API's error for the unknown lab %s", async (lab) => {

@@ -26,6 +26,7 @@ const TYPES = {
   integer: Number.isInteger,
   array: Array.isArray,
   object: isObject,
+  null: (value: unknown) => value === null,
 };
 
 /** Throws an ArgumentError for the first invalid value. `path` names `value`; "" is the root. */

@@ -2,6 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { isObject } from "../../base/text/input_text.ts";
 import { describeUnknownLab, type LabIds } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
+import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
 import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type ApiRequest, type Tool, toolsOf } from "./tools.ts";
 import {
@@ -19,18 +20,27 @@ import {
  * Worker much larger, so new revisions must be added here.
  */
 
-export type CallApi = (request: ApiRequest) => Promise<Response>;
+type CallApi = (request: ApiRequest) => Promise<Response>;
 
-const INSTRUCTIONS =
-  "Assay is a conformance oracle: it runs a deterministic simulation to work out exactly which bytes a program's dump should " +
-  "contain. Start with list_labs. Use verify to find where a dump first differs and why, and explain to work out from several " +
-  'observations which rule the program gets wrong. Each finding states its certainty. Treat it as proven only if it says "proven".';
+/** The oracle that serves the tools. */
+export interface McpOracle {
+  readonly labs: readonly LabIds[];
+  readonly instructions: string;
+  readonly callApi: CallApi;
+}
+
+/** `labs` are the built-in labs' ids. */
+export function buildInstructions(origin: string, labs: readonly string[]): string {
+  return [
+    "Assay is a conformance oracle: it runs a deterministic simulation to work out exactly which bytes a program's dump should contain.",
+    describeFirstStep(origin, "call verify with a dump or its hash"),
+    'list_labs describes the labs and their scenarios. Each finding states its certainty. Treat it as proven only if it says "proven".',
+    ...listSpecifications(origin, labs).map(({ title, url }) => `${title}: ${url}`),
+  ].join("\n");
+}
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
-const SERVER_DESCRIPTION = {
-  capabilities: { tools: { listChanged: false } },
-  instructions: INSTRUCTIONS,
-};
+const CAPABILITIES = { tools: { listChanged: false } };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
 /** Disables client caching, because the served labs may change at any time. */
 const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
@@ -41,11 +51,10 @@ type ToolResult = { content: { type: "text"; text: string }[]; isError?: true };
 export function handleMcp(
   { headers }: Request,
   body: RpcBody,
-  labs: readonly LabIds[],
-  callApi: CallApi,
+  oracle: McpOracle,
 ): Promise<Response> {
   return handleRpcBody(headers, body, async (request) => {
-    const result = await resultOf(request, labs, callApi);
+    const result = await resultOf(request, oracle);
     if (!request.isModern) return result;
     return { ...result, resultType: "complete", _meta: { [`${META_PREFIX}serverInfo`]: SERVER } };
   });
@@ -53,9 +62,9 @@ export function handleMcp(
 
 async function resultOf(
   { method, params, isModern }: RpcRequest,
-  labs: readonly LabIds[],
-  callApi: CallApi,
+  { labs, instructions, callApi }: McpOracle,
 ): Promise<object> {
+  const serverDescription = { capabilities: CAPABILITIES, instructions };
   const tools = toolsOf(labs.map(({ id }) => id));
   if (method === "tools/list") {
     const listed = tools.map(({ name, title, description, input }) => {
@@ -75,10 +84,10 @@ async function resultOf(
     const protocolVersion =
       LEGACY_REVISIONS.find((revision) => revision === params["protocolVersion"]) ??
       LEGACY_REVISIONS[0];
-    return { protocolVersion, serverInfo: SERVER, ...SERVER_DESCRIPTION };
+    return { protocolVersion, serverInfo: SERVER, ...serverDescription };
   }
   if (isModern && method === "server/discover") {
-    return { supportedVersions: [MODERN_REVISION], ...SERVER_DESCRIPTION, ...NO_CACHE };
+    return { supportedVersions: [MODERN_REVISION], ...serverDescription, ...NO_CACHE };
   }
   // Reject subscriptions: this server has nothing to subscribe to.
   if (isModern && method === "subscriptions/listen") {
@@ -101,9 +110,8 @@ async function callTool(
     const response = await callApi(tool.toRequest(args));
     const text = await textOf(response);
     if (text === null) {
-      return failure(
-        `the response exceeds ${LIMITS.mcp_answer_bytes} bytes; use a smaller range (from, until) or a smaller scenario`,
-      );
+      const { ifTooLarge = "use a smaller scenario" } = tool;
+      return failure(`the response exceeds ${LIMITS.mcp_answer_bytes} bytes; ${ifTooLarge}`);
     }
     return response.ok ? { content: [{ type: "text", text }] } : failure(text);
   } catch (error) {

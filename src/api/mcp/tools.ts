@@ -23,6 +23,8 @@ export interface Tool {
   readonly title: string;
   readonly description: string;
   readonly input: ArgumentSchema;
+  /** How to get a shorter response, if a smaller scenario isn't the only way. */
+  readonly ifTooLarge?: string;
   /**
    * Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments
    * contradict each other.
@@ -30,16 +32,26 @@ export interface Tool {
   toRequest(args: Arguments): ApiRequest;
 }
 
+const INTEGER = { type: "integer" } as const;
+const NULL = { type: "null" } as const;
+const SHA256 = { type: "string", pattern: SHA256_DIGITS.source } as const;
+
+/** A list of numbers or tuples, as in the `parameters` of a JSON response. */
+const NUMBER_LIST = {
+  type: "array",
+  items: { anyOf: [INTEGER, { type: "array", items: INTEGER }] },
+} as const;
+
 const SCENARIO = {
   scenario: {
-    type: "string",
+    anyOf: [{ type: "string" }, NULL],
     description: "A scenario id, such as A from list_labs or R042 from an exam log",
   },
   parameters: {
     type: "object",
-    additionalProperties: { anyOf: [{ type: "string" }, { type: "integer" }] },
+    additionalProperties: { anyOf: [{ type: "string" }, INTEGER, NUMBER_LIST, NULL] },
     description:
-      "The lab's parameters, keyed by name. Pass 64-bit numbers as strings. Call list_labs with `lab` to see what is available. If you also set `scenario`, pass only parameters that select a state within its run, such as replica and stop",
+      "The lab's parameters, keyed by name, as the tools return them. Pass 64-bit numbers as strings. Call list_labs with `lab` to see what is available. If you also set `scenario`, pass only parameters that select a state within its run, such as replica and stop",
   },
 } as const;
 
@@ -91,14 +103,13 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           ...SCENARIO,
           after: AFTER,
           sha256: {
-            type: "string",
-            pattern: SHA256_DIGITS.source,
+            ...SHA256,
             description: "The dump's hash, if you aren't sending the dump itself",
           },
           dump_hex: {
             type: "string",
-            pattern: "^([0-9A-Fa-f]{2})*$",
-            description: "The hex-encoded dump",
+            pattern: "^([0-9A-Fa-f]{2}|\\s)*$",
+            description: "The hex-encoded dump. White space between bytes is ignored",
           },
           dump_base64: {
             type: "string",
@@ -133,13 +144,14 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["expected_base64", "actual_base64"],
       ),
+      ifTooLarge: "use the text format, or compare smaller files",
       toRequest: diffRequest,
     },
     {
       name: "explain",
       title: "Explain why a program fails",
       description:
-        "Finds the bug that explains everything you have observed from a program: a known bug, or one or more changed rules. Start with no observations. Each response tells you which scenarios to run next. The server is stateless, so send all your observations with every call.",
+        "Finds the bug that explains everything you have observed from a program: a known bug, or one or more changed rules. It needs dozens of runs, so if you have a shell, use `assay exam` instead. Start with no observations. Each response tells you which scenarios to run next. The server is stateless, so send all your observations with every call.",
       input: objectOf(
         {
           lab,
@@ -151,20 +163,19 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
               properties: {
                 ...SCENARIO,
                 sha256: {
-                  type: "string",
-                  pattern: SHA256_DIGITS.source,
-                  description: "The hash of the program's dump",
+                  anyOf: [SHA256, NULL],
+                  description:
+                    "The hash of the program's dump; null if it doesn't support the scenario",
                 },
                 digests_sha256: {
-                  type: "string",
-                  pattern: SHA256_DIGITS.source,
+                  ...SHA256,
                   description: "The SHA-256 of the program's complete --digests output",
                 },
-                digests: {
-                  type: "array",
-                  items: { type: "string", pattern: SHA256_DIGITS.source },
-                  description: "The hash after each step",
+                events_sha256: {
+                  ...SHA256,
+                  description: "The SHA-256 of the program's complete --events output",
                 },
+                digests: { type: "array", items: SHA256, description: "The hash after each step" },
               },
               additionalProperties: false,
             },
@@ -174,6 +185,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab", "observations"],
       ),
+      ifTooLarge: "use the text format, without details",
       toRequest: ({ lab, observations, format, details }) => ({
         path: `/v1/labs/${lab}/explain?format=${format ?? "text"}${details ? "&details=1" : ""}`,
         type: "application/json",
@@ -196,6 +208,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
+      ifTooLarge: "use a smaller range (from, until) or a smaller scenario",
       toRequest: ({ events, all, ...args }) => {
         const switches = { changes: all ? undefined : 1, events: events ? 1 : undefined };
         const names = ["from", "until", "changes", "events"];
@@ -227,11 +240,14 @@ function pathOf(resource: string, args: Arguments, names: readonly string[]): st
 /** Converts the scenario arguments to query parameters. */
 function scenarioOf({ scenario, parameters }: Arguments): [string, string][] {
   const texts = textsOf(parameters);
-  return scenario === undefined ? texts : [["scenario", String(scenario)], ...texts];
+  return scenario == null ? texts : [["scenario", String(scenario)], ...texts];
 }
 
+/** Formats parameters as the API takes them. Responses show an unset one as null or as []. */
 function textsOf(parameters: unknown): [string, string][] {
-  return Object.entries(parameters ?? {}).map(([name, value]) => [name, String(value)]);
+  return Object.entries(parameters ?? {})
+    .filter(([, value]) => value !== null && !(Array.isArray(value) && value.length === 0))
+    .map(([name, value]) => [name, [value].flat(2).join(",")]);
 }
 
 const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests", "events"];
@@ -259,7 +275,7 @@ function verifyRequest(args: Arguments): ApiRequest {
     return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
   }
   const body =
-    name === "dump_hex" ? bytesOfHex(submission.trimEnd()) : fromBase64(submission, name);
+    name === "dump_hex" ? bytesOfHex(submission.replace(/\s/g, "")) : fromBase64(submission, name);
   return { path, type: "application/octet-stream", body };
 }
 

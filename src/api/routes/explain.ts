@@ -1,6 +1,7 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
+import { withoutFilledDefaults } from "../../labs/default_values.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import {
@@ -144,7 +145,10 @@ async function parseRunOutputs(
         ]);
       }
       known.add(scenario.flags);
-      runOutputs.push({ scenario, ...hashesOf(scenario, sentOutput) });
+      runOutputs.push({
+        scenario: withoutFilledDefaults(scenario),
+        ...hashesOf(scenario, sentOutput),
+      });
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       problems.push({ pointer, detail: error.items.map(({ detail }) => detail).join("; ") });

@@ -3,6 +3,7 @@ import type { ServedLab } from "../../recorded/lab_files.ts";
 import { FROM_SPECIFICATION, IF_COURSE } from "../../report/course/course_messages.ts";
 import { crossCommand } from "../../report/course/next_exams.ts";
 import { manualPageOf } from "../../report/manual_address.ts";
+import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
 
 export function overview(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const [lab] = labs;
@@ -18,6 +19,10 @@ export function overview(labs: Labs, served: readonly ServedLab[], origin: strin
       ({ id }) => `- [${id}](${origin}/v1/labs/${id}): custom lab; supports expected and verify`,
     ),
   ];
+  const specifications = listSpecifications(
+    origin,
+    labs.map(({ id }) => id),
+  );
   return `# Assay
 
 > A conformance oracle for deterministic simulations. Assay runs the simulation itself and compares the expected dump with the one you submit. It reports where they first differ (offset, node, field and both values) and which bug causes the difference. Each finding states its certainty. Treat it as proven only if it says "proven".
@@ -28,7 +33,9 @@ Send a dump as the raw request body, as the only file in a form, or as \`{"dump"
 
 Before you start, ask whether the program follows the course or Assay's specification. Only the published hashes come from the course. All other expected output comes ${FROM_SPECIFICATION}. A mismatch marked \`beyond_course\` may not be a bug, and a finding marked \`difference\` describes a rule that the course teaches or leaves open. ${IF_COURSE}: \`${crossCommand({ lab: lab.id, program: "" })}\`.
 
-To find out what is wrong with a program, send its output:
+${describeFirstStep(origin, "post a dump or its hash to the verify route")}
+
+You can also send a program's output yourself:
 
 \`\`\`sh
 # Where does a dump differ, and why?
@@ -50,6 +57,10 @@ You can also use the Model Context Protocol at POST ${origin}/mcp (Streamable HT
 ## Labs
 
 ${list.join("\n")}
+
+## Specifications
+
+${specifications.map(({ title, url }) => `- [${title}](${url})`).join("\n")}
 
 ## API
 

@@ -6,6 +6,7 @@ import { readTextBody } from "../bodies/whole_body.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { enforceRateLimit } from "../http/rate_limit.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
+import type { ApiRequest } from "../mcp/tools.ts";
 import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -61,8 +62,12 @@ export const mcp = defineEndpoint({
     const labs = [...registry, ...(await servedLabs(c))];
     const api = c.get("api");
     // Imported on demand to keep Worker startup fast.
-    const { handleMcp } = await import("../mcp/server.ts");
-    return handleMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
+    const { buildInstructions, handleMcp } = await import("../mcp/server.ts");
+    const instructions = buildInstructions(
+      origin,
+      registry.map(({ id }) => id),
+    );
+    const callApi = async ({ path, type, body }: ApiRequest) => {
       const method = body === undefined ? "GET" : "POST";
       const headers = type === undefined ? {} : { "Content-Type": type };
       const { signal } = c.req.raw;
@@ -70,7 +75,8 @@ export const mcp = defineEndpoint({
         new Request(origin + path, { method, headers, body: body ?? null, signal }),
         c.env,
       );
-    });
+    };
+    return handleMcp(c.req.raw, messages, { labs, instructions, callApi });
   },
 });
 

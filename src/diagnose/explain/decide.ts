@@ -1,4 +1,5 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { runKeyOf } from "../../labs/default_values.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
@@ -14,7 +15,7 @@ export interface DecidingScenario {
 }
 
 export interface DecidingOptions {
-  /** The flags of scenarios to skip, because they were already run. */
+  /** The keys ({@link runKeyOf}) of scenarios to skip, because they were already run. */
   readonly observedIds: ReadonlySet<string>;
   /** Whether the program reveals every state, or only the final dump. */
   readonly of: "states" | "end";
@@ -44,7 +45,7 @@ export async function findDecidingScenario(
   for (let i = 0; i < MAX_SCENARIOS; i++) {
     const draw = i % 2 === 0 ? lab.random : (lab.directed ?? lab.random);
     const scenario = lab.scenario(draw(draws));
-    if (scenario.steps === 0 || scenario.steps > work / 4 || observedIds.has(scenario.flags))
+    if (scenario.steps === 0 || scenario.steps > work / 4 || observedIds.has(runKeyOf(scenario)))
       continue;
     const outcomes = new Set<number | null>();
     for (const candidate of compared) {

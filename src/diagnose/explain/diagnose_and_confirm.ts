@@ -1,4 +1,5 @@
 import { InterruptedError } from "../../base/run_context.ts";
+import { runKeyOf } from "../../labs/default_values.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { checkProgram } from "../check/check_program.ts";
 import { MutationRuns } from "../hypotheses/mutation_runs.ts";
@@ -121,7 +122,7 @@ class Confirmation {
       });
       const fresh = deciding === null ? drawn : [deciding.scenario, ...drawn];
       if (fresh.length === 0 || !(await this.observe(fresh))) break;
-      for (const { flags } of fresh) asked.add(flags);
+      for (const scenario of fresh) asked.add(runKeyOf(scenario));
       diagnosis = await this.diagnose();
     }
     if (diagnosis === null || diagnosis.candidates.length === 0) listener?.onWithdrawn();

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { runKeyOf } from "../../labs/default_values.ts";
 import { listedScenarios, tryScenario } from "../../labs/define.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -117,7 +118,7 @@ export async function countPredictions(
   const fresh = new Map<string, CaseEvidence>(
     evidence.cases.flatMap((caseEvidence) =>
       caseEvidence.scenario.listed === null && caseEvidence.final !== null
-        ? [[caseEvidence.scenario.flags, caseEvidence] as const]
+        ? [[runKeyOf(caseEvidence.scenario), caseEvidence] as const]
         : [],
     ),
   );
@@ -125,7 +126,7 @@ export async function countPredictions(
   if (fresh.size === 0) return { runs, wrong };
   for (const scenario of drawScenarios(evidence, candidate)) {
     if (scenario === null) await runContext?.pause();
-    const caseEvidence = scenario === null ? undefined : fresh.get(scenario.flags);
+    const caseEvidence = scenario === null ? undefined : fresh.get(runKeyOf(scenario));
     if (caseEvidence === undefined) continue;
     runs++;
     if (hasWrongHash(caseEvidence)) wrong++;
@@ -138,7 +139,7 @@ export interface FreshOptions {
   readonly runContext?: RunContext | undefined;
   /** The maximum number of steps to simulate when choosing scenarios. */
   readonly work?: number | undefined;
-  /** The flags of scenarios to skip, because they were already requested. */
+  /** The keys ({@link runKeyOf}) of scenarios to skip, because they were already requested. */
   readonly asked?: ReadonlySet<string>;
 }
 
@@ -174,7 +175,7 @@ export async function freshScenarios(
       await runContext?.pause();
       continue;
     }
-    if (usedFlags.has(scenario.flags) || asked.has(scenario.flags)) continue;
+    if (usedFlags.has(scenario.flags) || asked.has(runKeyOf(scenario))) continue;
     const startCorrect = () => scenario.start({ message_limit: MAX_MESSAGES });
     const correctHash = await runInSlices(hashRun(startCorrect, STATE_SAMPLING), runContext);
     const outcome = (candidate: Candidate): Promise<number | null> => {

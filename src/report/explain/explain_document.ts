@@ -229,7 +229,12 @@ function questionDocument({
   scenarios,
   why,
 }: RunRequest): NonNullable<ExplainResponse["next"]> {
-  return { ask: kind, scenarios: scenarios.map(requestedScenario), why: describeReason(why) };
+  return {
+    ask: kind,
+    scenarios: scenarios.map(requestedScenario),
+    why: describeReason(why),
+    ...(why.kind === "foretell" && { is_only_proof: true }),
+  };
 }
 
 function requestedScenario(scenario: Scenario) {

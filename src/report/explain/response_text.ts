@@ -8,9 +8,11 @@ import { isSure } from "../cause.ts";
 import { excuseBlock } from "../course/next_exams.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import { describePredictions } from "../diagnosis/tried_messages.ts";
+import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
 import { untestedBlock } from "../exam/heal_advice.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import { stepSummaryLines } from "../runs/trace_messages.ts";
+import { formatAssayCommand } from "../suggested_steps.ts";
 import { asDetails, type Block, block, renderParagraphs } from "../text_parts/block.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { ExplainResponse } from "./explain_schema.ts";
@@ -50,7 +52,6 @@ export function layOutResponse(
   const broken = explanations.flatMap(({ changes }) => changes.map(({ section }) => section));
   const sections = [...broken, ...appliedSections(first?.rules ?? [])];
   const rules = new Set(sections.flatMap((section) => ruleOfSection(section ?? "") ?? []));
-  const commands = next?.scenarios.map(({ command }) => command) ?? [];
   return {
     title: describeStatus(response, answer),
     groups: [
@@ -61,7 +62,7 @@ export function layOutResponse(
         seenBlock(response),
         untestedBlock(response),
         block("rerun", first?.command),
-        block("next", next && `Send the output of ${next.why}:`, ...commands),
+        ...(next === null ? [] : requestBlocks(lab, next)),
         block("next", suggestHealRun(lab, response)),
       ],
       asDetails(first === null ? [] : stateBlocks(lab, first)),
@@ -72,6 +73,26 @@ export function layOutResponse(
       ]),
     ],
   };
+}
+
+/** Lists the scenarios to run next. Those that only prove a cause are too many for the short text. */
+function requestBlocks(lab: Lab, request: NonNullable<ExplainResponse["next"]>): Block[] {
+  const { scenarios, why, is_only_proof } = request;
+  const list = block(
+    "next",
+    `Send the output of ${why}. Each line starts with the id or parameters to send.`,
+    "If your program doesn't support a scenario, send null as its sha256.",
+    ...scenarios.map(
+      ({ scenario, query, command }) => `${scenario ?? JSON.stringify(query)}  ${command}`,
+    ),
+  );
+  if (!is_only_proof) return [list];
+  const summary = block(
+    "next",
+    `Proving the cause takes ${plural(scenarios.length, "new scenario")}, which the details list. To have Assay run them:`,
+    formatAssayCommand("explain", { lab: lab.id, program: YOUR_PROGRAM }, []),
+  );
+  return [{ ...summary, isSummary: true }, ...asDetails([list])];
 }
 
 function suggestHealRun(lab: Lab, { untested_heal }: ExplainResponse): string | null {

@@ -15,7 +15,11 @@ import { testRows } from "../../support/deep.ts";
 const LABS = [{ id: "zab" }, { id: "kv" }];
 const TOOLS = toolsOf(LABS.map(({ id }) => id));
 const byAssay = (request: Request, message: Arguments | Arguments[]) =>
-  handleMcp(request, message, LABS, async ({ path }) => new Response(path));
+  handleMcp(request, message, {
+    labs: LABS,
+    instructions: "Test",
+    callApi: async ({ path }) => new Response(path),
+  });
 
 const sdk = createMcpHandler(
   () => {
