@@ -1,5 +1,4 @@
-import { type ChildProcess, spawn } from "node:child_process";
-import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { spawn } from "node:child_process";
 import type { Socket } from "node:net";
 import type { Writable } from "node:stream";
 
@@ -21,7 +20,7 @@ for one in $left; do kill -s KILL -- "$one"; done`;
 let input: Writable | null = null;
 
 /** Starts the watchdog if it isn't running. That is slow, so call this before spawning a child. */
-function startGuard(): void {
+export function startGuard(): void {
   if (input !== null || process.platform === "win32") return;
   // Detach the watchdog, so that it survives when our process group is killed.
   const child = spawn("sh", ["-c", GUARD_SCRIPT], {
@@ -39,29 +38,8 @@ function startGuard(): void {
  * Has the watchdog kill process `id` (a group, if negative) when Assay exits, even by kill -9. Call
  * the returned function once that process has exited.
  */
-function guardProcess(id: number): () => void {
+export function guardProcess(id: number): () => void {
   startGuard();
   input?.write(`+ ${id}\n`);
   return () => void input?.write(`- ${id}\n`);
-}
-
-/**
- * Runs `work`, and guards each workerd that it starts. Other processes may belong to a user's test,
- * so they aren't guarded.
- */
-export async function withGuardedRuntime<T>(work: () => Promise<T>): Promise<T> {
-  const onChild = (message: unknown): void => {
-    const { process: child } = message as { readonly process: ChildProcess };
-    child.once("spawn", () => {
-      if (child.spawnfile.includes("workerd"))
-        child.once("exit", guardProcess(child.pid as number));
-    });
-  };
-  startGuard();
-  subscribe("child_process", onChild);
-  try {
-    return await work();
-  } finally {
-    unsubscribe("child_process", onChild);
-  }
 }

@@ -29,9 +29,7 @@ export async function serve(options: ServeOptions = {}): Promise<RunningOracle> 
   const labs = folders.length === 0 ? undefined : await serveLabFolders(folders, { isQuiet: true });
   const { startOracle } = await import("./oracles/local_oracle.ts");
   const { url, stop } = await startOracle({ port, labs, isEmbedded: true });
-  let stopped: Promise<void> | undefined;
-  const stopOnce = () => (stopped ??= stop());
-  return { url, stop: stopOnce, [Symbol.asyncDispose]: stopOnce };
+  return { url, stop, [Symbol.asyncDispose]: stop };
 }
 
 /** Validates the options, since JavaScript callers have no type checks. Throws a TypeError. */

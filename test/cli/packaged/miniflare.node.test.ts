@@ -9,6 +9,7 @@ import { install } from "../../../scripts/package/packed.ts";
 import { openPage, startBrowser } from "../../../scripts/support/browser.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { writeOrchard } from "../../support/orchard.ts";
+import { controlWorkerd } from "../running_oracle.ts";
 import {
   eventually,
   expectEnded,
@@ -161,6 +162,23 @@ test.each(["process.exit()", "process.kill(process.pid, 'SIGKILL')"])(
     for (const pid of children) process.kill(Number(pid));
   },
 );
+
+test("a workerd that replaces a crashed one ends with the process too", async () => {
+  const workerd = controlWorkerd();
+  const { stdout } = runModule(`
+    import { readFileSync } from "node:fs";
+    import { setTimeout } from "node:timers/promises";
+    Object.assign(process.env, ${JSON.stringify(workerd.env)});
+    const { url } = await serve();
+    const pid = Number(readFileSync(${JSON.stringify(workerd.pidFile)}));
+    process.kill(pid, "SIGKILL");
+    while (!(await fetch(url + "/healthz").catch(() => null))) await setTimeout(50);
+    console.log(pid);
+    process.kill(process.pid, "SIGKILL");`);
+  expect(stdout).toMatch(/^\d+\n$/);
+  expect(workerd.pid()).not.toBe(Number(stdout));
+  await expectEnded(workerd.pid());
+});
 
 test("wrong options, and a missing Miniflare, are named", () => {
   const { stdout } = runModule(

@@ -17,6 +17,7 @@ import { install } from "../../../scripts/package/packed.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 import { testRows } from "../../support/deep.ts";
+import { beginUpload, openIdleConnection } from "../running_oracle.ts";
 import { type CommandResult, ROOT, run, temporaryFolder, write } from "../support.ts";
 
 /** Tests the tarball as a user installs it, without this repository. */
@@ -193,8 +194,12 @@ describe("the installed command line", () => {
     const html = await page.text();
     const [, file] = /src="(\/assets\/[^"]+\.js)"/.exec(html) ?? [];
     expect((await fetch(`${url}${file}`)).status).toBe(200);
+    const idle = await openIdleConnection(url);
+    const finish = await beginUpload(`${url}/v1/labs/${lab}/verify?scenario=${scenario?.id}`);
     serving.kill("SIGTERM");
-    await ended;
+    await idle.closed;
+    expect(await finish()).toMatchObject({ verdict: "mismatch" });
+    expect(await ended).toEqual([0, null]);
   });
 });
 
