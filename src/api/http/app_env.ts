@@ -7,6 +7,8 @@ export type Bindings = Partial<Env> & {
   readonly LABS?: Pick<Fetcher, "fetch">;
   /** Set by the local server, which has no proxy in front of workerd. See drain.ts. */
   readonly DRAIN_BODIES?: boolean;
+  /** Set by the local server. On Cloudflare, the clock stands still while a Worker computes. */
+  readonly HAS_RUNNING_CLOCK?: boolean;
 };
 
 export type Api = (request: Request, env: Bindings) => Response | Promise<Response>;
@@ -21,6 +23,8 @@ interface Variables {
    * URL, Accept header and body (`dump`).
    */
   cacheable?: { readonly response: Response; readonly dump: Uint8Array | null };
+  /** The lab that the request is for, once it is known that the oracle has it. */
+  labId?: string;
   /** How many times the request yielded to others (base/work.ts). */
   sliceCount?: number;
 }

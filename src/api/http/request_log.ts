@@ -6,19 +6,23 @@ import { bindingsOf } from "./bindings.ts";
 /** Logs each request as one JSON line, with only our own names and numbers, never client input. */
 export function requestLog(operation: string, registry: Registry): Middleware {
   return async (c, next) => {
+    const arrival = Date.now();
     await next();
+    const { REQUEST_LOG, HAS_RUNNING_CLOCK } = bindingsOf(c);
     // Compare as a string, because dashboard variables arrive as strings.
-    if (String(bindingsOf(c).REQUEST_LOG) !== "true") return;
+    if (String(REQUEST_LOG) !== "true") return;
     const { error, res } = c;
     const code = error instanceof Problem ? error.code : "internal-error";
     const entry = {
       operation,
-      lab: registry.find(({ id }) => id === c.req.param("lab"))?.id ?? null,
+      lab: registry.find(({ id }) => id === c.req.param("lab"))?.id ?? c.get("labId") ?? null,
       status: res.status,
       code: error === undefined ? null : code,
       verdict: res.headers.get("Assay-Verdict"),
       expected: res.headers.get("Assay-Expected"),
       pieces: c.get("sliceCount") ?? 0,
+      time: new Date(arrival).toISOString(),
+      milliseconds: HAS_RUNNING_CLOCK ? Date.now() - arrival : null,
     };
     console.log(JSON.stringify(entry));
   };

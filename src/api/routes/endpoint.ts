@@ -145,6 +145,7 @@ async function loadRequestedLab(
   const id = c.req.param("lab") ?? "";
   const simulated = registry.find((candidate) => candidate.id === id);
   const labEntry = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
+  c.set("labId", labEntry.id);
   if ("load" in labEntry) return adaptSimulatedLab(c, registry, await labEntry.load(), runContext);
   const { adaptRecordedLab } = await import("../labs/recorded_adapter.ts");
   return adaptRecordedLab(c, registry, labEntry, runContext);

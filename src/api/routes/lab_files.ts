@@ -101,7 +101,10 @@ export const readLabFiles = defineEndpoint({
 async function findServedLab(c: AppContext, lab: string): Promise<ServedLab> {
   const labs = await servedLabs(c);
   const served = labs.find(({ id }) => id === lab);
-  if (served !== undefined) return served;
+  if (served !== undefined) {
+    c.set("labId", served.id);
+    return served;
+  }
   const ids = labs.map(({ id }) => id).join(", ");
   const known = ids === "" ? "this oracle has no custom labs" : `expected one of ${ids}`;
   const detail = `unknown custom lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
