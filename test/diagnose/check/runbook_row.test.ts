@@ -9,13 +9,13 @@ import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
 import { describeRunbook as describeRow } from "../../../src/report/diagnosis/runbook_line.ts";
+import { DOWNGRADES } from "../../../src/report/downgrade_response.ts";
 import { chooseAdvice } from "../../../src/report/dump/dump_advice.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
 import { EMPTY_SUMMARY } from "../../../src/report/report_summary.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { expectedOf, joined, text } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
@@ -206,7 +206,7 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
   expect(describeRunbook(withoutViolations(high))).toBe(
     `Row "a node's current_epoch or accepted_epoch". Assay's advice: ${high.first_divergence.corrected_advice}`,
   );
-  expect(asVersion02(high).first_divergence).not.toHaveProperty("corrected_advice");
+  expect(DOWNGRADES.verify(high).first_divergence).not.toHaveProperty("corrected_advice");
 });
 
 test.each([
@@ -267,7 +267,7 @@ test("a reworded row keeps the course's text for the details, and isn't withheld
   expect(report.violations).not.toEqual([]);
   expect(describeRunbook(report)).toBe(`Row "commit_index". Assay's advice: ${advice}`);
   expect(renderText(report, undefined, true)).toContain(`"commit_index": ${published_text}\n`);
-  expect(asVersion02(report).first_divergence.culprit).not.toHaveProperty("published_text");
+  expect(DOWNGRADES.verify(report).first_divergence.culprit).not.toHaveProperty("published_text");
 });
 
 test.each([
@@ -387,7 +387,7 @@ test("an HTML report names the published row", async () => {
 
 test("an old report without published_row is parsed, and gives the same text", async () => {
   const report = await reportOnChange("zab", "magic");
-  const { first_divergence } = asVersion02(report);
+  const { first_divergence } = DOWNGRADES.verify(report);
   expect(first_divergence).not.toHaveProperty("published_row");
   const { value } = parseResponse(reportSchema, { ...report, first_divergence });
   expect(renderText(value)).toBe(renderText(report));

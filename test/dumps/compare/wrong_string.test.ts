@@ -11,11 +11,11 @@ import { findLab } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildReport } from "../../../src/report/build.ts";
+import { DOWNGRADES } from "../../../src/report/downgrade_response.ts";
 import { describeSwapped } from "../../../src/report/exam/cross_messages.ts";
 import { renderVerdict } from "../../../src/report/exam/verdict_text.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { wrongFieldIn } from "../../../src/report/sentence.ts";
-import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { checkedDump, expectedOf, joined, text } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
@@ -99,7 +99,7 @@ test("the verdict quotes the strings after the lengths, and 0.2 reports omit the
   expect(renderVerdict(report)).toContain(
     `${VALUE}_len is 7, expected 5 (value is "val-166", expected "val-0"); the value of accepted slot 0 differs\n`,
   );
-  expect(asVersion02(report).first_divergence).not.toHaveProperty("string");
+  expect(DOWNGRADES.verify(report).first_divergence).not.toHaveProperty("string");
 });
 
 test("a cross exam attributes each string to its program", async () => {

@@ -4,10 +4,10 @@ import { verify } from "../../../src/engine/verify.ts";
 import { afterStep, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
+import { DOWNGRADES } from "../../../src/report/downgrade_response.ts";
 import { withGuess } from "../../../src/report/guessed_report.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { examineProgram } from "../../engine/store_job.ts";
 import { expectSameAdvice } from "../../report/answer/advice_law.ts";
 import { applyEntry, decodeDraws, runStore } from "../../support/simple_store.ts";
@@ -63,7 +63,7 @@ test("the counts and the example describe a Put that keeps the old value", async
             For example, k0 is 7562, from operation 284. Operation 482 should have replaced it.
   check     Check that a Put replaces the old value.
 `);
-  expect(asVersion02(report)).not.toHaveProperty("origin");
+  expect(DOWNGRADES.verify(report)).not.toHaveProperty("origin");
 });
 
 test.each([
