@@ -129,19 +129,40 @@ read_login() {
   local form='^[[:space:]]*([^[:space:]:]+:[[:space:]]*[[:print:]]*[[:graph:]])[[:space:]]*$'
   local lines=${ASSAY_HEADERS:-}$'\n'
   unset ASSAY_HEADERS login
-  login=
+  login=()
   while [ -n "$lines" ]; do
     line=${lines%%$'\n'*}
     lines=${lines#*$'\n'}
     number=$((number + 1))
     [[ $line == *[![:space:]]* ]] || continue
     [[ $line =~ $form ]] || fail "ASSAY_HEADERS: line $number is not a header; expected NAME: VALUE"
-    login+=${BASH_REMATCH[1]}$'\n'
+    login+=("${BASH_REMATCH[1]}")
   done
 }
 
-print_login() {
-  printf %s "$login"
+# Copies ORACLE to `oracle`, and removes any USER:PASSWORD@ from what child processes inherit.
+read_oracle() {
+  local form='^([^/]*//)?[^/]*@(.*)'
+  unset oracle
+  oracle=${ORACLE:-}
+  [ -n "$oracle" ] || fail "ORACLE isn't set; expected a URL, such as http://127.0.0.1:8787"
+  [[ ! $oracle =~ $form ]] || ORACLE=${BASH_REMATCH[1]}${BASH_REMATCH[2]}
+}
+
+# print_option NAME VALUE: prints a line of a curl config file.
+print_option() {
+  local backslash=$'\\' mark='"'
+  local value=${2//"$backslash"/$backslash$backslash}
+  printf '%s = "%s"\n' "$1" "${value//$mark/$backslash$mark}"
+}
+
+# print_secret_options PATH: prints the curl options that may contain a login.
+print_secret_options() {
+  local line
+  print_option url "${oracle%/}$1"
+  for line in "${login[@]}"; do
+    print_option header "$line"
+  done
 }
 
 read_settings() {
@@ -151,7 +172,6 @@ read_settings() {
   without=${WITHOUT:-}
   without=${without//[[:space:]]/}
   max_seconds=${TIMEOUT:-60}
-  [ -n "${ORACLE:-}" ] || fail "ORACLE isn't set; expected a URL, such as http://127.0.0.1:8787"
   [ -n "${LAB:-}" ] || fail "LAB isn't set; expected the name of a lab, such as zab"
   [[ $LAB$suite != *[!A-Za-z0-9._-]* ]] ||
     fail "LAB is $LAB and SUITE is $suite; expected plain names, such as zab and published"
@@ -585,8 +605,9 @@ await() {
 # request PATH FILE [CURL_ARGUMENT...]: saves a response and sets `status`, to 000 if there is none.
 request() {
   # Pipe the login to curl, to keep it out of the process list.
-  untraced print_login | curl -sS --globoff --no-location --max-time 120 -H @- -D "$work/headers" \
-    -o "$2" -w '%{http_code}\n' "${@:3}" --url "${ORACLE%/}$1" 2>"$work/curl" >"$work/status" &
+  untraced print_secret_options "$1" |
+    curl -sS --globoff --no-location --max-time 120 -K - -D "$work/headers" -o "$2" \
+      -w '%{http_code}\n' "${@:3}" 2>"$work/curl" >"$work/status" &
   await $! && read -r status <"$work/status" && return
   has_space || fail "$DISK_FULL"
   status=000
@@ -726,15 +747,25 @@ follow_instructions() {
   has_space || fail "$DISK_FULL"
 }
 
+# Fails if the oracle sends the same instructions a third time. An update during the job can repeat
+# them once, because a version ignores the notes of another. Two that take turns would never stop.
+check_progress() {
+  local answer earlier repeats=0 issue='the oracle keeps repeating its instructions'
+  local remedy='run the same version on all its instances, then download its /post_dumps.sh'
+  answer=$(<"$work/answer")
+  for earlier in "${answers[@]}"; do
+    [ "$earlier" != "$answer" ] || repeats=$((repeats + 1))
+  done
+  ((repeats < 2)) || fail "$issue; $remedy"
+  answers+=("$answer")
+}
+
 # exam QUERY: follows the oracle's instructions until it responds with a report.
 exam() {
-  local answer previous=
+  local answers=()
   while post "$1" "${posted[@]}"; do
     [ "$verdict" = pending ] || return 0
-    answer=$(<"$work/answer")
-    [ "$answer" != "$previous" ] ||
-      fail 'the oracle repeated its instructions; update it, then download its /post_dumps.sh'
-    previous=$answer
+    check_progress
     follow_instructions
   done
   return 1
@@ -799,6 +830,7 @@ main() {
   local report reports=("$@") is_accepted='' shortcut='' posted=(starts sums notes)
   clear_stale_reports
   untraced read_login
+  untraced read_oracle
   read_settings
   read_program
   choose_shell

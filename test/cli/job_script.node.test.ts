@@ -141,6 +141,44 @@ test("a login goes to the oracle, but is in no environment or command line", asy
   expect(requests[1].body + stderr + readFileSync(`${tools}/seen`)).not.toContain("sesame");
 });
 
+test("a login in ORACLE goes to the oracle, but not to the program or a trace", async () => {
+  const requests = [];
+  const url = await mockOracle(RUN, requests);
+  const { code, stderr } = await follow("", {
+    ORACLE: url.replace("//", "//ci:open%2Fsesame@"),
+    ASSAY_HEADERS: 'Quoted: "a\\tb" # \\',
+    PROGRAM: "printenv ORACLE #",
+    SHELL_FLAGS: "-x",
+  });
+  const headers = { authorization: `Basic ${btoa("ci:open/sesame")}`, quoted: '"a\\tb" # \\' };
+  expect([code, requests]).toMatchObject([
+    0,
+    [{ headers }, { headers, body: expect.stringContaining(`\0${url}\n\0`) }],
+  ]);
+  expect(stderr).not.toContain("sesame");
+});
+
+test.each([
+  ["an update", "a b a b c", 0, 6],
+  ["an update between two equal requests", "a a", 0, 3],
+  ["two versions that take turns", "a b a b a b a b", 1, 5],
+  ["three that take turns", "a b c a b c a b c", 1, 7],
+  ["an oracle that is stuck", "a a a a", 1, 3],
+])("with %s, which asks for %s, the job exits with %i", async (_, names, code, rounds) => {
+  const answers = names.split(" ").map((name) => `send ${name}\n`);
+  let count = 0;
+  const ORACLE = await standIn(async (request, response) => {
+    await text(request);
+    const answer = answers[count++];
+    response.writeHead(answer ? 202 : 200, { "Assay-Verdict": answer ? "pending" : "match" });
+    response.end(answer);
+  });
+  const ended = await follow("", { ORACLE });
+  const message =
+    "the oracle keeps repeating its instructions; run the same version on all its instances, then download its /post_dumps.sh\n";
+  expect([ended.code, count, ended.stderr.endsWith(message)]).toEqual([code, rounds, code === 1]);
+});
+
 test("a bash -x trace shows no secrets, and stays out of the program's stderr", async () => {
   const env = { ASSAY_HEADERS: "Secret: sesame", TOKEN: "sesame", BIN: "./print" };
   const { code, stderr, requests } = await follow(RUN, {
