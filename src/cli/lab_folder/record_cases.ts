@@ -9,6 +9,7 @@ import { REGISTRY } from "../../labs/registry.ts";
 import { FORMER_RULES } from "../../recorded/execution_rules.ts";
 import { CONFIG_FILE } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { findInputConversion } from "../../recorded/recorded_lab.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { inParallel } from "../in_parallel.ts";
 import { decideWithValidInput } from "../program/collect_case.ts";
@@ -17,7 +18,8 @@ import type { CaseChange } from "./golden_folder.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
-import { type Recorder, type Recording, refusalOf } from "./recording.ts";
+import { type Recorder, type Recording, recordingFailure, refusalOf } from "./recording.ts";
+import { updateCommand } from "./update_command.ts";
 
 export interface RecordedCases {
   /** In the order of the cases. */
@@ -46,8 +48,13 @@ async function runAndStore(
     golden,
     program,
   } = recorder;
+  const conversions = await inParallel(cases, jobs, (testCase) =>
+    refuseConvertedInput(recorder, testCase),
+  );
   const decided = await runCases(recorder, cases, jobs);
-  const { outputs, recordings } = decided;
+  const { outputs } = decided;
+  // A conversion takes precedence over any other failure, which it may have caused.
+  const recordings = decided.recordings.map((recording, i) => conversions[i] ?? recording);
   const changes = recordings.flatMap(
     (recording) => ("change" in recording && recording.change) || [],
   );
@@ -63,6 +70,20 @@ async function runAndStore(
     ...notesOnPublishedHashes(lab, cases, recordings),
   ];
   return { recordings, notes, isWritten: isStored || isRenewed };
+}
+
+/**
+ * Returns a failure if only the line ends of a case's input changed, unless --update names the
+ * case. Git probably converted them, so other checkouts still need the old recording.
+ */
+async function refuseConvertedInput(
+  { golden, mayChange, call }: Recorder,
+  testCase: RecordedCase,
+): Promise<Recording | null> {
+  const conversion = mayChange(testCase) ? null : await findInputConversion(golden.lab, testCase);
+  if (conversion === null) return null;
+  const update = `If that was deliberate, replace the recording with \`${updateCommand(call, testCase.name)}\`.`;
+  return recordingFailure(`${conversion.change} ${update} ${conversion.advice}`);
 }
 
 /** Runs all cases and decides them together. Writes nothing to the lab. */

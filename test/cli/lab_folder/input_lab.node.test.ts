@@ -151,6 +151,39 @@ test.each([
   expect(cases[0]?.trouble?.message).toMatch(message);
 });
 
+test.each([
+  ["a\nb\n", "a\r\nb\r\n", "cat", "from LF to CRLF"],
+  ["a\r\nb\r\n", "a\nb\n", "cat", "from CRLF to LF"],
+  ["a\nb\n", "a\r\nb\r\n", "grep -x b", "from LF to CRLF"],
+])("after %j became %j, recording %s keeps that case", async (before, after, program, change) => {
+  const lab = writeLab("input: '*.in'", { "a.in": before, "edited.in": "b\n" });
+  await assay("record", lab, program);
+  write(lab, "a.in", after);
+  write(lab, "edited.in", "c\r\nb\n");
+  write(lab, "new.in", "b\n");
+  const { code, stdout } = await assay("record", lab, program);
+  expect(code).toBe(2);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    new RegExp(
+      `a.in: only its line ends changed after recording, ${change}. If that was deliberate, replace the recording with \`assay record .* --update a\`. To stop git `,
+    ),
+  );
+  expect(stdout).not.toContain("Commit");
+  write(lab, "a.in", before);
+  expect((await exam(lab, program)).outcomes).toEqual(["passed", "passed", "passed"]);
+});
+
+test("--update records converted line ends only for the cases that it names", async () => {
+  const lab = writeLab("input: '*.in'", { "a.in": "a\n", "b.in": "b\n" });
+  await assay("record", lab, "cat");
+  write(lab, "a.in", "a\r\n");
+  write(lab, "b.in", "b\r\n");
+  expect((await assay("record", lab, "cat", "--update", "a")).code).toBe(2);
+  expect((await exam(lab, "cat")).outcomes).toEqual(["passed", "trouble"]);
+  expect((await assay("record", lab, "cat", "--update", "b")).code).toBe(0);
+  expect((await exam(lab, "cat")).code).toBe(0);
+});
+
 const PROTO = {
   "p/a.proto": 'syntax = "proto3"; import "b.proto"; message A { int32 id = 1; B b = 2; }',
   "b.proto": 'syntax = "proto3"; message B {}',
