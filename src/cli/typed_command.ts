@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { basename, delimiter, dirname, join, relative, resolve, sep } from "node:path";
 import { shellWord } from "../base/text/shell_word.ts";
+import { withoutLogins } from "./oracles/url_login.ts";
 
 /**
  * Returns how the user invokes Assay, for printed commands: `bin/assay` in a checkout (which sets
@@ -40,6 +41,8 @@ function sourceOf(file: string): string | null {
   if (typeof source !== "string") return null;
   if (!source.includes(":")) return name === "assay" ? null : `${name}@${source}`;
   if (source.startsWith("npm:")) return source.slice("npm:".length);
+  // Keep the user in `git+ssh://git@host`, which is no secret.
+  if (/^(git\+)?https?:/.test(source)) return withoutLogins(source);
   if (!source.startsWith("file:")) return source;
   const path = relative(process.cwd(), resolve(folder, source.slice("file:".length)));
   // npm would take `ci/assay.tgz` for a repository on GitHub, so the path needs `./`.

@@ -35,6 +35,8 @@ test("the printed command names a package that npm installed for one run", () =>
   expect(typed(tarball, npx)).toBe("npx --package ./ci/assay.tgz assay");
   const url = "https://example.org/assay.tgz";
   expect(typed(url, npx)).toBe(`npx --package ${url} assay`);
+  expect(typed(url.replace("//", "//ci:sesame@"), npx)).toBe(`npx --package ${url} assay`);
+  expect(typed("git+ssh://git@example.org/assay", npx)).toContain("git@example.org");
   expect(typed("^1.0.0", npx)).toBe("npx assay");
   const scoped = "npx --package @owner/assay@1.0.0 assay";
   expect(typed("1.0.0", npx, "@owner/assay")).toBe(scoped);

@@ -1,4 +1,5 @@
 import { UsageError } from "../usage.ts";
+import { authorizationOf } from "./url_login.ts";
 
 const VARIABLE = "ASSAY_HEADERS";
 
@@ -14,9 +15,10 @@ export function extractUserHeaders(environment: NodeJS.ProcessEnv): void {
 }
 
 /**
- * Adds the user's headers to those of a request. Throws a UsageError that doesn't quote any value.
+ * Adds the user's headers to those of a request, and then the login from its origin's URL. Throws a
+ * UsageError that doesn't quote any value.
  */
-export function withUserHeaders(requestHeaders: RequestInit["headers"]): Headers {
+export function withUserHeaders(origin: string, requestHeaders: RequestInit["headers"]): Headers {
   const headers = new Headers(requestHeaders);
   for (const [i, line] of userHeaders.split("\n").entries()) {
     if (line.trim() === "") continue;
@@ -30,16 +32,20 @@ export function withUserHeaders(requestHeaders: RequestInit["headers"]): Headers
     }
     if (!headers.has(name)) headers.set(name, value);
   }
+  const authorization = authorizationOf(origin);
+  if (authorization && !headers.has("Authorization")) headers.set("Authorization", authorization);
   return headers;
 }
 
-/** Advice for an oracle that redirects to a login. */
-export function loginAdvice(): string {
-  return userHeaders.trim() === ""
-    ? `If it requires a login, set ${VARIABLE} to the headers it needs`
-    : `Either it rejected the headers in ${VARIABLE}, or the URL is wrong`;
+/** Advice for an oracle that responds with a login page, or redirects to one. */
+export function loginAdvice(origin: string): string {
+  if (!hasUserHeaders(origin)) {
+    return `If it requires a login, set ${VARIABLE} to the headers it needs`;
+  }
+  const login = userHeaders.trim() === "" ? "the login in the URL" : `the headers in ${VARIABLE}`;
+  return `Either it rejected ${login}, or the URL is wrong`;
 }
 
-export function hasUserHeaders(): boolean {
-  return userHeaders.trim() !== "";
+export function hasUserHeaders(origin: string): boolean {
+  return userHeaders.trim() !== "" || authorizationOf(origin) !== undefined;
 }
