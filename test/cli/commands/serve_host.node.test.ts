@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isShared, parseHost } from "../../../src/cli/host_option.ts";
@@ -115,6 +115,11 @@ describe("an oracle with --host, on a system without CA certificates", () => {
       const { code } = await run("sh", ["-c", line], { cwd, env: { no_proxy: "*" } });
       expect(code, command).toBe(47);
     }
+  });
+
+  test("serves the manual's nginx configuration unchanged", async () => {
+    const [config] = /```nginx.*?```/s.exec(readFileSync(join(ROOT, "docs/deploy.md"), "utf8"));
+    expect(await throughProxy("/docs/deploy.txt", "assay.test", "https")).toContain(config);
   });
 
   test("prints plain commands for a loopback address", async () => {
