@@ -18,7 +18,7 @@ import type { CaseChange } from "./golden_folder.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
-import { type Recorder, type Recording, recordingFailure, refusalOf } from "./recording.ts";
+import { type Recorder, type Recording, refusalOf } from "./recording.ts";
 import { updateCommand } from "./update_command.ts";
 
 export interface RecordedCases {
@@ -77,13 +77,15 @@ async function runAndStore(
  * case. Git probably converted them, so other checkouts still need the old recording.
  */
 async function refuseConvertedInput(
-  { golden, mayChange, call }: Recorder,
+  { context, golden, mayChange, call }: Recorder,
   testCase: RecordedCase,
 ): Promise<Recording | null> {
   const conversion = mayChange(testCase) ? null : await findInputConversion(golden.lab, testCase);
   if (conversion === null) return null;
   const update = `If that was deliberate, replace the recording with \`${updateCommand(call, testCase.name)}\`.`;
-  return recordingFailure(`${conversion.change} ${update} ${conversion.advice}`);
+  const message = `${context.folder}/${conversion.change} ${update} ${conversion.advice}`;
+  // As in an exam, the program isn't at fault.
+  return { kind: "trouble", trouble: { kind: "oracle", message, stderr: "" } };
 }
 
 /** Runs all cases and decides them together. Writes nothing to the lab. */
