@@ -15,7 +15,7 @@ export function withPlaceholder({ program }: LabSummary, command: string): strin
   return command.replace(program, YOUR_PROGRAM);
 }
 
-/** A shell script that saves a program's dump and events in each of the lab's scenarios. */
+/** A shell script that saves a program's dump and events in each scenario of the fixed suites. */
 export function dumpScript({ id, program, scenarios }: LabSummary): string {
   const runs = scenarios.map(
     ({ id: scenario, command }) =>

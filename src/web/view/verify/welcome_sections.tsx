@@ -94,7 +94,7 @@ export function LocalSection({ lab, Copy, onScript }: SectionProps & { onScript(
             <button type="button" class="link" onClick={onScript}>
               save dumps.sh
             </button>{" "}
-            to write every scenario's dump
+            to check a port of Assay's specification
           </>
         )}
         . <a href={manualPageOf("local")}>More about local tests</a>
