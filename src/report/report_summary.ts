@@ -6,7 +6,7 @@ import { type Cause, fromOneScenario, isPartialProtocolBug, isProtocolMutation }
 import { chooseErrataLink } from "./course/errata.ts";
 import { OTHER_RUNS, withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
-import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
+import { bugOf, isOnlyCause, likelyCauses, WRONG_STEP_ID } from "./diagnosis/findings.ts";
 import { comparesUserFiles, hasReversedField, isOnlyHint } from "./diagnosis/runbook_line.ts";
 import { describeShiftCause, hasMoved } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
@@ -230,7 +230,17 @@ export function summarizeReport(
     beyond_course: report.beyond_course,
     reports: [report],
   });
+  if (report.guess?.is_unconfirmed) return withoutGuesses(whole, dependsOnRun);
   return isAlone && fitsByChance(whole, report) ? withoutGuesses(whole, () => true) : whole;
+}
+
+/**
+ * Whether a cause holds only if the dump is from this scenario. That is true of the diagnosis's
+ * findings, except the note that the dump is a correct state right after a heal.
+ */
+export function dependsOnRun(cause: Cause): boolean {
+  const isHealedState = cause.id === WRONG_STEP_ID && !isReproducing(cause);
+  return cause.findings.length > 0 && !isHealedState;
 }
 
 /**

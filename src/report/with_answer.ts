@@ -1,6 +1,6 @@
 import { certaintyLabel, isPartialProtocolBug } from "./cause.ts";
 import { chooseAdvice, withoutWeakerLeads } from "./dump/dump_advice.ts";
-import { listCausesAndGuesses, summarizeReport } from "./report_summary.ts";
+import { dependsOnRun, listCausesAndGuesses, summarizeReport } from "./report_summary.ts";
 import type { Report } from "./schema.ts";
 import { renderText } from "./text.ts";
 
@@ -19,13 +19,16 @@ export function withAnswer(report: Report): Report & { answer: string } {
 }
 
 export function causeDocument(report: Report): NonNullable<Report["cause"]> | null {
+  // Choose the cause as if a guessed scenario were confirmed: doubt only makes the cause weak.
+  const guess = report.guess && { others: report.guess.others };
   const options = { isSubmission: true, keepsPartialBugs: true };
-  const diagnosed = summarizeReport(report, options);
+  const diagnosed = summarizeReport({ ...report, guess }, options);
   const summary = withoutWeakerLeads(diagnosed, chooseAdvice(report, diagnosed));
   const [cause] = listCausesAndGuesses(summary);
   if (cause === undefined) return null;
   const { bug, title, evidence, fix } = cause;
-  const isWeak = summary.causes.length === 0 || isPartialProtocolBug(cause);
+  const isUnconfirmed = report.guess?.is_unconfirmed && dependsOnRun(cause);
+  const isWeak = summary.causes.length === 0 || isPartialProtocolBug(cause) || isUnconfirmed;
   const certainty = certaintyLabel(cause);
   return {
     ...{ certainty, bug, title, evidence, fix },

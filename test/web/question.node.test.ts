@@ -154,3 +154,22 @@ test("Enter waits for the lab of a pasted command to load", { tags: "deep" }, as
   await settled(page);
   expect((await results()).join("\n")).not.toContain("MISMATCH");
 });
+
+test("a link shows its report, even if the dump doesn't confirm the link's guess", async () => {
+  const page = await ask(LIKE_A);
+  await button(page).click();
+  await verdict(page).waitFor();
+  const linked = await open(new URL(page.url()).hash.replace("scenario=A", "scenario=A&guess=A"));
+  await linked.getByText("Assuming scenario A.").waitFor();
+  await linked.locator(".why[aria-busy=false]").waitFor();
+  expect(await verdict(linked).innerText()).toBe("MISMATCH");
+});
+
+test("the match with an earlier tick is never an unfinished run's main action", async () => {
+  const page = await open("#verify?lab=zab&scenario=A");
+  const afterTick0 = await expected({ lab: "zab", scenario: "A", after: 0 });
+  await dropFile(page, "dump.bin", afterTick0.dump);
+  await page.getByRole("button", { name: "Verify against the state after tick 0" }).waitFor();
+  expect(await page.locator(".causes").innerText()).toMatch(/progress/i);
+  expect(await button(page).count()).toBe(0);
+});

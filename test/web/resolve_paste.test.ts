@@ -75,6 +75,26 @@ test.each([
   expect((await resolve(text)).choices).toMatchObject({ hashes: [], owners });
 });
 
+const RAFT_OWN = (await expected({ lab: "raft", parameters })).sha256;
+
+test.each([
+  ["./port", RAFT_OWN, "raft"],
+  ["./port", OWN, "zab"],
+  ["./port", BAD, "zab"],
+  ["./zabctl", RAFT_OWN, "zab"],
+])("%s with the hash %s is checked in the lab %s", async (program, sha256, lab) => {
+  const { subject } = await resolve(`${program} ${OWN_FLAGS}\n${sha256}`);
+  expect(subject).toMatchObject({ lab, parameters });
+});
+
+test("a log's flags belong to the lab in which one of its hashes is correct", async () => {
+  const { choices } = await resolve(`${OWN_FLAGS}\ngot ${BAD}, want ${RAFT_OWN}`);
+  expect(choices.hashes.map(({ sha256, run }) => [sha256, run.subject.lab])).toEqual([
+    [BAD, "raft"],
+  ]);
+  expect((await resolve(`${OWN_FLAGS}\ngo: ${RAFT_OWN}\nok`)).choices.hashes).toEqual([]);
+});
+
 test("a hash that is correct in the open run isn't offered", async () => {
   const chosen = { ...defaultSubject("zab"), parameters };
   expect((await resolve(`go: ${OWN}`, { chosen })).choices.hashes).toEqual([]);

@@ -170,6 +170,25 @@ test("files with any names are recognised, but two dumps of one run are compared
   await page.waitForURL(/#compare/);
 });
 
+test("a dump counts as wrong only if its run is known", async () => {
+  const withSeed = (id: string, seed: string) =>
+    dumpWith(raft.scenario(new Map([...scenarioById(raft, id).query, ["seed", seed]])));
+  const unlisted = { "one.bin": withSeed("B", "8"), "two.bin": withSeed("C", "100") };
+  const page = await open();
+  const results = await recordTexts(page, ".result");
+  const summary = () => page.locator(".dump-set").textContent();
+  await dropFiles(page, unlisted);
+  await page.locator(".question").waitFor();
+  expect(await summary()).toBe("You dropped 2 dumps.Open to check:one.bintwo.bin");
+  expect((await results()).join("\n")).not.toContain("MISMATCH");
+  const named = { "raft-A.bin": dumpOf("A", "heartbeat-no-commit"), "raft-D.bin": dumpOf("D") };
+  await dropFiles(page, { ...unlisted, ...named });
+  await page.getByText("one program wrote both dumps").waitFor();
+  expect(await summary()).toBe(
+    "At least 1 of 4 dumps is correct.Wrong:AOpen to check:one.bintwo.bin",
+  );
+});
+
 test("if no single bug reproduces all the dumps, each is diagnosed separately", {
   tags: "deep",
 }, async () => {

@@ -11,6 +11,8 @@ import type { Recognition } from "../recognition/recognise.ts";
 
 /** Digests and event logs are recognised by this many leading lines. */
 const COMPARED_LINES = 200;
+/** The first event is just a timer, which several labs share, so it identifies nothing. */
+const MIN_SHARED_EVENTS = 2;
 const MAX_BYTES = 64 * 1024;
 const MAX_LINE_LENGTH = 256;
 
@@ -42,16 +44,14 @@ export async function recogniseRunLog(
   const isLikely = ({ scenario }: ScenarioMatch): number => (scenario === likely?.listed ? 1 : 0);
   candidates.sort((a, b) => b.count - a.count || isLikely(b) - isLikely(a));
   const [best] = candidates;
-  const common = { is_certain: true, is_right: false };
+  const common = { is_certain: true, is_right: false, is_guess: true };
   const before = likely?.listed && { lab: likely.lab, scenario: likely.listed };
-  const guessed = before && { ...before, is_right: false, is_guess: true, shown: [] };
+  const guessed = before && { ...common, ...before, shown: [] };
   if (of === "events") {
-    if (best === undefined && guessed) return { ...guessed, is_certain: false };
-    if (best === undefined) return recogniseIgnoringTicks(registry, actualLines);
-    // Trust a partial match with `likely`: users often submit an event log after its dump.
-    const is_guess =
-      isLikely(best) === 0 && best.count < Math.min(actualLines.size, COMPARED_LINES);
-    return { ...common, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
+    if (best !== undefined && best.count >= MIN_SHARED_EVENTS)
+      return { ...common, lab: best.lab, scenario: best.scenario, shown: [] };
+    if (guessed) return { ...guessed, is_certain: false };
+    return recogniseIgnoringTicks(registry, actualLines);
   }
   const last = lastDigest(runLog);
   const steps = last === null ? actualLines.size : last.step + 1;
@@ -66,13 +66,13 @@ export async function recogniseRunLog(
     const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
     if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
       const shown = inferParametersFromDigests(lab, scenario, steps);
-      return { ...common, lab, scenario, is_guess: isAsLong, shown };
+      return { ...common, lab, scenario, shown };
     }
   }
   if (fallback !== null) return { ...fallback, is_certain: false };
   if (best === undefined) return null;
   const shown = inferParametersFromDigests(best.lab, best.scenario, steps);
-  return { ...common, lab: best.lab, scenario: null, is_guess: true, shown };
+  return { ...common, lab: best.lab, scenario: null, shown };
 }
 
 /** The scenarios whose first expected lines are in `actualLines`. */
@@ -104,8 +104,9 @@ async function recogniseIgnoringTicks(
   const candidates = await candidatesFor(registry, new Set(withoutTicks(actualLines)), (run) =>
     withoutTicks(eventLines(run)),
   );
-  // Require two matching lines, because the first is just a timer event, which every cluster has.
-  const [best] = candidates.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
+  const [best] = candidates
+    .filter(({ count }) => count >= MIN_SHARED_EVENTS)
+    .sort((a, b) => b.count - a.count);
   if (best === undefined) return null;
   const { lab, scenario } = best;
   return { lab, scenario, is_certain: true, is_right: false, is_guess: true, shown: [] };

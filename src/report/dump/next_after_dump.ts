@@ -4,7 +4,7 @@ import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
 import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { lacksExpectedDump, suggestExpectedDump } from "../files/unknown_byte.ts";
-import { mayBeOtherRun } from "../guessed_report.ts";
+import { suggestConfirmingGuess } from "../guessed_report.ts";
 import {
   isExplained,
   namesExplanation,
@@ -46,7 +46,7 @@ export function suggestAfterDump(
   const { verdict, first_divergence: divergence, diagnosis, files, provenance } = report;
   const [cause, ...others] = summary.causes;
   if (verdict === "match") return null;
-  if (mayBeOtherRun(report)) return suggestCheckingRun(report);
+  if (report.guess?.is_unconfirmed) return suggestConfirmingGuess(report);
   // The advice about stderr applies only to labs, where the dump is a program's stdout.
   const isLabDump = files === undefined || provenance !== "given";
   const isUnexplained = !isExplained(summary) && !files?.elements && !files?.finding;

@@ -1,4 +1,3 @@
-import { Problem } from "../../base/errors.ts";
 import { offeredScenarios } from "../../labs/define.ts";
 import { loadLabs } from "../../labs/lab_entry.ts";
 import { loadUnlistedScenarios } from "../../labs/named_scenarios.ts";
@@ -7,7 +6,13 @@ import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.t
 import { defaultSubject, isSameRun, type Subject } from "../../report/page_url.ts";
 import type { Log, LoggedCommand, LoggedHash } from "../model/paste/log.ts";
 import { chooseLabForText } from "../model/run_command.ts";
-import { FlagsError, hashOfRun, type NamedRun, runOfFlags } from "./run_hash.ts";
+import {
+  chooseLabByHash,
+  hashOfRun,
+  type NamedRun,
+  nullIfInvalid,
+  runOfFlags,
+} from "./run_hash.ts";
 
 /** Finds the runs that a pasted log mentions, and which of its hashes are expected ones. */
 
@@ -108,13 +113,16 @@ async function parseCommands(
     ...listed.flatMap(({ command }) => command ?? []),
   ];
   const join = (hashes: readonly LoggedHash[]) => hashes.map(({ sha256 }) => sha256).join(" ");
+  const sha256s = listed.map(({ sha256 }) => sha256);
   for (const command of new Set(wanted)) {
     // Labs share flags, so look for the program's name or a published hash: first in this run, then
     // in other runs with the same flags.
     const alike = known.filter((hash) => hash.command?.flags === command.flags);
     const own = alike.filter((hash) => hash.command === command);
     const likely = chooseLabForText(join(alike), lab, labs);
-    const commandLab = chooseLabForText(`${command.line} ${join(own)}`, likely, labs);
+    const assumed = chooseLabForText(`${command.line} ${join(own)}`, likely, labs);
+    const commandLab =
+      alike.length > 0 ? assumed : await chooseLabByHash(command, sha256s, assumed, labs);
     const run = await runOfFlags(commandLab, command.flags).catch(nullIfInvalid);
     if (run === null) {
       runs.set(command, null);
@@ -149,11 +157,6 @@ async function findInSuites(sha256: string): Promise<string | null> {
     if (scenario !== undefined) return `${lab.name}, scenario ${scenario.id}`;
   }
   return null;
-}
-
-function nullIfInvalid(error: unknown): null {
-  if (error instanceof FlagsError || error instanceof Problem) return null;
-  throw error;
 }
 
 export function distinctRuns(runs: readonly (RunWithHash | null)[]): RunWithHash[] {

@@ -7,7 +7,7 @@ import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import type { Paste } from "../model/paste/read_paste.ts";
 import { casesOfCommand, chooseLabForText, labOfCommand } from "../model/run_command.ts";
 import { chooseInLog, type LogDecision } from "./log_choices.ts";
-import { hashOfFlags } from "./run_hash.ts";
+import { chooseLabByHash, hashOfFlags } from "./run_hash.ts";
 
 /** Describes the state of the page at the moment of a paste. */
 export interface PasteContext {
@@ -41,12 +41,17 @@ export async function resolvePaste({
   readonly context: PasteContext;
 }): Promise<PasteAction> {
   const lab = chooseLabForText(text, context.lab, context.labs);
-  const subjectOf = async (command: string | null) =>
+  const subjectOf = async (command: string | null, inLab = lab) =>
     command === null
       ? null
-      : (await hashOfFlags({ lab: "total" in lab ? lab : lab.id, text: command })).subject;
+      : (await hashOfFlags({ lab: "total" in inLab ? inLab : inLab.id, text: command })).subject;
   if (paste.kind === "hash") {
-    return { kind: "hash", sha256: paste.sha256, subject: await subjectOf(paste.command) };
+    const { sha256, command: flags } = paste;
+    const hashLab =
+      flags === null
+        ? lab
+        : await chooseLabByHash({ line: text, flags }, [sha256], lab, context.labs);
+    return { kind: "hash", sha256, subject: await subjectOf(flags, hashLab) };
   }
   if (paste.kind === "listing" && paste.isPlain && "total" in lab) {
     // Plain hex may be what a custom lab's program writes, so don't decode it.

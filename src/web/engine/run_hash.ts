@@ -1,3 +1,4 @@
+import { Problem } from "../../base/errors.ts";
 import { expected } from "../../engine/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { courseMarkOfDump } from "../../labs/parts/course.ts";
@@ -7,7 +8,7 @@ import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.t
 import { defaultSubject, type Subject, scenarioToSubject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
 import type { RunQuery } from "../model/oracle_commands.ts";
-import { casesOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
+import { casesOfCommand, labOfCommand, NO_FLAGS, parseRunCommand } from "../model/run_command.ts";
 import type { RunHash, RunInput } from "./protocol.ts";
 import { loadLabById, scenarioOfSubject } from "./subject.ts";
 import { labSummary } from "./summaries.ts";
@@ -76,6 +77,30 @@ export async function hashOfFlags({
     ...(after !== null && { after }),
   };
   return { ...(await hashOfRun({ subject })), subject, query };
+}
+
+/**
+ * Chooses the lab for flags that were pasted with `hashes`. Several built-in labs take the same
+ * flags, so unless `line` names a program, a lab in which a hash is correct outweighs `assumed`.
+ */
+export async function chooseLabByHash(
+  { line, flags }: { readonly line: string; readonly flags: string },
+  hashes: readonly string[],
+  assumed: LabPreview | ServedPreview,
+  labs: readonly (LabPreview | ServedPreview)[],
+): Promise<LabPreview | ServedPreview> {
+  if ("total" in assumed || labOfCommand(line, labs) !== undefined) return assumed;
+  const others = labs.filter((lab) => !("total" in lab) && lab.id !== assumed.id);
+  for (const lab of [assumed, ...others]) {
+    const run = await hashOfFlags({ lab: lab.id, text: flags }).catch(nullIfInvalid);
+    if (run !== null && hashes.includes(run.sha256)) return lab;
+  }
+  return assumed;
+}
+
+export function nullIfInvalid(error: unknown): null {
+  if (error instanceof FlagsError || error instanceof Problem) return null;
+  throw error;
 }
 
 async function parseFlags(lab: string, text: string): Promise<Subject> {

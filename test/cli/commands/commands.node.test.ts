@@ -216,10 +216,8 @@ describe("assay verify", () => {
     const run = scenarioOfFlags(findLab("raft"), "--seed 5 --nodes 5 --rounds 1200 --proposals 8");
     const ended = await runCli(["verify", write(folder, "guess.bin", simulate(run))]);
     expect(ended).toMatchObject({ code: 1, stdout: expect.stringMatching(/^MISMATCH {2}raft /) });
-    expect(ended.stderr).toContain("so it may be correct for other parameters");
-    expect((await runCli(["verify", WRONG_DUMP, "--scenario", "A"])).stderr).not.toContain(
-      "may be",
-    );
+    expect(ended.stdout).toMatch(/confirm that with --lab raft --scenario \w+/);
+    expect((await runCli(["verify", WRONG_DUMP])).stdout).not.toContain("confirm that");
   });
 
   test.each([

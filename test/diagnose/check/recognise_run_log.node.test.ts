@@ -8,7 +8,7 @@ import type { Lab, Scenario } from "../../../src/labs/lab.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { published } from "../../support/scenarios.ts";
+import { published, scenarioOfArguments } from "../../support/scenarios.ts";
 
 const reported = async (text: string, of: "digests" | "events") => {
   const recognition = await recogniseRunLog(utf8Bytes(text), of, REGISTRY);
@@ -51,7 +51,7 @@ test("truncated digests are recognised", async () => {
     "digests",
     REGISTRY,
   );
-  expect([recognition?.scenario?.id, recognition?.is_guess]).toEqual(["B", false]);
+  expect(recognition?.scenario?.id).toBe("B");
 });
 
 test("digests without a correct line are assigned to the previous scenario if the length fits", async () => {
@@ -75,6 +75,13 @@ async function digestsTo(scenario: Scenario, until: number): Promise<Uint8Array>
   }
   return utf8Bytes(text);
 }
+
+test("a shared timer event doesn't identify a lab", async () => {
+  const run = scenarioOfArguments(raft, "--seed 2 --nodes 3 --rounds 300 --proposals 3");
+  const events = [...streamEventLog(run, { from: 0, until: 300 })].join("");
+  expect(await reported(events.slice(0, events.indexOf("\n") + 1), "events")).toBeNull();
+  expect((await reported(events, "events")) ?? "").not.toContain("paxos");
+});
 
 test("other text isn't recognised", async () => {
   expect(await reported('{"kind":"sent"}\n', "events")).toBeNull();

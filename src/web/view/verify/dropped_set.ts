@@ -111,12 +111,16 @@ export function hasRun({ lacks = [] }: SetDump): boolean {
   return lacks.length === 0;
 }
 
-/** Picks the dump to open first: the smallest wrong one, whose run is usually easiest to follow. */
+/**
+ * Picks the dump to open first: the smallest wrong one, whose run is usually easiest to follow.
+ * Prefers one whose run is known.
+ */
 export function dumpToOpenFirst(all: readonly DumpInSet[]): DumpInSet | undefined {
   const set = all.filter(hasRun);
   const wrong = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
-  return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];
+  known.sort((a, b) => a.dump.length - b.dump.length);
+  return known.find(({ isSure }) => isSure) ?? known[0] ?? wrong[0] ?? set[0];
 }
 
 export function startsWithMagic(dump: Uint8Array, magic: string | null): boolean {

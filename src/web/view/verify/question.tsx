@@ -1,9 +1,11 @@
 import { capitalise } from "../../../base/text/sentences.ts";
+import { isImpossibleDump } from "../../../report/confirm_guess.ts";
 import {
   describeAmbiguousScenario,
   describeHealedState,
   describeShownParameters,
 } from "../../../report/runs/scenario_messages.ts";
+import type { Report } from "../../../report/schema.ts";
 import type { Question } from "../../model/run_draft.ts";
 import { isReproducedGuess } from "../../model/unknown_run.ts";
 
@@ -17,10 +19,13 @@ export function RunQuestion({
   what,
   question: { recognised, guess },
   isListing,
+  report,
 }: {
   what: string;
   question: Question;
   isListing: boolean;
+  /** The report for the guessed scenario; null unless the submission is a dump or hash. */
+  report: Report | null;
 }) {
   const {
     shown = [],
@@ -44,19 +49,20 @@ export function RunQuestion({
   const heading = isReproduced
     ? `Did you run scenario ${recognised.subject.scenario}?`
     : `Which run wrote this ${what}?`;
+  const mayBeCorrect = parseError === null && (report === null || !isImpossibleDump(report));
   const advice = isListing
     ? "Check that you pasted the whole listing."
     : "Check how your program writes lengths, that it flushes its output, and that the whole file was copied.";
   return (
     <div class="question">
       <h2 id={QUESTION_ID}>{isTruncated ? ENDS_EARLY : heading}</h2>
-      {isReproduced && (
+      {isReproduced && mayBeCorrect && (
         <p>
           If so, this dump is wrong, and Assay found a cause that reproduces it exactly. If you used
           other parameters, it may be correct.
         </p>
       )}
-      {guess !== null && !isReproduced && parseError === null && (
+      {guess !== null && !isReproduced && mayBeCorrect && (
         <p>
           Scenario {guess.id} is the closest, but the {what} may be correct for other flags.
         </p>

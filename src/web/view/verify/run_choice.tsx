@@ -53,6 +53,7 @@ export function RunChoice({
           what={check.what}
           question={question}
           isListing={check.source?.kind === "listing"}
+          report={check.ofDump.verified?.report ?? null}
         />
       )}
       {!isLabCertain && (

@@ -90,7 +90,7 @@ export function ServedView({
       />
       <DumpSet
         {...submission}
-        checksEvents={false}
+        isBuiltIn={false}
         shown={submission.set.find(({ dump }) => dump === submitted)}
       />
       <PasteSourceNote {...{ source, subject }} onHash={submission.takeLoggedHash} />

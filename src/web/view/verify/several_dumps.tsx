@@ -29,14 +29,18 @@ export function DumpSet({
   set: all,
   open,
   shown,
-  checksEvents = true,
+  isBuiltIn = true,
 }: Pick<SubmissionState, "set" | "open"> & {
   shown: DumpInSet | undefined;
-  checksEvents?: boolean;
+  /** Only a built-in lab checks event logs, and asks which run wrote a dump. */
+  isBuiltIn?: boolean;
 }) {
   const set = all.filter(hasRun);
   if (set.length === 0) return null;
-  const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
+  const failing = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
+  // These may be correct for runs that Assay doesn't list.
+  const undecided = failing.filter(({ isSure }) => isBuiltIn && !isSure);
+  const others = failing.filter((setDump) => !undecided.includes(setDump));
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
   const eventLogCount = set.filter(({ events }) => events !== null).length;
   const recognised = set
@@ -48,37 +52,45 @@ export function DumpSet({
     : others.every(({ isSure }) => isSure)
       ? "Wrong:"
       : "The others:";
+  const buttonOf = (setDump: DumpInSet) => (
+    <button
+      key={setDump.name}
+      type="button"
+      aria-pressed={setDump === shown}
+      onClick={() => open(setDump)}
+    >
+      {setDump.isSure ? setDump.scenario : setDump.name}
+      {setDump.dump.length === 0 && " (empty)"}
+    </button>
+  );
   return (
     <>
       <p class="actions dump-set">
         <b>
-          {correctCount === all.length
-            ? capitalise(allOf(correctCount, "dumps"))
-            : `${correctCount} of ${all.length} dumps`}{" "}
-          {correctCount === 1 ? "is" : "are"} correct
+          {describeCorrectCount(correctCount, all.length, undecided.length > 0)}
           {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
         </b>
         {others.length > 0 && label}
-        {isAllCorrect && checksEvents && eventLogCount === 0 && "No event logs were included."}
+        {isAllCorrect && isBuiltIn && eventLogCount === 0 && "No event logs were included."}
         {isAllCorrect &&
           eventLogCount > 0 &&
           others.length === 0 &&
           `So ${eventLogCount === 1 ? "is" : "are"} ${plural(eventLogCount, "event log")}.`}
-        {others.map((setDump) => (
-          <button
-            key={setDump.name}
-            type="button"
-            aria-pressed={setDump === shown}
-            onClick={() => open(setDump)}
-          >
-            {setDump.isSure ? setDump.scenario : setDump.name}
-            {setDump.dump.length === 0 && " (empty)"}
-          </button>
-        ))}
+        {others.map(buttonOf)}
+        {undecided.length > 0 && "Open to check:"}
+        {undecided.map(buttonOf)}
       </p>
       <MissingFlags set={all} />
     </>
   );
+}
+
+function describeCorrectCount(correct: number, total: number, hasUndecided: boolean): string {
+  const verb = correct === 1 ? "is" : "are";
+  if (correct === total) return `${capitalise(allOf(correct, "dumps"))} ${verb} correct`;
+  if (!hasUndecided) return `${correct} of ${total} dumps ${verb} correct`;
+  if (correct === 0) return `You dropped ${total} dumps`;
+  return `At least ${correct} of ${total} dumps ${verb} correct`;
 }
 
 /** Explains empty dumps by listing the flags that the program seems not to support. */

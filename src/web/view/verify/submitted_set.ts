@@ -79,7 +79,7 @@ export function useSubmittedSet({
   return { set, isCheckingFiles, takeSet, open, keepOnlyWith };
 }
 
-/** Builds the submission for one dump in a set, with the other dumps' results in `beside`. */
+/** Builds the submission for one dump in a set, with the results of known runs in `beside`. */
 function submissionInSet(
   setDump: DumpInSet,
   all: readonly DumpInSet[],
@@ -91,7 +91,9 @@ function submissionInSet(
   // Only a built-in lab can diagnose several dumps together.
   const isSimulated = labs.some(({ id }) => id === lab);
   const beside = formatOtherDumps(
-    all.filter((other) => isSimulated && other !== setDump && other.dump.length > 0),
+    all.filter(
+      (other) => isSimulated && other !== setDump && other.isSure && other.dump.length > 0,
+    ),
   );
   return dumpSubmission(name, dump, { subject, beside, guess });
 }
