@@ -24,6 +24,7 @@ export interface GuessEvidence {
   };
 }
 
+/** Only a dump that is wrong in every run can be tied to this one by a less certain cause. */
 export function confirmsGuess({ verdict, causes: [cause], dump }: GuessEvidence): boolean {
   if (verdict === "match" || dump?.hasExpectedValues) return true;
   // One half of a pair may explain the damage, while the other only imitates another run.

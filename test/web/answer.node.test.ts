@@ -57,7 +57,7 @@ test("a guessed scenario stays a guess in links and on other tabs until it is co
   tags: "deep",
 }, async () => {
   const page = await open();
-  await dropFile(page, "dump.bin", dumpOf("K02", "commit-any-term"));
+  await dropFile(page, "dump.bin", dumpOf("K02", "step-down-keeps-role"));
   await page.getByText("Assuming scenario K02.").waitFor();
   await page
     .locator(".meaning")
@@ -83,8 +83,13 @@ test("a guessed scenario stays a guess in links and on other tabs until it is co
 test("a dump that fits two scenarios offers both, and no candidate cause is stated as fact", {
   tags: "deep",
 }, async () => {
-  const page = await open();
-  await dropFile(page, "dump.bin", dumpOf("K02", "vote-by-length"));
+  const dump = dumpOf("K02", "vote-by-length");
+  const asking = await open();
+  await dropFile(asking, "dump.bin", dump);
+  await asking.locator(".question").waitFor();
+  expect(await asking.locator("[label=Closest] option").count()).toBe(2);
+  const linked = Buffer.from(dump).toString("base64url");
+  const page = await open(`#verify?lab=raft&scenario=K02&guess=K02,T17&dump=${linked}`);
   await page.getByText("Assuming scenario K02.").waitFor();
   await page.getByText("What this bug does").first().click();
   await page.getByText(/^With this bug, scenario K02 diverges in tick 1275/).waitFor();
@@ -159,6 +164,7 @@ test("an earlier dump doesn't change the causes of the next one", { tags: "deep"
   await dropFile(page, "right.bin", dumpWith(scenarioById(raft, "K03")));
   await page.locator(".verdict.match").waitFor();
   await dropFile(page, "wrong.bin", dumpOf("K02", "commit-any-term"));
+  await page.getByRole("button", { name: "Check as scenario K02" }).click();
   await page.locator(".why[aria-busy=false]").waitFor();
   expect(await page.locator(".finding h3").first().textContent()).toContain("Entries from earlier");
 });

@@ -56,7 +56,7 @@ testRows(2, [
   // The field starts in the last row that fits.
   ["a field in two rows", "lab=zab&scenario=A", CORRECT.with(65, 9), LAPTOP],
   ["the end of a long dump", "lab=zab&scenario=B", LONG.with(-1, 0x77), LAPTOP],
-  ["a guessed scenario", "", LONG.with(900, 0x77), LAPTOP],
+  ["a guessed scenario", "", Uint8Array.from([...LONG].toSpliced(900, 0, 0x77)), LAPTOP],
   ["extra bytes", "lab=zab&scenario=B", Uint8Array.of(...LONG, 7, 7), LAPTOP],
   ["a phone", "lab=zab&scenario=A", EXAMPLE, PHONE],
   ["a field in two rows on a phone", "lab=zab&scenario=A", CORRECT.with(32, 9), PHONE],

@@ -280,17 +280,20 @@ describe("the first screen", () => {
 describe("a dropped file", () => {
   test("is kept until the scripts run, then recognised; the user can change its scenario", async () => {
     const { page, run } = await openWaiting();
-    await dropFile(page, "dump.bin", WRONG);
+    await dropFile(
+      page,
+      "dump.bin",
+      dumpWith(published(raft, "B"), { bug: "role-u32", variant: 0 }),
+    );
     await page.getByText("Your file will be checked once the page has loaded.").waitFor();
     const results = await recordTexts(page, ".result");
     run();
     await page.getByText("Checked as Raft, scenario B").waitFor();
-    await page.getByText("An empty AppendEntries does not commit").first().waitFor();
     // The id is what `assay bugs` and `assay mutant` take.
-    await page.locator(".finding").getByText("heartbeat-no-commit").waitFor();
+    await page.locator(".finding").getByText("role-u32").waitFor();
     // The first difference is reported before the search for a cause ends.
     expect(await results()).toContainEqual(
-      expect.stringMatching(/commit_index is.*Still searching for the exact/s),
+      expect.stringMatching(/role is 4 bytes wide.*Still searching for the exact/s),
     );
     expect(page.url()).toContain("lab=raft&scenario=B&guess=B&dump_bytes=");
     await page.getByText("change", { exact: true }).click();
@@ -396,6 +399,8 @@ describe("a dropped file", () => {
     const page = await open();
     const events = await fetch(`${ORACLE}/v1/labs/paxos/events?scenario=B&until=300`);
     await dropFile(page, "events.txt", new Uint8Array(await events.arrayBuffer()));
+    // A log that only ends early may be complete for fewer rounds.
+    await page.getByRole("button", { name: "Check as scenario B" }).click();
     await page.getByText("Checked as Multi-Paxos, scenario B").waitFor();
     await page.locator(".verdict").waitFor();
   });
@@ -412,7 +417,8 @@ describe("a dropped file", () => {
     const text = `\ufeff${String.fromCharCode(...WRONG).replaceAll("\n", "\r\n")}\r\n`;
     const page = await open();
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
-    await page.getByText("Raft, scenario B").waitFor();
+    // It has a bug too, and a pair of causes confirms no guess.
+    await page.getByRole("button", { name: "Check as scenario B" }).click();
     await page.getByText("PowerShell's > converted the dump to text").first().waitFor();
     await page
       .getByText(/cmd \/c "\S*PROGRAM .* --dump > dump.bin"/)

@@ -65,7 +65,7 @@ async function checkLog(run: Scenario, of: "events" | "digests", text: string): 
   const { subject } = recognised;
   if (subject.lab !== run.lab.id) return [`recognised as ${subject.lab}`];
   if (subject.scenario === null) return [];
-  const reported = await await HANDLERS[of]({ subject, runLog, diagnoses: true });
+  const reported = await HANDLERS[of]({ subject, runLog, diagnoses: true });
   const isShown = runStatusOfLog(recognised, reported, false) === "known";
   return isShown && reported.verdict !== "match" ? [reported.verdict] : [];
 }

@@ -92,7 +92,8 @@ test("a log's flags belong to the lab in which one of its hashes is correct", as
   expect(choices.hashes.map(({ sha256, run }) => [sha256, run.subject.lab])).toEqual([
     [BAD, "raft"],
   ]);
-  expect((await resolve(`${OWN_FLAGS}\ngo: ${RAFT_OWN}\nok`)).choices.hashes).toEqual([]);
+  const twoLabs = `./one ${OWN_FLAGS}\n${OWN}\n./two ${OWN_FLAGS}\n${RAFT_OWN}`;
+  expect((await resolve(twoLabs)).choices.hashes).toEqual([]);
 });
 
 test("a hash that is correct in the open run isn't offered", async () => {

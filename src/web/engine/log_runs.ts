@@ -113,7 +113,6 @@ async function parseCommands(
     ...listed.flatMap(({ command }) => command ?? []),
   ];
   const join = (hashes: readonly LoggedHash[]) => hashes.map(({ sha256 }) => sha256).join(" ");
-  const sha256s = listed.map(({ sha256 }) => sha256);
   for (const command of new Set(wanted)) {
     // Labs share flags, so look for the program's name or a published hash: first in this run, then
     // in other runs with the same flags.
@@ -121,8 +120,10 @@ async function parseCommands(
     const own = alike.filter((hash) => hash.command === command);
     const likely = chooseLabForText(join(alike), lab, labs);
     const assumed = chooseLabForText(`${command.line} ${join(own)}`, likely, labs);
+    const printed = listed.filter((hash) => hash.command === command);
+    const hashes = (printed.length > 0 ? printed : listed).map(({ sha256 }) => sha256);
     const commandLab =
-      alike.length > 0 ? assumed : await chooseLabByHash(command, sha256s, assumed, labs);
+      alike.length > 0 ? assumed : await chooseLabByHash(command, hashes, assumed, labs);
     const run = await runOfFlags(commandLab, command.flags).catch(nullIfInvalid);
     if (run === null) {
       runs.set(command, null);
