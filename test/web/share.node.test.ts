@@ -141,9 +141,8 @@ testRows<[string, string, () => Promise<Files>]>(1, [
     },
   ],
 ])("a report can be copied or saved only after the search: %s", async (of, fragment, files) => {
-  const page = await open();
+  const page = await open(fragment);
   await page.evaluate(holdSearches);
-  await page.goto(`${ORACLE}/${fragment}`);
   await page.locator(".slot, .expected-hash").first().waitFor();
   await dropFiles(page, await files());
   await page.locator("[data-searching]").waitFor();
