@@ -217,7 +217,8 @@ describe("assay verify", () => {
     const ended = await runCli(["verify", write(folder, "guess.bin", simulate(run))]);
     expect(ended).toMatchObject({ code: 1, stdout: expect.stringMatching(/^MISMATCH {2}raft /) });
     expect(ended.stdout).toMatch(/confirm that with --lab raft --scenario \w+/);
-    expect((await runCli(["verify", WRONG_DUMP])).stdout).not.toContain("confirm that");
+    const named = await runCli(["verify", WRONG_DUMP, "--scenario", "A"]);
+    expect(named.stdout).not.toContain("confirm that");
   });
 
   test.each([
