@@ -181,6 +181,7 @@ test("a dump counts as wrong only if its run is known", async () => {
   await page.locator(".question").waitFor();
   expect(await summary()).toBe("You dropped 2 dumps.Open to check:one.bintwo.bin");
   expect((await results()).join("\n")).not.toContain("MISMATCH");
+  expect(await violations(page)).toEqual([]);
   const named = { "raft-A.bin": dumpOf("A", "heartbeat-no-commit"), "raft-D.bin": dumpOf("D") };
   await dropFiles(page, { ...unlisted, ...named });
   await page.getByText("one program wrote both dumps").waitFor();

@@ -56,6 +56,7 @@ export function DumpSet({
     <button
       key={setDump.name}
       type="button"
+      class={undecided.includes(setDump) ? "undecided" : undefined}
       aria-pressed={setDump === shown}
       onClick={() => open(setDump)}
     >
