@@ -26,7 +26,7 @@ import { DownloadButton } from "../parts/copy.tsx";
 import { ResultDetails } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
 import { AlignmentNote, RunbookNote, VerdictHeading, Violations } from "./report.tsx";
-import { EveryScenarioHint } from "./several_dumps.tsx";
+import { DumpScriptHint } from "./several_dumps.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
 /** Shows the short report: the verdict, runbook row, cause, next step and bytes. */
@@ -211,7 +211,7 @@ export function DumpDetails({
       {leftOut("broken") !== "" && short["broken"] === undefined && !wasDamaged(report) && (
         <Violations report={withRebuiltDump(report)} />
       )}
-      {!isAllCorrect && !lacksFlags && <EveryScenarioHint lab={lab} />}
+      {!isAllCorrect && !lacksFlags && <DumpScriptHint lab={lab} />}
     </>
   );
   return (

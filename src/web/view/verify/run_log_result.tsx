@@ -13,7 +13,7 @@ import { CauseReplay } from "./cause_replay.tsx";
 import { Causes } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Rows, VerdictHeading } from "./report.tsx";
-import { EveryScenarioHint } from "./several_dumps.tsx";
+import { DumpScriptHint } from "./several_dumps.tsx";
 
 /** Shows the result for digests or an event log: the first wrong line, its cause and details. */
 export function RunLogResult({
@@ -84,7 +84,7 @@ export function RunLogResult({
           </div>
           <div>
             <NextStep next={answer.next} lab={lab}>
-              {answer.next?.scenario !== undefined && <EveryScenarioHint lab={lab} />}
+              {answer.next?.scenario !== undefined && <DumpScriptHint lab={lab} />}
             </NextStep>
             {bug === null && !isDiagnosing && (
               <p>

@@ -12,10 +12,10 @@ export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
 }
 
-export function EveryScenarioHint({ lab }: { lab: LabSummary }) {
+export function DumpScriptHint({ lab }: { lab: LabSummary }) {
   return (
     <p class="hint">
-      To check every scenario,{" "}
+      If your port follows Assay's specification,{" "}
       <button type="button" class="link" onClick={() => saveScript(lab)}>
         save dumps.sh
       </button>
