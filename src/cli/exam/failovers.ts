@@ -1,7 +1,8 @@
 import { type Capabilities, type FlagSettings, lacks } from "../../engine/verdict/capabilities.ts";
 import { changeScenario } from "../../labs/define.ts";
-import type { Lab, ParameterChanges, Scenario } from "../../labs/lab.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { FailoverPlan } from "../../labs/parts/failover_plan.ts";
+import type { ParameterChanges } from "../../labs/parts/parameter_types.ts";
 import { UsageError } from "../usage.ts";
 
 /** The parts of `assay random` that only --failovers needs. */

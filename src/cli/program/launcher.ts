@@ -3,7 +3,7 @@ import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { InterruptedError } from "../../base/run_context.ts";
-import type { ProcessEnd } from "../../engine/verdict/ending.ts";
+import type { ProcessEnd } from "../../engine/verdict/process_end.ts";
 import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
 import {

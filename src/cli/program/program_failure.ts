@@ -1,4 +1,5 @@
-import { type ProcessEnd, SHELL } from "../../engine/verdict/ending.ts";
+import { SHELL } from "../../engine/verdict/ending.ts";
+import type { ProcessEnd } from "../../engine/verdict/process_end.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_command.ts";
 import { IS_WINDOWS, withCmdAdvice } from "./windows_command.ts";

@@ -1,14 +1,10 @@
 import { crashIn } from "../../base/text/error_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
+import type { ProcessEnd } from "./process_end.ts";
 import { unwrapEnd } from "./wrappers.ts";
 
 /** Classifies the end of a process as a success, a refusal, a rejection or a crash. */
-
-export interface ProcessEnd {
-  readonly code: number | null;
-  readonly signal: string | null;
-}
 
 export type CaseKind = Pick<RecordedCase, "input" | "isRejected" | "rejectionCodes">;
 

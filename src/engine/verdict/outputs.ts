@@ -1,6 +1,6 @@
 import type { DigestsCheck, OutputName, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
-import type { ProcessEnd } from "./ending.ts";
+import type { ProcessEnd } from "./process_end.ts";
 
 /**
  * The outputs that a runner collects. read_outputs.ts parses them, and decide_case.ts judges them.

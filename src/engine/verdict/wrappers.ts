@@ -1,4 +1,4 @@
-import type { ProcessEnd } from "./ending.ts";
+import type { ProcessEnd } from "./process_end.ts";
 
 /**
  * Finds out how a program ended behind a wrapper that exits with a code of its own: `go run`, make,
@@ -38,8 +38,8 @@ const MAKE_AFTERWORD = new RegExp(
 
 /** The line in which a wrapper says how the program ended, by the wrapper's own exit code. */
 const WRAPPER_LINES: ReadonlyMap<number | null, RegExp> = new Map([
-  [1, /^signal: (?<description>.+)$/],
-  [2, new RegExp(String.raw`^${MAKE}\*\*\* \[.+\] (?:Error (?<code>-?\d+)|(?<description>.+))$`)],
+  [1, /^signal: (?<signalText>.+)$/],
+  [2, new RegExp(String.raw`^${MAKE}\*\*\* \[.+\] (?:Error (?<code>-?\d+)|(?<signalText>.+))$`)],
 ]);
 
 /**
@@ -75,10 +75,10 @@ export function unwrapEnd(end: ProcessEnd, stderr: string): ProcessEnd {
 }
 
 function parseWrapperLine(wrapperCode: number | null, line: string): ProcessEnd | null {
-  const { code, description } = WRAPPER_LINES.get(wrapperCode)?.exec(line)?.groups ?? {};
+  const { code, signalText } = WRAPPER_LINES.get(wrapperCode)?.exec(line)?.groups ?? {};
   // A failure must never turn into a success, whatever the program printed.
   if (code !== undefined) return Number(code) === 0 ? null : { code: Number(code), signal: null };
-  const wanted = description?.replace(SIGNAL_SUFFIX, "").toLowerCase() ?? "";
+  const wanted = signalText?.replace(SIGNAL_SUFFIX, "").toLowerCase() ?? "";
   const [signal] =
     Object.entries(SIGNAL_DESCRIPTIONS).find(([, all]) => all.includes(wanted)) ?? [];
   return signal === undefined ? null : { code: null, signal };

@@ -1,5 +1,5 @@
 import type { Draws } from "../kernel/draws.ts";
-import type { ParameterChanges } from "../lab.ts";
+import type { ParameterChanges } from "./parameter_types.ts";
 
 /**
  * Generates and edits the scenarios of `assay random --failovers`. Such a run is a series of

@@ -47,6 +47,9 @@ export interface Parameter<T> {
   readonly is_view?: boolean;
 }
 
+/** New values for some parameters; null removes a parameter. */
+export type ParameterChanges = Readonly<Record<string, string | null>>;
+
 export type ParameterDeclarations = Readonly<Record<string, Parameter<unknown>>>;
 
 /** The parsed values of a declaration. Missing optional parameters are undefined. */
