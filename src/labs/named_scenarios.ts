@@ -1,4 +1,4 @@
-import { afterStep, offeredScenarios, tryScenario } from "./define.ts";
+import { afterStep, offeredScenarios } from "./define.ts";
 import {
   describeNames,
   expandScenario,
@@ -77,13 +77,6 @@ export async function resolveScenario(
   const parameters = new Map(input.parameters);
   const name = input.scenario ?? parameters.get("scenario");
   if (input.scenario == null) parameters.delete("scenario");
-  // Responses give both a scenario's id and all its parameters, and clients may send both back.
-  if (
-    name !== undefined &&
-    parameters.size > 0 &&
-    tryScenario(lab, parameters)?.listed?.id === idInLab(lab, name)
-  )
-    parameters.clear();
   const scenario = lab.scenario(
     name === undefined
       ? parameters

@@ -16,5 +16,5 @@ test("a suite and a known-failing list may be written by PowerShell", () => {
   const list = write(folder, "k.txt", byPowerShell("# wrong\nzab/A\n"));
   const known = readKnownFailing(list, []);
   expect(known?.apply([[caseOf("zab/A", "passed")]])).toMatchObject({ stale: [] });
-  expect(known?.corrected([])).toBe("# wrong\n");
+  expect(known?.correct([])).toBe("# wrong\n");
 });

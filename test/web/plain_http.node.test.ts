@@ -1,6 +1,9 @@
 import { chromium } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { dropFile, launchOptions } from "../../scripts/support/browser.ts";
+import { scenarioById } from "../../src/labs/define.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+import { dumpWith } from "../support/bugs.ts";
 import { ORACLE } from "./pages.ts";
 
 /** Opens the web UI under `host`, in a browser of its own. `urls` collects what it loads. */
@@ -15,8 +18,7 @@ async function openUnder(host: string) {
   page.context().on("request", (request) => urls.push(request.url()));
   page.setDefaultTimeout(60_000);
   await page.goto(`http://${host}:${port}/`, { waitUntil: "networkidle" });
-  const dump = await (await fetch(`${ORACLE}/v1/labs/zab/expected?scenario=A&format=dump`)).bytes();
-  dump[29] = 4;
+  const dump = dumpWith(scenarioById(zab, "A"), { bug: "counter-from-zero", variant: 0 });
   const checkWrongDump = async () => {
     await dropFile(page, "zab-A.bin", dump);
     await page.getByText("last_zxid.counter").first().waitFor();
