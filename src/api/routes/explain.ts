@@ -2,6 +2,7 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunOutput } from "../../diagnose/explain/run_outputs.ts";
 import { withoutFilledDefaults } from "../../labs/default_values.ts";
+import { tryScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import {
@@ -137,8 +138,7 @@ async function parseRunOutputs(
   for (const [index, sentOutput] of sent.entries()) {
     const pointer = `/observations/${index}`;
     try {
-      const parameters = Object.entries(sentOutput.parameters);
-      const scenario = await resolveScenario(lab, { scenario: sentOutput.scenario, parameters });
+      const scenario = await resolveObservation(lab, sentOutput);
       if (known.has(scenario.flags)) {
         throw new Problem("invalid-body", [
           { detail: "another observation has the same scenario; send each scenario once" },
@@ -156,6 +156,16 @@ async function parseRunOutputs(
   }
   if (problems.length > 0) throw new Problem("invalid-body", problems);
   return runOutputs;
+}
+
+/** A request gives both a scenario's id and all its parameters, so a client may send both back. */
+function resolveObservation(lab: Lab, sent: SubmittedObservation): Promise<Scenario> {
+  const parameters = new Map(Object.entries(sent.parameters));
+  const isRepeated = tryScenario(lab, parameters)?.listed?.id === sent.scenario;
+  return resolveScenario(lab, {
+    scenario: sent.scenario,
+    parameters: isRepeated ? [] : parameters,
+  });
 }
 
 function hashesOf(
