@@ -37,6 +37,9 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
       `${path} is ${shorten(JSON.stringify(value), 80)}; expected ${expected}`,
     );
   }
+  // Our alternatives have different types, so only one of them can apply to the nested values.
+  const chosen = schema.anyOf?.find((option) => violatedConstraint(option, value) === null);
+  if (chosen !== undefined) checkArgument(chosen, value, path);
   const { items = {}, properties = {}, required = [], additionalProperties = {} } = schema;
   if (Array.isArray(value)) {
     for (const [i, element] of value.entries()) checkArgument(items, element, `${path}[${i}]`);

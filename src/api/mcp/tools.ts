@@ -44,7 +44,7 @@ const NUMBER_LIST = {
 
 const SCENARIO = {
   scenario: {
-    anyOf: [{ type: "string" }, NULL],
+    type: "string",
     description: "A scenario id, such as A from list_labs or R042 from an exam log",
   },
   parameters: {
@@ -162,6 +162,10 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
               type: "object",
               properties: {
                 ...SCENARIO,
+                scenario: {
+                  anyOf: [{ type: "string" }, NULL],
+                  description: "The id that explain gave the scenario; null if it has none",
+                },
                 sha256: {
                   anyOf: [SHA256, NULL],
                   description:
@@ -240,7 +244,7 @@ function pathOf(resource: string, args: Arguments, names: readonly string[]): st
 /** Converts the scenario arguments to query parameters. */
 function scenarioOf({ scenario, parameters }: Arguments): [string, string][] {
   const texts = textsOf(parameters);
-  return scenario == null ? texts : [["scenario", String(scenario)], ...texts];
+  return scenario === undefined ? texts : [["scenario", String(scenario)], ...texts];
 }
 
 /** Formats parameters as the API takes them. Responses show an unset one as null or as []. */
