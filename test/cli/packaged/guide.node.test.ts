@@ -1,6 +1,6 @@
 import { copyFileSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, inject, test } from "vitest";
+import { expect, inject, onTestFinished, test, vi } from "vitest";
 import { withExamples } from "../../../scripts/examples/examples.ts";
 import { PATH_WITH_NODE, readInstallScript } from "../../../scripts/examples/installation.ts";
 import { withServer } from "../../../scripts/examples/with_server.ts";
@@ -13,6 +13,9 @@ test("the guide's examples work as printed after installing the package", {
   tags: "deep",
   timeout: 1_200_000,
 }, async () => {
+  // Under `npm run deep`, Assay would otherwise print its commands with npx.
+  vi.stubEnv("npm_command", undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const home = temporaryFolder();
   copyFileSync(inject("tarball"), join(home, "assay.tgz"));
   const env = { ...(await serveMiniflareRegistry()), HOME: home, PATH: PATH_WITH_NODE };
