@@ -7,7 +7,7 @@ export function describeFirstStep(origin: string, withoutShell: string): string 
   return (
     "If you have a shell, start by running `assay exam --lab LAB --program CMD`. " +
     `If Assay isn't installed, download ${origin}/post_dumps.sh and run \`ORACLE=${origin} LAB=LAB PROGRAM=CMD bash post_dumps.sh\`. ` +
-    "Only if the program follows Assay's specification, rather than the course, add `--suite auto` or `SUITE=auto`. " +
+    "Add `--suite auto` or `SUITE=auto` only if the program follows Assay's specification rather than the course. " +
     `Without a shell, ${withoutShell}.`
   );
 }

@@ -5,7 +5,7 @@ import type { Untested } from "../report/exam/untested_schema.ts";
 import type { ExaminedScenario } from "./shared_property.ts";
 import type { Capabilities } from "./verdict/capabilities.ts";
 
-/** What was compared in one scenario. */
+/** Says which outputs Assay compared in one scenario. */
 export interface ComparedRun {
   readonly scenario: Scenario;
   /** Whether digests were compared. A digest covers every replica, including followers. */

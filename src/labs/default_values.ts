@@ -12,8 +12,8 @@ export function runKeyOf({ parameters }: Scenario): string {
 }
 
 /**
- * If a scenario spells out every value, drops the flags that don't change the run. Otherwise they
- * would suggest that the program supports them.
+ * If a scenario spells out every value, drops the flags that don't change the run. If they stayed,
+ * the diagnosis would assume that the program supports them.
  */
 export function withoutFilledDefaults(scenario: Scenario): Scenario {
   const { lab, listed, parameters, query } = scenario;

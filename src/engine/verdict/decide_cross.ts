@@ -34,7 +34,7 @@ export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" |
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
   readonly hasSpecifiedDigests: boolean;
-  /** Whether to find `first_fields`, which takes two more comparisons for each differing pair. */
+  /** Whether to find `first_fields`, which compares every pair again if any programs differ. */
   readonly needsFields?: boolean;
   /** Compares the final states; null if no difference counts. */
   compare(a: DecidedPeer<P>, b: DecidedPeer<P>): Promise<PairDifference | null>;

@@ -19,7 +19,7 @@ export interface Standing {
   readonly lacksDump?: boolean;
 }
 
-/** What a known-failing list says about one case. */
+/** Describes a known-failing list's entries for one case. */
 export interface Claims {
   /** Whether an entry has no program prefix, and so lists every program. */
   readonly hasPlainEntry: boolean;

@@ -9,7 +9,7 @@ const PERIODS = 16;
 const CLUSTER_SIZES = [3, 3, 4, 5];
 const MAX_PROPOSALS = 99;
 
-/** A short period only loses a few messages. A long one outlasts the election timeout. */
+/** A short period only loses a few messages. A long one can outlast an election timeout. */
 const PERIOD_TICKS = [
   [1, 60],
   [150, 500],

@@ -9,7 +9,7 @@ import type { Untested } from "./untested_schema.ts";
 
 /** Warns that a passing exam hasn't tested how followers catch up, and says how to test it. */
 
-/** What an exam left untested. Empty unless it passed, because a failure matters more. */
+/** Returns an exam's `untested_` fields only if it passed, because a failure matters more. */
 export function untestedIn(exam: Exam): Untested {
   return decideExamStatus(exam) === "passed" ? exam : {};
 }

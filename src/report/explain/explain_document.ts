@@ -27,8 +27,8 @@ import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 type ExplanationDocument = ExplainResponse["explanations"][number];
 
 /**
- * Builds the response of `explain`. `origin` is the oracle's URL; null for a local run. What is
- * untested is reported only if nothing is wrong.
+ * Builds the response of `explain`. `origin` is the oracle's URL; null for a local run. The
+ * response has the `untested_` fields only if all output is correct.
  */
 export function explainResponse(
   analysis: ProgramExplanation,
