@@ -6,18 +6,23 @@ import { UsageError } from "../usage.ts";
 const URL_WORD = /^(--[\w-]+=)?(\w+:\/\/.*@.*)$/s;
 /** The login of any URL in a text. It ends at the last `@` before the path. */
 const LOGIN = /(?<=\w:\/\/)[^/?#\s]*@/g;
+/** These options name a field in the user's files, and a field's name may be a URL. */
+const FIELD_OPTIONS: readonly (string | undefined)[] = ["--ignore", "--only"];
 
 /** The Authorization header for each origin whose URL had a login. */
 const authorizations = new Map<string, string>();
 
 /**
  * Removes the logins from the URLs in a command line, before any command can print them. Leaves
- * the words after `--` alone, which are a program's flags.
+ * the user's data alone: field names, and the program's flags after `--`.
  */
 export function extractUrlLogins(args: readonly string[]): string[] {
   authorizations.clear();
   const end = args.includes("--") ? args.indexOf("--") : args.length;
-  return args.map((word, i) => (i < end ? extractLogin(word) : word));
+  return args.map((word, i) => {
+    const option = word.startsWith("--") ? word.split("=")[0] : args[i - 1];
+    return i >= end || FIELD_OPTIONS.includes(option) ? word : extractLogin(word);
+  });
 }
 
 function extractLogin(word: string): string {

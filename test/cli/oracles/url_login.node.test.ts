@@ -33,6 +33,15 @@ test("a program's URLs, and an @ in a path, stay as they are", () => {
   expect(authorizationOf("http://a.test")).toBeUndefined();
 });
 
+test.each([
+  ["--ignore ssh://git@h", "--ignore ssh://git@h"],
+  ["--only=ssh://git@h:team/x", "--only=ssh://git@h:team/x"],
+  ["--ignore=at http://ci:sesame@h/", "--ignore=at http://h/"],
+  ["--only --endpoint=http://ci:sesame@h/", "--only --endpoint=http://h/"],
+])("only a field's name keeps its login in %s", (line, expected) => {
+  expect(extractUrlLogins(line.split(" ")).join(" ")).toBe(expected);
+});
+
 /** Starts a real oracle behind a login, as nginx's auth_basic provides it. */
 function guardedOracle(): Promise<string> {
   const app = createApp();
