@@ -5,7 +5,7 @@ import type { ProcessEnd } from "./process_end.ts";
  * or Git Bash.
  */
 
-/** How Go and make describe each signal, in lower case. The musl and macOS forms are untried. */
+/** How Go and make describe each signal, in lower case, with glibc, musl and macOS. */
 const SIGNAL_DESCRIPTIONS: Readonly<Record<string, readonly string[]>> = {
   SIGHUP: ["hangup"],
   SIGINT: ["interrupt"],
