@@ -10,7 +10,7 @@ import { statsOf } from "../files.ts";
 const SAMPLE_BYTES = 4096;
 
 const TOTALS =
-  /(\d passed, \d+ failed, \d+ in trouble|\d random runs? agree;|Nothing was compared:).*\n$/;
+  /(\d passed, \d+ failed, \d+ in trouble|\d random runs? agree;|Nothing was compared:|\d of \d+ programs passed).*\n$/;
 
 /**
  * How each format starts and ends. Both must match, because a log may embed a report in other text.

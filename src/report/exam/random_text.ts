@@ -8,7 +8,7 @@ import { folderCommand } from "../text_parts/local_commands.ts";
 import { visible } from "../text_parts/visible.ts";
 import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
-import { listExamFailures } from "./exam_status.ts";
+import { decideExamStatus, listExamFailures } from "./exam_status.ts";
 import { failedLine, failureLines } from "./exam_text.ts";
 import { adviceLines } from "./programs_exam.ts";
 import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
@@ -59,6 +59,7 @@ export function renderRandomText(
     const { random } = program.exam;
     return random === undefined ? "" : `${prefixOf(program)}${totalsOf(random, paint)}`;
   });
+  if (programs.length > 1) totals.push(describePassedPrograms(programs));
   const isKeepable = savedCases === null && programs.some(({ exam }) => exam.cases.length > 0);
   const next = isKeepable ? ["Rerun with --keep to add these flags to the lab's cases."] : [];
   const remarks =
@@ -71,6 +72,12 @@ export function renderRandomText(
     .slice(0, 1)
     .flatMap(({ exam }) => listExamFailures(exam).filter(({ kind }) => kind === "unfinished"));
   return paragraphs([...blocks, failureLines(ended, paint), remarks, next, totals]);
+}
+
+/** Scripts read the last line, so it must cover every program. */
+function describePassedPrograms(programs: readonly ExaminedProgram[]): string {
+  const passed = programs.filter(({ exam }) => decideExamStatus(exam) === "passed");
+  return `${passed.length} of ${programs.length} programs passed`;
 }
 
 function describeFailure(testCase: Case): string {

@@ -25,6 +25,16 @@ describe("random flags", () => {
     expect(stdout).toMatch(/random runs agree; \d+ differ, in 1 way; seed 1\n$/);
   });
 
+  test.each([
+    ["--days", "41..42", 1, 1],
+    ["--days", "1..2", 0, 2],
+    ["--weeks", "1..2", 2, 0],
+  ])("end with the result of all programs: %s %s", async (flag, range, expectedCode, passed) => {
+    const { code, stdout } = await random(late, "--program", reference, "--", flag, range);
+    expect(code).toBe(expectedCode);
+    expect(stdout.split("\n").at(-2)).toBe(`${passed} of 2 programs passed`);
+  });
+
   test("tell two bugs apart without a layout", async () => {
     const right = script(folder, "zeros.sh", String.raw`printf '\0a\0b'`);
     const wrong = script(
