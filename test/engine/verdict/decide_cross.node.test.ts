@@ -156,7 +156,9 @@ describe("with a list of known failures", () => {
         const unlisted = new Set(all.filter(({ isListed }) => !isListed).map(({ kind }) => kind));
         const isExcused =
           unlisted.size <= 1 && [...unlisted].every((kind) => kind.endsWith("state"));
-        expect(outcome !== "failed").toBe(isExcused);
+        const isRefuted = all.some(({ kind, isListed }) => isListed && unlisted.has(kind));
+        const ifExcused = isRefuted ? "unexpectedly-passed" : "known-failing";
+        expect(outcome).toBe(isExcused ? ifExcused : "failed");
       },
     );
     await fc.assert(property, { seed: 1, numRuns: 300 });

@@ -206,6 +206,16 @@ test.each([
   expect(await examine(dumps, list)).toEqual({ outcome, note, correction });
 });
 
+test("an entry with a field doesn't ask for --dump if only the digests differ", async () => {
+  const split = await decide({ a: "111", b: "#1" });
+  const outputs = split.cross.outputs.map((output) => ({ ...output, sha256: "111" }));
+  const result = { ...split, cross: { ...split.cross, outputs } };
+  expect(applyList("b:one x\n", ["a", "b"], result)).toMatchObject({
+    outcome: "failed",
+    note: `b is ${KNOWN} in x, but fails elsewhere`,
+  });
+});
+
 test.each([
   ["b:one\n", "known-failing"],
   ["b:one\nc:one\n", "known-failing"],
