@@ -2,7 +2,7 @@ import { specificationOf } from "../report/diagnosis/specification_address.ts";
 
 /** What /llms.txt and the MCP server both tell a coding agent. */
 
-/** `withoutShell` is the way to verify one dump from where the text is read. */
+/** `withoutShell` tells an agent that has no shell how to verify a dump. */
 export function describeFirstStep(origin: string, withoutShell: string): string {
   return (
     "If you have a shell, start by running `assay exam --lab LAB --program CMD`. " +

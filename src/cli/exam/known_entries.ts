@@ -71,7 +71,7 @@ export function parseKnownLines(
       columns = [heading, named >= 0 ? named : heading === 0 ? 1 : 0];
       return { text: line, entry: null };
     }
-    // Choose the columns per line, because `corrected` writes plain lines below a table's
+    // Choose the columns per line, because a corrected list has plain lines below a table's
     // heading.
     const used = isTable ? columns : PLAIN_COLUMNS;
     const [glob = "", field = ""] = used.map((at) => cells[at]);

@@ -5,7 +5,10 @@ import type { ProcessEnd } from "./process_end.ts";
  * or Git Bash.
  */
 
-/** How Go and make describe each signal, in lower case, with glibc, musl and macOS. */
+/**
+ * How Go and make describe each signal, in lower case, with glibc, musl and macOS. The macOS forms
+ * match Go's source, but haven't been tried on macOS.
+ */
 const SIGNAL_DESCRIPTIONS: Readonly<Record<string, readonly string[]>> = {
   SIGHUP: ["hangup"],
   SIGINT: ["interrupt"],

@@ -38,7 +38,7 @@ test.each([
   ["--only=ssh://git@h:team/x", "--only=ssh://git@h:team/x"],
   ["--ignore=at http://ci:sesame@h/", "--ignore=at http://h/"],
   ["--only --endpoint=http://ci:sesame@h/", "--only --endpoint=http://h/"],
-])("only a field's name keeps its login in %s", (line, expected) => {
+])("a field's name keeps its login, but the next argument doesn't: %s", (line, expected) => {
   expect(extractUrlLogins(line.split(" ")).join(" ")).toBe(expected);
 });
 
