@@ -198,6 +198,16 @@ export class SelectionScope {
     return this.steps.length === 0 ? this : this.follow((step) => "any" in step);
   }
 
+  /** Splits a list's scope into the rules that ignore whole elements by index, and the rest. */
+  splitByIndex(): [byIndex: SelectionScope, rest: SelectionScope] {
+    const isIndex = ({ rest }: ActiveRule) => rest.length === 1 && "index" in (rest[0] as PathStep);
+    const others = this.ignored.filter((rule) => !isIndex(rule));
+    return [
+      new SelectionScope(this.ignored.filter(isIndex), [], null),
+      new SelectionScope(others, this.only, null),
+    ];
+  }
+
   /** Combines the scopes of two paired elements. A part is excluded only if both exclude it. */
   pairedWith(other: SelectionScope): SelectionScope {
     if (this === other || this.leftOutBy !== null) return other;

@@ -4,8 +4,9 @@ import type { SelectionScope } from "../selection.ts";
 import type { Tree } from "../tree.ts";
 import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
 import { ignoreReason } from "./node_hashes.ts";
-import type { ListPairing } from "./pair_lists.ts";
+import { type ListPairing, pairByIndex } from "./pair_lists.ts";
 import { isIncreasing } from "./pairing.ts";
+import { BY_INDEX, BY_KEY, buildShiftLimit, type ShiftLimit } from "./shift_limit.ts";
 
 /** Whether a file may lack a node that the other one has. */
 export function mayBeAbsent(tree: Tree, node: number, scope: SelectionScope): boolean {
@@ -31,6 +32,8 @@ export interface PairingTools {
 /** A list with a flag for each optional element: one that the other file may lack. */
 interface MarkedList extends ListSlice {
   readonly isOptional: Uint8Array;
+  /** Why each element is optional: BY_INDEX, BY_KEY or both. */
+  readonly reasons: Uint8Array;
 }
 
 const UNITS_PER_ELEMENT = 8;
@@ -40,9 +43,10 @@ const [MAX_CHOICES, MAX_SKIPPED] = [10_000, 32];
 /**
  * Pairs two lists when rules select specific elements, as `line[level=debug]` does.
  *
- * The lists match if dropping some ignored ("optional") elements makes them agree, so this searches
- * for such a pairing. The usual best-guess pairing is only the fallback for reporting a mismatch.
- * It can't decide the verdict, because it changes with each rule and with the order of the files.
+ * The lists match if dropping some ignored ("optional") elements makes them agree, without shifting
+ * the others further than shift_limit.ts allows. This searches for such a pairing. The usual
+ * best-guess pairing is only the fallback for reporting a mismatch. It can't decide the verdict,
+ * because it changes with each rule and with the order of the files.
  */
 export function* pairSelected(
   lists: TwoLists,
@@ -55,11 +59,17 @@ export function* pairSelected(
   let pairing: ListPairing;
   if (expected.tree.about?.(expected.list).isUnordered) pairing = yield* tools.pair(lists);
   else {
-    pairing = yield* pairRequired(expected, actual, tools);
+    const required = [withoutOptional(expected), withoutOptional(actual)] as const;
+    pairing = inFullLists(yield* tools.pair(required), required, lists);
     if (!hasOptional && pairing.partners.every((j, i) => j === i)) return pairing;
-    const partners = yield* findMatchingPairing(expected, actual, scope, tools);
+    const limit = yield* buildShiftLimit(expected.reasons, actual.reasons, tools.counter);
+    const partners = yield* findMatchingPairing(expected, actual, limit, scope, tools);
     if (partners !== null) pairing = { partners, isMoved: false, isGivenUp: false, key: null };
-    else if (hasOptional && pairing.key === null && scope.isOnly) {
+    else if (limit && (yield* findMatchingPairing(expected, actual, null, scope, tools))) {
+      // Only the shift is wrong, so compare by position. The best guess would call an element
+      // missing that has just shifted to an ignored index.
+      pairing = inFullLists(pairByIndex(required), required, lists);
+    } else if (hasOptional && pairing.key === null && scope.isOnly) {
       // Guess the key from the full lists, because `--only` may leave too few elements to show it.
       pairing = { ...pairing, key: (yield* tools.pair(lists)).key };
     }
@@ -75,21 +85,28 @@ function* markOptional(
   scope: SelectionScope,
   counter: YieldCounter,
 ): Work<MarkedList> {
-  const isOptional = new Uint8Array(list.size);
+  const [isOptional, reasons] = [new Uint8Array(list.size), new Uint8Array(list.size)];
+  const [byIndex, byKey] = scope.splitByIndex();
+  const isOptionalIn = (rules: SelectionScope, i: number) =>
+    mayBeAbsent(list.tree, elementAt(list, i), scopeAt(list, i, rules));
   for (let i = 0; i < list.size; i++) {
     if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
-    if (mayBeAbsent(list.tree, elementAt(list, i), scopeAt(list, i, scope))) isOptional[i] = 1;
+    if (!isOptionalIn(scope, i)) continue;
+    isOptional[i] = 1;
+    if (scopeAt(list, i, byIndex).leftOutBy === null) reasons[i] = BY_KEY;
+    else reasons[i] = isOptionalIn(byKey, i) ? BY_INDEX | BY_KEY : BY_INDEX;
   }
-  return { ...list, isOptional };
+  return { ...list, isOptional, reasons };
 }
 
-function* pairRequired(
-  expected: MarkedList,
-  actual: MarkedList,
-  tools: PairingTools,
-): Work<ListPairing> {
-  const [requiredExpected, requiredActual] = [withoutOptional(expected), withoutOptional(actual)];
-  const pairing = yield* tools.pair([requiredExpected, requiredActual]);
+type RequiredElements = ReturnType<typeof withoutOptional>;
+
+/** Converts a pairing of the required elements to indexes in the full lists. */
+function inFullLists(
+  pairing: ListPairing,
+  [requiredExpected, requiredActual]: readonly [RequiredElements, RequiredElements],
+  [expected, actual]: TwoLists,
+): ListPairing {
   const partners = new Int32Array(expected.size).fill(-1);
   pairing.partners.forEach((j, i) => {
     if (j < 0) return;
@@ -115,6 +132,7 @@ function withoutOptional(list: MarkedList) {
 function* findMatchingPairing(
   expected: MarkedList,
   actual: MarkedList,
+  limit: ShiftLimit | null,
   scope: SelectionScope,
   { agree, counter }: PairingTools,
 ): Work<Int32Array | null> {
@@ -146,7 +164,7 @@ function* findMatchingPairing(
   while (stack.length > 0) {
     if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
     const [i, j, before] = stack.splice(-3) as [number, number, number];
-    if (tried.has(i * actual.size + j)) continue;
+    if (tried.has(i * actual.size + j) || limit?.(i, j) === false) continue;
     if (expected.isOptional[i] || actual.isOptional[j]) tried.add(i * actual.size + j);
     const agrees = isChosen(expected, i) && isChosen(actual, j) && (yield* agree(i, j));
     if (agrees === null || tried.size > MAX_CHOICES) return null;

@@ -22,14 +22,11 @@ export function* compareFields(expected: ParsedDump, actual: ParsedDump): Work<L
 }
 
 /**
- * Finds the "excused" elements: ignored ones whose removal makes the dumps' lists agree. Only this
- * pass gives the selection's rules to the differ.
+ * Compares with the selection's rules, which no other pass gives to the differ. This finds the
+ * "excused" elements: ignored ones whose removal makes the dumps' lists agree.
  */
-export function* findExcusedElements(
-  expected: ParsedDump,
-  actual: ParsedDump,
-): Work<LayoutDifference[]> {
-  return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
+export function* compareByRules(expected: ParsedDump, actual: ParsedDump): Work<LayoutDifferences> {
+  return yield* new LayoutDiff(expected, actual, []).run(false, true);
 }
 
 /**

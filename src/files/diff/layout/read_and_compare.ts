@@ -11,7 +11,7 @@ import type { TwoFiles } from "../files_findings.ts";
 import { findEqualRanges } from "./equal_ranges.ts";
 import { needsAllFields } from "./explain_files.ts";
 import { type FirstDifference, findFirstDifference } from "./first_wrong_field.ts";
-import { compareByIndex, compareFields, findExcusedElements } from "./layout_diff.ts";
+import { compareByIndex, compareByRules, compareFields } from "./layout_diff.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
 
 interface ComparisonPass {
@@ -51,16 +51,16 @@ export function* readAndCompare(
     if (isWhole || (isFit && expected.skipped.length === actual.skipped.length)) {
       let inOrder = yield* compareByIndex(expected, actual);
       let difference = findFirstDifference(inOrder);
-      const paired = difference && (yield* compareFields(expected, actual));
+      let paired = difference && (yield* compareFields(expected, actual));
       if (isFit && paired !== null && kinds.selection.root.namesElements) {
-        inOrder = yield* compareByIndex(
-          expected,
-          actual,
-          yield* findExcusedElements(expected, actual),
-        );
-        // For a mismatch, find the first difference with the same pairing that the report uses.
-        if (findFirstDifference(inOrder))
-          inOrder = yield* compareByIndex(expected, actual, paired.excused);
+        const byRules = yield* compareByRules(expected, actual);
+        inOrder = yield* compareByIndex(expected, actual, byRules.excused);
+        if (findFirstDifference(inOrder)) {
+          // Report a mismatch with the best-guess pairing, unless that would turn it into a match.
+          const guessed = yield* compareByIndex(expected, actual, paired.excused);
+          if (findFirstDifference(guessed)) inOrder = guessed;
+          else paired = byRules;
+        }
         difference = findFirstDifference(inOrder);
       }
       const differences = (difference && paired) ?? inOrder;
