@@ -104,16 +104,18 @@ export function readPath(text: string): Path | null {
     if (groups === undefined) return null;
     const { name, quoted = "", repeat, index, key, odd = "", value } = groups;
     if (index !== undefined) steps.push(index === "" ? ANY : { index: Number(index) });
-    else if (key !== undefined) steps.push({ key: unquoted(key), value: value ?? unquoted(odd) });
-    else if (repeat === undefined) steps.push({ name: name ?? unquoted(quoted) });
-    else steps.push({ name: name ?? unquoted(quoted), repeat: Number(repeat) - 1 });
+    else if (key !== undefined)
+      steps.push({ key: decodeString(key), value: value ?? decodeString(odd) });
+    else if (repeat === undefined) steps.push({ name: name ?? decodeString(quoted) });
+    else steps.push({ name: name ?? decodeString(quoted), repeat: Number(repeat) - 1 });
   }
   return steps.length === 0 ? null : steps;
 }
 
 /** Decodes a JSON string. If it has an invalid escape, only strips the quotes. */
-function unquoted(text: string): string {
+export function decodeString(text: string): string {
   if (!text.startsWith('"')) return text;
+  if (!text.includes("\\")) return text.slice(1, -1);
   try {
     return JSON.parse(text);
   } catch {

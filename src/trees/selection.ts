@@ -1,6 +1,7 @@
 import { type Work, YieldCounter } from "../base/work.ts";
 import {
   ANY,
+  decodeString,
   isSameStep,
   isSpecificElement,
   type KeyStep,
@@ -272,8 +273,16 @@ export function hasKey(tree: Tree, element: number, step: KeyStep): boolean {
 }
 
 export function fitsKey(shown: string, { value, isPrefix }: KeyStep): boolean {
-  // Accept a string key with or without its quotes.
-  return isPrefix ? shown.startsWith(value) : shown === value || shown === `"${value}"`;
+  if (isPrefix) return shown.startsWith(value);
+  if (shown === value) return true;
+  // Select a number only as it is written: 1.1 and 1.10 may be different versions.
+  if (!isQuoted(shown)) return false;
+  // Accept a string key with or without its quotes, however it is escaped.
+  return decodeString(shown) === decodeString(isQuoted(value) ? value : `"${value}"`);
+}
+
+function isQuoted(text: string): boolean {
+  return text.length > 1 && text.startsWith('"') && text.endsWith('"');
 }
 
 /** The first member with this name; NO_NODE if there is none, or if the node isn't a record. */
