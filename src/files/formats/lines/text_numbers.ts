@@ -16,12 +16,22 @@ const OTHER_POWER = String.raw` ?[eEdDqQpP][-+]\d|\*\^| ?(?:[x*]|[\x80-\uffff]{2
 const NOT_FINITE = String.raw`[-+]?(?:(nan|NaN|NAN)|([iI]nf(?:inity)?|INF))\b`;
 /**
  * A number in text, possibly followed by a unit. Doesn't match in versions, addresses, times of
- * day, hex or codes such as 007.
+ * day, hex or codes such as 007, or before a file extension.
  */
 const NUMBER = new RegExp(
-  String.raw`(?<![\w.]|\d:)(?:(?:${FORTRAN}|${DECIMAL})(?![\w.]{0,64}\d|${OTHER_POWER})|${NOT_FINITE})`,
+  String.raw`(?<![\w.]|\d:)(?:(?:${FORTRAN}|${DECIMAL})(?![\w.]{0,64}\d|${OTHER_POWER})|${NOT_FINITE})(?!\.[a-zA-Z])`,
   "g",
 );
+/** A number with a decimal comma, such as `1.234,56`, `1.234,-` or `1,25E-05`. */
+const DECIMAL_COMMA = /^\s*[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+),(?:\d+(?:[eE][-+]?\d+)?|-+)\s*$/;
+
+/**
+ * Whether the whole text is one number with a decimal comma. {@link writeText} would read its parts
+ * as floats: 1.234 in `1.234,56`.
+ */
+export function isDecimalCommaNumber(bytes: Uint8Array, start: number, end: number): boolean {
+  return DECIMAL_COMMA.test(byteString(bytes, start, end));
+}
 
 /**
  * Writes text to a sink. If the sink wants numbers, they and the spaces around them are passed
