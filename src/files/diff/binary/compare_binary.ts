@@ -63,6 +63,7 @@ import {
   withoutContentStep,
   wrappedContentKind,
 } from "./inner_names.ts";
+import { findOmittedFields } from "./omitted_fields.ts";
 import { tooDeepError } from "./opened_file.ts";
 import { ProtobufGuesses } from "./protobuf_guesses.ts";
 import { type RecognisedFormat, recogniseBinaryFormat } from "./recognise.ts";
@@ -262,6 +263,13 @@ class BinaryComparison {
     const isSettledInside = (name: string) =>
       mappedDiff.ignored.some((difference) => difference.name === name) ||
       hasNotFoundNote([...this.notes.values()], name);
+    // If no `--only` field is written, noteMissingPaths has thrown: even an empty file would match.
+    const schema = read.name === "protobuf" ? settings.reader : undefined;
+    const omitted = await runInSlices(
+      findOmittedFields(trees, selection, uncompared, schema, counter),
+      runContext,
+    );
+    const needsNote = (name: string) => !isSettledInside(name) && !omitted.includes(name);
     const isSame = mappedDiff.isSame && parseErrors.length === 0 && !selection.isEmpty;
     return {
       format: read.name,
@@ -275,7 +283,7 @@ class BinaryComparison {
       sameContent: this.wrapped === "file" ? this.sameContent : null,
       hasSameEntries: this.hasSameEntries,
       notes: [
-        ...notFound.filter((note) => !("name" in note && isSettledInside(note.name))),
+        ...notFound.filter((note) => !("name" in note) || needsNote(note.name)),
         ...this.notes.values(),
         ...(mappedDiff.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],

@@ -1,4 +1,5 @@
 import type { Work } from "../../../base/work.ts";
+import type { Path } from "../../../trees/path.ts";
 import type { Cursor } from "./cursor.ts";
 import type { BinaryNodeTable } from "./node_table.ts";
 
@@ -13,6 +14,8 @@ import type { BinaryNodeTable } from "./node_table.ts";
 export interface BinaryFormat<Known = unknown> {
   /** Scans all compared files for facts that `read` needs, such as which fields repeat. */
   prepare?(files: readonly Uint8Array[], maxNodes: number): Known;
+  /** The number of the field that the user's schema declares at this path; null if it has none. */
+  fieldNumberAt?(path: Path): number | null;
   /**
    * Adds the file's top-level values, usually one. Throws DecodeError on invalid input; nodes added
    * so far remain. Most readers never pause, because the node limit bounds their time. Archive

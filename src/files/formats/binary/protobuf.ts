@@ -10,7 +10,7 @@ import {
   type MessageMember,
   readMessageMembers,
 } from "./protobuf/members.ts";
-import { type Message, PROTO_TYPES, type ProtoField } from "./protobuf/schema.ts";
+import { findFieldNumber, type Message, PROTO_TYPES, type ProtoField } from "./protobuf/schema.ts";
 import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./protobuf/wire.ts";
 
 type PreparedSchema = GuessedSchema & { readonly maxNodes: number };
@@ -25,6 +25,7 @@ export function protobufFormat(declared?: Message): BinaryFormat<PreparedSchema>
       const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, maxNodes);
       return { ...schema, maxNodes };
     },
+    fieldNumberAt: (path) => findFieldNumber(declared, path),
     read({ bytes }, out, { message, evidence, maxNodes, isPartial = false }) {
       const reader = new Reader(new Wire(bytes), out, maxNodes, isPartial);
       out.evidence += evidence;

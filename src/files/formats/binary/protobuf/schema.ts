@@ -1,4 +1,5 @@
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
+import type { Path } from "../../../../trees/path.ts";
 import type { NodeType } from "../node_type.ts";
 import { GROUP, I32, I64, LEN, VARINT, type Wire } from "./wire.ts";
 
@@ -42,6 +43,20 @@ export interface ProtoType {
   readonly type: NodeType;
   /** Set only for numeric types. */
   readonly read?: (wire: Wire, from: number, until: number) => number | bigint;
+}
+
+/** The number of the field that a path leads to; null if the schema has no such field. */
+export function findFieldNumber(
+  message: Message | undefined,
+  [step, ...rest]: Path,
+): number | null {
+  if (!message || !step || !("name" in step) || step.repeat !== undefined) return null;
+  const [tag = 0, field] = [...message].find(([, { name }]) => name === step.name) ?? [];
+  if (field === undefined) return null;
+  // The step after a repeated field must select its elements.
+  if (field.isRepeated && "name" in (rest[0] ?? {})) return null;
+  const inner = field.isRepeated ? rest.slice(1) : rest;
+  return inner.length === 0 ? tag >>> 3 : findFieldNumber(field.message, inner);
 }
 
 type WireDecoding = Omit<ProtoType, "name">;
