@@ -621,7 +621,8 @@ class Differ {
         const side = this.findings.sideOf(tree, node);
         if (of !== "fields") return side;
         const name = tree.name(node);
-        return { ...side, text: tree.hasTextKey?.(node) === false ? name : JSON.stringify(name) };
+        const text = tree.hasTextKey?.(node) === false ? name : JSON.stringify(name);
+        return { ...side, start: leadOf(tree, node), text };
       };
       const [i, j] = firstMoved(partners);
       const divergence = [

@@ -18,10 +18,20 @@ export function binaryDocument(binaryDiff: BinaryDiff): Partial<Files> {
     ...(parseErrors.length > 0 && { faults: parseErrors.map(parseErrorDocument) }),
   };
   if (isSame) return { ...read, finding: "everything that is compared agrees" };
+  // If anything is ignored, a reordered list's first differing byte may be an ignored one.
+  const differences = diff.ignored.length === 0 ? diff.differences : diff.differences.map(atMove);
+  const sentences = describeBinary(binaryDiff);
   return {
     ...read,
-    ...diffDocument(diff, 0, describeBinary(binaryDiff), damageIn(binaryDiff).length),
+    ...diffDocument({ ...diff, differences }, 0, sentences, damageIn(binaryDiff).length),
   };
+}
+
+/** Locates a reordering at its first moved part, unless it is inside a packed file. */
+function atMove(difference: Difference): Difference {
+  if (difference.order === null || difference.innerOffsets) return difference;
+  const [expected, actual] = difference.order.divergence;
+  return { ...difference, offsets: [expected.start, actual.start] };
 }
 
 /** The parse errors that indicate a damaged file. Hitting a limit only gets a note. */

@@ -177,7 +177,7 @@ test.each([
   ["integers", "a2 181801 2002", "a2 2002 181801", 1, "24 should come before -1"],
   ["strings", "a2 613101 613202", "a2 613202 613101", 2, '"1" should come before "2"'],
   ["bytes", "a3 0000 410101 f502", "a3 0000 f502 410101", 3, "0x01 should come before true"],
-  ["after a spelling", "82 1800 a2 0101 0202", "82 00 a2 0202 0101", 2, "1 should come before 2"],
+  ["after a spelling", "82 1800 a2 0101 0202", "82 00 a2 0202 0101", 3, "1 should come before 2"],
 ])("reordered keys are shown as typed, where they differ: %s", async (_, a, b, offset, order) => {
   const report = await reportOn(a, b, { as, ignore: ["value spelling"] });
   expect(report.files.finding.split(": ").at(-1)).toBe(order);
