@@ -127,16 +127,21 @@ async function findDamage(
  * Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo
  * can't cause a pass.
  */
-export function compareLabDumps(
+export async function compareLabDumps(
   dumps: TwoFiles,
   layout: LayoutFile | null,
   settings: CompareSettings,
   runContext?: RunContext,
 ): Promise<FilesFindings> {
-  return compareFiles(dumps, layout, settings, runContext).catch((error) => {
+  try {
+    return await compareFiles(dumps, layout, settings, runContext);
+  } catch (error) {
     if (!(error instanceof NothingCompared)) throw error;
-    return compareFiles(dumps, layout, { ...settings, only: [] }, runContext);
-  });
+    const findings = await compareFiles(dumps, layout, { ...settings, only: [] }, runContext);
+    if (findings.comparison.verdict === "match") return findings;
+    const note = { why: "all-fields", reason: error.message } as const;
+    return { ...findings, doubts: [note, ...(findings.doubts ?? [])] };
+  }
 }
 
 /**

@@ -4,6 +4,7 @@ import { splitAs } from "../base/pasted/encodings.ts";
 import type { RunContext } from "../base/run_context.ts";
 import type { CompareOptions } from "../files/diff/compare_options.ts";
 import type { CompareSettings } from "../files/diff/files_findings.ts";
+import { type AbsentName, withHint } from "../files/diff/format_diff.ts";
 import { CONFIG_FILE, LabFileError } from "../recorded/lab_files.ts";
 import { type RecordedLab, readGoldenDump } from "../recorded/recorded_lab.ts";
 import { absentMembers, parseCompareSettings } from "./files/field_selection.ts";
@@ -69,7 +70,7 @@ function mergeOptions(labOptions: CompareOptions, userOptions: CompareOptions): 
 export async function checkLabOptions(lab: RecordedLab): Promise<void> {
   const { only = [] } = await labSettings(lab);
   if (lab.layout !== null || only.length < 2) return;
-  let absent = only;
+  let absent: readonly AbsentName[] = only.map((name) => ({ name }));
   for (const testCase of lab.cases.filter(({ isRejected }) => !isRejected)) {
     // Give up if a dump hasn't been recorded yet, since it may contain the name.
     const golden = await readGoldenDump(lab, testCase).catch((error) => {
@@ -77,16 +78,17 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
       throw error;
     });
     if (golden === null) return;
-    absent = await absentMembers(absent, [
-      { bytes: golden.dump, name: testCase.expected?.path ?? "" },
-    ]);
+    absent = await absentMembers(
+      absent.map(({ name }) => name),
+      [{ bytes: golden.dump, name: testCase.expected?.path ?? "" }],
+    );
     if (absent.length === 0) return;
   }
   // If no name was found, assume that the dumps have a format whose names can't be checked here.
   if (absent.length === only.length) return;
-  throw new LabFileError(
-    `${CONFIG_FILE}: "only" lists ${JSON.stringify(absent[0])}, which no expected dump has`,
-  );
+  const { name, hint } = absent[0] as AbsentName;
+  const issue = `"only" lists ${JSON.stringify(name)}, which no expected dump has`;
+  throw new LabFileError(`${CONFIG_FILE}: ${withHint(issue, hint)}`);
 }
 
 /** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */

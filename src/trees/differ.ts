@@ -25,7 +25,12 @@ import {
   THE_REST,
   VALUE_SPELLING,
 } from "./selection.ts";
-import { isWithinTolerance } from "./tolerance.ts";
+import {
+  isWithinTolerance,
+  missesByRounding,
+  type PairDistance,
+  type Tolerance,
+} from "./tolerance.ts";
 import { NO_NODE, type Region, type Span, type Tree } from "./tree.ts";
 import {
   elementAt,
@@ -294,6 +299,7 @@ class Differ {
     for (const distance of distances ?? []) {
       const isNear = tolerance !== null && isWithinTolerance(distance, tolerance);
       findings.measure(distance, place, isNear ? "tolerated" : "floats");
+      if (!isNear) this.noteRounding(distance, tolerance, place);
       isTolerated &&= isNear;
     }
     findings.hasOtherPadding ||= isTolerated && !isPaddedAlike;
@@ -602,7 +608,20 @@ class Differ {
     if (tolerance !== null && isWithinTolerance(distance, tolerance)) {
       this.findings.measure(distance, finding.place, "tolerated");
       this.findings.ignore(finding, "--tolerance", null);
-    } else this.findings.add(finding);
+      return;
+    }
+    this.noteRounding(distance, tolerance, finding.place);
+    this.findings.add(finding);
+  }
+
+  /** Records a float beyond its tolerance if rounding may be the only reason. */
+  private noteRounding(
+    distance: PairDistance,
+    tolerance: Tolerance | null,
+    place: TreePosition,
+  ): void {
+    if (tolerance !== null && missesByRounding(distance, tolerance))
+      this.findings.measure(distance, place, "nearMisses");
   }
 
   /**

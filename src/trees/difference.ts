@@ -103,7 +103,19 @@ export interface FloatSummary {
   readonly path: Path;
 }
 
-export interface Diff {
+/** The differing floats, in groups. A group is null if it is empty. */
+export interface FloatSummaries {
+  /** The floats that differ beyond any tolerance. */
+  readonly floats: FloatSummary | null;
+  /** Those of `floats` that miss their tolerance only by rounding. */
+  readonly nearMisses: FloatSummary | null;
+  /** The floats that differ within the tolerance. */
+  readonly tolerated: FloatSummary | null;
+}
+
+export const NO_FLOATS: FloatSummaries = { floats: null, nearMisses: null, tolerated: null };
+
+export interface Diff extends FloatSummaries {
   /** Whether all compared values agree. This never relies on hashes, which only pair elements. */
   readonly isSame: boolean;
   /**
@@ -118,10 +130,6 @@ export interface Diff {
   /** How many of `total` concern only an order or a form, which `wrong` doesn't count. */
   readonly orderOrFormCount: number;
   readonly ignored: readonly IgnoredDifference[];
-  /** The floats that differ beyond any tolerance, or null. */
-  readonly floats: FloatSummary | null;
-  /** The floats that differ within the tolerance, or null. */
-  readonly tolerated: FloatSummary | null;
   /** Whether the search for inserted and missing elements gave up because too much differs. */
   readonly isGivenUp: boolean;
   /**
@@ -142,13 +150,12 @@ export const NO_DIFF: Diff = {
   wrong: 0,
   orderOrFormCount: 0,
   ignored: [],
-  floats: null,
-  tolerated: null,
+  ...NO_FLOATS,
   isGivenUp: false,
 };
 
 export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
-  const { differences, floats, tolerated } = diff;
+  const { differences, floats, nearMisses, tolerated } = diff;
   return {
     ...diff,
     differences: differences.map((difference) => ({
@@ -157,6 +164,7 @@ export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
       others: difference.others.map(change),
     })),
     floats: floats && { ...floats, path: change(floats.path) },
+    nearMisses: nearMisses && { ...nearMisses, path: change(nearMisses.path) },
     tolerated: tolerated && { ...tolerated, path: change(tolerated.path) },
   };
 }

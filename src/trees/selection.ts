@@ -20,6 +20,8 @@ export interface SelectionRule {
   readonly text: string;
   /** The path to select; null if there is none, though `text` may still name a form. */
   readonly path: Path | null;
+  /** A format's explanation of why the path selects nothing, for messages. */
+  readonly hint?: string | undefined;
 }
 
 export function parseSelectionRule(text: string): SelectionRule {

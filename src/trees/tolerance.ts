@@ -15,6 +15,14 @@ export interface Tolerance {
  */
 export type Distance = Required<Tolerance>;
 
+export const NO_DISTANCE: Distance = { relative: 0, absolute: 0, ulp: 0 };
+
+/** The distance of one pair of floats. */
+export interface PairDistance extends Distance {
+  /** The type in which they were compared. */
+  readonly type: NumberType;
+}
+
 export const TOLERANCE_FORMS = "rel=1e-9, abs=0.001 or ulp=4";
 
 const MEASURES = { rel: "relative", abs: "absolute", ulp: "ulp" } as const;
@@ -48,14 +56,14 @@ export function widerType(
   return Math.fround(value) === value && Math.fround(otherValue) === otherValue ? "f4" : "f8";
 }
 
-export function distanceOf(a: number, b: number, type: NumberType): Distance {
-  if (a === b || Object.is(a, b)) return { relative: 0, absolute: 0, ulp: 0 };
+export function distanceOf(a: number, b: number, type: NumberType): PairDistance {
+  if (a === b || Object.is(a, b)) return { ...NO_DISTANCE, type };
   if (!Number.isFinite(a) || !Number.isFinite(b)) {
-    return { relative: Infinity, absolute: Infinity, ulp: Infinity };
+    return { relative: Infinity, absolute: Infinity, ulp: Infinity, type };
   }
   const absolute = Math.abs(a - b);
   const relative = absolute / Math.max(Math.abs(a), Math.abs(b));
-  return { relative, absolute, ulp: stepsBetween(a, b, type) };
+  return { relative, absolute, ulp: stepsBetween(a, b, type), type };
 }
 
 export function maxDistance(a: Distance, b: Distance): Distance {
@@ -70,6 +78,25 @@ export function maxDistance(a: Distance, b: Distance): Distance {
 export function isWithinTolerance(distance: Distance, tolerance: Tolerance): boolean {
   const { relative = -1, absolute = -1, ulp = -1 } = tolerance;
   return distance.relative <= relative || distance.absolute <= absolute || distance.ulp <= ulp;
+}
+
+const FLOAT32_EPSILON = 2 ** -23;
+
+/**
+ * Whether a distance exceeds a bound by no more than the error of rounding two decimals to floats.
+ * For example, 19.99 and 20.00 are 0.010000000000001563 apart.
+ */
+export function missesByRounding(distance: PairDistance, tolerance: Tolerance): boolean {
+  const { relative = 0, absolute = 0 } = tolerance;
+  const relativeError = distance.type === "f4" ? FLOAT32_EPSILON : Number.EPSILON;
+  const magnitude = distance.absolute / distance.relative;
+  // A bound below the error is too tight for these floats, rather than narrowly missed.
+  const isNear = (measured: number, bound: number, error: number) =>
+    error < bound && measured - bound <= error;
+  return (
+    isNear(distance.relative, relative, relativeError) ||
+    isNear(distance.absolute, absolute, relativeError * magnitude)
+  );
 }
 
 const BITS = new DataView(new ArrayBuffer(16));

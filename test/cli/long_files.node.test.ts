@@ -113,8 +113,8 @@ test("a field is found in any line of a long file", async () => {
   writeFileSync(path, [...STEPS.slice(0, 99), '{"late":1}\n'].join(""));
   const names = ["line[].pc", "line[70].gas", "line[].late", "line[70].late", "line[].cp"];
   expect(await absentMembers(names, readBlocks(longText(path)))).toEqual([
-    "line[70].late",
-    "line[].cp",
+    { name: "line[70].late" },
+    { name: "line[].cp" },
   ]);
 });
 

@@ -5,7 +5,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { detectDumpLab, differingLabs, isDumpOf } from "../../diagnose/check/check_dumps.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
-import { NothingCompared } from "../../files/diff/format_diff.ts";
+import { NothingCompared, withHint } from "../../files/diff/format_diff.ts";
 import type { BinaryFormat } from "../../files/formats/binary/binary_format.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -332,7 +332,11 @@ export class Comparer {
   confirmMatch(): void {
     const { mistyped } = this.only;
     if (mistyped === null) return;
-    throw new OptionError("only", mistyped, "isn't in any of the files");
+    throw new OptionError(
+      "only",
+      mistyped.name,
+      withHint("isn't in any of the files", mistyped.hint),
+    );
   }
 
   private rethrowAsOptionError(error: unknown, [a, b]: readonly string[]): never {

@@ -2,7 +2,12 @@ import { ENCODINGS, splitAs } from "../../base/pasted/encodings.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { findAbsentNames } from "../../files/diff/compare_formats.ts";
 import type { ByteSpan, CompareSettings, TwoFiles } from "../../files/diff/files_findings.ts";
-import { type FormatNote, type FormatSettings, selectionOf } from "../../files/diff/format_diff.ts";
+import {
+  type AbsentName,
+  type FormatNote,
+  type FormatSettings,
+  selectionOf,
+} from "../../files/diff/format_diff.ts";
 import { detectFormats, FORMAT_NAMES } from "../../files/formats/index.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import { describeUnknownField } from "../../files/formats/kaitai/naming/named_field.ts";
@@ -153,18 +158,19 @@ export async function absentMembers(
   names: readonly string[],
   parts: Iterable<FilePart>,
   runContext?: RunContext,
-): Promise<string[]> {
-  let only = names;
+): Promise<AbsentName[]> {
+  let absent: AbsentName[] = names.map((name) => ({ name }));
   for (const { bytes, name = "", linesBefore: line } of parts) {
     const start = line === undefined ? {} : { start: { line, offset: 0 } };
-    only = await findAbsentNames(
+    const only = absent.map((member) => member.name);
+    absent = await findAbsentNames(
       bytes,
       { ignoredPaths: [], only, fileNames: [name, name], ...start },
       runContext,
     );
-    if (only.length === 0) break;
+    if (absent.length === 0) break;
   }
-  return [...only];
+  return absent;
 }
 
 type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }>>;
@@ -176,12 +182,12 @@ type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }
 export class OnlyNameChecker {
   private readonly requestedNames: readonly string[];
   /** The names not yet found in any file. */
-  private absent: readonly string[];
+  private absent: readonly AbsentName[];
   private hasHiddenDifference = false;
 
   constructor(only: readonly string[], hasLayout: boolean) {
     this.requestedNames = hasLayout || only.length < 2 ? [] : only;
-    this.absent = this.requestedNames;
+    this.absent = this.requestedNames.map((name) => ({ name }));
   }
 
   /**
@@ -198,14 +204,18 @@ export class OnlyNameChecker {
     this.hasHiddenDifference ||= expected.sha256 !== actual.sha256;
     this.absent =
       notes === undefined
-        ? await absentMembers(this.absent, parts, runContext)
-        : this.absent.filter((name) =>
+        ? await absentMembers(
+            this.absent.map(({ name }) => name),
+            parts,
+            runContext,
+          )
+        : this.absent.filter(({ name }) =>
             notes.some((note) => note.why === "not-found" && note.name === name),
           );
   }
 
   /** An --only name that no file has. Null unless some pair matched despite different bytes. */
-  get mistyped(): string | null {
+  get mistyped(): AbsentName | null {
     // If no name was found, the files are plain text, and all their lines were compared.
     const hasNames = this.absent.length < this.requestedNames.length;
     return this.hasHiddenDifference && hasNames ? (this.absent[0] ?? null) : null;

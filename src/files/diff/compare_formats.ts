@@ -22,6 +22,7 @@ import { showFormattingDifference } from "../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../formats/lines/timestamps.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
+  type AbsentName,
   type DiffPass,
   FORMS,
   type FormatDiff,
@@ -31,6 +32,7 @@ import {
   LimitReached,
   NothingCompared,
   selectionOf,
+  withHint,
 } from "./format_diff.ts";
 import { LineTracker, MAX_CHANGES } from "./line_tracker.ts";
 import { groupVaryingParts } from "./varying_parts.ts";
@@ -171,7 +173,7 @@ export async function findAbsentNames(
   bytes: Uint8Array,
   settings: FormatSettings,
   runContext?: RunContext,
-): Promise<readonly string[]> {
+): Promise<AbsentName[]> {
   const counter = runContext?.counter ?? new YieldCounter();
   const { contents, rows } = detectFormats([bytes, bytes], settings);
   const options = {
@@ -183,9 +185,9 @@ export async function findAbsentNames(
   };
   const named = [...rows()].filter((row) => row !== TEXT_ROW);
   const { read } = await parseInFirstFormat([contents[0], contents[0]], named, options, runContext);
-  if (read === null) return settings.only ?? [];
+  if (read === null) return (settings.only ?? []).map((name) => ({ name }));
   const absent = await runInSlices(read.selection.uncompared([read.trees[0]], counter), runContext);
-  return absent.map(({ text }) => text);
+  return absent.map(({ text, hint }) => ({ name: text, hint }));
 }
 
 /** Tries the formats in order. `refusals` has the results of those that failed. */
@@ -294,7 +296,7 @@ export function* noteMissingPaths(
   counter: YieldCounter,
 ): Work<FormatNote[]> {
   if (uncompared.length > 0 && uncompared.length === selection.only.length) {
-    const names = uncompared.map(({ text }) => text);
+    const names = uncompared.map(({ text, hint }) => withHint(text, hint));
     const orIgnored = selection.ignored.some((rule) => isPath(rule, hasLines))
       ? ", or it is ignored"
       : "";
@@ -305,6 +307,7 @@ export function* noteMissingPaths(
     why: "not-found",
     name: rule.text,
     near: suggestPath(trees, rule),
+    hint: rule.hint,
   }));
 }
 

@@ -7,6 +7,7 @@ import {
   MEMBER_ORDER,
   parseSelectionRule,
   Selection,
+  type SelectionRule,
   VALUE_SPELLING,
 } from "../../trees/selection.ts";
 import type { Tolerance } from "../../trees/tolerance.ts";
@@ -72,6 +73,8 @@ export type FormatNote =
   | { readonly why: "no-names"; readonly name: string }
   /** `--only` had no effect, because plain text has no named values. */
   | { readonly why: "all-lines"; readonly name: string }
+  /** A lab's `only` selected nothing in these dumps, so it was dropped. */
+  | { readonly why: "all-fields"; readonly reason: string }
   /** Assay replaced the ignored bytes with the expected ones before it read the actual text. */
   | { readonly why: "spans" }
   /**
@@ -80,7 +83,7 @@ export type FormatNote =
    */
   | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. `near` is the path that was probably meant. */
-  | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
+  | (AbsentName & { readonly why: "not-found"; readonly near: string | null })
   /** Several separators fit a table, so it was compared line by line. */
   | { readonly why: "ambiguous-table"; readonly separators: readonly string[] }
   /** The JSON is too deeply nested, so it was compared line by line. */
@@ -142,6 +145,17 @@ export class LimitReached extends Problem {
     super("work-limit-exceeded", [{ detail }]);
     this.limit = limit;
   }
+}
+
+/** An `--ignore` or `--only` name that selects nothing, and the format's hint at the reason. */
+export interface AbsentName {
+  readonly name: string;
+  readonly hint?: SelectionRule["hint"];
+}
+
+/** Appends the hint about an absent name, if there is one. */
+export function withHint(text: string, hint: AbsentName["hint"]): string {
+  return hint === undefined ? text : `${text} (${hint})`;
 }
 
 export class NothingCompared extends Error {

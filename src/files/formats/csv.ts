@@ -74,6 +74,8 @@ export const CSV: Format = {
     ] as const;
     const inTable = (rule: SelectionRule) => ({
       ...rule,
+      hint:
+        describeUnusedHeader(rule, expected, names) ?? describeUnusedHeader(rule, actual, names),
       path:
         pathOf(rule, names)?.map((step) => resolveColumnNumber(step, expected.columns, columns)) ??
         null,
@@ -81,6 +83,28 @@ export const CSV: Format = {
     return { trees, selection: selection.mapRules(inTable), shownPath };
   },
 };
+
+/**
+ * Explains a name that is in the first row, but isn't among the column `names`. Such a name can't
+ * select the column, because the row may be data, as in `took,12`.
+ */
+function describeUnusedHeader(
+  rule: SelectionRule,
+  { firstRow }: Dialect,
+  names: readonly string[],
+): string | undefined {
+  const name = pathOf(rule, firstRow)
+    ?.map(columnNameOf)
+    .find((column) => column !== "" && firstRow.includes(column) && !names.includes(column));
+  if (name === undefined) return undefined;
+  const column = numberedColumn(firstRow.indexOf(name));
+  return `the first row wasn't taken as a header; if it is one, write ${column} for ${name}`;
+}
+
+/** The column that a step selects or uses as a key; empty for other steps. */
+function columnNameOf(step: PathStep): string {
+  return "name" in step ? step.name : "key" in step ? step.key : "";
+}
 
 function haveSameColumns(a: Dialect, b: Dialect): boolean {
   return (
@@ -125,7 +149,7 @@ function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect
  * it the same unique name.
  */
 function resolveColumnNumber(step: PathStep, ...headers: (readonly string[])[]): PathStep {
-  const columnName = "name" in step ? step.name : "key" in step ? step.key : "";
+  const columnName = columnNameOf(step);
   const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === columnName) ?? -1;
   const name = headers[0]?.[index];
   if (name === undefined || headers.flat().includes(columnName)) return step;

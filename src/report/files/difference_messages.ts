@@ -3,7 +3,13 @@ import { NO_BYTES } from "../../files/formats/binary/binary_tree.ts";
 import { isMaskName } from "../../files/formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../files/formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
-import type { Diff, Difference, FloatSummary, OrderDifference } from "../../trees/difference.ts";
+import type {
+  Diff,
+  Difference,
+  FloatSummaries,
+  FloatSummary,
+  OrderDifference,
+} from "../../trees/difference.ts";
 import { ALL_LINES, type Path, type PathStep, pathText, wildcardPath } from "../../trees/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../trees/selection.ts";
 import { partsThatDiffer } from "../text_parts/format_value.ts";
@@ -112,9 +118,10 @@ const ADVICE: Readonly<Record<string, string>> = {
  */
 export function floatNotes({
   floats,
+  nearMisses,
   tolerated,
   hasOtherPadding,
-}: Pick<Diff, "floats" | "tolerated" | "hasOtherPadding">): string[] {
+}: FloatSummaries & Pick<Diff, "hasOtherPadding">): string[] {
   const notes: string[] = [];
   if (hasOtherPadding) {
     notes.push(
@@ -125,11 +132,20 @@ export function floatNotes({
     const beyond = tolerated === null ? "" : " beyond the tolerance";
     notes.push(`${floats.count} floats differ${beyond}, ${describeDistance(floats)}`);
   }
+  if (nearMisses !== null) notes.push(describeNearMisses(nearMisses));
   if (tolerated !== null) {
     const differ = tolerated.count === 1 ? "1 float differs" : `${tolerated.count} floats differ`;
     notes.push(`${differ} within the tolerance, ${describeDistance(tolerated)}`);
   }
   return notes;
+}
+
+/** Gives the distance in full, because it would equal the bound if it were rounded. */
+function describeNearMisses({ count, max, path }: FloatSummary): string {
+  const [place, distance] = [describePlace(path), `abs=${max.absolute}, rel=${max.relative}`];
+  return count === 1
+    ? `a float in ${place} misses the tolerance only by rounding: its distance is ${distance}`
+    : `${count} floats miss the tolerance only by rounding, such as in ${place}: their distance is at most ${distance}`;
 }
 
 /** Above this many ulp, the relative distance is more informative. */

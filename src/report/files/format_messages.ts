@@ -1,6 +1,6 @@
 import type { Content } from "../../base/pasted/contents.ts";
 import { quoted } from "../../base/text/quoted.ts";
-import type { FormatDiff, FormatNote } from "../../files/diff/format_diff.ts";
+import { type FormatDiff, type FormatNote, withHint } from "../../files/diff/format_diff.ts";
 import type { BrokenJson } from "../../files/formats/json/json_parse_error.ts";
 import { TIMESTAMPS } from "../../files/formats/lines/timestamps.ts";
 import type { Diff, Difference } from "../../trees/difference.ts";
@@ -145,11 +145,14 @@ export function describeNote(note: FormatNote): string {
       return `${note.name} was not applied: the files aren't both JSON or both CSV. In text, you can ignore timestamps, a named value such as pid=, or a line such as line[3]`;
     case "all-lines":
       return `all lines were compared: --only ${note.name} needs two JSON or CSV files`;
+    case "all-fields":
+      return `every field was compared, because "only" selected nothing: ${note.reason}`;
     case "spans":
       return "ignored bytes in your text were replaced with the expected ones";
     case "spans-break-json":
       return "the byte ranges were not ignored, because they cover different JSON in each file; ignore fields by name instead";
     case "not-found":
+      if (note.hint) return `neither file has ${withHint(note.name, note.hint)}`;
       if (note.near !== null) return `neither file has ${note.name}; did you mean ${note.near}?`;
       return note.name === TIMESTAMPS
         ? `neither file has a ${TIMESTAMPS} field; for JSON, specify the time field, such as line[].time`

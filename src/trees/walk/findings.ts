@@ -6,15 +6,17 @@ import {
   type Difference,
   type DifferenceKind,
   type DifferenceSide,
+  type FloatSummaries,
   type FloatSummary,
   type IgnoredDifference,
   mapPaths,
+  NO_FLOATS,
   type OrderDifference,
   type TreeDiffOptions,
 } from "../difference.ts";
 import { type Path, pathText, wildcardPath } from "../path.ts";
 import type { SelectionRule } from "../selection.ts";
-import { type Distance, maxDistance } from "../tolerance.ts";
+import { type Distance, maxDistance, NO_DISTANCE } from "../tolerance.ts";
 import { NO_NODE, type Span, type Tree } from "../tree.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import type { Tally } from "./ignored_ends.ts";
@@ -42,6 +44,7 @@ export interface DiffFinding {
   readonly order?: () => OrderDifference;
 }
 
+type FloatGroup = keyof FloatSummaries;
 type Writable<T> = { -readonly [name in keyof T]: T[name] };
 /** A listed difference, or null for one that is only counted. */
 type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
@@ -59,10 +62,7 @@ export class FindingCollector {
   private orderOrFormCount = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
   private readonly ignored = new Map<unknown, Writable<IgnoredDifference>>();
-  private readonly floats: Record<"floats" | "tolerated", Writable<FloatSummary> | null> = {
-    floats: null,
-    tolerated: null,
-  };
+  private readonly floats: Record<FloatGroup, Writable<FloatSummary> | null> = { ...NO_FLOATS };
   /**
    * For `group: "places"`: the open groups by form or type of difference, and the previous finding.
    */
@@ -122,7 +122,7 @@ export class FindingCollector {
       const count = difference.count + (this.ignored.get(difference.name)?.count ?? 0);
       this.ignored.set(difference.name, { ...difference, count });
     }
-    for (const which of ["floats", "tolerated"] as const) {
+    for (const which of ["floats", "nearMisses", "tolerated"] as const) {
       const { count = 0, max, path = [] } = inner[which] ?? {};
       if (max !== undefined) this.addFloats(which, count, max, () => path);
     }
@@ -163,18 +163,13 @@ export class FindingCollector {
     known.count += count;
   }
 
-  measure(distance: Distance, place: TreePosition, which: "floats" | "tolerated"): void {
+  measure(distance: Distance, place: TreePosition, which: FloatGroup): void {
     if (!Number.isFinite(distance.absolute)) return;
     this.addFloats(which, 1, distance, () => buildTreePath(place));
   }
 
-  private addFloats(
-    which: "floats" | "tolerated",
-    count: number,
-    distance: Distance,
-    path: () => Path,
-  ): void {
-    const summary = this.floats[which] ?? { count: 0, max: distance, path: path() };
+  private addFloats(which: FloatGroup, count: number, distance: Distance, path: () => Path): void {
+    const summary = this.floats[which] ?? { count: 0, max: NO_DISTANCE, path: path() };
     this.floats[which] = summary;
     summary.count += count;
     if (distance.ulp > summary.max.ulp) summary.path = path();

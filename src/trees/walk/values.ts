@@ -1,5 +1,5 @@
 import { enlarged } from "../../base/memory.ts";
-import { type Distance, distanceOf, widerType } from "../tolerance.ts";
+import { distanceOf, type PairDistance, widerType } from "../tolerance.ts";
 import type { NumberType, Tree, ValueSink } from "../tree.ts";
 
 /** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
@@ -118,7 +118,7 @@ export class ValueComparer {
     return this.expectedBuffer.isPaddedLike(this.actualBuffer);
   }
 
-  distanceFromZero(tree: Tree, node: number): Distance {
+  distanceFromZero(tree: Tree, node: number): PairDistance {
     const { expectedBuffer: buffer } = this;
     buffer.read(tree, node, true);
     return distanceOf(buffer.numbers[0] as number, 0, buffer.types[0] as NumberType);
@@ -128,13 +128,13 @@ export class ValueComparer {
    * The distances between the differing floats of two values; null if anything else differs, or if
    * they have no floats.
    */
-  distances(node: number, otherNode: number): Distance[] | null {
+  distances(node: number, otherNode: number): PairDistance[] | null {
     const { expectedBuffer, actualBuffer } = this;
     expectedBuffer.read(this.expected, node, true);
     if (expectedBuffer.count === 0) return null;
     actualBuffer.read(this.actual, otherNode, true);
     if (!expectedBuffer.hasSameUnits(actualBuffer)) return null;
-    const distances: Distance[] = [];
+    const distances: PairDistance[] = [];
     let hasFloat = false;
     for (let i = 0; i < expectedBuffer.count; i++) {
       const value = expectedBuffer.numbers[i] as number;

@@ -84,8 +84,10 @@ class LayoutDiff {
     let step = work.next();
     for (; !step.done && !(isInOrder && differences.first !== null); step = work.next()) yield;
     this.flush();
-    if (step.done)
-      differences.distances = { floats: step.value.floats, tolerated: step.value.tolerated };
+    if (step.done) {
+      const { floats, nearMisses, tolerated } = step.value;
+      differences.distances = { floats, nearMisses, tolerated };
+    }
     for (const tree of [expected, actual]) tree.release();
     return differences;
   }

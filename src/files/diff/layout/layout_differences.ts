@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { areBlocks, differingRuns } from "../../../dumps/compare/block_parts.ts";
 import type { Leaf } from "../../../dumps/layout/walk.ts";
-import type { Diff } from "../../../trees/difference.ts";
+import { NO_FLOATS } from "../../../trees/difference.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
@@ -69,7 +69,7 @@ export class LayoutDifferences {
   total = 0;
   /** The first difference, even if it comes after a parse error. */
   first: LayoutDifference | null = null;
-  distances: Pick<Diff, "floats" | "tolerated"> = { floats: null, tolerated: null };
+  distances = NO_FLOATS;
   /** The numbers of differing fields and bytes, including missing and added ones. */
   fields = 0;
   bytes = 0;

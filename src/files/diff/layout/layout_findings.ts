@@ -1,4 +1,4 @@
-import type { Diff } from "../../../trees/difference.ts";
+import type { FloatSummaries } from "../../../trees/difference.ts";
 import type { FilesExplanation } from "./explain_files.ts";
 import type { ReportedFields } from "./reported_fields.ts";
 import type { ResizedField } from "./resized_field.ts";
@@ -37,7 +37,7 @@ export interface LayoutFindings extends Omit<FilesExplanation, "moved"> {
   readonly reported: ReportedFields | null;
   /** A resized field that shifts all later ones. If set, the comparison lists only that field. */
   readonly resized: ResizedField | null;
-  readonly distances?: Pick<Diff, "floats" | "tolerated">;
+  readonly distances?: FloatSummaries;
   /** The `--only` names that neither file has, or that are ignored. */
   readonly uncompared: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */

@@ -11,6 +11,8 @@ export interface Dialect extends RowSyntax {
   readonly fittingSeparators: readonly string[];
   /** The column names from the header; `column1` and so on for unnamed columns. */
   readonly columns: readonly string[];
+  /** The cells of the first row after any titles, whether or not it is the header. */
+  readonly firstRow: readonly string[];
   /** The number of the line with the header, which may follow a title. */
   readonly headerLine: number;
   /** Whether the header has numbers, such as years, so that it may be a row of data. */
@@ -66,6 +68,7 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
     width: first.length,
     fittingSeparators: fitting.map((sample) => String.fromCharCode(sample.separator)),
     columns: first.map((_, i) => header?.[i]?.trim() || numberedColumn(i)),
+    firstRow: (header ?? texts.find((row) => !isTitle(row)) ?? first).map((cell) => cell.trim()),
     headerLine: 1 + countLines(head, 0, headerStart),
     hasNumbersInHeader: header?.some((name) => NOT_A_NAME.test(name)) ?? false,
     isEvident: isAll && rows.length > 1 && header === first && first.every(isPlain),
