@@ -73,7 +73,7 @@ types:
         type: nodes_last_committed
       - id: history_len
         type: u4
-        -assay-culprit: The history has too few or too many entries. Only propose(), Propose (which drops an out-of-order zxid) and NewLeader may change it. Check those, the schedule and queue of proposals, and message delivery.
+        -assay-culprit: The history has too few or too many entries. propose(), Propose (which drops an out-of-order zxid) and NewLeader may change it. Check those, the schedule and queue of proposals, and message delivery.
       - id: history
         type: nodes_history
         repeat: expr
