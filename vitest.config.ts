@@ -17,6 +17,7 @@ const MAIN_PATHS = [
   "test/cli/commands/serve.node.test.ts",
   "test/cli/commands/serve_host.node.test.ts",
   "test/cli/job_exit_code.node.test.ts",
+  "test/cli/formats/formats_agree.node.test.ts",
 ];
 
 /** This test replaces a module, so it needs its own process. */

@@ -4,7 +4,7 @@ import type { CompareContext, Comparer } from "../engine/files/compare.ts";
 import { planFolders } from "../engine/files/compare_folders.ts";
 import type { CompareOptions } from "../engine/files/compare_options.ts";
 import type { Case } from "../report/exam/exam.ts";
-import { buildExam, examOfReport } from "../report/exam/exam_of.ts";
+import { buildExam, examOfReport, TWO_FOLDERS } from "../report/exam/exam_of.ts";
 import { describeAlikeNames } from "../report/files/disambiguate.ts";
 import { labOfFiles } from "../report/files/files_report.ts";
 import {
@@ -13,7 +13,6 @@ import {
   describeMatchingFolders,
   describePartlyEqual,
   findingOf,
-  type PartlyEqual,
   type WrongFile,
   wrongFilesTable,
 } from "../report/files/folder_messages.ts";
@@ -46,19 +45,12 @@ export async function diffFolders(
     protectInput(commandLine, join(a, names[0]), "one of the compared files");
     protectInput(commandLine, join(b, names[1]), "one of the compared files");
   }
-  const notes = [...paired.notes, ...describeExcludedFiles(leftOut)];
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
-  const partly: PartlyEqual[] = [];
   const errors: Error[] = [];
   /** The first pair that differs, or else the last one. */
   let shown: Report | null = null;
-  const leaveOut = (name: string, finding: string, message: string): void => {
-    const trouble = { kind: "bad-output" as const, message, stderr: "" };
-    const nothing = { command: "", report: null, trouble, note: null, seconds: null };
-    cases.push({ name, outcome: "trouble", ...nothing });
-    wrong.push({ name, finding });
-  };
+  const uncompared = { command: "", report: null, trouble: null, note: null, seconds: null };
   for (const { names, comparer } of pairs) {
     const [name, other] = names;
     try {
@@ -66,32 +58,37 @@ export async function diffFolders(
       cases.push(...examOfReport(report, name, report.reproduce.program).cases);
       if (shown === null || shown.verdict === "match") shown = report;
       if (report.verdict !== "match") wrong.push({ name, finding: findingOf(report) });
-      else if (report.expected.sha256 !== report.actual.sha256) {
-        partly.push({ name, notes: [], ...report.files });
-      }
     } catch (error) {
       // Record the error and go on with the other files.
       if (!(error instanceof UsageError || error instanceof Problem)) throw error;
       errors.push(error);
       const message = messagesOf(error).join("; ");
-      leaveOut(name, `not compared: ${message}`, message);
+      const trouble = { kind: "bad-output", message, stderr: "" } as const;
+      cases.push({ name, outcome: "trouble", ...uncompared, trouble });
+      wrong.push({ name, finding: `not compared: ${message}` });
     }
   }
   if (shown === null && errors.length > 0) throw errors[0];
   for (const [i, names] of unpaired.entries()) {
     for (const name of names) {
       const finding = `is only in ${[a, b][i]}`;
-      leaveOut(name, finding, `${name} ${finding}`);
+      cases.push({ name, outcome: "failed", ...uncompared, note: `${name} ${finding}` });
+      wrong.push({ name, finding });
     }
   }
   const alike = describeAlikeNames(...unpaired);
+  const notes = [
+    ...paired.notes,
+    ...describeExcludedFiles(leftOut),
+    ...(alike === null ? [] : [alike]),
+    ...describePartlyEqual(cases),
+  ];
   if (wrong.length === 0) confirmMatch();
   const mismatch = shown?.verdict === "match" ? null : shown;
   const isMatch = mismatch === null;
   const agreeing = cases.length - wrong.length;
   const [first, ...others] = wrong;
-  const agree =
-    first === undefined ? describeMatchingFolders(agreeing, partly) : describeAgreeing(agreeing);
+  const agree = first === undefined ? describeMatchingFolders(cases) : describeAgreeing(agreeing);
   // Several wrong files get a table, and one mismatch gets its report. A single uncompared file
   // appears only in this note.
   const singleFileNote = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
@@ -105,12 +102,7 @@ export async function diffFolders(
     first === undefined
       ? (["good", "MATCH"] as const)
       : (["bad", isUndecided ? "NO VERDICT" : "MISMATCH"] as const);
-  const end = [
-    ...(isMatch ? [] : [agree + total]),
-    ...notes,
-    ...(alike === null ? [] : [alike]),
-    ...describePartlyEqual(partly),
-  ].map((text) => `  ${visible(text)}\n`);
+  const end = [...(isMatch ? [] : [agree + total]), ...notes].map((text) => `  ${visible(text)}\n`);
   const describe = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
@@ -119,9 +111,9 @@ export async function diffFolders(
     end.join(""),
   ];
   const { lab, versions } = shown ?? labOfFiles(null);
-  const facts = { program: "", lab, suite: "two folders", versions };
+  const facts = { program: "", lab, suite: TWO_FOLDERS, versions };
   const artifact = isMatch ? null : findArtifact("", [mismatch.files?.actual ?? b]);
-  const more = { artifact, ...(notes.length > 0 && { notes }) };
+  const more = { artifact, files: [a, b], ...(notes.length > 0 && { notes }) };
   writeOutputs(commandLine, buildExam(facts, cases, [], more), (paint) =>
     describe(paint)
       .filter((text) => text !== "")

@@ -14,7 +14,7 @@ import { EXIT } from "./usage.ts";
 export async function writeReport(
   commandLine: CommandLine,
   report: Report,
-  { name, command, files, beginning }: ReportedCase,
+  { name, command, files, compared, beginning }: ReportedCase,
 ): Promise<number> {
   const text: TextRenderer = (paint, isDetailed) => renderText(report, paint, isDetailed);
   if (commandLine.outputs.every(({ format }) => format === "text")) {
@@ -22,12 +22,8 @@ export async function writeReport(
   } else {
     // Import lazily: loading the other formats takes longer than comparing two small files.
     const { writeOutputs } = await import("./exam_output.ts");
-    writeOutputs(
-      commandLine,
-      examOfReport(report, name, command, findArtifact("", files)),
-      text,
-      beginning,
-    );
+    const more = { artifact: findArtifact("", files), ...(compared && { files: compared }) };
+    writeOutputs(commandLine, examOfReport(report, name, command, more), text, beginning);
   }
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }
@@ -36,6 +32,8 @@ interface ReportedCase {
   readonly name: string;
   readonly command: string;
   readonly files: readonly string[];
+  /** The expected and the actual file, if the report compares two. */
+  readonly compared?: string[];
   /** The text that `printBeginning` has already printed. */
   readonly beginning?: string;
 }

@@ -22,7 +22,8 @@ const PASSES = {
     const exams = report.programs?.map(({ exam }) => exam) ?? [report];
     return exams.every(({ status }) => status === "passed");
   },
-  markdown: (text) => /^## Assay: (passed, except|(the case|all \d+ \w+) passed$)/m.test(text),
+  markdown: (text) =>
+    /^## Assay: (passed, except|(the case|the random runs|all \d+ \w+) passed$)/m.test(text),
   junit: (xml) => xml.includes("<testcase") && !/<(failure|error)\b/.test(xml),
   tap: (text) => !/^1\.\.0$|^not ok(?!.* # TODO)/m.test(text),
   github: (text) => !/^::error/m.test(text),

@@ -7,7 +7,8 @@ import { checkRecorded } from "../../src/engine/check_recorded.ts";
 import { compareInMemory } from "../../src/engine/files/compare_bytes.ts";
 import { openRecordedLab, recordedCase } from "../../src/recorded/recorded_lab.ts";
 import { certaintyLabel, isSure } from "../../src/report/cause.ts";
-import { reportInOneLine, shownDivergence } from "../../src/report/exam/summary.ts";
+import { shownDivergence } from "../../src/report/exam/shown_divergence.ts";
+import { reportInOneLine } from "../../src/report/exam/summary.ts";
 import { summarizeReport } from "../../src/report/report_summary.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { renderText, reportBlocks } from "../../src/report/text.ts";
@@ -90,7 +91,12 @@ test("a field without a row keeps the generic advice", async () => {
 
 test("the text is about the first wrong byte, even if that is a count", async () => {
   const report = await check(EXTRA_BID);
-  expect(shownDivergence(report)).toMatchObject({ offset: "0x00 (byte 0)", field: "num_bids" });
+  expect(shownDivergence(report)).toMatchObject({
+    offset: 0,
+    field: "num_bids",
+    expected: "4",
+    actual: "5",
+  });
   expect(renderText(report)).toMatch(/byte 0: num_bids is 5, expected 4\n.*besides +bids\[4\]/s);
 });
 

@@ -20,7 +20,7 @@ import { isMalformed } from "../../src/report/course/may_follow_course.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { describeShift, wrongWidthIn } from "../../src/report/diagnosis/shift_messages.ts";
 import { stateDivergence } from "../../src/report/exam/divergence_messages.ts";
-import { shownDivergence } from "../../src/report/exam/summary.ts";
+import { shownDivergence } from "../../src/report/exam/shown_divergence.ts";
 import { summarizeReport } from "../../src/report/report_summary.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";

@@ -27,8 +27,8 @@ export const diffEndpoint = defineEndpoint({
     const origin = originOf(c.req.url);
     // Imported on demand, because it includes the whole layout language.
     const { compareUploads } = await import("./diff_report.ts");
-    const { report, isDetailed } = await compareUploads(c, registry, origin, runContext);
+    const { report, files, isDetailed } = await compareUploads(c, registry, origin, runContext);
     const name = `${report.lab}/diff`;
-    return reportResponse(report, query, [name, report.reproduce.program], isDetailed);
+    return reportResponse(report, query, [name, report.reproduce.program, files], isDetailed);
   },
 });

@@ -24,7 +24,7 @@ export async function compareUploads(
   registry: Registry,
   origin: string,
   runContext: RequestRunContext,
-): Promise<{ readonly report: Report; readonly isDetailed: boolean }> {
+): Promise<{ readonly report: Report; readonly files: string[]; readonly isDetailed: boolean }> {
   const form = await readDiffForm(c.req.raw, runContext);
   const { options } = form;
   const [a, b] = [form.expected.bytes, form.actual.bytes];
@@ -46,7 +46,8 @@ export async function compareUploads(
     throw isOptionError ? new Problem("invalid-body", error.items) : error;
   });
   const reproduce = { ...report.reproduce, curl: curlOf(form, origin) };
-  return { report: { ...report, reproduce }, isDetailed: options.details === true };
+  const files = [nameOfA, nameOfB];
+  return { report: { ...report, reproduce }, files, isDetailed: options.details === true };
 }
 
 /** Names the dumps for the report. Uploads omit folders, so equal file names get a prefix. */

@@ -52,12 +52,12 @@ export const REPORT_RESPONSES = /* @__PURE__ */ verdictResponses(
 
 /**
  * Responds with a report in `format`. JUnit and similar formats show it as one case, `name`, of the
- * program `command`.
+ * program `command`. `files` has the names of two compared files.
  */
 export async function reportResponse(
   report: Report,
   { format, fail, details }: QueryValues<typeof REPORT_QUERY>,
-  [name, command]: readonly [name: string, command: string],
+  [name, command, files]: readonly [name: string, command: string, files?: string[]],
   isDetailed = false,
 ): Promise<Response> {
   const { status, headers } = verdictStatus(report, fail);
@@ -71,7 +71,8 @@ export async function reportResponse(
   }
   // Imported on demand, because few requests need the other formats.
   const { examOfReport } = await import("../../report/exam/exam_of.ts");
-  return examResponse(examOfReport(report, name, command), format, status, headers);
+  const exam = examOfReport(report, name, command, files && { files });
+  return examResponse(exam, format, status, headers);
 }
 
 export async function examResponse(

@@ -253,7 +253,7 @@ class ReferenceSteps implements SteppedCase {
     if (failure !== null) notice(`assay bisect: comparing only dumps: ${failure}`);
     const { output, list: actual = null } = (await collectDigests(program, testCase)) ?? {};
     if (output?.kind === "failed" && output.failure.kind === "bad-output" && !output.isUnrelated) {
-      throw new ProgramFailure(output.failure);
+      throw new ProgramFailure({ ...output.failure, command: program.digestsCommand(testCase) });
     }
     const run = this.stepsOf(expected ?? actual);
     if (expected && actual && !ignoresNothing(context.settings))
@@ -436,12 +436,17 @@ class ReferenceSteps implements SteppedCase {
     const words = expected?.words ?? [];
     const areDigestsConstant = words.length > 0 && words.every((word) => word === words[0]);
     const why = "it ignores --dump-after, or its state never changes";
+    const refusal = (message: string, suspect: UserProgram | null) =>
+      new ProgramFailure({
+        ...badOutput(message),
+        command: suspect?.dumpCommand(this.testCase, first),
+      });
     if (isReferenceConstant && !areDigestsConstant)
-      throw new ProgramFailure(badOutput(`the reference writes ${same}: ${why}`));
+      throw refusal(`the reference writes ${same}: ${why}`, this.context.expectedDumps.reference);
     if (!isConstant || isReferenceConstant) return null;
     const warning = `the program writes ${same}: ${why}`;
     if (await this.isWrong(end)) return warning;
-    throw new ProgramFailure(badOutput(warning));
+    throw refusal(warning, this.program);
   }
 
   private async statesAfter(step: number): Promise<StatePair> {
@@ -451,7 +456,7 @@ class ReferenceSteps implements SteppedCase {
       program.dump(testCase, step),
     ]);
     if (Buffer.isBuffer(dump)) return { step, expected, dump };
-    throw failureWithFlag(outputFlag(step), dump);
+    throw failureWithFlag(outputFlag(step), program.dumpCommand(testCase, step), dump);
   }
 
   private async isWrong(states: StatePair): Promise<boolean> {

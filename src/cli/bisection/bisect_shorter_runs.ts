@@ -7,6 +7,7 @@ import { withCourseVerdict } from "../../report/course/may_follow_course.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import { renderParagraphs } from "../../report/text_parts/block.ts";
 import type { Paint } from "../../report/text_parts/labelled.ts";
+import { withDumpSaved } from "../../report/text_parts/runnable_command.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
@@ -70,5 +71,9 @@ export async function bisectByShorterRuns(
   const why = describeMissingDumpAfter(examConfig);
   const text = (paint: Paint) =>
     `${paint("bad", "MISMATCH")}  ${why}, so Assay shortened this or another failing run\n${renderParagraphs([blocks], { paint })}`;
-  return { ...result, note: `with ${divergence.command}: ${divergence.sentence}`, text };
+  return {
+    ...result,
+    note: `with ${withDumpSaved(divergence.command)}: ${divergence.sentence}`,
+    text,
+  };
 }

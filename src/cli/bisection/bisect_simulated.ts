@@ -11,6 +11,7 @@ import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
+import { DUMP_FILE } from "../../recorded/case_output.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
 import { hasMoved } from "../../report/diagnosis/shift_messages.ts";
 import { type DigestsReport, describeDigestShift } from "../../report/runs/digests_report.ts";
@@ -134,8 +135,11 @@ export class SimulatedSteps implements SteppedCase {
     return { report, remark: ` (${this.runs} runs of the program)` };
   }
 
-  private reportOnHash(): Promise<Report> {
-    return this.target.checker.verify(this.scenario, this.hash, { until: "bugs" });
+  private async reportOnHash(): Promise<Report> {
+    const report = await this.target.checker.verify(this.scenario, this.hash, { until: "bugs" });
+    // Only the printed hash shows this failure. `assay verify` accepts a file that holds one.
+    const commands = { command: this.command, program: `${this.command} > ${DUMP_FILE}` };
+    return { ...report, reproduce: { ...report.reproduce, ...commands } };
   }
 
   private async ask(output: string): Promise<Buffer> {
@@ -143,7 +147,8 @@ export class SimulatedSteps implements SteppedCase {
     const flags = `${this.scenario.flags} ${output}`.trimEnd();
     const result = await runProgram(this.target, flags);
     if (result.kind === "output") return result.stdout;
-    throw failureWithFlag(output === "" ? "the hash" : output, result.trouble);
+    const command = `${this.target.program} ${flags}`;
+    throw failureWithFlag(output === "" ? "the hash" : output, command, result.trouble);
   }
 
   /** Compares all digests. Returns null if --digests is unsupported or excluded. */
@@ -168,7 +173,7 @@ export class SimulatedSteps implements SteppedCase {
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (await lacksFlag(target, flags, "--digests", error.execution)) return null;
-        throw failureWithFlag("--digests", error.trouble);
+        throw failureWithFlag("--digests", `${this.command} --digests`, error.trouble);
       }
       // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes
       // an OracleError.
@@ -213,7 +218,8 @@ export class SimulatedSteps implements SteppedCase {
     const { program, checker } = this.target;
     const flags = `${scenario.flags} --dump-after ${step}`;
     const dumped = await runProgram(this.target, flags);
-    if (dumped.kind === "trouble") throw new ProgramFailure(dumped.trouble);
+    if (dumped.kind === "trouble")
+      throw new ProgramFailure({ ...dumped.trouble, command: `${program} ${flags}` });
     const report = await checker.verify(afterStep(scenario, String(step)), dumped.stdout, {
       until: "bugs",
     });

@@ -2,6 +2,7 @@ import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
+import { UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { BISECTION } from "../../report/text_parts/local_commands.ts";
 import { findArtifact } from "../artifact.ts";
 import { bisectByShorterRuns } from "../bisection/bisect_shorter_runs.ts";
@@ -95,7 +96,7 @@ function write(
   const exam = buildExam(facts, [result], [], { ...more, artifact: findArtifact(program) });
   writeOutputs(
     commandLine,
-    exam,
+    { ...exam, ...(text && { answer: text(UNPAINTED, false, exam) }) },
     (paint, isDetailed) =>
       text?.(paint, isDetailed, exam) ?? renderExamText(exam, { paint, isDetailed }),
   );

@@ -73,6 +73,7 @@ export async function diffSeveral(
   const artifact = findArtifact("", [cross.differences[0]?.name, ...words]);
   const exam = buildExam({ program: "", lab, suite: "files", versions }, [diffCase], [], {
     artifact,
+    files: peers.map(({ name }) => name),
   });
   writeOutputs(
     commandLine,

@@ -129,9 +129,7 @@ export function saveDumpsCommand(
   outputs: readonly ProgramOutput[],
   testCase: RecordedCase,
 ): string {
-  const save = (output: ProgramOutput): string => {
-    const { program } = output;
-    return `${program.dumpCommand(testCase)} ${program.writesFile(testCase) ? "&& mv dump.bin" : ">"} ${dumpFileOf(output)}`;
-  };
-  return outputs.map(save).join("; ");
+  return outputs
+    .map((output) => output.program.saveCommand(testCase, null, dumpFileOf(output)))
+    .join("; ");
 }

@@ -6,7 +6,7 @@ import { decideCase } from "../../engine/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
 import { withDoubtOnRules } from "../../engine/verdict/former_rules.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
-import { givenOutput, uncheckedOutput, withReport } from "../../engine/verdict/outputs.ts";
+import { failedOutput, givenOutput, withReport } from "../../engine/verdict/outputs.ts";
 import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
 import { checkDigestList } from "../../engine/verdict/read_outputs.ts";
 import { withOnlyOutput } from "../../recorded/case_output.ts";
@@ -233,7 +233,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     } catch (error) {
       if (!(error instanceof NoExpectationError)) throw error;
       return {
-        outputs: { required: "dump", dump: uncheckedOutput(error.message) },
+        outputs: { required: "dump", dump: failedOutput(error.trouble) },
         commandFor,
         seconds: null,
       };

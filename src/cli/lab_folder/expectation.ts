@@ -8,8 +8,13 @@ import {
   hasChangedInput,
   type RecordedLab,
 } from "../../recorded/recorded_lab.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import { UsageError } from "../usage.ts";
-import type { ExpectedDumpSource, ExpectedOutput } from "./expected_dumps.ts";
+import {
+  type ExpectedDumpSource,
+  type ExpectedOutput,
+  ReferenceFailure,
+} from "./expected_dumps.ts";
 
 /**
  * The expected outputs of a case. The methods take the program's output, and may throw a
@@ -25,11 +30,19 @@ export interface Expectation {
 }
 
 /** A case's expected output is unavailable, so the case has no verdict. */
-export class NoExpectationError extends UsageError {}
+export class NoExpectationError extends UsageError {
+  readonly trouble: RunFailure;
+
+  constructor(cause: UsageError) {
+    super(cause.message);
+    const rerun = cause instanceof ReferenceFailure && { command: cause.command };
+    this.trouble = { kind: "oracle", message: cause.message, stderr: "", ...rerun };
+  }
+}
 
 function orNoExpectation<T>(read: Promise<T>): Promise<T> {
   return read.catch((error) => {
-    throw error instanceof UsageError ? new NoExpectationError(error.message) : error;
+    throw error instanceof UsageError ? new NoExpectationError(error) : error;
   });
 }
 

@@ -22,6 +22,16 @@ export interface ExpectedOutput {
   readonly digests: DigestList | null;
 }
 
+/** The reference program gave no usable output. `command` reruns it. */
+export class ReferenceFailure extends UsageError {
+  readonly command: string;
+
+  constructor(failure: RunFailure, command: string) {
+    super(describeReferenceFailure(failure));
+    this.command = command;
+  }
+}
+
 /** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
 export class ExpectedDumpSource implements AnyLab<RecordedCase> {
   /** The --reference program; null if recorded dumps are used. */
@@ -83,7 +93,8 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
     const { failure, isDeclined, isUnrelated } = read.output;
     this.hasDigests ??= !(isDeclined || isUnrelated) || failure.kind === "crashed";
     if (!this.hasDigests) return null;
-    if (failure.kind === "bad-output") throw new UsageError(describeReferenceFailure(failure));
+    if (failure.kind === "bad-output")
+      throw new ReferenceFailure(failure, this.reference.digestsCommand(testCase));
     this.digestsFailures.set(testCase, failure);
     return null;
   }
@@ -109,7 +120,8 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
       return withLabFileErrors(this.folder, readGoldenDump(this.lab, testCase));
     }
     const dump = await this.reference.dump(testCase, after);
-    if (!Buffer.isBuffer(dump)) throw new UsageError(describeReferenceFailure(dump));
+    if (!Buffer.isBuffer(dump))
+      throw new ReferenceFailure(dump, this.reference.saveCommand(testCase, after));
     if (after === null) return expectedFrom(testCase, dump, "reference");
     return { dump, sha256: await sha256Hex(dump), provenance: "reference", after };
   }

@@ -2,12 +2,14 @@ import { LIMITS } from "../../base/limits.ts";
 import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { checkRecordedHash } from "../../engine/check_recorded.ts";
 import { ignoredBy } from "../../recorded/recorded_lab.ts";
+import { describeReadError, isFolder, readFileDump } from "../files.ts";
+import { readFolderDump } from "../folder_dump.ts";
 import { REPORT_OPTIONS } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { readDumpOrHash } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
-import type { Invocation } from "../usage.ts";
+import { type Invocation, UsageError } from "../usage.ts";
 import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_context.ts";
 
@@ -18,7 +20,7 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   await checkOutputs(call, commandLine);
   const testCase = selectedCase(context);
   const after = selectedStep(commandLine);
-  const actual = readDumpOrHash(commandLine, LIMITS.file_bytes);
+  const actual = readDumpOrHash(commandLine, readFileOrFolder);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never
   // run.
   const program = new UserProgram("PROGRAM", context.programSettings);
@@ -45,4 +47,20 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
     command: reproduce.program,
     files: commandLine.positionals,
   });
+}
+
+/** A custom lab's program may write a folder at {dump}, so read one as an exam does. */
+function readFileOrFolder(path: string): Uint8Array {
+  if (!isFolder(path)) return readFileDump(path);
+  let dump: Buffer | null;
+  try {
+    dump = readFolderDump(path);
+  } catch (error) {
+    const cause = error as NodeJS.ErrnoException;
+    throw new UsageError(`${cause.path ?? path}: ${describeReadError(cause)}`);
+  }
+  if (dump === null)
+    throw new UsageError(`${path} exceeds the limit of ${LIMITS.file_bytes} bytes`);
+  if (dump.length === 0) throw new UsageError(`${path} is an empty folder; expected a dump`);
+  return dump;
 }

@@ -19,9 +19,13 @@ export class ProgramFailure extends Error {
   }
 }
 
-/** Prefixes a failure's message with the flag that the program was run with. */
-export function failureWithFlag(flag: string, failure: RunFailure): ProgramFailure {
-  return new ProgramFailure({ ...failure, message: `with ${flag}, ${failure.message}` });
+/** Adds the flag that the program was run with, and the whole `command`, to a failure. */
+export function failureWithFlag(
+  flag: string,
+  command: string,
+  failure: RunFailure,
+): ProgramFailure {
+  return new ProgramFailure({ command, ...failure, message: `with ${flag}, ${failure.message}` });
 }
 
 /** Streams a program's stdout while it runs. Throws a ProgramFailure if the program fails. */

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseKind } from "../../engine/verdict/ending.ts";
@@ -26,6 +26,8 @@ import {
 } from "../../recorded/input_command.ts";
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
+import { isFolder } from "../files.ts";
+import { readFolderDump } from "../folder_dump.ts";
 import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { requireFreeSpace, throwIfDiskFull } from "./free_space.ts";
@@ -52,6 +54,8 @@ export class UserProgram {
   readonly collector: OutputCollector;
   readonly settings: ExecutionSettings;
   private readonly environment = { ...programEnvironment() };
+  /** Whether any run has created a folder at {dump}. */
+  private writesFolder = false;
 
   constructor(command: string, settings: ExecutionSettings) {
     this.collector = new OutputCollector({ without: settings.without });
@@ -89,6 +93,8 @@ export class UserProgram {
     const isAsked =
       after === null ? needsDumpFlag(this.command, testCase) : !this.writesFile(testCase);
     const dump = requireDump(execution, testCase, isAsked ? outputFlag(after) : null);
+    if (dump.kind === "trouble" && this.writesFolder)
+      return { ...dump, trouble: { ...dump.trouble, command: this.saveCommand(testCase, after) } };
     const mayChoose = after === null && requiredOutput(this.command, testCase) === "either";
     if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
     const plain = await this.executeWith(testCase, "", isPerturbed);
@@ -118,6 +124,18 @@ export class UserProgram {
       }),
     );
     return testCase.input ? commandWithInput(command, testCase.input) : command;
+  }
+
+  /**
+   * A command that leaves the dump in `file`, and can be run again. It first removes a folder, whose
+   * old files would otherwise become part of the new dump.
+   */
+  saveCommand(testCase: CaseArguments, after: number | null = null, file = DUMP_FILE): string {
+    const command = this.dumpCommand(testCase, after);
+    if (!this.writesFile(testCase)) return `${command} > ${file}`;
+    const paths = [...new Set([DUMP_FILE, file])].join(" ");
+    const removal = this.writesFolder ? `rm -rf ${paths} && ` : "";
+    return `${removal}${command}${file === DUMP_FILE ? "" : ` && mv ${paths}`}`;
   }
 
   digestsCommand(testCase: CaseArguments): string {
@@ -183,6 +201,7 @@ export class UserProgram {
       );
       // Check after a failure too, or an error caused by a full disk could count as a rejection.
       if (path !== "") requireFreeSpace(dirname(path));
+      this.writesFolder ||= path !== "" && isFolder(path);
       if (ended.kind === "trouble" || !this.writesFile(testCase) || !read || testCase.isRejected)
         return ended;
       const written = read(path);
@@ -225,35 +244,16 @@ function joinWords(...parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" ");
 }
 
-/**
- * Reads a dump file. For a folder, concatenates its files, each after a line with its name and
- * size.
- */
 function readWrittenDump(path: string): Buffer | RunFailure {
-  const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) {
     return badOutput(`the program didn't write its dump to ${DUMP_PLACEHOLDER}`);
   }
-  if (!stats.isDirectory()) return stats.size > LIMITS.file_bytes ? tooLarge : readFileSync(path);
-  const files = filesIn(path);
-  if (files.length === 0) {
-    return badOutput(`the program wrote an empty folder to ${DUMP_PLACEHOLDER}`);
-  }
-  const size = files.reduce((sum, file) => sum + statSync(join(path, file)).size, 0);
-  if (size > LIMITS.file_bytes) return tooLarge;
-  return Buffer.concat(
-    files.flatMap((file) => {
-      const bytes = readFileSync(join(path, file));
-      return [Buffer.from(`== ${file}, ${bytes.length} bytes\n`), bytes, Buffer.from("\n")];
-    }),
-  );
-}
-
-/** Lists a folder's files recursively, in an order that doesn't depend on the platform. */
-function filesIn(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((name) => statSync(join(folder, name)).isFile())
-    .map((name) => name.replaceAll("\\", "/"))
-    .sort((a, b) => (a < b ? -1 : 1));
+  const isTooLarge = stats.size > LIMITS.file_bytes;
+  const dump = stats.isDirectory() ? readFolderDump(path) : isTooLarge ? null : readFileSync(path);
+  if (dump === null) return badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
+  const isEmptyFolder = stats.isDirectory() && dump.length === 0;
+  return isEmptyFolder
+    ? badOutput(`the program wrote an empty folder to ${DUMP_PLACEHOLDER}`)
+    : dump;
 }

@@ -1,6 +1,7 @@
 import type { DumpAdvice } from "../dump/dump_advice.ts";
 import type { Exam, LogDifference, Split, WrongPort } from "../exam/exam.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
+import type { ShownDivergence } from "../exam/shown_divergence.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import type { Block } from "../text_parts/block.ts";
@@ -71,6 +72,9 @@ export interface CaseRow extends SummarizedCase {
   readonly reason: string;
   /** A brief list of the causes that reproduce the case's output. Empty if there are none. */
   readonly cause: string;
+  /** The field and values in the report's verdict line. */
+  readonly divergence: ShownDivergence | null;
+  /** Empty if there is nothing to run. */
   readonly rerun: string;
   /** null unless `isFailing` is true. */
   readonly failureClass: FailureClass | null;

@@ -7,11 +7,19 @@ import { describeTried } from "../diagnosis/tried_messages.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import { describeDisagreement } from "../exam/cross_conclusion.ts";
-import type { Case } from "../exam/exam.ts";
-import { isSingleReport } from "../exam/exam_of.ts";
+import { isOneComparison, isSingleReport } from "../exam/exam_of.ts";
 import { adviceLines, buildCaseCommand, describeSharedFailures } from "../exam/programs_exam.ts";
+import { describeRandomRuns } from "../exam/random_totals.ts";
 import { scoreLine } from "../exam/score.ts";
-import { formatName, idOfCase, isBad, isDigestsFailure } from "../exam/summary.ts";
+import {
+  formatName,
+  idOfCase,
+  isBad,
+  isDigestsFailure,
+  labelOfTrouble,
+  type SummarizedCase,
+} from "../exam/summary.ts";
+import { describeMatchingFolders } from "../files/folder_messages.ts";
 import {
   asDetails,
   type Block,
@@ -22,7 +30,8 @@ import {
 import { labelled } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer } from "./answer.ts";
-import { renderTitledCase } from "./case_text.ts";
+import { bisectionTextOf } from "./case_choices.ts";
+import { renderTitledCase, rowLines } from "./case_text.ts";
 import { renderCrossFindings } from "./cross_text.ts";
 import { renderFindings } from "./finding_text.ts";
 import { hasPart } from "./leads.ts";
@@ -43,6 +52,9 @@ export function renderAnswers(
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
   const isCourseFirst = excused.every(({ lead }) => lead.causes.length === 0);
   return answers.map((answer) => {
+    const bisection = bisectionTextOf(answer.exam);
+    if (bisection !== null) return bisection.trimEnd().split("\n").map(visible);
+    if (isOneComparison(answer.exam)) return answer.rows.flatMap(rowLines);
     if (isSingleReport(answer.exam)) return [];
     const course =
       answer === excused.at(isCourseFirst ? 0 : -1) ? [courseBlock(excused, answers)] : [];
@@ -99,6 +111,7 @@ export function renderRemarks(
   const hasFlags = leadKind === "ignored-flag";
   const blocks = [
     ...remarkBlocks(exam),
+    block("compared", exam.files && joinList(exam.files)),
     block("flags", ...(hasFlags ? [] : describeMissingFlags(exam))),
     ...asDetails([block("tried", conclusion?.diagnosis && describeTried(conclusion.diagnosis))]),
     ...(hasFailed(answer) ? [] : next),
@@ -123,7 +136,8 @@ function errataBlocks(
 /** In a multi-program exam, the command that reruns the shown case for this program only. */
 function aloneBlock({ name, exam, failure, trouble }: Answer): Block {
   const shownCase = failure ?? trouble;
-  return block("alone", shownCase && name !== "" ? buildCaseCommand(exam, shownCase) : null);
+  const command = shownCase && name !== "" ? buildCaseCommand(exam, shownCase) : null;
+  return block("alone", command === shownCase?.rerun ? null : command);
 }
 
 /** Whether the program failed any case, even a known-failing one. */
@@ -137,19 +151,22 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string[] {
     .flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
 }
 
-/** For example, `5 of 6 cases failed: A, B, C, E, F`. Empty if all cases passed. */
+/** For example, `5 of 6 cases failed: A, B, C, E, F`. Empty if an ordinary exam passed. */
 function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
-  const { cases, totals, not_run, conclusion } = exam;
+  const { cases, totals, not_run, conclusion, random, files } = exam;
+  const program = name && `${formatName(name)}: `;
+  if (random !== undefined) return [program + describeRandomRuns(random)];
   const total = Object.values(totals).reduce((sum, count) => sum + count, not_run);
   const badCases = cases
     .filter(({ outcome }) => isBad(outcome))
     // List digest-only failures last: their final hash is correct, so they are confusing examples.
     .sort((a, b) => Number(isDigestsFailure(a)) - Number(isDigestsFailure(b)));
-  if (badCases.length === 0) return [];
+  if (badCases.length === 0) return files ? [visible(describeMatchingFolders(cases))] : [];
+  const all = plural(total, files ? "file" : "case");
   const counts = [...Map.groupBy(badCases, describeBadOutcome)].map(([outcome, group]) => {
     const names = group.slice(0, LISTED_NAMES).map((testCase) => idOfCase(exam, testCase));
     const more = group.length > names.length ? ` and ${group.length - names.length} more` : "";
-    return `${group.length} of ${plural(total, "case")} ${outcome}: ${names.join(", ")}${more}`;
+    return `${group.length} of ${all} ${outcome}: ${names.join(", ")}${more}`;
   });
   const facts = [
     ...(isOnlyDigests ? ["only the digests differ"] : []),
@@ -158,12 +175,13 @@ function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
       : []),
     ...describeDisagreement(exam).map(visible),
   ];
-  return [`${name && `${formatName(name)}: `}${[...counts, ...facts].join("; ")}`];
+  return [program + [...counts, ...facts].join("; ")];
 }
 
-function describeBadOutcome({ outcome, trouble }: Case): string {
+function describeBadOutcome(testCase: SummarizedCase): string {
+  const { outcome, trouble } = testCase;
   const label = outcome === "trouble" ? "in trouble" : outcome.replace("-", " ");
-  return trouble === null ? label : `${label} (${trouble.kind})`;
+  return trouble === null ? label : `${label} (${labelOfTrouble(testCase, trouble)})`;
 }
 
 /**

@@ -5,6 +5,7 @@ import { chooseAdvice, type DumpAdvice, withoutWeakerLeads } from "../dump/dump_
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case } from "../exam/exam.ts";
 import { isSingleReport } from "../exam/exam_of.ts";
+import { shownDivergence } from "../exam/shown_divergence.ts";
 import {
   caseSummary,
   formatCaseCommand,
@@ -113,6 +114,8 @@ function buildRow(
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),
     reason: caseSummary({ ...testCase, summary }),
     cause: causesInBrief(summary.causes.filter(reproduces)),
+    // Several files have a verdict line for each difference, so no single one stands for them.
+    divergence: testCase.isFile && testCase.cross ? null : shownDivergence(testCase.report),
     rerun: formatCaseCommand(testCase),
     failureClass: isFailing ? classifyFailure(exam, testCase, classifying) : null,
   };

@@ -23,6 +23,7 @@ import {
 } from "../report_summary.ts";
 import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
+import { advisesLikeExam, withCaseChoices } from "./case_choices.ts";
 import { chooseRows } from "./case_rows.ts";
 import { chooseCrossAnswer } from "./choose_cross.ts";
 import { chooseErrata } from "./choose_errata.ts";
@@ -56,7 +57,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
   const causes = hasCaseCause ? caseCauses : summary.causes;
   const judgedSummary = withCourseVerdict(summary, courseFacts, causes);
   const cases = exam.cases.map((testCase) =>
-    withCaseSummary(testCase, exam, judgedSummary, programs),
+    withCaseSummary(withCaseChoices(testCase, exam), exam, judgedSummary, programs),
   );
   const findFailedCase = (caseName?: string) =>
     cases.find((testCase) => testCase.name === caseName && testCase.outcome === "failed");
@@ -178,7 +179,7 @@ export function chooseAnswers({ programs }: ProgramsExam): Answer[] {
  * has no `course` line, because that verdict is given once for the whole exam.
  */
 function withCaseSummary(
-  testCase: Case,
+  testCase: SummarizedCase,
   exam: Exam,
   lead: ReportSummary,
   programs: Programs,
@@ -192,6 +193,8 @@ function withCaseSummary(
   const causes = hasOneCause(exam.conclusion)
     ? lead.causes
     : caseSummary.causes.map((cause) => ({ ...cause, mayFollowCourse }));
-  const next = suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next;
+  const next = advisesLikeExam(exam)
+    ? (suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next)
+    : null;
   return { ...testCase, summary: withoutCourseLine({ ...caseSummary, causes, next }) };
 }

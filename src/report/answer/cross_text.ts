@@ -28,6 +28,7 @@ import {
   renderBlocks,
 } from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
+import { withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
 import { renderCase, renderTitledCase } from "./case_text.ts";
@@ -84,7 +85,7 @@ function programFaultBlocks(exam: Exam): Block[] {
   return [
     ...(exam.cross?.differing_runs ?? []).flatMap((runs) => [
       block("cause", describeDifferingRuns(runs)),
-      block("run twice", runs.command),
+      block("run twice", withDumpHashed(runs.command)),
     ]),
     block("flags", ...describeIgnoringPorts(exam)),
   ];

@@ -18,6 +18,7 @@ export interface FailureClass {
 }
 
 const RUNBOOK_RULE_TEXT = "The first wrong byte falls under this row of the lab's runbook.";
+const FILES_RULE_TEXT = "Each result names the file, and says what assay diff found.";
 
 /** Classifies a failing case. `reproducing` lists the causes that reproduce its entire output. */
 export function classifyFailure(
@@ -25,7 +26,7 @@ export function classifyFailure(
   testCase: SummarizedCase,
   reproducing: readonly Cause[],
 ): FailureClass {
-  const { outcome, report, trouble } = testCase;
+  const { outcome, report, trouble, isFile } = testCase;
   const lab = formatName(report?.lab ?? exam.lab);
   if (outcome === "unexpectedly-passed") {
     return {
@@ -61,13 +62,19 @@ export function classifyFailure(
       };
     }
     const full = "The outputs differ from each other. Any of them may be the wrong one.";
-    return { id: `${lab}/cross`, short: "The programs disagree", full };
+    const short = isFile ? "The files differ" : "The programs disagree";
+    return { id: `${lab}/cross`, short, full };
+  }
+  if (isFile && report === null) {
+    return trouble === null
+      ? { id: `${lab}/unpaired-file`, short: "A file is in only one folder", full: FILES_RULE_TEXT }
+      : { id: `${lab}/trouble`, short: "A file could not be compared", full: FILES_RULE_TEXT };
   }
   if (trouble !== null || report === null) {
     return {
       id: `${lab}/trouble`,
-      short: "The program gave no result",
-      full: "The program could not be run, crashed, timed out, or printed something other than a hash.",
+      short: "The case has no result",
+      full: "A program could not be run, crashed, timed out or printed unusable output, or the expected output was unavailable.",
     };
   }
   if (isDigestsFailure(testCase)) {
@@ -115,11 +122,9 @@ export function classifyFailure(
     const full = report.files === undefined ? RUNBOOK_RULE_TEXT : culprit.text;
     return { id: `${lab}/${formatName(culprit.id)}`, short: culprit.where, full };
   }
-  return {
-    id: `${lab}/${report.verdict}`,
-    short: `The dump is wrong (${report.verdict})`,
-    full: "No known cause. If only a hash was submitted, submit the dump to see the first wrong field.",
-  };
+  const id = `${lab}/${report.verdict}`;
+  if (isFile) return { id, short: `The files differ (${report.verdict})`, full: FILES_RULE_TEXT };
+  return { id, short: `The dump is wrong (${report.verdict})`, full: "No known cause." };
 }
 
 /** The id of a cause's bug or mutation. Keep it stable, or code scanning opens a new alert. */

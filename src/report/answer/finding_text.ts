@@ -16,6 +16,7 @@ import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, isWrongFromStart, type ReportSummary } from "../report_summary.ts";
 import { type Block, block, type RenderOptions, renderBlocks } from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
+import { withDumpHashed, withDumpSaved } from "../text_parts/runnable_command.ts";
 import type { Answer } from "./answer.ts";
 import { renderTitledCase } from "./case_text.ts";
 import type { LeadPart } from "./leads.ts";
@@ -115,7 +116,7 @@ function observationBlocks({ exam, lead, failure, hasCaseCause }: Answer): Block
     causes.length > 0
       ? block("wrong", message)
       : { ...block("cause", message), painted: [0, "cause"] },
-    block("run twice", command),
+    block("run twice", withDumpHashed(command)),
   ];
 }
 
@@ -148,7 +149,10 @@ function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readon
   const isShown = broken?.case === failure?.name || broken?.command === lead.divergence?.command;
   const command = leadKind === "invariant" && !isShown ? broken?.command : null;
   const isRedundant = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
-  return { ...block("broken", broken?.sentence, command), isDetail: isRedundant };
+  return {
+    ...block("broken", broken?.sentence, command && withDumpSaved(command)),
+    isDetail: isRedundant,
+  };
 }
 
 /** Describes the first divergence, the command that shows it, and where to look for the bug. */
@@ -163,7 +167,8 @@ function divergenceBlocks(
     divergence?.shorter_runs ||
     isRerun ||
     (divergence?.case === failure?.name && isExplained(summary));
-  const shownBy = block("shown by", hasCommands && !isRedundant ? divergence?.command : null);
+  const command = hasCommands && !isRedundant ? divergence?.command : undefined;
+  const shownBy = block("shown by", command && withDumpSaved(command));
   return [wrongBlock(summary), shownBy, ...leadBlocks(summary)];
 }
 

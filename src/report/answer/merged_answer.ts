@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { allOf, plural } from "../../base/text/plural.ts";
 import type { Exam } from "../exam/exam.ts";
-import { buildExam } from "../exam/exam_of.ts";
+import { buildExam, isOneComparison } from "../exam/exam_of.ts";
 import type { ExamFailure, ExamStatus } from "../exam/exam_status.ts";
 import { nameInProgram } from "../exam/programs_exam.ts";
 import { totalsLine } from "../exam/summary.ts";
@@ -81,6 +81,11 @@ function describeStatus(
   if (knownFailureCount > 0)
     return `passed, except for ${plural(knownFailureCount, "known failure")}`;
   if (answers.length > 1) return `${allOf(answers.length, "programs")} passed`;
+  const { exam } = answers[0] as Answer;
+  if (exam.random?.both_failed)
+    return `passed, except for ${plural(exam.random.both_failed, "run")} in which both programs failed`;
+  if (exam.random) return "the random runs passed";
+  if (exam.files) return `the ${isOneComparison(exam) ? "files" : "folders"} match`;
   return rows.length === 1 ? "the case passed" : `${allOf(rows.length, "cases")} passed`;
 }
 
@@ -97,6 +102,11 @@ function describeFailing(answers: readonly Answer[]): string {
   const [first] = failed;
   if (first === undefined) return "";
   if (answers.length > 1) return `${joinList(failed.map(({ name }) => name))} did not pass`;
+  const { random, files, totals } = first.exam;
+  if (random) return `${random.differed} of ${plural(random.runs, "random run")} differed`;
+  if (files && totals.failed === 0)
+    return `${plural(totals.trouble, "file")} could not be compared`;
+  if (files) return `the ${isOneComparison(first.exam) ? "files" : "folders"} differ`;
   const { length } = first.rows.filter(({ isFailing }) => isFailing);
   const total = first.rows.length + first.exam.not_run;
   return `${total === 1 ? "the case" : `${length} of ${total} cases`} did not pass`;

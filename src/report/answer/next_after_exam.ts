@@ -32,6 +32,7 @@ import {
   givenParameters,
   referenceToBisect,
 } from "../text_parts/local_commands.ts";
+import { advisesLikeExam } from "./case_choices.ts";
 import { findDumpCause } from "./exam_findings.ts";
 import type { LeadStep } from "./leads.ts";
 import { hasWrongPublishedHash } from "./rank_failures.ts";
@@ -44,7 +45,7 @@ export function suggestAfterExam(
   failure: Case | undefined,
 ): Block[] {
   const { cases, conclusion, differing_runs, folder, program, totals } = exam;
-  if (step === "fix") return [];
+  if (step === "fix" || !advisesLikeExam(exam)) return [];
   if (step === "fix-first") return nextBlocks(suggestFoundation(lead));
   if (cases[0]?.cross) return suggestAfterCross(exam);
   if (step === "find-variation" && differing_runs !== undefined) {

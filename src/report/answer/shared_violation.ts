@@ -2,6 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import { type Block, block } from "../text_parts/block.ts";
+import { withDumpSaved } from "../text_parts/runnable_command.ts";
 import { describeBrokenDump } from "./broken_invariant.ts";
 
 /** The finding that all programs in a cross exam agree on a dump that violates an invariant. */
@@ -28,7 +29,7 @@ export function findSharedViolation(exam: Exam): SharedViolation | undefined {
   const advice = fails_case ? "" : " Pass --invariants to make this fail the exam.";
   const blocks = [
     block("broken", describeBrokenDump(dump, invariant, detail), count + advice),
-    block("shown by", command),
+    block("shown by", withDumpSaved(command)),
   ];
   return { example, isWarning, blocks };
 }

@@ -85,6 +85,12 @@ export function describeCompared(exam: Exam): string | null {
   return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;
 }
 
+/** Gives the options of a random run, including its seed, unless its totals have that. */
+function describeRandomSuite({ suite, random }: Exam): string | null {
+  if (random === undefined) return suite.startsWith("random --") ? suite : null;
+  return random.agreed + random.differed === 0 ? `random --seed ${random.seed}` : null;
+}
+
 /** Builds the exam's notes, and the lines that say what a pass did and didn't cover. */
 export function remarkBlocks(exam: Exam): Block[] {
   const compared = describeCompared(exam);
@@ -94,6 +100,7 @@ export function remarkBlocks(exam: Exam): Block[] {
   ];
   return [
     block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
+    block("suite", describeRandomSuite(exam)),
     block("ran", decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null),
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },

@@ -11,7 +11,7 @@ import { visible } from "../text_parts/visible.ts";
 import type { Case, Cross, GroupDifference, LogDifference } from "./exam.ts";
 import { describeFailedCheck, failedCheckOf, INVARIANT_FAILURES } from "./invariant_messages.ts";
 import { outcomeOf } from "./outcome.ts";
-import { describeFilesFinding, offsetInFiles } from "./verdict_text.ts";
+import { chooseFilesFinding, offsetInFiles } from "./verdict_text.ts";
 
 /** Describes programs or files that were compared with each other, without calling any correct. */
 
@@ -143,7 +143,7 @@ export function describeGroupDifference(difference: GroupDifference): string {
   const at = ` at ${hexOffset(offsetInFiles(report, first))}: `;
   const shift = describeShift(report, { isReversed: is_swapped, hasFullPath: true });
   if (shift !== null) return at + shift;
-  const finding = files && describeFilesFinding(report, first);
+  const finding = files && chooseFilesFinding(report, first)?.sentence;
   if (finding) return `${at}${is_swapped ? `in ${actual}, ` : ""}${finding}`;
 
   const both = (inActual: string, inExpected: string): string => {

@@ -43,6 +43,14 @@ export function isSingleReport({ suite, program }: Exam): boolean {
   return suite === ONE_SUBMISSION && program === "";
 }
 
+/** The `suite` of a comparison of two folders, which has a case for each file. */
+export const TWO_FOLDERS = "two folders";
+
+/** Whether the exam compares two or more files with each other, as a single case. */
+export function isOneComparison({ files, suite }: Exam): boolean {
+  return files !== undefined && suite !== TWO_FOLDERS;
+}
+
 /**
  * Returns the report of an exam's only case, if the exam adds nothing to that report; otherwise
  * null.
@@ -54,7 +62,7 @@ export function onlyReportOf(exam: Exam): { name: string; report: Report } | nul
   const hasOtherStatus =
     (decideExamStatus(exam) === "passed") !== (firstCase.report.verdict === "match");
   const saysMore = program !== "" || conclusion !== null || notes || hasOtherStatus;
-  return saysMore ? null : { name: firstCase.name, report: firstCase.report };
+  return saysMore ? null : { name: exam.files?.[1] ?? firstCase.name, report: firstCase.report };
 }
 
 /** Wraps a single report as an exam with one case, so that every format can render it. */
@@ -62,7 +70,7 @@ export function examOfReport(
   report: Report,
   name: string,
   command: string,
-  artifact: string | null = null,
+  more: Partial<Pick<Exam, "artifact" | "files">> = {},
 ): Exam {
   const outcome = report.verdict === "match" ? "passed" : "failed";
   const testCase = {
@@ -75,7 +83,5 @@ export function examOfReport(
     seconds: null,
   } as const;
   const { lab, versions } = report;
-  return buildExam({ program: "", lab, suite: ONE_SUBMISSION, versions }, [testCase], [], {
-    artifact,
-  });
+  return buildExam({ program: "", lab, suite: ONE_SUBMISSION, versions }, [testCase], [], more);
 }

@@ -1,16 +1,16 @@
-import { plural } from "../../base/text/plural.ts";
 import { describeRunbook } from "../diagnosis/runbook_line.ts";
 import { chooseAdvice } from "../dump/dump_advice.ts";
 import { EMPTY_SUMMARY } from "../report_summary.ts";
 import { renderBlocks } from "../text_parts/block.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
-import { folderCommand } from "../text_parts/local_commands.ts";
+import { withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
 import { decideExamStatus, listExamFailures } from "./exam_status.ts";
 import { failedLine, failureLines } from "./exam_text.ts";
-import { adviceLines } from "./programs_exam.ts";
+import { adviceLines, buildCaseCommand } from "./programs_exam.ts";
+import { describeRandomRuns } from "./random_totals.ts";
 import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
 import { describeFilesDivergence, describeMismatch } from "./verdict_text.ts";
 
@@ -38,7 +38,7 @@ export function renderRandomText(
       return [
         [
           failedLine(prefixOf(program) + visible(differing.message), paint),
-          ...indented(labelled("rerun", "twice:", visible(differing.command))),
+          ...indented(labelled("rerun", "twice:", visible(withDumpHashed(differing.command)))),
         ],
       ];
     }
@@ -49,7 +49,7 @@ export function renderRandomText(
         ...labelled("flags", flags === "" ? "none" : visible(flags)),
         ...caseDetailLines(testCase),
         ...labelled("runs", `${runs} of ${random?.runs} failed this way`),
-        ...labelled("rerun", commandOf(exam, flags)),
+        ...labelled("rerun", buildCaseCommand(exam, testCase)),
         ...(name === undefined ? [] : labelled("kept", `as case ${name}`)),
       ];
       return [failedLine(prefixOf(program) + describeFailure(testCase), paint), ...indented(rows)];
@@ -103,46 +103,7 @@ function caseDetailLines({ report, trouble, note }: Case): string[] {
   ];
 }
 
-function commandOf(exam: Exam, flags: string): string {
-  const { folder } = exam;
-  if (folder === undefined) return "";
-  return folderCommand("exam", exam, { ...folder, flags }, "", folder);
-}
-
-function totalsOf(
-  {
-    seed,
-    runs,
-    is_whole,
-    agreed,
-    both_failed,
-    failure,
-    differed,
-    ways,
-    found: failingRuns,
-  }: RandomExam,
-  paint: Paint,
-): string {
-  if (agreed + differed === 0) {
-    const said = failure === null ? "" : ` (first: ${visible(failure)})`;
-    return failedLine(
-      `Nothing was compared: both programs rejected the flags or crashed in all ${plural(runs, "run")}${said}`,
-      paint,
-    );
-  }
-  const shown =
-    failingRuns.length > 0 && failingRuns.length < ways
-      ? ` (${failingRuns.length} shown above)`
-      : "";
-  const parts = [
-    `${agreed} of ${plural(runs, "random run")} agree`,
-    ...(differed === 0
-      ? []
-      : [
-          `${differed} ${differed === 1 ? "differs" : "differ"}, in ${plural(ways, "way")}${shown}`,
-        ]),
-    ...(both_failed === 0 ? [] : [`both programs failed in ${both_failed}`]),
-    `seed ${seed}`,
-  ];
-  return `${parts.join("; ")}${is_whole ? ". Assay found no more flags to try." : ""}`;
+function totalsOf(random: RandomExam, paint: Paint): string {
+  const totals = describeRandomRuns(random, "above");
+  return random.agreed + random.differed === 0 ? failedLine(totals, paint) : totals;
 }

@@ -30,7 +30,7 @@ export function isDamaged({ files }: Pick<Report, "files">): boolean {
 }
 
 /**
- * Returns the report's `files` with its sentences in print order. `assay diff` leads with an extra
+ * Returns the report's `files` with its differences in print order. `assay diff` leads with an extra
  * element rather than the count before it. A lab leads with the first wrong byte, because the hex
  * rows and the runbook row are about that byte.
  */
@@ -44,5 +44,10 @@ export function inPrintedOrder(report: LabReport): Report["files"] {
   // because a path with a key won't match.
   const byPath = differences.findIndex(({ path }) => path === first?.field);
   const index = byPath >= 0 ? byPath : offsets.indexOf(Math.min(...offsets));
-  return { ...files, finding: sentences[index], besides: sentences.toSpliced(index, 1) };
+  return {
+    ...files,
+    finding: sentences[index],
+    besides: sentences.toSpliced(index, 1),
+    differences: [...differences.slice(index, index + 1), ...differences.toSpliced(index, 1)],
+  };
 }

@@ -1,4 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
+import type { Case } from "../exam/exam.ts";
 import { describeFilesDivergence, filesSentence, renderVerdict } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
 import { columnLines, indented } from "../text_parts/labelled.ts";
@@ -33,18 +34,26 @@ export function wrongFilesTable(wrong: readonly WrongFile[]): string {
 }
 
 /** A file that matches although its bytes differ, with the notes of its report. */
-export interface PartlyEqual
-  extends Pick<NonNullable<Report["files"]>, "notes" | "caveat" | "finding"> {
+interface PartlyEqual extends Pick<NonNullable<Report["files"]>, "notes" | "caveat" | "finding"> {
   readonly name: string;
+}
+
+function listPartlyEqual(cases: readonly Case[]): PartlyEqual[] {
+  return cases.flatMap(({ name, report }) =>
+    report?.verdict === "match" && report.expected.sha256 !== report.actual.sha256
+      ? { name, notes: [], ...report.files }
+      : [],
+  );
 }
 
 export function describeAgreeing(count: number): string {
   return `${plural(count, "file")} ${count === 1 ? "agrees" : "agree"}`;
 }
 
-/** The first line for two folders whose `count` compared files all match, with the first caveat. */
-export function describeMatchingFolders(count: number, partly: readonly PartlyEqual[]): string {
-  const [first, ...others] = partly.filter(({ caveat }) => caveat !== undefined);
+/** The first line for two folders whose compared files all match, with the first caveat. */
+export function describeMatchingFolders(cases: readonly Case[]): string {
+  const count = cases.length;
+  const [first, ...others] = listPartlyEqual(cases).filter(({ caveat }) => caveat !== undefined);
   if (first === undefined) return describeAgreeing(count);
   const more = others.length > 0 ? ` (and caveats in ${plural(others.length, "more file")})` : "";
   return `${describeAgreeing(count)}, but in ${first.name} ${first.finding}${more}`;
@@ -63,7 +72,8 @@ function listNames(names: readonly string[]): string {
  * Summarizes the notes on files that match despite differing bytes. Each note names only its first
  * file.
  */
-export function describePartlyEqual(files: readonly PartlyEqual[]): string[] {
+export function describePartlyEqual(cases: readonly Case[]): string[] {
+  const files = listPartlyEqual(cases);
   if (files.length === 0) return [];
   const all = files.flatMap(({ name, notes }) => notes.map((note) => ({ name, note })));
   const notes = [...Map.groupBy(all, ({ note }) => note)].map(([note, [first, ...more]]) => {

@@ -44,7 +44,8 @@ function testsOfCases(answer: Answer): Test[] {
   const { rows } = answer;
   const first =
     rows.find(({ outcome }) => outcome === "failed") ?? rows.find((row) => row.isFailing);
-  const lines = renderAnswers([answer]).flat();
+  // A file's report is the whole answer about that file.
+  const lines = answer.exam.files ? [] : renderAnswers([answer]).flat();
   const ending = lines.length > 0 ? ["", "The whole exam:", ...lines] : [];
   return rows.map((row) => testOfCase(row, row === first ? ending : []));
 }

@@ -9,9 +9,11 @@ import { crossTable } from "../exam/cross_messages.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import type { Programs } from "../exam/programs_exam.ts";
-import { describeOutcome, formatName, shownDivergence, TOOL, totalsLine } from "../exam/summary.ts";
+import { divergenceCells } from "../exam/shown_divergence.ts";
+import { describeOutcome, formatName, formatTitle, TOOL, totalsLine } from "../exam/summary.ts";
 import { visible } from "../text_parts/visible.ts";
 import { escapeHtml } from "./html_document.ts";
+import { describeExamined, headOfCases } from "./page_parts.ts";
 import { programsTable } from "./programs_text.ts";
 
 /**
@@ -32,41 +34,35 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   const isAlone = answers.length === 1;
   const blocks = [
     `## ${TOOL}: ${heading}`,
-    isAlone
-      ? totals
-      : answers.map(({ name, exam }) => `- ${code(name)}: ${totalsLine(exam)}`).join("\n"),
+    // The overview has the totals of random runs, which its few cases don't add up to.
+    exam.random ? "" : isAlone ? totals : answers.map(totalsItem).join("\n"),
     fencedLines(renderOverview(answers, { hidesDetailsHints: true })),
-    isAlone ? casesTable(notableCases(exam, rows)) : programsRows(answers),
+    isAlone ? casesTable(exam, notableCases(exam, rows)) : programsRows(answers),
     failureList(failures),
   ].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
   // With several programs, show one report each, since the rest mostly repeat the same bug.
   const reports = details(isAlone ? failing : leading, SUMMARY_BYTES - RESERVED_BYTES - used);
-  const footer = subject(isAlone ? exam : { ...exam, program: "" });
+  const footer = describeExamined(isAlone ? exam : { ...exam, program: "" }, (name) =>
+    code(formatName(name)),
+  );
   return `${[...blocks, ...reports, footer].join("\n\n")}\n`;
 }
 
-function subject({ program, lab, suite, versions }: Exam): string {
-  return [
-    ...(program === "" ? [] : [`program ${code(formatName(program))}`]),
-    `lab ${code(formatName(lab))}`,
-    `suite ${code(formatName(suite))}`,
-    `engine ${code(formatName(versions.engine))}`,
-    `specification ${code(formatName(versions.specification))}`,
-  ].join(", ");
+function totalsItem({ name, exam }: Answer): string {
+  return `- ${code(name)}: ${totalsLine(exam)}`;
 }
 
-function casesTable(cases: readonly CaseRow[]): string {
+function casesTable(exam: Exam, cases: readonly CaseRow[]): string {
   const isFirst = (index: number) => cases[index]?.outcome !== "passed";
   const [crossHead, ...rows] = crossTable(cases);
-  if (crossHead)
+  if (crossHead && !exam.files)
     return table(
       crossHead,
       rows.map((cells) => cells.map(code)),
       isFirst,
     );
-  const head = ["case", "outcome", "offset", "field", "expected", "actual", "cause"];
-  return table(head, cases.map(row), isFirst);
+  return table([...headOfCases(exam), "cause"], cases.map(row), isFirst);
 }
 
 /**
@@ -101,13 +97,15 @@ function table(
 }
 
 function row(testCase: CaseRow): string[] {
-  const place = shownDivergence(testCase.report);
-  const cells = [code(formatName(testCase.name)), describeOutcome(testCase), place?.offset ?? ""];
-  for (const text of [place?.field, place?.expected, place?.actual]) {
-    cells.push(text === undefined ? "" : code(text));
-  }
-  cells.push(testCase.summary.isAmbiguous ? "ambiguous" : code(testCase.cause));
-  return cells;
+  const [offset = "", ...values] = divergenceCells(testCase.divergence);
+  const cause = testCase.summary.isAmbiguous ? "ambiguous" : code(testCase.cause);
+  return [
+    code(formatTitle(testCase)),
+    describeOutcome(testCase),
+    offset,
+    ...values.map(code),
+    cause,
+  ];
 }
 
 function fencedLines(lines: readonly string[]): string {
@@ -165,7 +163,7 @@ export function fenced(text: string, language = "text"): string {
 function report(testCase: CaseRow): string {
   return [
     "<details>",
-    `<summary><code>${escapeHtml(`${formatName(testCase.name)}: ${testCase.reason}`)}</code></summary>`,
+    `<summary><code>${escapeHtml(`${formatTitle(testCase)}: ${testCase.reason}`)}</code></summary>`,
     "",
     fenced(detailedRowLines(testCase).join("\n")),
     "",

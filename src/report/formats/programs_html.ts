@@ -5,7 +5,7 @@ import { renderOverview } from "../answer/answer_text.ts";
 import { rowHints } from "../answer/case_text.ts";
 import type { Exam } from "../exam/exam.ts";
 import { buildCaseCommand, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
-import { describeOutcome, formatName, shownDivergence, TOOL, totalsLine } from "../exam/summary.ts";
+import { describeOutcome, formatName, TOOL } from "../exam/summary.ts";
 import { examParts, statusLine } from "./html.ts";
 import { escapeHtml, escapeHtmlLines, htmlDocument, table } from "./html_document.ts";
 
@@ -66,7 +66,7 @@ function allPassed({ results }: SharedCase): boolean {
 function totals(answer: Answer): string {
   const { name, exam } = answer;
   const where = exam.machine === undefined ? "" : `, on ${exam.machine}`;
-  return statusLine(answer, `${name}: ${totalsLine(exam)}${where}`);
+  return statusLine(answer, `${name}: `, where);
 }
 
 function row(shared: SharedCase<CaseRow>, programs: readonly Answer[]): string {
@@ -86,6 +86,6 @@ function cell(testCase: CaseRow | null, exam: Exam): string {
     ...rowHints(testCase).map((hint) => `<p>${escapeHtml(hint)}</p>`),
     `<pre>${escapeHtml(command)}</pre>`,
   ];
-  const field = shownDivergence(testCase.report)?.field ?? describeOutcome(testCase);
+  const field = testCase.divergence?.field || describeOutcome(testCase);
   return `<td class="bad"><details><summary>${escapeHtml(field)}</summary>${parts.join("")}</details></td>`;
 }

@@ -1,7 +1,6 @@
 import { renderAnswers, renderRemarks } from "../answer/answer_text.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
-import { firstDivergenceOf } from "../dump/rebuilt_dump.ts";
 import type { Case, ProgramsExam } from "../exam/exam.ts";
 import {
   caveatLines,
@@ -12,8 +11,8 @@ import {
   otherCaseLines,
 } from "../exam/exam_text.ts";
 import { labelledExams, type Programs, sharedCases } from "../exam/programs_exam.ts";
+import { shownDivergence } from "../exam/shown_divergence.ts";
 import { describeOutcome, formatName, totalsLine } from "../exam/summary.ts";
-import { offsetInFiles } from "../exam/verdict_text.ts";
 import type { RenderOptions } from "../text_parts/block.ts";
 import { columnLines, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 
@@ -60,8 +59,6 @@ export function programsTable(programs: Programs): string[][] {
 
 function cell(testCase: Case | null): string {
   if (testCase === null) return "not run";
-  const { report } = testCase;
-  const first = firstDivergenceOf(report);
-  const offset = report && first ? offsetInFiles(report, first) : undefined;
+  const offset = shownDivergence(testCase.report)?.offset;
   return `${describeOutcome(testCase)}${offset === undefined ? "" : `, byte ${offset}`}`;
 }

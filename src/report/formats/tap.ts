@@ -2,8 +2,7 @@ import type { Answer, CaseRow } from "../answer/answer.ts";
 import { renderOverview } from "../answer/answer_text.ts";
 import { rowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
-import { firstDivergenceOf } from "../dump/rebuilt_dump.ts";
-import { formatName, shownDivergence } from "../exam/summary.ts";
+import { formatName } from "../exam/summary.ts";
 import { visible } from "../text_parts/visible.ts";
 
 /** The fields of a YAML diagnostic. Multi-line text is a list of lines. */
@@ -48,14 +47,13 @@ function description(name: string): string {
 }
 
 function diagnostic(row: CaseRow): Diagnostic {
-  const { outcome, report, trouble } = row;
-  const place = shownDivergence(report);
+  const { outcome, trouble, divergence: place } = row;
   return {
     message: row.reason,
     outcome,
     trouble: trouble?.kind ?? null,
     verdict: row.verdict,
-    offset: firstDivergenceOf(report)?.offset ?? null,
+    offset: place?.offset ?? null,
     field: place?.field ?? null,
     expected: place?.expected ?? null,
     actual: place?.actual ?? null,

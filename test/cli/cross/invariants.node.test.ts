@@ -46,7 +46,7 @@ test("a shared violation is one warning, for the shortest run", async () => {
       /^broken +In C, every program's dump violates the last-zxid-ends-history /,
     ),
     "          The programs share a violation in 2 cases. Pass --invariants to make this fail the exam.",
-    `shown by  N=1 ${BROKEN} ${published("C").flags} --dump`,
+    `shown by  N=1 ${BROKEN} ${published("C").flags} --dump > dump.bin`,
   ]);
   const github = renderGithub([chooseAnswer(exam)]);
   expect(github.match(/^::(warning|error)/gm)).toEqual(["::warning"]);
@@ -89,7 +89,9 @@ test("an unusable dump is unchecked, and fails only with --invariants", async ()
   expect(stdout).toContain("invariants checked in 2 cases; not checked: 1 with an unusable dump\n");
   const strict = await examine([cut, cut], "--invariants");
   expect(strict).toMatchObject({ code: 1, exam: { totals: { failed: 1 } } });
-  expect(strict.stdout).toContain(`rerun     N=0 ${cut} ${published("B").flags} --dump\n`);
+  expect(strict.stdout).toContain(
+    `rerun     N=0 ${cut} ${published("B").flags} --dump > dump.bin\n`,
+  );
 });
 
 test("a case that compares only hashes is checked, and its command shows the violation", async () => {

@@ -1,0 +1,36 @@
+import { joinList } from "../../base/text/lists.ts";
+import { isFromBuiltInLab, rerunWithPlaceholder } from "../dump/unknown_program.ts";
+import type { Case, Exam } from "../exam/exam.ts";
+import { isOneComparison, isSingleReport } from "../exam/exam_of.ts";
+import { buildCaseCommand } from "../exam/programs_exam.ts";
+import type { SummarizedCase } from "../exam/summary.ts";
+import { BISECTION } from "../text_parts/local_commands.ts";
+
+/**
+ * `diff`, `verify`, `bisect` and a custom lab's `random` are stored as exams, but their text isn't
+ * an exam's. These choices make the other formats follow that text.
+ */
+
+/** The text of `assay bisect`, which has findings that its case doesn't; null for other exams. */
+export function bisectionTextOf({ suite, answer }: Exam): string | null {
+  return suite === BISECTION ? (answer ?? null) : null;
+}
+
+/** Whether the command's text suggests the next step as an exam would. */
+export function advisesLikeExam(exam: Exam): boolean {
+  return exam.files === undefined && exam.random === undefined && bisectionTextOf(exam) === null;
+}
+
+/** Chooses a case's title and rerun command. */
+export function withCaseChoices(testCase: Case, exam: Exam): SummarizedCase {
+  const { files, random } = exam;
+  const { report } = testCase;
+  if (files !== undefined) {
+    const title = joinList(files.length === 2 ? files.slice(1) : files);
+    return { ...testCase, isFile: true, ...(isOneComparison(exam) && { title }) };
+  }
+  if (random !== undefined) return { ...testCase, rerun: buildCaseCommand(exam, testCase) };
+  const isUnknownProgram = isSingleReport(exam) && report !== null && isFromBuiltInLab(report);
+  const rerun = isUnknownProgram ? rerunWithPlaceholder(report) : null;
+  return rerun === null ? testCase : { ...testCase, rerun };
+}

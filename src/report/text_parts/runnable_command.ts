@@ -1,0 +1,32 @@
+import { DUMP_FILE } from "../../recorded/case_output.ts";
+import { shorten, visible } from "./visible.ts";
+
+/**
+ * Prepares a program's command for a person to paste. JSON has the command as Assay ran it, which
+ * may write a binary dump to the terminal.
+ */
+
+/** Enough for a command line with every flag, but not for a long table of outages. */
+const COMMAND_LENGTH = 4000;
+
+export function formatCommand(command: string): string {
+  return visible(shorten(command, COMMAND_LENGTH));
+}
+
+/** A dump flag that ends a command, or either half of the check for uninitialised memory. */
+const DUMP_FLAG = / --dump(-after \d+)?(?=\)?$|; \(export )/g;
+
+function sendDumpTo(destination: string, command: string): string {
+  // A program that is given the file's name writes its dump there, even with one of these flags.
+  return command.includes(DUMP_FILE) ? command : command.replace(DUMP_FLAG, `$& ${destination}`);
+}
+
+/** Redirects the command's output to a file, if that output is a dump. */
+export function withDumpSaved(command: string): string {
+  return sendDumpTo(`> ${DUMP_FILE}`, command);
+}
+
+/** Hashes the command's output if it is a dump, so that people can compare it. */
+export function withDumpHashed(command: string): string {
+  return sendDumpTo("| sha256sum", command);
+}
