@@ -55,9 +55,3 @@ function cellsOf(values: FieldValues | undefined) {
 export function describeOffset(offset: number): string {
   return `${hexOffset(offset)} (byte ${offset})`;
 }
-
-/** The cells for a table's `offset`, `field`, `expected` and `actual` columns. */
-export function divergenceCells(place: ShownDivergence | null): string[] {
-  if (place === null) return ["", "", "", ""];
-  return [describeOffset(place.offset), place.field, place.expected, place.actual];
-}

@@ -9,11 +9,10 @@ import { crossTable } from "../exam/cross_messages.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { ExamFailure } from "../exam/exam_status.ts";
 import type { Programs } from "../exam/programs_exam.ts";
-import { divergenceCells } from "../exam/shown_divergence.ts";
 import { describeOutcome, formatName, formatTitle, TOOL, totalsLine } from "../exam/summary.ts";
 import { visible } from "../text_parts/visible.ts";
 import { escapeHtml } from "./html_document.ts";
-import { describeExamined, headOfCases } from "./page_parts.ts";
+import { describeExamined, divergenceCells, headOfCases } from "./page_parts.ts";
 import { programsTable } from "./programs_text.ts";
 
 /**
@@ -97,7 +96,7 @@ function table(
 }
 
 function row(testCase: CaseRow): string[] {
-  const [offset = "", ...values] = divergenceCells(testCase.divergence);
+  const [offset = "", ...values] = divergenceCells(testCase);
   const cause = testCase.summary.isAmbiguous ? "ambiguous" : code(testCase.cause);
   return [
     code(formatTitle(testCase)),

@@ -1,9 +1,18 @@
+import type { CaseRow } from "../answer/answer.ts";
 import type { Exam } from "../exam/exam.ts";
+import { describeOffset } from "../exam/shown_divergence.ts";
 
 /** The parts that the Markdown and HTML formats share. */
 
 export function headOfCases({ files }: Exam): string[] {
   return [files ? "file" : "case", "outcome", "offset", "field", "expected", "actual"];
+}
+
+/** A row's `offset`, `field`, `expected` and `actual` cells. */
+export function divergenceCells({ divergence, isFile, isFailing, reason }: CaseRow): string[] {
+  if (divergence === null) return ["", "", "", isFile && isFailing ? reason : ""];
+  const { offset, field, expected, actual } = divergence;
+  return [describeOffset(offset), field, expected, actual];
 }
 
 /** Says what was examined, and by which version. Files have no lab or suite. */
