@@ -100,7 +100,8 @@ REPORT_FORMS=(
 # The lines that announce each kind of crash, as patterns for grep.
 SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^==[0-9]+==ABORTING
-[.](c|cc|cpp|cxx|h|hh|hpp):[0-9]+:[0-9]+: runtime error: 
+[.](c|cc|cpp|cxx|h|hh|hpp|tcc|ipp|inl):[0-9]+:[0-9]+: runtime error: 
+/include/[cg][+][+][A-Za-z0-9_./-]*/[a-z0-9_]+:[0-9]+:[0-9]+: runtime error: 
 ^WARNING: DATA RACE"
 PANIC_LINES="^panic: 
 ^goroutine [0-9]+ (gp=.*)?[[]

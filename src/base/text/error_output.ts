@@ -11,7 +11,9 @@ export const CRASH_LINES = {
   sanitizer: [
     "(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer",
     "^==[0-9]+==ABORTING",
-    "[.](c|cc|cpp|cxx|h|hh|hpp):[0-9]+:[0-9]+: runtime error: ",
+    // UBSan. Interpreters use the same words, so require a C or C++ file, or a standard header.
+    "[.](c|cc|cpp|cxx|h|hh|hpp|tcc|ipp|inl):[0-9]+:[0-9]+: runtime error: ",
+    "/include/[cg][+][+][A-Za-z0-9_./-]*/[a-z0-9_]+:[0-9]+:[0-9]+: runtime error: ",
     "^WARNING: DATA RACE",
   ],
   panic: ["^panic: ", "^goroutine [0-9]+ (gp=.*)?[[]", "^thread '.*' ([(][0-9]+[)] )?panicked at "],

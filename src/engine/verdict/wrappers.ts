@@ -34,6 +34,7 @@ const SIGNAL_DESCRIPTIONS: Readonly<Record<string, readonly string[]>> = {
 const SIGNAL_SUFFIX = /(: \d+)?( \(core dumped\))?$/;
 
 const MAKE = String.raw`(?:g|mingw32-)?make(?:\.exe)?(?:\[\d+\])?: `;
+const MAKE_FAILURE = new RegExp(String.raw`${MAKE}\*\*\* \[`);
 /** make may print these lines after the one that reports the failure. */
 const MAKE_AFTERWORD = new RegExp(
   String.raw`^${MAKE}(\*\*\* Deleting |\*\*\* Waiting for |Target .* not remade )`,
@@ -42,7 +43,7 @@ const MAKE_AFTERWORD = new RegExp(
 /** The line in which a wrapper says how the program ended, by the wrapper's own exit code. */
 const WRAPPER_LINES: ReadonlyMap<number | null, RegExp> = new Map([
   [1, /^signal: (?<signalText>.+)$/],
-  [2, new RegExp(String.raw`^${MAKE}\*\*\* \[.+\] (?:Error (?<code>-?\d+)|(?<signalText>.+))$`)],
+  [2, new RegExp(String.raw`^${MAKE_FAILURE.source}.+\] (?:Error (?<code>-?\d+)|(?<signalText>.+))$`)],
 ]);
 
 /**
@@ -70,9 +71,11 @@ export function unwrapEnd(end: ProcessEnd, stderr: string): ProcessEnd {
   // Wrappers can be nested, and each prints its line after those of the program that it ran.
   let inner = end;
   for (const line of lines.toReversed()) {
-    const reported = parseWrapperLine(inner.code, line);
-    if (reported === null) break;
-    inner = reported;
+    // make's message may follow the program's unfinished line. Go's words are too common for that.
+    const start = Math.max(0, line.search(MAKE_FAILURE));
+    const reported = parseWrapperLine(inner.code, line.slice(start));
+    inner = reported ?? inner;
+    if (reported === null || start > 0) break;
   }
   return findCygwinCrash(inner) ?? inner;
 }

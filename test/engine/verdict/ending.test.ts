@@ -51,6 +51,23 @@ test.each([
   },
 );
 
+test.each([
+  ["/usr/include/c++/12/array", "crashed"],
+  ["/usr/bin/../lib/gcc/x86_64-linux-gnu/12/../../../../include/c++/12/debug/vector", "crashed"],
+  ["/usr/lib/gcc/x86_64-pc-linux-gnu/13/include/g++-v13/string_view", "crashed"],
+  ["/usr/include/c++/v1/__hash_table", "crashed"],
+  ["bits/vector.tcc", "crashed"],
+  ["impl/read.ipp", "crashed"],
+  ["vec3.inl", "crashed"],
+  ["stdin", "rejected"],
+  ["/home/ann/c++/lox/tests/array", "rejected"],
+  ["/src/include/c++/tests/a.lox", "rejected"],
+])("a runtime error in %s, with exit code 1, counts as %s", (file, kind) => {
+  const stderr = `${file}:61:36: runtime error: index 9 out of bounds\n`;
+  const testCase = { input: {}, isRejected: true };
+  expect(classifyRunFailure({ code: 1, signal: null }, stderr, testCase)?.kind).toBe(kind);
+});
+
 /** A number is an exit code, and a string is the signal that killed the program. */
 const endOf = (end: number | string) =>
   typeof end === "number" ? { code: end, signal: null } : { code: null, signal: end };

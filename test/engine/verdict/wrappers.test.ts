@@ -33,7 +33,12 @@ test.each([
   [2, made("Error 255", "make[1]") + made("Error 2"), "rejected"],
   [2, made("Error 0"), "rejected"],
   [2, made("Fehler 1"), "rejected"],
-  [2, `line 1: ${made("Killed")}`, "rejected"],
+  [2, `line 1: ${made("Killed")}`, "crashed"],
+  [2, `50%\r${made("Error 139", "gmake[1]")}${made("Error 2")}`, "crashed"],
+  [2, `bad input${made("Error 1")}`, "rejected"],
+  [2, `signal: killed\nbad input${made("Error 1")}`, "rejected"],
+  [2, `unknown signal: killed\n${made("Error 1")}`, "rejected"],
+  [1, `line 1: ${made("Killed")}`, "rejected"],
   [2, `${made("Killed")}bad input\n`, "rejected"],
   [2, `${made("Killed")}${made("Error 1")}`, "rejected"],
   ...[1536, 2816, 34304, 35584].map((code) => [code, "", "crashed"]),
@@ -44,6 +49,7 @@ test.each([
 
 test.each([
   [2, made("Error 3"), [3], "rejected"],
+  [2, `bad input${made("Error 3")}`, [3], "rejected"],
   [2, made("Error 1"), [2], "rejected"],
   [2, made("Error 1"), [3], "crashed"],
   [2, made("Aborted"), [134], "rejected"],
