@@ -100,6 +100,8 @@ export async function readDumpOutput(execution: Execution): Promise<GivenOutput 
   };
 }
 
+const EMPTY_DUMP_ADVICE = "check for an unflushed buffer";
+
 /**
  * Turns an empty dump into a failure, unless the case has an input file. `flag` is the flag that
  * requested the dump, if any.
@@ -116,24 +118,20 @@ export function requireDump<Bytes extends Uint8Array>(
     caseKind.input
   )
     return execution;
-  const message =
-    flag === null
-      ? "the program wrote an empty dump"
-      : `the program printed nothing with ${flag}; expected its dump`;
-  return { kind: "trouble", trouble: badOutput(message) };
+  const what = flag === null ? "wrote an empty dump" : `printed nothing with ${flag}`;
+  return { kind: "trouble", trouble: badOutput(`the program ${what}; ${EMPTY_DUMP_ADVICE}`) };
 }
 
 /** Reads the --dump output of a program that may support only a hash. */
 export async function readOptionalDump(execution: Execution): Promise<GivenOutput | FailedOutput> {
   if (execution.kind === "trouble") return readFailedExecution(execution, "--dump");
   if (isCut(execution)) return readDumpOutput(execution);
-  const failed = (what: string) => {
-    const message = `with --dump, the program prints ${what}; expected the dump's bytes`;
-    return failedOutput(badOutput(message, execution.stderr));
-  };
+  const failed = (what: string) =>
+    failedOutput(badOutput(`with --dump, the program prints ${what}`, execution.stderr));
   const head = latin1Text(execution.stdout.subarray(0, HEAD_BYTES));
-  if (head === "") return failed("nothing");
-  return /^[0-9a-f]{64}\s*$/i.test(head) ? failed("a hash") : readDumpOutput(execution);
+  if (head === "") return failed(`nothing; ${EMPTY_DUMP_ADVICE}`);
+  if (/^[0-9a-f]{64}\s*$/i.test(head)) return failed("a hash; expected the dump's bytes");
+  return readDumpOutput(execution);
 }
 
 /**

@@ -207,7 +207,7 @@ test("a damaged dump is restored", async () => {
 
 test.each([
   ["a crash", "echo 'panic: no seed' >&2; exit 3", "panic: no seed"],
-  ["nothing", "exit 0", "printed nothing with --dump; expected its dump"],
+  ["nothing", "exit 0", "printed nothing with --dump"],
   [
     "other heights",
     `echo >>"$0.runs"; printf "ORC1\\1\\1\\\\$(printf %o "$(wc -l <"$0.runs")")\\0"`,

@@ -120,6 +120,18 @@ test.each([
     );
 });
 
+test("an empty dump gets the advice to flush the output", async () => {
+  const failures = [
+    ...[null, "--dump"].map((flag) => requireDump(printed(""), {}, flag).trouble),
+    (await readOptionalDump(printed(""))).failure,
+  ];
+  expect(failures.map(({ message }) => message)).toEqual([
+    "the program wrote an empty dump; check for an unflushed buffer",
+    "the program printed nothing with --dump; check for an unflushed buffer",
+    "with --dump, the program prints nothing; check for an unflushed buffer",
+  ]);
+});
+
 test.each([
   ["a dump", printed(DUMP), "given"],
   ["nothing", printed(""), "bad-output"],
