@@ -56,11 +56,13 @@ import {
   lacks,
   withFlagResult,
 } from "./verdict/capabilities.ts";
-import { searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
+import { findLongerRun, searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
 interface ObservedRun extends WrongRun {
   readonly event: EventDifferenceDocument | null;
   readonly step: number | null;
+  /** Set if there were no events to compare. */
+  readonly log?: Extract<FirstEvent, string>;
 }
 
 interface DivergenceGroup
@@ -222,19 +224,20 @@ export class DivergenceFinder {
   async searchSuite(wrong: readonly WrongRun[], { without }: FlagSettings): Promise<void> {
     const { runContext, isPending = () => false, prepare } = this.probe;
     const searched = searchedRuns(wrong, runContext);
-    const observed: ObservedRun[] = [];
-    for (const wrongRun of searched) {
-      const run = observed.length === 0 || prepare([]) ? await this.observe(wrongRun) : null;
-      if (run !== null) observed.push(run);
+    const observed = await this.observeAll(searched);
+    const silent = observed.filter(({ log }) => log === "silent");
+    const isUndecided = observed.every(({ log }) => log === "silent" || log === "empty");
+    const longer = isUndecided ? findLongerRun(wrong, silent) : undefined;
+    if (longer && !searched.includes(longer) && !isPending() && prepare([])) {
+      searched.push(longer);
+      observed.push(...(await this.observeAll([longer])));
     }
-    if (
-      searched[0] &&
-      lacks(this.capabilities, "events") &&
-      !without.includes("events") &&
-      prepare([])
-    )
-      this.hasOwnLog = await printsOwnLog(this.probe, searched[0].scenario);
-    for (const run of isPending() ? [] : observed)
+    const unread = observed.find(({ log }) => log === "none");
+    if (unread && lacks(this.capabilities, "events") && !without.includes("events") && prepare([]))
+      this.hasOwnLog = await printsOwnLog(this.probe, unread.scenario);
+    // Drop the silent runs if the program has events, or a log would say that theirs are correct.
+    const usable = observed.filter(({ log }) => log !== "silent" || !this.hasEvents);
+    for (const run of isPending() ? [] : usable)
       this.group(run, await this.findRunDivergences(run));
     if (!isPending() && !hasSmallBudget(runContext))
       await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
@@ -322,6 +325,17 @@ export class DivergenceFinder {
     }
   }
 
+  private async observeAll(runs: readonly WrongRun[]): Promise<ObservedRun[]> {
+    for (const run of runs) await run.requestOutputs?.();
+    const observed: ObservedRun[] = [];
+    for (const wrongRun of runs) {
+      const run =
+        observed.length === 0 || this.probe.prepare([]) ? await this.observe(wrongRun) : null;
+      if (run !== null) observed.push(run);
+    }
+    return observed;
+  }
+
   /**
    * Finds a run's first wrong event and step. Returns null if the program supports events, but they
    * are unavailable for this run.
@@ -331,11 +345,14 @@ export class DivergenceFinder {
       ? "none"
       : await this.probe.firstEvent(run.scenario);
     const step = await run.firstWrongStep();
-    if (firstEvent === "empty") return { ...run, event: null, step };
+    if (firstEvent === "empty" || firstEvent === "silent")
+      return { ...run, event: null, step, log: firstEvent };
     if (firstEvent !== "none" || !this.probe.isPending?.())
       this.capabilities = withFlagResult(this.capabilities, "events", firstEvent === "none");
     if (firstEvent !== "none") return { ...run, event: firstEvent, step };
-    return this.capabilities["events"] === "offered" ? null : { ...run, event: null, step };
+    return this.capabilities["events"] === "offered"
+      ? null
+      : { ...run, event: null, step, log: "none" };
   }
 
   /**

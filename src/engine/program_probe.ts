@@ -27,13 +27,14 @@ export interface ProgramProbe extends HashProbe {
 
 /**
  * The first wrong event; null if all are correct. `none` means that the program has no event log.
- * `empty` means that the run has no events, so support is unknown.
+ * An empty log doesn't show whether it has one: `empty` if a correct run has no events either,
+ * otherwise `silent`.
  */
-export type FirstEvent = EventDifferenceDocument | "none" | "empty" | null;
+export type FirstEvent = EventDifferenceDocument | "none" | "empty" | "silent" | null;
 
 export function toFirstEvent({ listing, first_difference }: EventsReport): FirstEvent {
   if (listing.lines > 0) return first_difference;
-  return first_difference === null ? "empty" : "none";
+  return first_difference === null ? "empty" : "silent";
 }
 
 /** Whether a program supports --events, but prints a format other than Assay's. */

@@ -11,6 +11,8 @@ export interface WrongRun {
   /** The case's name, if the run is part of an exam. */
   readonly name?: string;
   readonly hasWrongDigests?: boolean;
+  /** Asks a job for the outputs that the search will read. Called once the run is chosen. */
+  readonly requestOutputs?: () => Promise<void>;
   /** Finds the first step with a wrong digest; null if unknown. Called only when needed. */
   readonly firstWrongStep: () => Promise<number | null>;
   /**
@@ -73,4 +75,21 @@ export function searchedRuns<Run extends WrongRun>(
       size += i === 0 ? 0 : scenarioSize(scenario);
       return size <= max.size;
     });
+}
+
+/**
+ * Selects a run to search instead of those with an empty event log, which may have ended before the
+ * program's first event. It is the longest within the size limit.
+ */
+export function findLongerRun(
+  wrong: readonly WrongRun[],
+  silent: readonly WrongRun[],
+): WrongRun | undefined {
+  if (silent.length === 0) return undefined;
+  const steps = Math.max(...silent.map(({ scenario }) => scenario.steps));
+  return wrong
+    .filter(
+      ({ scenario }) => scenario.steps > steps && scenarioSize(scenario) <= SEARCHED_RUNS.size,
+    )
+    .sort((a, b) => compareByCut(a.scenario, b.scenario) || b.scenario.steps - a.scenario.steps)[0];
 }

@@ -1,3 +1,4 @@
+import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
@@ -107,7 +108,9 @@ export class ProgramObserver {
   private async eventsOf(scenario: Scenario): Promise<string | null> {
     if (lacks(this.capabilities, "events")) return null;
     const eventsHash = await hashProgramEvents(this.timed, scenario);
-    this.capabilities = withFlagResult(this.capabilities, "events", eventsHash === "none");
+    // An empty log doesn't show whether the program supports --events.
+    if (eventsHash !== EMPTY_SHA256)
+      this.capabilities = withFlagResult(this.capabilities, "events", eventsHash === "none");
     return eventsHash === "none" ? null : eventsHash;
   }
 }

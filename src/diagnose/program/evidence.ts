@@ -1,3 +1,4 @@
+import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import type { StateKind } from "../../labs/digests/search.ts";
 import { healBefore } from "../../labs/healed.ts";
@@ -54,6 +55,11 @@ export interface ObservedDigests {
 export interface ObservedState extends ObservedHash {
   readonly step: number;
   readonly of: StateKind;
+}
+
+/** Whether a case has events. If every log is empty, the program may not support --events. */
+export function showsEvents({ events = null }: CaseEvidence): boolean {
+  return events !== null && events !== EMPTY_SHA256;
 }
 
 /** Marks a program whose wrong final dumps could all be due to the course's rules. */

@@ -28,7 +28,13 @@ import {
   unmeasuredLimits,
 } from "../hypotheses/mutation_runs.ts";
 import { type EventsMatch, reproducesEvents } from "./certainty.ts";
-import { type CaseEvidence, coversAllSuites, type Evidence, hasWrongHash } from "./evidence.ts";
+import {
+  type CaseEvidence,
+  coversAllSuites,
+  type Evidence,
+  hasWrongHash,
+  showsEvents,
+} from "./evidence.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {
@@ -351,7 +357,8 @@ class Reproducer {
     cases: readonly CostedCase[],
   ): Promise<Pick<Reproduction, "reproducing" | "messages">> {
     const listed = cases.filter(hasEvents);
-    if (listed.length === 0 || reproducing.length === 0) return { reproducing, messages: "unseen" };
+    const isLogged = listed.some(({ caseEvidence }) => showsEvents(caseEvidence));
+    if (!isLogged || reproducing.length === 0) return { reproducing, messages: "unseen" };
     const wrong = listed.filter(({ caseEvidence }) => hasWrongHash(caseEvidence));
     const matching: Hypothesis[] = [];
     let isSpent = false;

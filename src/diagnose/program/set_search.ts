@@ -24,7 +24,7 @@ import {
 } from "../hypotheses/mutation_runs.ts";
 import { type Agreement, type AgreementProfile, CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { certaintyOf, type EventsMatch, reproducesEvents } from "./certainty.ts";
-import { allRunsOf, type CaseEvidence, type Evidence } from "./evidence.ts";
+import { allRunsOf, type CaseEvidence, type Evidence, showsEvents } from "./evidence.ts";
 import { countPredictions } from "./fresh_scenarios.ts";
 import { type Candidate, candidateKey } from "./outcome.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
@@ -198,11 +198,12 @@ class SetSearch {
   private async compareEvents(members: Candidate): Promise<EventsMatch> {
     const parts = members.map(({ part }) => part);
     const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
+    if (!listed.some(showsEvents)) return "unseen";
     for (const caseEvidence of listed) {
       const start = (scenario: Scenario) => this.runs.start(parts, scenario);
       if (!(await reproducesEvents(start, caseEvidence, this.runContext))) return "other";
     }
-    return listed.length === 0 ? "unseen" : "same";
+    return "same";
   }
 
   private async prepare(root: SearchNode): Promise<void> {

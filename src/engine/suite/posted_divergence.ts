@@ -32,7 +32,7 @@ export async function findDivergence(
   capabilities: Capabilities,
   context: SimulatedContext,
 ): Promise<DivergenceFinder> {
-  const { posted, runContext } = context;
+  const { posted } = context;
   const failed = results.filter(({ result }) => result.outcome === "failed");
   // Clients other than the curl job can't be asked for more, so prefer cases whose events they
   // posted.
@@ -41,13 +41,12 @@ export async function findDivergence(
     : failed.filter((caseResult) => posted.has(requestFor(caseResult, "events")));
   const wrong = (logged.length > 0 ? logged : failed).map((caseResult) => ({
     ...wrongRunOfCase(caseResult.scenario, caseResult.result),
-    caseResult,
+    async requestOutputs() {
+      await addFirstWrongStep(caseResult, caseResult.result, context);
+      // Request each searched case's final dump, since the log may show any of them.
+      if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
+    },
   }));
-  for (const { caseResult } of searchedRuns(wrong, runContext)) {
-    await addFirstWrongStep(caseResult, caseResult.result, context);
-    // Request each searched case's final dump, since the log may show any of them.
-    if (caseResult.shownBy === "dump") decidingDump(posted, caseResult);
-  }
   const finder = new DivergenceFinder(
     createPostedProbe(results, capabilities, context),
     capabilities,
