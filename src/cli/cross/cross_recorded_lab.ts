@@ -9,6 +9,7 @@ import { differenceIn, fitsOnlySecond } from "../../engine/files/compare_peers.t
 import { ignoresNothing } from "../../engine/lab_settings.ts";
 import { firstDifferentStep } from "../../engine/verdict/decide_cross.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";
+import { hasGoldenDigests } from "../../recorded/recorded_lab.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   dumpOptionsIn,
@@ -37,8 +38,11 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     caseOf: ({ recordedCase }) => recordedCase,
     commandOf: (program, { recordedCase }, verdict) =>
       commandForCase(program, recordedCase)(verdict),
-    collect: (program, { recordedCase }) =>
-      collectCase(program, recordedCase, { wantsDigests: ignoresNothing(settings) }),
+    collect: async (program, { recordedCase }) =>
+      collectCase(program, recordedCase, {
+        wantsDigests: ignoresNothing(settings),
+        expectsDigests: await hasGoldenDigests(lab, recordedCase),
+      }),
     decideAll: (program, outputs, before) =>
       decideWithValidInput(program, lab.cases, outputs, before),
     findDifferingRuns: async (program, { recordedCase }, result) =>

@@ -139,6 +139,7 @@ export async function collectAndCompare(
       : recordedCase;
   const { outputs, seconds, ...actual } = await collectCase(program, asked, {
     wantsDigests,
+    expectsDigests: hasDigests,
     countSteps: hasDigests
       ? async () => (await expected.digestsFor(null))?.words.length
       : undefined,

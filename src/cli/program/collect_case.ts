@@ -14,7 +14,7 @@ import {
 } from "../../engine/verdict/decide_suite.ts";
 import type { Executor } from "../../engine/verdict/execution_plan.ts";
 import type { CaseOutputs, Execution } from "../../engine/verdict/outputs.ts";
-import { givenOutput, isEmpty } from "../../engine/verdict/outputs.ts";
+import { givenOutput, isEmpty, isExcused } from "../../engine/verdict/outputs.ts";
 import { type ReadDigests, readDigestList, readState } from "../../engine/verdict/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { withOnlyOutput } from "../../recorded/case_output.ts";
@@ -26,6 +26,8 @@ import type { UserProgram } from "./user_program.ts";
 
 interface CollectOptions {
   readonly wantsDigests: boolean;
+  /** Whether the case has expected digests. If not, output that equals the dump isn't digests. */
+  readonly expectsDigests?: boolean;
   /** Returns the case's step count, if known. Called only when the digests don't parse. */
   readonly countSteps?: (() => Promise<number | undefined>) | undefined;
   /**
@@ -46,11 +48,14 @@ export interface CollectedCase extends Collected {
 export async function collectCase(
   program: UserProgram,
   testCase: RecordedCase,
-  { wantsDigests, countSteps, isPerturbed = true, known }: CollectOptions,
+  { wantsDigests, expectsDigests, countSteps, isPerturbed = true, known }: CollectOptions,
 ): Promise<CollectedCase> {
   let seconds = 0;
   let digests: DigestList | null = null;
-  const planned = planRecordedCase(testCase, wantsDigests, program.command);
+  const planned = {
+    ...planRecordedCase(testCase, wantsDigests, program.command),
+    mayLackDigests: !expectsDigests,
+  };
   const mayChoose = planned.required === "either";
   const run: Executor = async ({ flags, output }, before) => {
     if (output === null) return { execution: await program.executeWith({ ...testCase, flags }) };
@@ -77,6 +82,7 @@ export async function collectCase(
     : hash
       ? Buffer.from(hash.sha256)
       : null;
+  if (isExcused(outputs.digests)) digests = null;
   const collected = { outputs, executions, dump, digests, seconds };
   if (countSteps !== undefined || !isEmpty(executions.digests?.execution)) return collected;
   return {
@@ -88,9 +94,12 @@ export async function collectCase(
 
 /** Whether the program printed more than one line, and not just its dump again. */
 function hasSeveralLines(execution: Execution, dump: Uint8Array | null): boolean {
-  if (execution.kind === "trouble" || (dump !== null && areEqual(execution.stdout, dump)))
-    return false;
+  if (execution.kind === "trouble" || printsDump(execution, dump)) return false;
   return /[\r\n]/.test(latin1Text(execution.stdout).trim());
+}
+
+function printsDump(execution: Execution, dump: Uint8Array | null): boolean {
+  return execution.kind === "output" && dump !== null && areEqual(execution.stdout, dump);
 }
 
 function dumpIn(executions: CaseExecutions): Uint8Array | null {
@@ -100,7 +109,7 @@ function dumpIn(executions: CaseExecutions): Uint8Array | null {
 
 /**
  * Collects digests without judging them, as for a reference. Returns null for an input file, with
- * --without digests, or if nothing is printed.
+ * --without digests, if nothing is printed, or if the digests are just `dump` again.
  */
 export async function collectDigests(
   program: UserProgram,
@@ -109,7 +118,9 @@ export async function collectDigests(
 ): Promise<ReadDigests | null> {
   if (testCase.input !== undefined || program.settings.without.includes("digests")) return null;
   const execution = await program.executeWith(testCase, "--digests");
-  return isEmpty(execution) ? null : readDigestList(execution, dump);
+  if (isEmpty(execution)) return null;
+  const read = await readDigestList(execution, dump);
+  return read.list !== null && printsDump(execution, dump) ? null : read;
 }
 
 /** Runs --digests and parses the output. Returns null if it is missing or malformed. */

@@ -1,3 +1,4 @@
+import { areEqual } from "../../base/bytes.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { assayFlagsOf, optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import { needsDumpFlag, requiredOutput, writesFile } from "../../recorded/case_output.ts";
@@ -43,6 +44,8 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
   readonly mayNeedDump?: boolean | undefined;
   /** Whether this is the large run, which the program may reject. */
   readonly isLarge?: boolean | undefined;
+  /** Whether the case has no expected digests, so that only its output can show that it has any. */
+  readonly mayLackDigests?: boolean;
 }
 
 /** Plans a case in a custom lab. A case with an input file takes no flags, so it has no digests. */
@@ -112,6 +115,8 @@ export function deriveCaseOutputs(
 ): CaseOutputs {
   const optional = (name: OutputName): Output | undefined => {
     const result = executions[name];
+    if (name === "digests" && testCase.mayLackDigests && repeatsDump(executions))
+      return { ...failedOutput(badOutput(describeIgnoredDigests("dump")), true), isExcused: true };
     const isUnknown =
       isDoubtful(testCase, executions, name) &&
       [executions, probed].some((other) =>
@@ -210,6 +215,18 @@ function declined(name: OutputName, output: Output | undefined): Output {
   return failedOutput(badOutput(message), true);
 }
 
+/** Whether --digests printed the dump, which may well parse as digests: `20 degrees`. */
+function repeatsDump({ dump, digests }: CaseExecutions): boolean {
+  if (dump?.output?.kind !== "given" || digests?.execution.kind !== "output") return false;
+  return (
+    dump.execution.kind === "output" && areEqual(dump.execution.stdout, digests.execution.stdout)
+  );
+}
+
+function describeIgnoredDigests(printed: "hash" | "dump"): string {
+  return `with --digests, the program prints its ${printed}; expected a line for each step`;
+}
+
 /**
  * Marks --digests as ignored, rather than malformed, if the program just printed its hash or dump
  * again.
@@ -226,7 +243,7 @@ function withIgnoredDigests(
       isSameOutput(digests.execution, executions[name].execution),
   );
   if (printed === undefined) return output;
-  const message = `with --digests, the program prints its ${printed}; expected a line for each step`;
+  const message = describeIgnoredDigests(printed);
   return { ...output, failure: { ...output.failure, message }, isIgnored: true };
 }
 

@@ -16,6 +16,7 @@ import {
   type GivenOutput,
   givenOutput,
   isDeclined,
+  isExcused,
   OUTPUT_NAMES,
   type Output,
 } from "./outputs.ts";
@@ -82,6 +83,7 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
 
   const mayDecline = (name: OutputName) =>
     lacks(capabilities, name) ||
+    isExcused(outputs[name]) ||
     (name === "dump" &&
       isDeclined(outputs.dump) &&
       traits.dumpsOnlyFailures &&

@@ -75,6 +75,11 @@ export interface FailedOutput {
    * Whether the program ignored --digests and printed its final state, which needs no complaint.
    */
   readonly isIgnored?: boolean;
+  /**
+   * Whether the output may be declined here even if other cases give it. Digests that equal the
+   * dump may be real ones, for example in a run of one step.
+   */
+  readonly isExcused?: boolean;
   /** Set if an execution with an output flag failed: how it ended, without mentioning the flag. */
   readonly endingWithFlag?: string;
 }
@@ -121,6 +126,10 @@ export function hasState({ hash, dump }: CaseOutputs): boolean {
 
 export function isDeclined(output: Output | undefined): boolean {
   return output?.kind === "failed" && output.isDeclined;
+}
+
+export function isExcused(output: Output | undefined): boolean {
+  return output?.kind === "failed" && output.isExcused === true;
 }
 
 export function badOutput(message: string, stderr = ""): RunFailure {
