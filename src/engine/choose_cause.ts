@@ -232,7 +232,7 @@ async function findIgnored(
   { required, hashProbe }: ProgramDriver,
 ): Promise<Pick<Exam, "ignored_flags">> {
   const { lab, cases } = evidence;
-  const ignored = await findIgnoredFlags(lab, cases);
+  const ignored = await findIgnoredFlags(lab, cases, hashProbe);
   if (ignored.ignored_flags || !mayHaveOtherRules || required.length === 0) return ignored;
   const actualHashes = allRunsOf(evidence).flatMap(({ scenario, final }) =>
     final === null ? [] : [[scenario, final.sha256] as const],

@@ -76,7 +76,18 @@ export async function simulatedCrossLab(
       findDifferingRuns(timed(program, testCase), testCase.scenario, hashesOfOutputs(outputs)),
 
     async findIgnoredFlags(program, runs) {
-      const { ignored_flags = [] } = await findIgnoredFlags(lab, listedHashes(runs));
+      const hashProbe = {
+        prepare: () => true,
+        async hash(scenario: Scenario) {
+          const { outputs } = await collect(program, { name: "", scenario }, FINAL_STATE);
+          return stateHashOf(outputs);
+        },
+      };
+      const { ignored_flags = [] } = await findIgnoredFlags(
+        lab,
+        listedHashes(runs),
+        async () => hashProbe,
+      );
       const stateHashes = [...runs].flatMap(([{ scenario }, outputs]) => {
         const sha256 = stateHashOf(outputs);
         return sha256 === null ? [] : [[scenario, sha256] as const];
@@ -87,13 +98,7 @@ export async function simulatedCrossLab(
         settings.required,
         new Map(stateHashes),
         probes.map(({ scenario }) => scenario),
-        {
-          prepare: () => true,
-          async hash(scenario) {
-            const { outputs } = await collect(program, { name: "", scenario }, FINAL_STATE);
-            return stateHashOf(outputs);
-          },
-        },
+        hashProbe,
       );
       const all = new Set([...ignored_flags, ...unmet.map((name) => `--${name}`)]);
       return all.size === 0 ? {} : { ignored_flags: [...all] };

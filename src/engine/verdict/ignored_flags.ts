@@ -1,18 +1,23 @@
 import type { CaseEvidence } from "../../diagnose/program/evidence.ts";
 import { tryScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { assayFlagsOf } from "../../labs/scenario_flags.ts";
+import { loadProbes } from "../auto_suite.ts";
 import { expectedHash } from "../expected.ts";
 import type { HashProbe } from "../shorter_runs/wrong_length.ts";
 
 export type HashedScenario = Pick<CaseEvidence, "scenario" | "final">;
+type Program = Pick<HashProbe, "hash" | "prepare">;
 
 /**
  * Finds the smallest set of optional flags whose removal from each scenario gives the program's
- * hashes. Returns them as the report's `ignored_flags` field, or {} if there is no such set.
+ * hashes. Returns them as the report's `ignored_flags` field, or {} if there is no such set, or if
+ * one of them works in a probe.
  */
 export async function findIgnoredFlags(
   lab: Lab,
   hashedRuns: readonly HashedScenario[],
+  loadProgram: () => Promise<Program>,
 ): Promise<{ ignored_flags?: string[] }> {
   const wrong = hashedRuns
     .filter(({ final }) => final?.agrees === false)
@@ -27,10 +32,39 @@ export async function findIgnoredFlags(
     // Check the short failures first, so that few simulations are wasted if the cause is something
     // else.
     const passed = hashedRuns.filter((run) => run.final?.agrees && usesOne(run));
-    if (await areHashesWithout(names, [...wrong, ...passed]))
-      return { ignored_flags: some.map(([, { flag }]) => flag) };
+    if (!(await areHashesWithout(names, [...wrong, ...passed]))) continue;
+    const scenarios = hashedRuns.map(({ scenario }) => scenario);
+    const probes = await loadUsableProbes(lab, scenarios);
+    if (await changesProbe(names, probes, await loadProgram())) return {};
+    return { ignored_flags: some.map(([, { flag }]) => flag) };
   }
   return {};
+}
+
+/** Loads the probes that use only the flags of these scenarios, since --without may exclude others. */
+async function loadUsableProbes(lab: Lab, scenarios: readonly Scenario[]): Promise<Scenario[]> {
+  const used = new Set(scenarios.flatMap(assayFlagsOf));
+  const probes = (await loadProbes(lab)).map(({ scenario }) => scenario);
+  return probes.filter((probe) => assayFlagsOf(probe).every((flag) => used.has(flag)));
+}
+
+/**
+ * Whether one of the parameters is seen to change the program's hash in a probe. A bug can make a
+ * flag that works have no effect in all of an exam's scenarios.
+ */
+async function changesProbe(
+  names: readonly string[],
+  probes: readonly Scenario[],
+  program: Program,
+): Promise<boolean> {
+  const pairs = [];
+  for (const name of names) pairs.push(...(await findTellingRuns(name, probes)));
+  if (!program.prepare(pairs.flatMap(({ scenario, plain }) => [scenario, plain]))) return false;
+  for (const { scenario, plain } of pairs) {
+    const [withFlag, withoutFlag] = [await program.hash(scenario), await program.hash(plain)];
+    if (withFlag !== null && withoutFlag !== null && withFlag !== withoutFlag) return true;
+  }
+  return false;
 }
 
 async function areHashesWithout(
@@ -75,15 +109,12 @@ export async function findIgnoredRequirements(
   required: readonly string[],
   knownHashes: ReadonlyMap<Scenario, string>,
   probes: readonly Scenario[],
-  program: Pick<HashProbe, "hash" | "prepare">,
+  program: Program,
 ): Promise<string[]> {
   const ignored: string[] = [];
   for (const [name, { flag }] of Object.entries(lab.parameters)) {
     if (!required.includes(flag.slice(2))) continue;
-    const candidates = [...knownHashes.keys(), ...probes].filter(({ query }) =>
-      query.some(([parameter]) => parameter === name),
-    );
-    const telling = await findTellingRuns(name, candidates);
+    const telling = await findTellingRuns(name, [...knownHashes.keys(), ...probes]);
     // If the program already matched Assay's hash, the flag works, and no extra run is needed.
     let hasEffect =
       telling.length === 0 ||
@@ -95,7 +126,7 @@ export async function findIgnoredRequirements(
       const actualHash = knownHashes.get(scenario) ?? (await program.hash(scenario));
       hasEffect = actualHash === null || actualHash !== (await program.hash(plain));
     }
-    if (!hasEffect) ignored.push(flag.slice(2));
+    if (!hasEffect && !(await changesProbe([name], probes, program))) ignored.push(flag.slice(2));
   }
   return ignored;
 }
@@ -108,6 +139,7 @@ async function findTellingRuns(name: string, scenarios: readonly Scenario[]) {
   const tellingRuns: { scenario: Scenario; plain: Scenario; sha256: string | null }[] = [];
   for (const scenario of scenarios) {
     if (tellingRuns.length === MAX_TRIED_SCENARIOS) break;
+    if (!scenario.query.some(([parameter]) => parameter === name)) continue;
     const plain = scenarioWithout([name], scenario);
     const sha256 = scenario.listed?.sha256 ?? (await expectedHash(scenario));
     if (plain && (await expectedHash(plain)) !== sha256)

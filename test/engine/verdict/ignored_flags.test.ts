@@ -98,9 +98,24 @@ test.each([
       const final = sha256 && { sha256, agrees: sha256 === (await hashWith(flags)) };
       return { scenario: scenarioWith(flags), final };
     });
-    expect(await findIgnoredFlags(zab, await Promise.all(hashed))).toEqual({ ignored_flags });
+    const program = async () => ({ hash: async () => null, prepare: () => true });
+    const found = await findIgnoredFlags(zab, await Promise.all(hashed), program);
+    expect(found).toEqual({ ignored_flags });
   },
 );
+
+test.each([
+  ["changes the probe's hash", OUTAGE, { hash: ({ flags }) => flags }, undefined],
+  ["doesn't change it", OUTAGE, { hash: () => "same" }, ["--outage"]],
+  ["can't be probed", OUTAGE, { prepare: () => false }, ["--outage"]],
+  ["has no probe", PARTITION, { hash: () => expect.unreachable() }, ["--partition"]],
+])("a flag without effect in an exam is ignored unless it works: it %s", async (...row) => {
+  const [, flags, behaviour, ignored_flags] = row;
+  const final = { sha256: await hashWith(""), agrees: false };
+  const runs = [{ scenario: scenarioWith(flags), final }];
+  const program = async () => ({ prepare: () => true, ...behaviour });
+  expect(await findIgnoredFlags(zab, runs, program)).toEqual({ ignored_flags });
+});
 
 test("a scenario has no hash without a required parameter", async () => {
   expect(await hashWithout(["seed"], scenarioWith(""))).toBeNull();
@@ -120,6 +135,15 @@ test.each([
   ["an effect in the first scenario", { hash: worksOnlyWithSeed(1) }, []],
   ["an effect in the last scenario tried", { hash: worksOnlyWithSeed(8) }, []],
   ["an effect after that", { hash: worksOnlyWithSeed(9) }, ["outage"]],
+  [
+    "an effect only in a probe, after eight cases without one",
+    {
+      known: PROBES.slice(0, 8).map((scenario) => [scenario, withoutOutage(scenario)]),
+      probes: PROBES.slice(8),
+      hash: worksOnlyWithSeed(9),
+    },
+    [],
+  ],
   ["no hash", { hash: () => null }, []],
   ["another required flag", { required: ["partition", "dump"] }, []],
   ["no scenario with the flag", { probes: [scenarioWith("")] }, []],
