@@ -21,7 +21,7 @@ import { digestText } from "../../recorded/digest_list.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
 import { formatScenarioCommand } from "../exam/examine_scenario.ts";
-import type { CommandLine } from "../options.ts";
+import { type CommandLine, parseJobs } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
 import { findDifferingRuns, hashesOfOutputs } from "../program/differing_runs.ts";
@@ -73,7 +73,10 @@ export async function simulatedCrossLab(
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
     findDifferingRuns: async (program, testCase, _, outputs) =>
       (await findUninitialisedMemoryIn(timed(program, testCase), testCase.scenario)) ??
-      findDifferingRuns(timed(program, testCase), testCase.scenario, hashesOfOutputs(outputs)),
+      findDifferingRuns(timed(program, testCase), testCase.scenario, {
+        ...hashesOfOutputs(outputs),
+        isParallel: parseJobs(commandLine) > 1,
+      }),
 
     async findIgnoredFlags(program, runs) {
       const hashProbe = {

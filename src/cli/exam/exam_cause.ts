@@ -159,7 +159,7 @@ function wrongRunsIn(results: Results): WrongRun[] {
  * explains the failures.
  */
 async function differingRunsIn(
-  { examConfig, interruption }: ExamContext,
+  { examConfig, jobs, interruption }: ExamContext,
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
   const sorted = results
@@ -170,9 +170,10 @@ async function differingRunsIn(
   const uninitialised = suspect && (await findUninitialisedMemoryIn(examConfig, suspect.scenario));
   if (uninitialised) return uninitialised;
   const shortest = sorted.find(({ listing, outcome }) => listing && isFailure(outcome));
-  const digests = shortest?.listing?.actual_sha256;
-  const differing =
-    shortest && (await findDifferingDigests(examConfig, shortest.scenario, { digests }));
+  const isParallel = jobs > 1 && results.length > 1;
+  const { actual_sha256: digests, expected_sha256 } = shortest?.listing ?? {};
+  const failed = { digests, expected: expected_sha256, isParallel };
+  const differing = shortest && (await findDifferingDigests(examConfig, shortest.scenario, failed));
   if (differing) return differing;
   // A dump that matches its printed hash shows that two runs agree. Of the other scenarios, rerun
   // the longest, which is the least likely to agree by chance.
@@ -180,5 +181,9 @@ async function differingRunsIn(
   if (unconfirmed === undefined) return null;
   const { scenario, report } = unconfirmed;
   const output = report?.actual.size_bytes === null ? "hash" : "dump";
-  return findDifferingStates(examConfig, scenario, { [output]: report?.actual.sha256 });
+  return findDifferingStates(examConfig, scenario, {
+    [output]: report?.actual.sha256,
+    expected: report?.expected.sha256,
+    isParallel,
+  });
 }

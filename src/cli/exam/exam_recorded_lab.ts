@@ -278,6 +278,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
       program,
       recordedCase,
       failed.result,
+      parseJobs(context.commandLine) > 1 && results.length > 1,
     );
     const isCounted =
       interruption.isOver ||

@@ -1,5 +1,6 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
+import { describeParallelVariation } from "../../engine/verdict/parallel_runs.ts";
 import { printedHashOf, withOnlyOutput } from "../../recorded/case_output.ts";
 import { compareDigests } from "../../recorded/digest_list.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -13,13 +14,15 @@ import type { RecordedLabContext } from "./lab_context.ts";
 
 /**
  * Checks whether the program or the reference is nondeterministic, which would make the reported
- * differences meaningless. `result` is the program's failed case.
+ * differences meaningless. `result` is the program's failed case, and `isParallel` says whether it
+ * ran alongside others.
  */
 export async function detectNondeterminism(
   context: RecordedLabContext,
   program: UserProgram,
   testCase: RecordedCase,
   result: Case,
+  isParallel = false,
 ): Promise<Exam["differing_runs"] | null> {
   // Skip this after a timeout: each rerun would time out too.
   if (result.trouble?.kind === "timed-out") return null;
@@ -37,21 +40,16 @@ export async function detectNondeterminism(
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
     const changed = await changedBetween(lab.layout, dump, again, settings);
     const output = printedHashOf(testCase, dump) === null ? "dump" : "hash";
+    const command = suspect.dumpCommand(withOnlyOutput(output, testCase));
     if (changed !== null)
-      return describeNondeterminism(
-        who,
-        output === "hash" ? "the hash" : changed.what,
-        suspect.dumpCommand(withOnlyOutput(output, testCase)),
-      );
+      return describeNondeterminism(who, output === "hash" ? "the hash" : changed.what, command);
     if (
       suspect === program &&
       (await hasTurnedCorrect(result, printedHashOf(testCase, dump) ?? dump))
     )
-      return describeNondeterminism(
-        who,
-        `the ${output}`,
-        suspect.dumpCommand(withOnlyOutput(output, testCase)),
-      );
+      return isParallel
+        ? describeParallelVariation(output, true, command)
+        : describeNondeterminism(who, `the ${output}`, command);
     if (!isDigestsFailure(result) && !result.cross?.differences.some(({ digests }) => digests))
       continue;
     const digests = await digestsOfProgram(suspect, testCase);

@@ -7,6 +7,7 @@ import {
   OUTPUT_NAMES,
   type Output,
 } from "../../engine/verdict/outputs.ts";
+import { describeParallelVariation } from "../../engine/verdict/parallel_runs.ts";
 import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
 import { readDumpOutput, readHash } from "../../engine/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -18,13 +19,24 @@ import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";
 /** How many runs are compared: two may agree by chance. */
 export const COMPARED_RUNS = 4;
 
+const VARIATIONS: Readonly<Record<OutputName, string>> = {
+  hash: "print different hashes",
+  dump: "write different dumps",
+  digests: "print different digests",
+};
+
 export type DifferingRuns = NonNullable<Exam["differing_runs"]>;
 
 /**
  * The hashes of the failed run's outputs. Reruns are compared with these too, since a rare fault
  * may not recur.
  */
-export type FailedOutputs = { readonly [Name in OutputName]?: string | null | undefined };
+export type FailedOutputs = { readonly [Name in OutputName]?: string | null | undefined } & {
+  /** The hash of the correct output, if it is known. */
+  readonly expected?: string | null | undefined;
+  /** Whether other runs may have been in progress at the same time. */
+  readonly isParallel?: boolean;
+};
 
 export function hashesOfOutputs(outputs: CaseOutputs): FailedOutputs {
   return Object.fromEntries(OUTPUT_NAMES.map((name) => [name, givenOutput(outputs, name)?.sha256]));
@@ -56,16 +68,15 @@ export async function findDifferingStates(
 ): Promise<DifferingRuns | null> {
   const { flags } = scenario;
   const hashes = await outputsOf(timed, flags);
-  const differing = reportVariation(timed, flags, "print different hashes");
-  if (new Set(hashes.map(String)).size > 1) return differing;
+  if (new Set(hashes.map(String)).size > 1) return reportVariation(timed, flags, VARIATIONS.hash);
+  const read = (execution: Execution) => readHash(execution, scenario);
+  const differing = compareWithFailed(timed, flags, "hash", await hashAll(hashes, read), failed);
   // Only the failed run had perturbed memory, which may explain the difference.
-  if (await differsFromFailed(hashes, failed.hash, (execution) => readHash(execution, scenario)))
-    return (await findUninitialisedMemoryIn(timed, scenario)) ?? differing;
+  if (differing !== null) return (await findUninitialisedMemoryIn(timed, scenario)) ?? differing;
   if (failed.dump == null || failed.dump === failed.hash) return null;
   const args = `${flags} --dump`;
-  return (await differsFromFailed(await outputsOf(timed, args), failed.dump, readDumpOutput))
-    ? reportVariation(timed, args, "write different dumps")
-    : null;
+  const dumps = await hashAll(await outputsOf(timed, args), readDumpOutput);
+  return compareWithFailed(timed, args, "dump", dumps, failed);
 }
 
 /** Detects nondeterminism by running --digests repeatedly. Skips long runs. */
@@ -83,9 +94,13 @@ export async function findDifferingDigests(
   if (step !== null)
     return reportVariation(timed, args, `first differ in ${lab.step_name} ${step}`);
   const read = async (execution: Execution) => (await readPrintedDigests(execution)).output;
-  return (await differsFromFailed(outputs.slice(0, 1), failed.digests, read))
-    ? reportVariation(timed, args, "print different digests")
-    : null;
+  return compareWithFailed(
+    timed,
+    args,
+    "digests",
+    await hashAll(outputs.slice(0, 1), read),
+    failed,
+  );
 }
 
 function reportVariation({ program }: TimedProgram, args: string, how: string): DifferingRuns {
@@ -93,20 +108,32 @@ function reportVariation({ program }: TimedProgram, args: string, how: string): 
   return { message, command: `${program} ${args}` };
 }
 
+/** Reports a difference between the failed run's output and the reruns' hashes; null if none. */
+function compareWithFailed(
+  timed: TimedProgram,
+  args: string,
+  output: OutputName,
+  reruns: readonly string[],
+  failed: FailedOutputs,
+): DifferingRuns | null {
+  if (failed[output] == null || reruns.every((sha256) => sha256 === failed[output])) return null;
+  const differing = reportVariation(timed, args, VARIATIONS[output]);
+  if (!failed.isParallel || new Set(reruns).size > 1) return differing;
+  return describeParallelVariation(output, reruns[0] === failed.expected, differing.command);
+}
+
 /**
- * Whether any rerun differs from the failed run. `read` must parse both alike, or formatting would
- * count as a difference.
+ * Hashes the reruns' readable outputs. `read` must parse them like the failed run's, or formatting
+ * would count as a difference.
  */
-async function differsFromFailed(
+async function hashAll(
   reruns: readonly Buffer[],
-  failedSha256: string | null | undefined,
   read: (execution: Execution) => Promise<Output>,
-): Promise<boolean> {
-  if (failedSha256 == null) return false;
+): Promise<string[]> {
   const outputs = await Promise.all(
     reruns.map((stdout) => read({ kind: "output", stdout, stderr: "" })),
   );
-  return outputs.some((output) => output.kind === "given" && output.sha256 !== failedSha256);
+  return outputs.flatMap((output) => (output.kind === "given" ? output.sha256 : []));
 }
 
 /** Runs the program several times and returns the outputs, or [] if any run fails. */

@@ -43,7 +43,10 @@ const MAKE_AFTERWORD = new RegExp(
 /** The line in which a wrapper says how the program ended, by the wrapper's own exit code. */
 const WRAPPER_LINES: ReadonlyMap<number | null, RegExp> = new Map([
   [1, /^signal: (?<signalText>.+)$/],
-  [2, new RegExp(String.raw`^${MAKE_FAILURE.source}.+\] (?:Error (?<code>-?\d+)|(?<signalText>.+))$`)],
+  [
+    2,
+    new RegExp(String.raw`^${MAKE_FAILURE.source}.+\] (?:Error (?<code>-?\d+)|(?<signalText>.+))$`),
+  ],
 ]);
 
 /**

@@ -263,10 +263,12 @@ export function withDumpCause(
 
 /** Suggests where to look for the source of nondeterminism when no dump reveals it. */
 export function nondeterminismAdvice(
-  { is_uninitialised }: NonNullable<Exam["differing_runs"]>,
+  { is_uninitialised, may_share_file }: NonNullable<Exam["differing_runs"]>,
   dumps: readonly (Report | null | undefined)[],
   isHashOnly = false,
 ): Block {
+  // The finding's message already names the possible causes.
+  if (may_share_file) return block("next");
   const shift = dumps
     .map((report) => report?.first_divergence?.shift)
     .find((candidate) => candidate?.kind === "inserted");
