@@ -47,6 +47,7 @@ import {
   type ProgramProbe,
   printsOwnLog,
   type ReproducibleDivergence,
+  type WrongEvent,
 } from "./program_probe.ts";
 import { endedInStep } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
@@ -59,9 +60,9 @@ import {
 import { findLongerRun, searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
 interface ObservedRun extends WrongRun {
-  readonly event: EventDifferenceDocument | null;
+  readonly event: WrongEvent | null;
   readonly step: number | null;
-  /** Set if there were no events to compare. */
+  /** Set if the program printed no events. */
   readonly log?: Extract<FirstEvent, string>;
 }
 
@@ -225,8 +226,8 @@ export class DivergenceFinder {
     const { runContext, isPending = () => false, prepare } = this.probe;
     const searched = searchedRuns(wrong, runContext);
     const observed = await this.observeAll(searched);
-    const silent = observed.filter(({ log }) => log === "silent");
-    const isUndecided = observed.every(({ log }) => log === "silent" || log === "empty");
+    const silent = observed.filter(({ event }) => event?.isLogEmpty);
+    const isUndecided = observed.every(({ log }) => log === "empty");
     const longer = isUndecided ? findLongerRun(wrong, silent) : undefined;
     if (longer && !searched.includes(longer) && !isPending() && prepare([])) {
       searched.push(longer);
@@ -235,10 +236,10 @@ export class DivergenceFinder {
     const unread = observed.find(({ log }) => log === "none");
     if (unread && lacks(this.capabilities, "events") && !without.includes("events") && prepare([]))
       this.hasOwnLog = await printsOwnLog(this.probe, unread.scenario);
-    // Drop the silent runs if the program has events, or a log would say that theirs are correct.
-    const usable = observed.filter(({ log }) => log !== "silent" || !this.hasEvents);
-    for (const run of isPending() ? [] : usable)
-      this.group(run, await this.findRunDivergences(run));
+    for (const run of isPending() ? [] : observed) {
+      const event = this.hasEvents ? run.event : null;
+      this.group(run, await this.findRunDivergences({ ...run, event }));
+    }
     if (!isPending() && !hasSmallBudget(runContext))
       await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
     // Request a job's shorter runs right away, unless pending digests or events are likely to
@@ -269,6 +270,7 @@ export class DivergenceFinder {
     }
     for (const [run, event] of isPending?.() ? [] : events) {
       if (typeof event === "string" || !event?.deadline) continue;
+      if (event.isLogEmpty && !this.hasEvents) continue;
       const divergence = eventDivergence(run.scenario.lab, event);
       this.group(run, [{ divergence, command: `${program} ${run.scenario.flags} --events` }]);
     }
@@ -345,8 +347,9 @@ export class DivergenceFinder {
       ? "none"
       : await this.probe.firstEvent(run.scenario);
     const step = await run.firstWrongStep();
-    if (firstEvent === "empty" || firstEvent === "silent")
-      return { ...run, event: null, step, log: firstEvent };
+    if (firstEvent === "empty") return { ...run, event: null, step, log: "empty" };
+    if (firstEvent !== "none" && firstEvent?.isLogEmpty)
+      return { ...run, event: firstEvent, step, log: "empty" };
     if (firstEvent !== "none" || !this.probe.isPending?.())
       this.capabilities = withFlagResult(this.capabilities, "events", firstEvent === "none");
     if (firstEvent !== "none") return { ...run, event: firstEvent, step };

@@ -27,14 +27,18 @@ export interface ProgramProbe extends HashProbe {
 
 /**
  * The first wrong event; null if all are correct. `none` means that the program has no event log.
- * An empty log doesn't show whether it has one: `empty` if a correct run has no events either,
- * otherwise `silent`.
+ * `empty` means that the run has no events, so support is unknown.
  */
-export type FirstEvent = EventDifferenceDocument | "none" | "empty" | "silent" | null;
+export type FirstEvent = WrongEvent | "none" | "empty" | null;
+
+export type WrongEvent = EventDifferenceDocument & {
+  /** Set if the program logged nothing. The event is missing only if it supports --events. */
+  readonly isLogEmpty?: true;
+};
 
 export function toFirstEvent({ listing, first_difference }: EventsReport): FirstEvent {
   if (listing.lines > 0) return first_difference;
-  return first_difference === null ? "empty" : "silent";
+  return first_difference === null ? "empty" : { ...first_difference, isLogEmpty: true };
 }
 
 /** Whether a program supports --events, but prints a format other than Assay's. */

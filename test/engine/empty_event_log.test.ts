@@ -54,8 +54,9 @@ test.each([
   async (_, lengths, minSteps, runs, hasEvents) => {
     const { read, commands, finder } = await search(lengths, minSteps);
     expect([read, finder.hasEvents]).toEqual([runs, hasEvents]);
-    const command = expect.stringMatching(`--rounds ${runs.at(-1)} .* --events$`);
-    expect(commands).toEqual(hasEvents ? [command] : []);
+    // Once the program is known to have events, an empty log shows a missing one.
+    const shownBy = runs.map((steps) => expect.stringMatching(`--rounds ${steps} .* --events$`));
+    expect(commands.toSorted()).toEqual(hasEvents ? shownBy : []);
   },
 );
 

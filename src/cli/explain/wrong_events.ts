@@ -24,7 +24,7 @@ export async function findWrongEvents(
   for (const { name, scenario } of cases) {
     const event = isInTime() ? await firstEventIn(examConfig, scenario) : "none";
     if (event === "none") break;
-    if (event === "silent") continue;
+    if (event !== "empty" && event?.isLogEmpty) continue;
     log("events", "comparing the event logs");
     if (event === null || event === "empty") continue;
     const hasDigests = capabilities["digests"] === "offered";
