@@ -85,7 +85,7 @@ function programFaultBlocks(exam: Exam): Block[] {
   return [
     ...(exam.cross?.differing_runs ?? []).flatMap((runs) => [
       block("cause", describeDifferingRuns(runs)),
-      block("run twice", withDumpHashed(runs.command)),
+      block("run twice", runs.may_share_file ? null : withDumpHashed(runs.command)),
     ]),
     block("flags", ...describeIgnoringPorts(exam)),
   ];

@@ -110,13 +110,13 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
  */
 function observationBlocks({ exam, lead, failure, hasCaseCause }: Answer): Block[] {
   if (exam.differing_runs === undefined) return [block("flags", ...describeMissingFlags(exam))];
-  const { message, command } = exam.differing_runs;
+  const { message, command, may_share_file } = exam.differing_runs;
   const { causes } = hasCaseCause && failure ? reportSummaryOf(failure) : lead;
   return [
     causes.length > 0
       ? block("wrong", message)
       : { ...block("cause", message), painted: [0, "cause"] },
-    block("run twice", withDumpHashed(command)),
+    block("run twice", may_share_file ? null : withDumpHashed(command)),
   ];
 }
 

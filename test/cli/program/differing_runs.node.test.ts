@@ -72,7 +72,9 @@ testRows(2, [
   ]);
   expect(code, stdout).toBe(1);
   expect(stdout).toContain(text);
-  expect(stdout.includes("--jobs 1")).toBe(!stdout.includes(SORT_KEYS));
+  expect(stdout.includes("--jobs 1")).toBe(text !== SORT_KEYS);
+  for (const line of [SORT_KEYS, "run twice"])
+    expect(stdout.includes(line)).toBe(text === SORT_KEYS);
 });
 
 test("a custom lab suspects a shared file too", async () => {
