@@ -44,10 +44,10 @@ import {
 } from "./divergence_context.ts";
 import {
   type FirstEvent,
+  type FirstWrongEvent,
   type ProgramProbe,
   printsOwnLog,
   type ReproducibleDivergence,
-  type WrongEvent,
 } from "./program_probe.ts";
 import { endedInStep } from "./shorter_runs/choose_runs.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
@@ -60,7 +60,7 @@ import {
 import { findLongerRun, searchedRuns, TIMER_RUNS, type WrongRun } from "./wrong_runs.ts";
 
 interface ObservedRun extends WrongRun {
-  readonly event: WrongEvent | null;
+  readonly event: FirstWrongEvent | null;
   readonly step: number | null;
   /** Set if the program printed no events. */
   readonly log?: Extract<FirstEvent, string>;

@@ -29,9 +29,9 @@ export interface ProgramProbe extends HashProbe {
  * The first wrong event; null if all are correct. `none` means that the program has no event log.
  * `empty` means that the run has no events, so support is unknown.
  */
-export type FirstEvent = WrongEvent | "none" | "empty" | null;
+export type FirstEvent = FirstWrongEvent | "none" | "empty" | null;
 
-export type WrongEvent = EventDifferenceDocument & {
+export type FirstWrongEvent = EventDifferenceDocument & {
   /** Set if the program logged nothing. The event is missing only if it supports --events. */
   readonly isLogEmpty?: true;
 };

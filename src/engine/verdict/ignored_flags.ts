@@ -41,7 +41,7 @@ export async function findIgnoredFlags(
   return {};
 }
 
-/** Loads the probes that use only the flags of these scenarios, since --without may exclude others. */
+/** Loads the probes that use only these scenarios' flags, since --without may exclude others. */
 async function loadUsableProbes(lab: Lab, scenarios: readonly Scenario[]): Promise<Scenario[]> {
   const used = new Set(scenarios.flatMap(assayFlagsOf));
   const probes = (await loadProbes(lab)).map(({ scenario }) => scenario);

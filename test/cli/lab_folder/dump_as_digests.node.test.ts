@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { runCli, script, temporaryFolder } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 
-/** Tests a program that ignores --digests, and whose dump sometimes reads as a step and a digest. */
+/** Tests a program that ignores --digests, and whose dump may read as a step and a digest. */
 
 const folder = temporaryFolder();
 const [ignoring, port] = ["a.sh", "b.sh"].map((name) => script(folder, name, 'echo "$1 degrees"'));
