@@ -5,6 +5,7 @@ import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type FolderLock, withFolderLock } from "../lab_folder/folder_lock.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
+import { isServedLab } from "../lab_folder/lab_option.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
 import { type Addition, addCases, readCaseTableBytes } from "./add_cases.ts";
@@ -22,9 +23,13 @@ export async function keepFindings(
   runContext: RunContext,
 ): Promise<ReadonlyMap<string, string>> {
   const { context } = plan;
-  const findings = exams.flatMap(({ cases, random }) =>
-    (random?.found ?? []).filter((_, i) => cases[i]?.report !== null).map(({ flags }) => flags),
-  );
+  const { findings, skipped } = listFindings(exams);
+  for (const flags of skipped)
+    notice(
+      `assay random: --keep skipped ${flags || "the run without flags"}: the reference has no dump for it`,
+    );
+  if (findings.length === 0 && exams.some(({ differing_runs }) => differing_runs))
+    notice("assay random: --keep added no cases: the output varies between runs");
   if (findings.length === 0) return new Map();
   const keep = async (lock: FolderLock) => {
     const addition = await planAddition(context, findings);
@@ -38,6 +43,31 @@ export async function keepFindings(
     await printLinesToAdd(context, findings, error as Error);
     return new Map();
   }
+}
+
+/** Whether --keep would add any case to the lab. */
+export async function hasNewFindings(
+  { context }: RandomPlan,
+  exams: readonly Exam[],
+): Promise<boolean> {
+  const { findings } = listFindings(exams);
+  if (findings.length === 0 || isServedLab(context.folder)) return false;
+  return planAddition(context, findings).then(
+    ({ newCases }) => newCases.length > 0,
+    // --keep can't extend a table that it can't read.
+    () => false,
+  );
+}
+
+/** Lists the failing flags. Those for which the reference has no dump are `skipped`. */
+function listFindings(exams: readonly Exam[]): Record<"findings" | "skipped", string[]> {
+  const findings = new Set<string>();
+  const skipped = new Set<string>();
+  for (const { cases, random } of exams) {
+    for (const [i, { flags }] of (random?.found ?? []).entries())
+      (cases[i]?.trouble?.kind === "oracle" ? skipped : findings).add(flags);
+  }
+  return { findings: [...findings], skipped: [...skipped] };
 }
 
 async function planAddition(
@@ -59,7 +89,7 @@ function nameNewCases(
   const taken = new Set(oldCases.map(({ name }) => name.toLowerCase()));
   const newCases: RecordedCase[] = [];
   let number = 1;
-  for (const flags of new Set(findings)) {
+  for (const flags of findings) {
     if (oldCases.some((oldCase) => oldCase.flags === flags)) continue;
     while (taken.has(`random-${number}`)) number++;
     newCases.push({ name: `random-${number++}`, flags });

@@ -29,7 +29,7 @@ import { EXIT, exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
-import { keepFindings } from "./keep_findings.ts";
+import { hasNewFindings, keepFindings } from "./keep_findings.ts";
 import { runRandomFlags } from "./random_runs.ts";
 
 const OPTIONS = [
@@ -82,14 +82,14 @@ export async function randomRecordedLab(
   for (const i of programs.keys()) {
     exams.push(await examOfRuns(plan, randomRuns, i, commandLine.text("seed") ?? "1"));
   }
-  const storedNames = commandLine.has("keep")
-    ? await keepFindings(plan, exams, interruption.runContext)
-    : null;
+  const keeping = commandLine.has("keep")
+    ? { savedCases: await keepFindings(plan, exams, interruption.runContext) }
+    : { isKeepUseful: await hasNewFindings(plan, exams) };
   const named = programs.map(({ name }, i) => ({
     name,
     exam: { ...(exams[i] as Exam), ...interruptionFields(interruption) },
   }));
-  writeExams(commandLine, named, (paint) => renderRandomText(named, storedNames, paint));
+  writeExams(commandLine, named, (paint) => renderRandomText(named, keeping, paint));
   return exitCodeOf(...named.map(({ exam }) => exam));
 }
 

@@ -21,13 +21,20 @@ interface ExaminedProgram {
   readonly exam: Exam;
 }
 
+interface KeepStatus {
+  /** Maps flags to the names of the cases that --keep saved. */
+  readonly savedCases?: ReadonlyMap<string, string>;
+  /** Whether a rerun with --keep would add a case. */
+  readonly isKeepUseful?: boolean;
+}
+
 /**
  * Renders random runs of one or more programs: the smallest flags for each kind of failure, then
- * the totals. `savedCases` maps flags to the names of saved cases; null without --keep.
+ * the totals.
  */
 export function renderRandomText(
   programs: readonly ExaminedProgram[],
-  savedCases: ReadonlyMap<string, string> | null,
+  { savedCases, isKeepUseful }: KeepStatus,
   paint = UNPAINTED,
 ): string {
   const prefixOf = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
@@ -60,8 +67,7 @@ export function renderRandomText(
     return random === undefined ? "" : `${prefixOf(program)}${totalsOf(random, paint)}`;
   });
   if (programs.length > 1) totals.push(describePassedPrograms(programs));
-  const isKeepable = savedCases === null && programs.some(({ exam }) => exam.cases.length > 0);
-  const next = isKeepable ? ["Rerun with --keep to add these flags to the lab's cases."] : [];
+  const next = isKeepUseful ? ["Rerun with --keep to add these flags to the lab's cases."] : [];
   const remarks =
     programs.length > 1
       ? adviceLines(programs)

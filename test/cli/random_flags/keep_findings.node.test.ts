@@ -64,6 +64,40 @@ test.each([
   });
 });
 
+/** Compares two programs on `--n 8` and `--n 9`. The lab already has the latter. */
+function compare(lab: string, reference: string, program: string, ...more: string[]) {
+  const programs = ["--reference", programWith(reference), "--program", programWith(program)];
+  return runCli(["random", "--lab", lab, ...programs, ...more, "--", "--n", "8..9"]);
+}
+
+const failingOn = (n: number, failure: string) => `[ "$2" != ${n} ] || ${failure}; ${CORRECT}`;
+
+test.each([
+  ["crashes", "kill -SEGV $$"],
+  ["prints nothing", "exit 0"],
+])("--keep is advised and adds a case in which only the program %s", async (_, failure) => {
+  const lab = await recordLab();
+  const program = failingOn(8, failure);
+  expect((await compare(lab, CORRECT, program)).stdout).toContain("Rerun with --keep");
+  expect((await compare(lab, CORRECT, program, "--keep")).stdout).toContain("as case random-1");
+  const exam = (body: string) => runCli(["exam", "--lab", lab, "--program", programWith(body)]);
+  expect([(await exam(CORRECT)).code, (await exam(program)).code]).toEqual([0, 2]);
+});
+
+test.each([
+  [failingOn(8, "exit 3"), CORRECT, /--keep skipped --n 8: the reference has no dump for it\n/],
+  [CORRECT, "echo $$", /--keep added no cases: the output varies between runs\n/],
+  [CORRECT, failingOn(9, "echo x"), /kept +as case nine\n/],
+])("--keep isn't advised if it would add nothing, and says why: %#", async (...row) => {
+  const [reference, program, reason] = row;
+  const lab = await recordLab();
+  const before = readFolder(lab);
+  expect((await compare(lab, reference, program)).stdout).not.toContain("--keep");
+  const { code, stdout, stderr } = await compare(lab, reference, program, "--keep");
+  expect([code, stdout + stderr]).toEqual([1, expect.stringMatching(reason)]);
+  expect(readFolder(lab)).toEqual(before);
+});
+
 test("--keep follows a symlink, keeps permissions, and adds a case only once", async () => {
   const lab = await recordLab();
   const shared = join(temporaryFolder(), "shared.tsv");
