@@ -1,4 +1,4 @@
-import type { Lab, RunbookRow } from "../labs/lab.ts";
+import type { Lab, RunbookRow, Scenario } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 import type { SkippedSearch } from "./dump/budget.ts";
@@ -126,6 +126,7 @@ export interface Finding {
    */
   readonly effects?: {
     readonly scenario: string | null;
+    readonly parameters: Scenario["parameters"];
     readonly departure: BugDivergence;
     readonly harm: Harm | null;
   };

@@ -75,7 +75,8 @@ export async function withEffects<D extends Diagnosis>(
   try {
     const { departure, harm } = await effectsOfBug(scenario, name, options);
     if (departure === null) return diagnosis;
-    const effects = { scenario: scenario.listed?.id ?? null, departure, harm };
+    const { listed, parameters } = scenario;
+    const effects = { scenario: listed?.id ?? null, parameters, departure, harm };
     return { ...diagnosis, findings: [{ ...first, effects }, ...others] };
   } catch (error) {
     // Omit the effects if the mutation produces a dump but aborts when its events are read.

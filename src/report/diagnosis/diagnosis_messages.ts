@@ -90,7 +90,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
 
 export function effectsDocument(
   lab: Lab,
-  { scenario, departure, harm }: NonNullable<Finding["effects"]>,
+  { scenario, parameters, departure, harm }: NonNullable<Finding["effects"]>,
   bugs: readonly Bug[],
 ): Pick<FindingDocument, "departure" | "harm"> {
   const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
@@ -100,6 +100,7 @@ export function effectsDocument(
   return {
     departure: {
       scenario,
+      ...(scenario === null && { parameters }),
       step,
       first,
       is_lasting,

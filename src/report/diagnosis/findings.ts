@@ -17,6 +17,19 @@ export function reproducingFindings(report: Pick<Report, "diagnosis"> | null): F
   return (report?.diagnosis?.findings ?? []).filter(isReproducing);
 }
 
+/** Whether a cause's effects were simulated in the run of this report. */
+export function isDepartureOf(
+  departure: FindingDocument["departure"],
+  report: Pick<Report, "scenario" | "parameters"> | null | undefined,
+): boolean {
+  if (departure === undefined || departure.scenario !== report?.scenario) return false;
+  // Scenarios outside the suites have no id.
+  return (
+    departure.scenario !== null ||
+    JSON.stringify(departure.parameters) === JSON.stringify(report.parameters)
+  );
+}
+
 export function hasProtocolCause(report: Pick<Report, "diagnosis"> | null): boolean {
   return reproducingFindings(report).some(({ kind }) => kind === "protocol");
 }
