@@ -75,7 +75,7 @@ export async function runCrossExam<TCase extends NamedCase>(
     large_run,
     stale_entries: [...(checked?.stale ?? [])],
   };
-  const concluded = await explainCross(examiner, results, interruption, check);
+  const concluded = await explainCross(examiner, results, interruption, { check });
   const code = writeCrossExam(
     commandLine,
     examiner,

@@ -1,40 +1,45 @@
 import { lacks } from "../../engine/verdict/capabilities.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam, GroupDifference, Split } from "../../report/exam/exam.ts";
-import type { NamedCase } from "../exam/cases.ts";
+import type { NamedCase, ShrunkFailure } from "../exam/cases.ts";
+import type { ExaminedCase } from "../exam/examine.ts";
+import { listAllRuns } from "../exam/shrunk_failures.ts";
 import type { Interruption } from "../interruption.ts";
 import type { CrossExaminer } from "./cross_examiner.ts";
 import type { CrossFindings, DifferingPair } from "./cross_lab.ts";
-import { compareEventLogs, type LoggingProgram } from "./event_logs.ts";
+import { compareEventLogs, type LogFindings, type LoggingProgram } from "./event_logs.ts";
 
-/**
- * Explains why a cross exam's programs differ. May rerun them, but never changes an outcome.
- * `check` applies the known-failing list to a result.
- */
+interface ExplainOptions<TCase> {
+  /** Applies the known-failing list to a result. */
+  readonly check?: (result: Case) => Case;
+  /** The failures that a random run shrank. Their originals are among the results. */
+  readonly shrunk?: readonly ShrunkFailure<TCase>[];
+}
+
+/** Explains why a cross exam's programs differ. May rerun them, but never changes an outcome. */
 export async function explainCross<TCase extends NamedCase>(
   examiner: CrossExaminer<TCase>,
   results: ReadonlyMap<TCase, Case>,
   interruption: Interruption,
-  check = (result: Case) => result,
+  { check = (result) => result, shrunk = [] }: ExplainOptions<TCase>,
 ): Promise<CrossFindings> {
   const { lab, programs } = examiner;
   const isSteady = (name: string) => !examiner.differingRuns.some((runs) => runs.name === name);
-  const pairs = differingPairs(results)
+  const examined = [...results].map(([testCase, result]) => ({ testCase, result }));
+  const pairs = differingPairs(listAllRuns(examined, shrunk))
     // n - 1 pairs are enough to tell n programs apart.
     .slice(0, programs.length - 1)
     .filter(({ from, name }) => isSteady(from) && isSteady(name));
-  const labFindings = await lab.conclude?.(examiner, results, pairs, interruption);
-  const notes = [...(labFindings?.notes ?? [])];
+  const labFindings = await lab.conclude?.(examiner, results, shrunk, pairs, interruption);
+  const notes: string[] = [];
   const logs: NonNullable<CrossMembers["logs"]> = [];
   const lacking = new Set<string>();
-  const named = (name: string): LoggingProgram[] =>
-    programs.filter((program) => program.name === name);
-  for (const pair of lab.settings.without.includes("events") ? [] : pairs) {
-    const testCase = runToLog(examiner, pair, labFindings?.cross.splits ?? []);
-    const [odd] = named(pair.name);
-    if (interruption.isOver || odd === undefined || testCase.input !== undefined) continue;
-    const compared = await compareEventLogs(pair.peers.flatMap(named), odd, testCase);
-    // Discard the comparison if Ctrl-C killed the programs.
-    if (interruption.isOver) continue;
+  for (const pair of pairs) {
+    const split = labFindings?.cross.splits?.find(({ difference }) => isOfPair(difference, pair));
+    const runs = listRunsToLog(examiner, pair, split, shrunk[0]);
+    const compared = await compareLogsOfPair(examiner, pair, runs, interruption);
+    if (labFindings && !split && compared.difference?.line == null)
+      notes.push(...describeMissingSplit(examiner, pair));
     if (compared.difference) logs.push(compared.difference);
     if (compared.note) notes.push(compared.note);
     for (const name of compared.lacking) lacking.add(name);
@@ -70,29 +75,72 @@ function findProgramsWithoutDump<TCase extends NamedCase>(
 }
 
 /**
- * Picks the run for comparing event logs: a differing published scenario, else the shortened run,
- * else the first differing case.
+ * Picks the runs for comparing event logs: the example and then its original, else a differing
+ * published scenario, else the shortened run, else the first differing case.
  */
-function runToLog<TCase extends NamedCase>(
+function listRunsToLog<TCase extends NamedCase>(
   { lab }: CrossExaminer<TCase>,
-  { name, from, cases }: DifferingPair<TCase>,
-  splits: readonly Split[],
-) {
+  { cases }: DifferingPair<TCase>,
+  split: Split | undefined,
+  example: ShrunkFailure<TCase> | undefined,
+): RecordedCase[] {
+  if (example && cases[0].isExample)
+    return [...new Set([example.testCase, example.original])].map((run) => lab.caseOf(run));
   const published = cases.find(({ isPublished }) => isPublished);
-  const { flags } = splits.find(({ difference }) => isOfPair(difference, from, name)) ?? {};
-  if (published === undefined && flags !== undefined) return { name: "", flags };
-  return lab.caseOf((published ?? cases[0]).testCase);
+  if (published === undefined && split?.flags !== undefined)
+    return [{ name: "", flags: split.flags }];
+  return [lab.caseOf((published ?? cases[0]).testCase)];
 }
 
-function isOfPair(difference: GroupDifference, ...names: readonly string[]): boolean {
-  return names.includes(difference.from) && names.includes(difference.name);
+/**
+ * Compares a pair's event logs in the first of `runs`. If they are equal, returns the difference in
+ * a later run instead, because shrinking may have removed the events that reveal the bug.
+ */
+async function compareLogsOfPair<TCase extends NamedCase>(
+  { lab, programs }: CrossExaminer<TCase>,
+  pair: DifferingPair<TCase>,
+  runs: readonly RecordedCase[],
+  interruption: Interruption,
+): Promise<LogFindings> {
+  const named = (name: string): LoggingProgram[] =>
+    programs.filter((program) => program.name === name);
+  const [odd] = named(pair.name);
+  let first: LogFindings | undefined;
+  for (const run of lab.settings.without.includes("events") ? [] : runs) {
+    if (interruption.isOver || odd === undefined || run.input !== undefined) break;
+    const compared = await compareEventLogs(pair.peers.flatMap(named), odd, run);
+    // Discard the comparison if Ctrl-C killed the programs.
+    if (interruption.isOver) break;
+    if (compared.difference?.line != null) return compared;
+    first ??= compared;
+    if (compared.difference === undefined) break;
+  }
+  return first ?? { lacking: [] };
 }
 
-/** Lists the pairs of programs that differ, the most frequent first. */
+/** Notes that shorter runs didn't find the step, unless the digests show it. */
+function describeMissingSplit<TCase extends NamedCase>(
+  { lab, capabilities }: CrossExaminer<TCase>,
+  { from, name, cases }: DifferingPair<TCase>,
+): string[] {
+  if (cases.some(({ digests }) => digests) || !cases.some(({ hasOtherHash }) => hasOtherHash))
+    return [];
+  const mayAddDigests = lacks(capabilities, "digests") && !lab.settings.without.includes("digests");
+  const advice = mayAddDigests ? "; add --digests to both" : "";
+  return [
+    `shorter runs didn't reveal the ${lab.stepName} where ${from} and ${name} diverge${advice}`,
+  ];
+}
+
+function isOfPair(difference: GroupDifference, { from, name }: DifferingPair<unknown>): boolean {
+  return [from, name].includes(difference.from) && [from, name].includes(difference.name);
+}
+
+/** Lists the pairs of programs that differ: those of the example first, then the most frequent. */
 function differingPairs<TCase extends NamedCase>(
-  results: ReadonlyMap<TCase, Case>,
+  results: readonly ExaminedCase<TCase>[],
 ): DifferingPair<TCase>[] {
-  const all = [...results].flatMap(([testCase, { outcome, cross }]) => {
+  const all = results.flatMap(({ testCase, result: { outcome, cross, is_example } }) => {
     if (
       outcome !== "failed" ||
       cross === undefined ||
@@ -106,10 +154,11 @@ function differingPairs<TCase extends NamedCase>(
       peers: cross.groups[0] ?? [],
       hasOtherHash: hashOf(difference.from) !== hashOf(difference.name),
       isPublished: cross.baseline?.provenance === "published",
+      isExample: is_example === true,
     }));
   });
   const byPair = Map.groupBy(all, ({ from, name }) => JSON.stringify([from, name].sort()));
   return [...byPair.values()]
-    .sort((a, b) => b.length - a.length)
+    .sort((a, b) => Number(b[0]?.isExample) - Number(a[0]?.isExample) || b.length - a.length)
     .flatMap(([first, ...others]) => (first ? { ...first, cases: [first, ...others] } : []));
 }

@@ -8,6 +8,7 @@ import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../report/exam/exam.ts";
+import type { ShrunkFailure } from "../exam/cases.ts";
 import type { Planner } from "../exam/planned_runs.ts";
 import type { NamedProgram } from "../exam/program_names.ts";
 import type { Interruption } from "../interruption.ts";
@@ -60,9 +61,10 @@ export interface CrossLab<TCase> {
   conclude?(
     runner: CrossRunner<TCase>,
     results: ReadonlyMap<TCase, Case>,
+    shrunk: readonly ShrunkFailure<TCase>[],
     pairs: readonly DifferingPair<TCase>[],
     interruption: Interruption,
-  ): Promise<CrossFindings>;
+  ): Promise<Omit<CrossFindings, "notes">>;
   /** Explains these programs' wrong published hashes, without running them. */
   findWrongPorts?(
     names: readonly string[],
@@ -103,6 +105,7 @@ export interface DifferingCase<TCase> extends GroupDifference {
   readonly testCase: TCase;
   readonly hasOtherHash: boolean;
   readonly isPublished: boolean;
+  readonly isExample: boolean;
 }
 
 export interface CrossFindings

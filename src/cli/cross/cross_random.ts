@@ -4,11 +4,12 @@ import type { Lab } from "../../labs/lab.ts";
 import type { FailoverPlan } from "../../labs/parts/failover_plan.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";
-import { joinedNotes, type ResultRow } from "../exam/examine.ts";
+import type { ExaminedCase, ResultRow } from "../exam/examine.ts";
 import { requireFailoverFlag } from "../exam/failovers.ts";
 import { customLabPlanner, type Planner, withEveryOutput } from "../exam/planned_runs.ts";
 import { notesOnUndrawnFlags } from "../exam/random_planner.ts";
-import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
+import { shrink } from "../exam/shrink.ts";
+import { listReportedCases, shrinkFirstFailures } from "../exam/shrunk_failures.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
 import { type CommandLine, parseJobs } from "../options.ts";
@@ -20,6 +21,7 @@ import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
+import type { CrossFindings } from "./cross_lab.ts";
 import { folderCrossLab } from "./cross_recorded_lab.ts";
 import { simulatedCrossLab } from "./cross_simulated.ts";
 
@@ -59,7 +61,7 @@ export async function crossRandomScenarios(
     "at least one program",
   );
   const results = await examiner.examineAll(plan, schedule);
-  const cases = await shrinkFailures(examiner, results, async ({ name, scenario }, fails) => ({
+  const simplify: Simplifier<SuiteCase> = async ({ name, scenario }, fails) => ({
     name,
     scenario: await shrink(
       scenario,
@@ -67,14 +69,14 @@ export async function crossRandomScenarios(
       (simpler) => fails({ name, scenario: simpler }),
       failovers,
     ),
-  }));
-  const not_run = plan.size - cases.length;
-  const findings = await explainCross(examiner, results, interruption);
+  });
+  const findings = await shrinkAndExplain(examiner, results, simplify, interruption);
+  const not_run = plan.size - results.size;
   const notes = [...findings.notes, ...undrawn];
   return writeCrossExam(
     commandLine,
     examiner,
-    { ...findings, suite, cases, not_run, notes, isRandom: true },
+    { ...findings, suite, not_run, notes, isRandom: true },
     interruption,
   );
 }
@@ -115,18 +117,17 @@ export async function crossRandomFlags(
     }
     return !shouldStopAfter([...batchResults.values()]);
   });
-  const cases = await shrinkFailures(examiner, results, async ({ drawn }, fails) =>
-    caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
-  );
+  const simplify: Simplifier<DrawnCase> = async ({ drawn }, fails) =>
+    caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler))));
+  const findings = await shrinkAndExplain(examiner, results, simplify, interruption);
   const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
   const note = `every program rejected the flags in ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
   const suite = `random --seed ${context.commandLine.text("seed") ?? "1"}`;
-  const findings = await explainCross(examiner, results, interruption);
   const notes = [...findings.notes, ...(refused.length === 0 ? [] : [note])];
   return writeCrossExam(
     context.commandLine,
     examiner,
-    { ...findings, suite, cases, not_run: 0, notes, isRandom: true },
+    { ...findings, suite, not_run: 0, notes, isRandom: true },
     interruption,
   );
 }
@@ -147,31 +148,40 @@ function isRefusedByAll({ cross }: Case): boolean {
   return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "refused");
 }
 
-/** Replaces the first failures by simpler cases that split the programs into the same groups. */
-async function shrinkFailures<TCase extends NamedCase>(
+type Simplifier<TCase> = (
+  testCase: TCase,
+  fails: (simpler: TCase) => Promise<boolean>,
+) => Promise<TCase>;
+
+/** Shrinks the first failures, and explains why the programs differ in the shortest of them. */
+async function shrinkAndExplain<TCase extends NamedCase>(
   examiner: CrossExaminer<TCase>,
   results: ReadonlyMap<TCase, Case>,
-  simplify: (testCase: TCase, fails: (simpler: TCase) => Promise<boolean>) => Promise<TCase>,
-): Promise<Case[]> {
-  const shrunk = new Map(results);
-  const failures = [...results].filter(([, { outcome }]) => outcome === "failed");
-  for (const [testCase, { name, cross }] of failures.slice(0, MAX_SHRUNK_FAILURES)) {
-    const sameFailureIn = async (simpler: TCase): Promise<Case | null> => {
-      const result = await examiner.examine(simpler);
-      return result?.outcome === "failed" &&
-        JSON.stringify(result.cross?.groups) === JSON.stringify(cross?.groups)
-        ? result
-        : null;
-    };
-    const result = await sameFailureIn(
-      await simplify(testCase, async (simpler) => (await sameFailureIn(simpler)) !== null),
-    );
-    if (result === null || result.cross?.flags === cross?.flags) continue;
-    const note = joinedNotes(
-      `shrunk from ${cross?.flags} to ${result.cross?.flags || "no flags"}`,
-      result.note,
-    );
-    shrunk.set(testCase, { ...result, name, note });
-  }
-  return [...shrunk.values()];
+  simplify: Simplifier<TCase>,
+  interruption: Interruption,
+): Promise<CrossFindings & { readonly cases: Case[] }> {
+  const drawn = [...results].map(([testCase, result]) => ({ testCase, result }));
+  const shrunk = await shrinkFirstFailures(drawn, {
+    flagsOf: (testCase) => examiner.lab.caseOf(testCase).flags,
+    describeOrigin: (before, after) => `shrunk from ${before} to ${after || "no flags"}`,
+    simplify: (failure) => findSimplerFailure(examiner, failure, simplify),
+  });
+  const findings = await explainCross(examiner, results, interruption, { shrunk });
+  return { ...findings, cases: listReportedCases(drawn, shrunk) };
+}
+
+/** Finds a simpler case that splits the programs into the same groups. */
+async function findSimplerFailure<TCase extends NamedCase>(
+  examiner: CrossExaminer<TCase>,
+  failure: ExaminedCase<TCase>,
+  simplify: Simplifier<TCase>,
+): Promise<ExaminedCase<TCase> | null> {
+  const groups = JSON.stringify(failure.result.cross?.groups);
+  const failsAlike = (result: Case | null): result is Case =>
+    result?.outcome === "failed" && JSON.stringify(result.cross?.groups) === groups;
+  const testCase = await simplify(failure.testCase, async (simpler) =>
+    failsAlike(await examiner.examine(simpler)),
+  );
+  const result = await examiner.examine(testCase);
+  return failsAlike(result) ? { testCase, result } : null;
 }

@@ -107,12 +107,11 @@ export async function simulatedCrossLab(
       return all.size === 0 ? {} : { ignored_flags: [...all] };
     },
 
-    async conclude(runner, results, pairs, interruption) {
-      const { splits, notes } = await searchSplits(runner, pairs, commandLine, interruption);
-      const odd = await examineOddPrograms(lab, commandLine, runner, results, interruption);
+    async conclude(runner, results, shrunk, pairs, interruption) {
+      const splits = await searchSplits(runner, pairs, commandLine, interruption);
+      const odd = await examineOddPrograms(lab, commandLine, runner, results, shrunk, interruption);
       return {
         cross: { ...(splits.length > 0 && { splits }), ...(odd.length > 0 && { odd }) },
-        notes,
         ...(auto && {
           auto: describeChoice(auto, [...results.keys()], runner.capabilities, settings.without),
         }),

@@ -1,14 +1,14 @@
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
 import { knownCapabilities, summarizeTally } from "../../engine/verdict/decide_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Case, OddProgram } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { isBad } from "../../report/exam/summary.ts";
-import type { SuiteCase } from "../exam/cases.ts";
-import { concludeExam } from "../exam/conclude_exam.ts";
+import type { ShrunkFailure, SuiteCase } from "../exam/cases.ts";
+import { shrinkAndConclude } from "../exam/conclude_shrunk.ts";
 import { examineAll, planProgram, resultsForProgram } from "../exam/examine.ts";
 import { buildExamConfig, examinerOf } from "../exam/examine_scenario.ts";
+import { createShrinker } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, parseJobs } from "../options.ts";
 import { checkerOf } from "../oracles/oracles.ts";
@@ -24,13 +24,13 @@ export async function examineOddPrograms(
   commandLine: CommandLine,
   runner: CrossRunner<SuiteCase>,
   results: ReadonlyMap<SuiteCase, Case>,
+  shrunk: readonly ShrunkFailure<SuiteCase>[],
   interruption: Interruption,
 ): Promise<OddProgram[]> {
   const rows = [...results].filter(([{ is_large }]) => !is_large);
   const isSpecified = (name: string, { cross }: Case) => cross?.baseline?.agreeing.includes(name);
-  const like = runner.programs.find(({ name }) =>
-    rows.every(([, result]) => isSpecified(name, result)),
-  );
+  const runs = [...rows.map(([, result]) => result), ...shrunk.map(({ result }) => result)];
+  const like = runner.programs.find(({ name }) => runs.every((run) => isSpecified(name, run)));
   if (like === undefined) return [];
   const differs = (name: string, result: Case) =>
     result.outcome === "failed" &&
@@ -50,7 +50,15 @@ export async function examineOddPrograms(
     if (interruption.isOver || !rows.some(([, result]) => differs(name, result))) continue;
     const allies = alliesOf(name);
     if (allies.length > alliesOf(like.name).length || allies[0]?.name !== name) continue;
-    const plain = await examineAlone(lab, commandLine, runner, command, cases, interruption);
+    const plain = await examineAlone(
+      lab,
+      commandLine,
+      runner,
+      command,
+      cases,
+      shrunk,
+      interruption,
+    );
     oddPrograms.push({ name, like: like.name, ...plain });
   }
   return oddPrograms;
@@ -66,6 +74,7 @@ async function examineAlone(
   { lab: { settings }, plannedAlone }: CrossRunner<SuiteCase>,
   program: string,
   cases: readonly SuiteCase[],
+  shrunk: readonly ShrunkFailure<SuiteCase>[],
   interruption: Interruption,
 ): Promise<Omit<OddProgram, "name" | "like">> {
   const examConfig = buildExamConfig(
@@ -79,10 +88,22 @@ async function examineAlone(
   const results = resultsForProgram(cases, rows, 0);
   const tally = tallies[0] as SuiteTally;
   const context = { lab, examConfig, capabilities: knownCapabilities(tally), ...schedule };
-  const { versions, conclusion = null, ...findings } = await concludeExam(context, results);
-  const all = concludedCases(
-    results.map(({ result }) => result),
-    conclusion,
+  // Reuse the cases that the cross exam shrank, so that both explain the same run.
+  const simplest = new Map(shrunk.map(({ original, testCase }) => [original, testCase]));
+  const {
+    versions,
+    conclusion = null,
+    cases: all,
+    ...findings
+  } = await shrinkAndConclude(
+    context,
+    results,
+    createShrinker(
+      examConfig,
+      interruption,
+      async ({ testCase }) => simplest.get(testCase) ?? testCase,
+    ),
+    results.filter(({ testCase }) => simplest.has(testCase)),
   );
   return {
     totals: buildExam({ program, lab: lab.id, suite: "", versions }, all).totals,

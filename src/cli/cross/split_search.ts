@@ -1,8 +1,8 @@
 import { endedInStep } from "../../engine/shorter_runs/choose_runs.ts";
 import { findSplit, type PeerProbe } from "../../engine/shorter_runs/split.ts";
-import { lacks } from "../../engine/verdict/capabilities.ts";
 import type { Split } from "../../report/exam/exam.ts";
 import type { SuiteCase } from "../exam/cases.ts";
+import { flagsEndingAt } from "../exam/shrunk_failures.ts";
 import type { Interruption } from "../interruption.ts";
 import type { CommandLine } from "../options.ts";
 import { DIVERGENCE_SEARCH_SECONDS, hashProbeOf } from "../program/hash_probe.ts";
@@ -15,7 +15,7 @@ export async function searchSplits(
   pairs: readonly DifferingPair<SuiteCase>[],
   commandLine: CommandLine,
   interruption: Interruption,
-): Promise<{ readonly splits: Split[]; readonly notes: string[] }> {
+): Promise<Split[]> {
   const { programs, capabilities } = runner;
   const end = commandLine.effort.now() + 1000 * DIVERGENCE_SEARCH_SECONDS;
   const shouldContinue = () => !interruption.isOver && commandLine.effort.now() <= end;
@@ -30,9 +30,10 @@ export async function searchSplits(
   });
 
   const splits: Split[] = [];
-  const notes: string[] = [];
   for (const { from, name, cases } of pairs) {
-    const differing = cases.flatMap(({ testCase: { scenario }, hasOtherHash, digests }) =>
+    const example = cases.find(({ isExample }) => isExample);
+    const searched = example ? [example] : cases;
+    const differing = searched.flatMap(({ testCase: { scenario }, hasOtherHash, digests }) =>
       hasOtherHash
         ? scenario
         : (endedInStep(scenario, digests?.first_step ?? null, capabilities) ?? []),
@@ -43,15 +44,10 @@ export async function searchSplits(
       capabilities,
       (shorter) => runner.comparePair({ name: "", scenario: shorter }, from, name),
     );
-    const { step_name } = cases[0].testCase.scenario.lab;
-    const mayAddDigests =
-      lacks(capabilities, "digests") && !runner.lab.settings.without.includes("digests");
-    const advice = mayAddDigests ? "; add --digests to both" : "";
-    if (split !== null) splits.push(split);
-    else if (differing.length > 0 && !cases.some(({ digests }) => digests))
-      notes.push(
-        `shorter runs didn't reveal the ${step_name} where ${from} and ${name} diverge${advice}`,
-      );
+    if (split === null) continue;
+    const isOfExample =
+      example && split.flags === flagsEndingAt(example.testCase.scenario, split.step);
+    splits.push(isOfExample ? { ...split, case: example.testCase.name } : split);
   }
-  return { splits, notes };
+  return splits;
 }

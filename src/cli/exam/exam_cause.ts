@@ -7,6 +7,7 @@ import {
   buildCauseFields,
   type CauseFields,
   chooseCause,
+  type Divergences,
   type ExamCause,
   type ProgramDriver,
   type ScenarioOutcome,
@@ -47,6 +48,8 @@ export interface ExamContext {
    */
   readonly startProof?: () => () => boolean;
   readonly log?: StepLogger;
+  /** The result of {@link findDifferingRunsIn}, if the caller has already run that check. */
+  readonly differingRuns?: Exam["differing_runs"] | null;
 }
 
 export type Results = readonly ExaminedCase<SuiteCase>[];
@@ -99,7 +102,7 @@ export function listOutcomes(results: Results): ScenarioOutcome[] {
 }
 
 export function createDriver(context: ExamContext, results: Results): ProgramDriver {
-  const { lab, examConfig, capabilities, jobs, interruption } = context;
+  const { lab, examConfig, capabilities, jobs, interruption, differingRuns } = context;
   const { startProof = () => interruption.startTimeLimit(DIAGNOSIS_SECONDS) } = context;
   const { runContext } = interruption;
   // The time limit starts when testing a cause first runs the program.
@@ -126,7 +129,8 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
     required: examConfig.required,
     hashProbe: async () => hashProbeOf(examConfig, () => !interruption.isOver),
     isOver: () => interruption.isOver,
-    findDifferingRuns: () => differingRunsIn(context, results),
+    findDifferingRuns: async () =>
+      differingRuns === undefined ? findDifferingRunsIn(context, results) : differingRuns,
     // A cause must explain all results so far, reproduce the events, and predict new scenarios.
     prove: (evidence) =>
       interruption.unlessInterrupted(async () => {
@@ -135,12 +139,37 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
         progress.course = courseMarksOf(evidence);
         return diagnoseAndConfirm(evidence, program, options, progress);
       }),
-    async findDivergences() {
-      const shouldContinue = interruption.startTimeLimit(DIVERGENCE_SEARCH_SECONDS);
-      const finder = new DivergenceSearch(examConfig, observer.capabilities);
-      await finder.searchExam(wrongRunsIn(results), examConfig, shouldContinue);
-      return finder;
-    },
+    findDivergences: () =>
+      searchDivergences(results, async (runs) => {
+        const shouldContinue = interruption.startTimeLimit(DIVERGENCE_SEARCH_SECONDS);
+        const finder = new DivergenceSearch(examConfig, observer.capabilities);
+        await finder.searchExam(runs, examConfig, shouldContinue);
+        return finder;
+      }),
+  };
+}
+
+/**
+ * Searches the failing runs. If there is an example, the divergence comes from it, because the log
+ * shows that run. The unshrunk runs still supply what one short run can't reveal: timer constants,
+ * and digests that are shifted by a step.
+ */
+async function searchDivergences(
+  results: Results,
+  search: (runs: readonly WrongRun[]) => Promise<Divergences>,
+): Promise<Divergences> {
+  const unshrunk = results.filter(({ result }) => result.shrunk_from === undefined);
+  const inUnshrunk = await search(wrongRunsIn(unshrunk));
+  const [example] = wrongRunsIn(results.filter(({ result }) => result.is_example));
+  if (example === undefined) return inUnshrunk;
+  const shift = inUnshrunk.divergences[0]?.digest_shift;
+  const inExample = await search([shift ? { ...example, findShift: async () => shift } : example]);
+  return {
+    divergences: inExample.divergences,
+    failingRunOf: (divergence) => inExample.failingRunOf(divergence),
+    timer_fits: inUnshrunk.timer_fits,
+    shorterRuns: [...inUnshrunk.shorterRuns, ...inExample.shorterRuns],
+    hasEvents: inUnshrunk.hasEvents || inExample.hasEvents,
   };
 }
 
@@ -158,7 +187,7 @@ function wrongRunsIn(results: Results): WrongRun[] {
  * Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug
  * explains the failures.
  */
-async function differingRunsIn(
+export async function findDifferingRunsIn(
   { examConfig, jobs, interruption }: ExamContext,
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {

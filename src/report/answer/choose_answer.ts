@@ -1,5 +1,6 @@
-import { isEncodingOrTransport } from "../cause.ts";
+import { type Cause, isEncodingOrTransport } from "../cause.ts";
 import { withCourseVerdict } from "../course/may_follow_course.ts";
+import { isDepartureOf } from "../diagnosis/findings.ts";
 import { withoutWeakerLeads } from "../dump/dump_advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
@@ -21,6 +22,7 @@ import {
   withoutCourseLine,
   withProgress,
 } from "../report_summary.ts";
+import type { Report } from "../schema.ts";
 import type { Answer } from "./answer.ts";
 import { findBrokenDump } from "./broken_invariant.ts";
 import { advisesLikeExam, withCaseChoices } from "./case_choices.ts";
@@ -49,10 +51,12 @@ export function chooseAnswer(exam: Exam, name = "", programs: Programs = []): An
 function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): Answer {
   const [topFailure] = rankFailures(exam.cases, exam);
   const publishedFailure = topFailure && hasWrongPublishedHash(topFailure) ? topFailure : undefined;
+  // The log shows a published failure or a random run's example, whichever run the lead is about.
+  const fixedFailure = topFailure?.is_example ? topFailure : publishedFailure;
   const caseCauses = topFailure ? reportSummaryOf(topFailure).causes : [];
   const findings = collectFindings(exam, topFailure);
   const { summary, doubtful, hasCaseCause } = findings;
-  const brokenDump = findBrokenDump(exam, publishedFailure);
+  const brokenDump = findBrokenDump(exam, fixedFailure);
   const courseFacts = collectCourseFacts(exam, { ...findings, broken: brokenDump });
   const causes = hasCaseCause ? caseCauses : summary.causes;
   const judgedSummary = withCourseVerdict(summary, courseFacts, causes);
@@ -67,8 +71,12 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     hasCaseCause ? findFailedCase(topFailure?.name) : undefined,
   );
   const eligible = withProgress(diagnosed, topFailure?.report?.progress);
-  const broken = brokenDump ?? findDecidingHarm(courseFacts, causes);
-  const facts = { ...findings, summary: eligible, broken, publishedCase: publishedFailure?.name };
+  const violation = brokenDump ?? findDecidingHarm(courseFacts, causes);
+  // Leave a violation in another random case to that case's own report.
+  const isElsewhere =
+    topFailure?.is_example && violation?.case && violation.case !== topFailure.name;
+  const broken = isElsewhere ? null : violation;
+  const facts = { ...findings, summary: eligible, broken, publishedCase: fixedFailure?.name };
   const { kind, layout, pattern, next } = chooseLead(facts);
   const hasCauses = hasPart(layout, "causes");
   const hasDivergence = hasPart(layout, "divergence");
@@ -86,18 +94,17 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     rule: judgedSummary.rule,
   };
 
-  // Unless a published hash is wrong, show the case that the lead is about.
+  // Unless the failure is fixed, show the case that the lead is about.
   const leadCase = kind === "invariant" ? broken?.case : (pattern?.case ?? lead.divergence?.case);
   const failure =
-    findFailedCase(publishedFailure?.name ?? leadCase) ?? findFailedCase(topFailure?.name);
+    findFailedCase(fixedFailure?.name ?? leadCase) ?? findFailedCase(topFailure?.name);
   // A rebuilt dump shows more than its shortened run, of which only the hash is known.
   const isRebuiltShown =
     failure?.report?.rebuilt &&
     failure.name === lead.divergence?.case &&
     !lead.divergence?.shorter_runs?.report &&
     hasPart(layout, "runs");
-  const shorterRuns =
-    publishedFailure || isRebuiltShown ? undefined : lead.divergence?.shorter_runs;
+  const shorterRuns = fixedFailure || isRebuiltShown ? undefined : lead.divergence?.shorter_runs;
   const badCases = cases.filter(({ outcome }) => isBad(outcome));
   const troubled = cases.filter(({ outcome }) => outcome === "trouble");
   const answer = {
@@ -166,6 +173,13 @@ function addCaseCause(
     : [summary, caseSummary];
 }
 
+/** Drops the effects in another unnamed run, which would read as the effects in this one. */
+function withoutUnnamedEffects(cause: Cause, report: Report): Cause {
+  const isMisleading =
+    cause.departure?.scenario === null && !isDepartureOf(cause.departure, report);
+  return isMisleading ? { ...cause, departure: undefined, harm: undefined } : cause;
+}
+
 function isRunOf({ command }: Case, run: string): boolean {
   return command === run || command === `${run} --dump`;
 }
@@ -191,7 +205,7 @@ function withCaseSummary(
   const caseSummary = summarizeCase(report);
   const { mayFollowCourse = false } = lead;
   const causes = hasOneCause(exam.conclusion)
-    ? lead.causes
+    ? lead.causes.map((cause) => withoutUnnamedEffects(cause, report))
     : caseSummary.causes.map((cause) => ({ ...cause, mayFollowCourse }));
   const next = advisesLikeExam(exam)
     ? (suggestPassingPeer(exam, testCase, programs) ?? caseSummary.next)

@@ -26,15 +26,18 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
     ignored_flags,
   } = exam.cross ?? {};
   const odd = chooseOddAnswers(exam, choosePlain);
-  const broken = findBrokenPort(exam);
   const published = plain.isPublished ? plain.failure : undefined;
-  const pair = published?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference;
+  const example = plain.failure?.is_example ? plain.failure : undefined;
+  const pair = example
+    ? example.cross?.differences[0]
+    : (published?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference);
+  const broken = findBrokenPort(exam, example ? [example] : exam.cases);
   const log = logs.find((candidate) => pair && candidate.name === pair.name);
   const hasDifferingLogs = log !== undefined && log.line !== null;
   const pairSplit = splits.find(({ difference }) => pair && concernsPair(difference, pair));
-  const leadingOdd = odd.find(({ leadKind }) =>
-    ranksAtLeast(leadKind, hasDifferingLogs ? "event" : "state"),
-  );
+  const leadingOdd = odd
+    .filter(({ failure }) => example === undefined || failure?.name === example.name)
+    .find(({ leadKind }) => ranksAtLeast(leadKind, hasDifferingLogs ? "event" : "state"));
   const { kind, pattern, next } = chooseLead({
     isNondeterministic: differing_runs !== undefined,
     ignoresFlags: ignored_flags !== undefined,
@@ -69,30 +72,34 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
   }
   // If only --invariants failed any cases, the shared violation replaces the failed case's report.
   if (shared?.isWarning === false && failedCheckOf(plain.failure?.cross)) {
-    const { example } = shared;
-    return { ...answer, failure: example, shownCase: example.name, isFailureShown: false };
+    const failure = shared.example;
+    return { ...answer, failure, shownCase: failure.name, isFailureShown: false };
   }
   // The lead already tells the user what to do, so omit the event logs and the split.
   if (next !== "investigate") {
-    const isExample = ({ name, outcome }: Case) => outcome === "failed" && name === pattern?.case;
-    const failure = published ?? exam.cases.find(isExample) ?? plain.failure;
+    const isCited = ({ name, outcome }: Case) => outcome === "failed" && name === pattern?.case;
+    const failure = published ?? example ?? exam.cases.find(isCited) ?? plain.failure;
     return { ...answer, failure, shownCase: failure?.name, next: failure ? [] : plain.next };
   }
 
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log !== undefined && log.flags === cross?.flags;
-  const failure = published ?? exam.cases.find(isLogged) ?? plain.failure;
+  const failure = published ?? example ?? exam.cases.find(isLogged) ?? plain.failure;
   const hasEncodingBug = wrong_ports.some(
     ({ names, encoding_bugs }) =>
       encoding_bugs && names.some((name) => name === pair?.from || name === pair?.name),
   );
-  // A published case's differing event logs, or its encoding bug, say more than a split in another
+  // The shown case's differing event logs, or its encoding bug, say more than a split in another
   // run.
-  const split = published && (hasDifferingLogs || hasEncodingBug) ? undefined : pairSplit;
-  // Show the split instead of the failed case, unless that case is published or its note would be
-  // lost.
+  const fixedFailure = published ?? example;
+  const isOtherRun = fixedFailure !== undefined && pairSplit?.case !== fixedFailure.name;
+  const split = isOtherRun && (hasDifferingLogs || hasEncodingBug) ? undefined : pairSplit;
+  // Show the split instead of the failed case, unless that case is published or the example, or its
+  // note would be lost.
   const isFailureShown =
-    published !== undefined || split === undefined || (!hasDifferingLogs && failure?.note != null);
+    fixedFailure !== undefined ||
+    split === undefined ||
+    (!hasDifferingLogs && failure?.note != null);
   const isSplit = ({ cross }: Case) => cross?.flags === split?.flags;
   return {
     ...answer,
@@ -113,8 +120,8 @@ function concernsPair(
 }
 
 /** Finds an invariant that one program breaks and another preserves in the same case. */
-function findBrokenPort(exam: Exam): InvariantFinding | null {
-  for (const testCase of exam.cases) {
+function findBrokenPort(exam: Exam, cases: readonly Case[]): InvariantFinding | null {
+  for (const testCase of cases) {
     const { broken } = testCase.cross?.differences.find((difference) => difference.broken) ?? {};
     if (broken === undefined) continue;
     const dump = `In ${idOfCase(exam, testCase)}, the dump of ${broken.name}`;

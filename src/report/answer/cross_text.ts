@@ -17,7 +17,7 @@ import {
 } from "../exam/cross_messages.ts";
 import type { Exam, GroupDifference, LogDifference, Split, WrongPort } from "../exam/exam.ts";
 import { legendBlock } from "../exam/program_legend.ts";
-import type { SummarizedCase } from "../exam/summary.ts";
+import { idOfCase, type SummarizedCase } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { causeOf, EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
 import {
@@ -32,7 +32,7 @@ import { withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
 import { renderCase, renderTitledCase } from "./case_text.ts";
-import { patternBlocks, renderFindings } from "./finding_text.ts";
+import { otherRunBlock, patternBlocks, renderFindings, withShownNote } from "./finding_text.ts";
 
 /** Renders a cross exam's lead and example run. --details adds the findings for all pairs. */
 
@@ -65,7 +65,7 @@ export function renderCrossFindings(
       .flatMap((odd) => oddParagraphs(odd, renderOptions)),
     ...logs
       .filter((log) => log !== cross.log)
-      .map((log) => renderBlocks(logBlocks(log), renderOptions)),
+      .map((log) => renderBlocks(logBlocks(log, exam), renderOptions)),
     ...splits
       .filter((split) => split !== cross.split)
       .map((split) => renderBlocks(splitBlocks(split, {}), renderOptions)),
@@ -100,7 +100,7 @@ function pairParagraphs(
   const lines = (...blocks: readonly Block[]) => renderBlocks(blocks, renderOptions);
   const hasDifferingLogs = leadKind === "event";
   const faults = [...programFaultBlocks(exam), ...patternBlocks(answer.pattern)];
-  const logs = log === undefined ? [] : logBlocks(log);
+  const logs = log === undefined ? [] : logBlocks(log, exam);
   const invariant = block("broken", broken?.sentence);
   const step = split
     ? splitBlocks(split, {
@@ -109,7 +109,10 @@ function pairParagraphs(
         isBesideLead: hasSuspect(answer),
       })
     : [];
-  const failed = failure && isFailureShown ? failureLines(failure, answer, renderOptions) : [];
+  const failed =
+    failure && isFailureShown
+      ? failureLines(withShownNote(failure, renderOptions), answer, renderOptions)
+      : [];
   // Identical event logs can't be the lead, but they tell the user where not to look.
   const [lead, equalLogs] = hasDifferingLogs ? [[...logs, invariant], []] : [[invariant], logs];
   if (isPublished) {
@@ -118,6 +121,10 @@ function pairParagraphs(
     return [lines(...faults), failed, ...(hasDifferingLogs ? [pair, ...ports] : [...ports, pair])];
   }
   if (hasDifferingLogs) return [lines(...faults, ...lead), lines(...step), failed];
+  if (failure?.is_example && split && split.case !== failure.name) {
+    const also = otherRunBlock(answer, answer.lead);
+    return [lines(...faults, ...lead, ...equalLogs), failed, lines(also, ...step)];
+  }
   return [lines(...faults, ...lead, ...step, ...equalLogs), failed];
 }
 
@@ -159,9 +166,15 @@ function hasSuspect({ leadKind }: Answer): boolean {
   return leadKind !== null && leadKind !== "state";
 }
 
-function logBlocks(log: LogDifference): Block[] {
+function logBlocks(log: LogDifference, exam: Exam): Block[] {
+  const shrunk = exam.cases.find(
+    ({ is_example, shrunk_from }) => is_example && shrunk_from && shrunk_from === log.flags,
+  );
+  const origin =
+    shrunk &&
+    `These logs are from ${idOfCase(exam, shrunk)} before it was shrunk. The shrunk run's logs don't show a difference.`;
   return [
-    block("logs", ...describeLogs(log)),
+    block("logs", ...describeLogs(log), origin),
     ...asDetails([block("shown by", ...log.commands)], log.line === null),
   ];
 }

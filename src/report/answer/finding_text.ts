@@ -7,10 +7,12 @@ import {
   runBlocks,
   wrongBlock,
 } from "../blocks.ts";
+import { isDepartureOf } from "../diagnosis/findings.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
 import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
+import type { Case } from "../exam/exam.ts";
 import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, isWrongFromStart, type ReportSummary } from "../report_summary.ts";
@@ -19,16 +21,28 @@ import { indented } from "../text_parts/labelled.ts";
 import { withDumpHashed, withDumpSaved } from "../text_parts/runnable_command.ts";
 import type { Answer } from "./answer.ts";
 import { renderTitledCase } from "./case_text.ts";
-import type { LeadPart } from "./leads.ts";
+import { hasPart, type LeadPart } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
 
-/** Introduces a finding from a run other than the failed published case. */
-function otherRunBlock({ divergence }: ReportSummary): Block {
-  const doubt = divergence?.is_fixed_by_course
-    ? ""
-    : ", and assumes Assay's rules. If yours differ, it may not explain this failure";
+/** Whether the log shows its failure even if the lead was found in another run. */
+function hasFixedFailure({ isPublished, failure }: Answer): boolean {
+  return isPublished || failure?.is_example === true;
+}
+
+/** Introduces a finding from a run other than the failed published case or the example. */
+export function otherRunBlock({ isPublished }: Answer, { divergence }: ReportSummary): Block {
+  const doubt =
+    isPublished && !divergence?.is_fixed_by_course
+      ? ", and assumes Assay's rules. If yours differ, it may not explain this failure"
+      : "";
   return block("also", `The next finding comes from another run${doubt}.`);
+}
+
+/** Drops a case's note from the short log, if all of it is detail. */
+export function withShownNote<T extends Case>(testCase: T, { isDetailed }: RenderOptions): T {
+  const isDetail = testCase.note === testCase.detail_notes?.join("; ");
+  return isDetail && !isDetailed ? { ...testCase, note: null } : testCase;
 }
 
 export function renderFindings(answer: Answer, renderOptions: RenderOptions): string[][] {
@@ -49,7 +63,9 @@ export function renderFindings(answer: Answer, renderOptions: RenderOptions): st
   const parts = buildLeadParts(answer, renderOptions);
   const first = [progressBlock(lead), ...layout.first.flatMap((part) => parts[part])];
   const later = layout.later.flatMap((part) => parts[part]);
-  if (!isPublished) return [renderBlocks([...first, ...later], renderOptions), run, ...details];
+  const hasOtherRun = hasPart(layout, "also") && parts.also.length > 0;
+  if (!isPublished && !hasOtherRun)
+    return [renderBlocks([...first, ...later], renderOptions), run, ...details];
   return [renderBlocks(first, renderOptions), run, renderBlocks(later, renderOptions), ...details];
 }
 
@@ -74,12 +90,12 @@ function digestRuleBlock(
 }
 
 function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<LeadPart, Block[]> {
-  const { leadKind, layout, pattern, lead, failure, isPublished } = answer;
+  const { leadKind, layout, pattern, lead, failure } = answer;
   const { divergence } = lead;
   const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, renderOptions);
-  // Unless a published hash is wrong, the log shows the run in which the divergence was found.
-  const isSameRun =
-    divergence?.case === failure?.name || (!isPublished && leadKind !== "foundation");
+  // Unless its failure is fixed, the log shows the run in which the divergence was found.
+  const isFixed = hasFixedFailure(answer);
+  const isSameRun = divergence?.case === failure?.name || (!isFixed && leadKind !== "foundation");
   // The short log gives a second run's commands only if the lead was found in that run.
   const isCauseOfOtherRun = layout.later.includes("causes");
   const hasCommands =
@@ -99,7 +115,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
     ],
     divergence: divergenceBlocks(lead, answer, hasCommands),
     broken: [brokenBlock(answer, causes)],
-    also: isPublished && isFromOtherRun ? [otherRunBlock(lead)] : [],
+    also: isFixed && isFromOtherRun ? [otherRunBlock(answer, lead)] : [],
     runs: answer.isFailureShown && hasCommands ? runBlocks(lead) : [],
   };
 }
@@ -132,7 +148,7 @@ function shownCauseBlocks(
   { isDetailed }: RenderOptions,
 ): Block[] {
   const causes = lead.causes.map((cause) => {
-    const isSameRun = isFailureShown && cause.departure?.scenario === failure?.report?.scenario;
+    const isSameRun = isFailureShown && isDepartureOf(cause.departure, failure?.report);
     // With a pattern, omit the effects: the pattern already describes what goes wrong.
     const isShown = pattern === null && (!failure || isSameRun);
     return isShown || isDetailed ? cause : { ...cause, departure: undefined, harm: undefined };
@@ -183,9 +199,7 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   if (failure.report?.files) return renderTitledCase(failure, answer, renderOptions);
   const { causes, isAmbiguous = false } = lead;
   const summary = failure.summary && { ...failure.summary, causes, isAmbiguous };
-  const isDetail = failure.note === failure.detail_notes?.join("; ");
-  const note = isDetail && !renderOptions.isDetailed ? null : failure.note;
-  const shown = { ...failure, ...(summary && { summary }), note };
+  const shown = { ...withShownNote(failure, renderOptions), ...(summary && { summary }) };
   const caseOptions = { ...renderOptions, hidesBytes: leadKind !== null, hidesCause: true };
   // A correct hash only makes the advice unlikely to help, so --details gives all of it.
   const isWhole = lead.isOnlyDumpWrong && renderOptions.isDetailed;
@@ -211,7 +225,7 @@ function shorterRunLines(summary: ReportSummary, renderOptions: RenderOptions): 
 }
 
 function detailParagraphs(answer: Answer, renderOptions: RenderOptions): string[][] {
-  const { lead, details, failure, isPublished } = answer;
+  const { lead, details, failure } = answer;
   const causes = renderBlocks(
     [...guessedCauseBlocks(lead), ...causeListBlocks(details)],
     renderOptions,
@@ -219,8 +233,8 @@ function detailParagraphs(answer: Answer, renderOptions: RenderOptions): string[
   if (details.divergence === null) return [causes];
   // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };
-  const also =
-    isPublished && details.divergence.case !== failure?.name ? [otherRunBlock(details)] : [];
+  const isOtherRun = hasFixedFailure(answer) && details.divergence.case !== failure?.name;
+  const also = isOtherRun ? [otherRunBlock(answer, details)] : [];
   return [
     causes,
     renderBlocks([...also, ...divergenceBlocks(summary, answer)], renderOptions),

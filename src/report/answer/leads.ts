@@ -41,7 +41,7 @@ export interface LeadFacts {
    */
   readonly isBelowProtocol?: boolean | undefined;
   readonly broken?: InvariantFinding | null;
-  /** The name of the case that the log shows, if it has a wrong published hash. */
+  /** The name of the case that the log shows, if it is published or a random example. */
   readonly publishedCase?: string | undefined;
   readonly cross?: Readonly<Record<"hasOddLead" | "hasDifferingLogs" | "hasSplit", boolean>>;
 }

@@ -72,7 +72,8 @@ export function mayHaveWrongHash(testCase: Case): boolean {
  * correctly.
  */
 function findWrongPortHash(exam: Exam): Pattern | undefined {
-  for (const testCase of exam.cases) {
+  const example = exam.cases.find(({ is_example }) => is_example);
+  for (const testCase of example ? [example] : exam.cases) {
     const failure = testCase.cross?.own_failures?.find(({ same_dump_as }) => same_dump_as);
     if (failure === undefined || testCase.outcome !== "failed") continue;
     const { name, same_dump_as } = failure;

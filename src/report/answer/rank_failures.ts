@@ -1,3 +1,4 @@
+import { isDepartureOf } from "../diagnosis/findings.ts";
 import { summarizeDumpCause } from "../exam/advice.ts";
 import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
@@ -21,9 +22,10 @@ export function rankFailures(
   { conclusion, ignored_flags = [] }: Pick<Exam, "conclusion" | "ignored_flags">,
   hasDump = ({ report }: Case): boolean => report?.first_divergence != null,
 ): Case[] {
-  const affectedScenario = conclusion?.diagnosis?.findings[0]?.departure?.scenario;
+  const departure = conclusion?.diagnosis?.findings[0]?.departure;
   // Each criterion outweighs all later ones combined.
   const criteria: ((testCase: Case) => boolean)[] = [
+    ({ is_example }) => is_example === true,
     hasWrongPublishedHash,
     ({ cross }) => failedCheckOf(cross) === undefined,
     ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
@@ -36,7 +38,7 @@ export function rankFailures(
     hasDump,
     ({ report }) => report?.progress !== undefined,
     (testCase) => !isDigestsFailure(testCase),
-    ({ report }) => affectedScenario !== undefined && report?.scenario === affectedScenario,
+    ({ report }) => isDepartureOf(departure, report),
     ({ listing }) => listing?.first_step != null,
   ];
   const computeWeight = (testCase: Case) =>

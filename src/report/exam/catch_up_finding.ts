@@ -10,7 +10,7 @@ import type { Case, CatchUpFinding } from "./exam.ts";
  * and no extra runs.
  */
 
-export interface ComparedCase extends Pick<Case, "name" | "listing"> {
+export interface ComparedCase extends Pick<Case, "name" | "listing" | "is_example"> {
   readonly report:
     | (Pick<Report, "verdict" | "parameters"> & Partial<Pick<Report, "actual">>)
     | null;
@@ -25,6 +25,8 @@ interface HealedCase extends Heal {
   readonly isWrong: boolean;
   readonly sha256: string | undefined;
   readonly listing: Case["listing"];
+  /** Whether a finding may cite this case. A random run's log shows only its example. */
+  readonly isCitable: boolean;
 }
 
 /**
@@ -73,7 +75,8 @@ export function hasDivergedFollower(
 }
 
 function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): HealedCase[] {
-  return cases.flatMap(({ name, report, listing }) => {
+  const hasExample = cases.some(({ is_example }) => is_example);
+  return cases.flatMap(({ name, report, listing, is_example = false }) => {
     const heal = report && catchUp.healOf(report.parameters);
     if (report === null || heal === null) return [];
     const { parameters, verdict, actual } = report;
@@ -88,6 +91,7 @@ function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): Heal
       isWrong: verdict !== "match",
       sha256: actual?.sha256,
       listing,
+      isCitable: is_example || !hasExample,
     };
   });
 }
@@ -129,12 +133,17 @@ function findWrongStop(
 ): CatchUpFinding | null {
   const leaders = healed.filter(({ follower }) => follower === null);
   const wrong = leaders.filter(({ isWrong }) => isWrong);
-  const [first] = wrong;
+  const first = wrong.find(({ isCitable }) => isCitable);
   const passesWithout = leaders.some(({ stops }) => !stops);
   if (first === undefined || !passesWithout || wrong.some(({ stops }) => !stops)) return null;
   const { flag, example } = lab.parameters[parameters.stop] ?? {};
   const message = `The leader is wrong only with ${flag} ${example}. In ${idInLab(lab, first.name)}, the run must end after ${procedure} in ${lab.step_name} ${first.step}.`;
   return { kind: "stop", case: first.name, message, fix: stopAdvice };
+}
+
+function areLeadersCorrect(healed: readonly HealedCase[]): boolean {
+  const leaders = healed.filter(({ follower }) => follower === null);
+  return leaders.length > 0 && !leaders.some(({ isWrong }) => isWrong);
 }
 
 function findWrongFollower(
@@ -143,12 +152,13 @@ function findWrongFollower(
   healed: readonly HealedCase[],
 ): CatchUpFinding | null {
   const leaders = healed.filter(({ follower }) => follower === null);
-  const wrong = healed.filter(({ follower, isWrong }) => follower !== null && isWrong);
+  const wrong = healed.filter(
+    ({ follower, isWrong, isCitable }) => follower !== null && isWrong && isCitable,
+  );
   const paired = wrong.find(({ run }) =>
     leaders.some((leader) => leader.run === run && !leader.isWrong),
   );
-  const areLeadersCorrect = leaders.length > 0 && !leaders.some(({ isWrong }) => isWrong);
-  const first = paired ?? (areLeadersCorrect ? wrong[0] : undefined);
+  const first = paired ?? (areLeadersCorrect(healed) ? wrong[0] : undefined);
   if (first === undefined) return null;
   const who = capitalise(`${lab.scope.row_name} ${first.follower}`);
   const where = paired ? "in the same run" : "wherever it was compared";
@@ -175,8 +185,9 @@ function findWrongDigests(
     const wrongStep = healedCase.listing?.first_step;
     return wrongStep == null ? [] : { ...healedCase, wrongStep };
   });
-  const [first] = located;
-  if (first === undefined || healed.some(({ isWrong }) => isWrong)) return null;
+  const first = located.find(({ isCitable }) => isCitable);
+  const mayBlameLeader = healed.some(({ isWrong }) => isWrong) && !areLeadersCorrect(healed);
+  if (first === undefined || mayBlameLeader) return null;
   if (located.some(({ step, wrongStep }) => wrongStep < step)) return null;
   const { scope, step_name } = lab;
   const who = `A ${scope.row_name}`;

@@ -778,7 +778,7 @@ describe("assay random", () => {
     `case "$*" in *--dump*) printf x ;; *) printf x | sha256sum | head -c 64 ;; esac`,
   );
 
-  test("prints a command for each failure, and shrinks the first three", {
+  test("--details prints a command for each failure, and the first three are shrunk", {
     tags: "deep",
   }, async () => {
     const { code, stdout } = await random(ALWAYS_WRONG, "--count 4 --seed 1 --details");
@@ -811,7 +811,7 @@ describe("assay random", () => {
     const crashing = script(folder, "crashing.sh", "exit 1");
     const first = await random(crashing, "--count 3 --seed 7");
     expect(first.code).toBe(2);
-    expect(first.stdout).toMatch(/^reproduce\n {2}zab\/x-[0-9a-f]{8} {2}sh /m);
+    expect(first.stdout.match(/crashing\.sh --seed/g)).toHaveLength(1);
     expect(first.stdout).toMatch(/\n0 passed, 0 failed, 3 in trouble\n$/);
     expect(await random(crashing, "--count 3 --seed 7")).toEqual(first);
     expect((await random(crashing, "--count 3 --seed 8")).stdout).not.toBe(first.stdout);

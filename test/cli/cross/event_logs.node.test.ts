@@ -45,6 +45,33 @@ test("the first differing event is near the top, with two programs, three, or ra
     expect(stdout.split("\n").slice(0, 10).join("\n")).toMatch(/rust +\| 7\n +go +\| x$/m);
 });
 
+test.each([
+  ["the shrunk run", "echo x", "--n 1", false],
+  ["the original, if only its logs differ", "[ $2 = 1 ] && seq 9 || echo x", undefined, true],
+  ["the shrunk run, if all logs are equal", "seq 9", "--n 1", false],
+])("random flags compare the logs of %s", async (_, events, flags, isOriginal) => {
+  const programs = crossing(NINE, logging("b", events));
+  const args = [`--lab=${lab}`, "--count=1", "--seed=4", ...programs, "--", "--n", "1..9999"];
+  const { stdout, exam: report } = await reported("random", ...args);
+  const [{ cross, shrunk_from }] = report.cases;
+  expect([cross.flags, report.cross.logs[0].flags]).toEqual(["--n 1", flags ?? shrunk_from]);
+  expect(/These logs are from .* before it was shrunk\./.test(stdout)).toBe(isOriginal);
+});
+
+test.each([
+  ["differ", "echo $0", false],
+  ["are equal", "echo same", true],
+])(
+  "a log says that no tick was found only if the event logs don't show it: they %s",
+  async (_, events, isSaid) => {
+    // Both programs reject shorter runs.
+    const body = `case "$*" in *--events) ${events} ;; *"rounds 1000 --proposals 5") echo $0 | sha256sum | head -c 64 ;; *) exit 2 ;; esac`;
+    const programs = crossing(script(folder, "a.sh", body), script(folder, "b.sh", body));
+    const { code, stdout } = await reported("exam", "--lab=zab", "--scenario=A", ...programs);
+    expect([code, stdout.includes("shorter runs didn't reveal the tick")]).toEqual([1, isSaid]);
+  },
+);
+
 test("programs with equal dumps pass without being asked for event logs", async () => {
   write(folder, "starts", "");
   expect((await exam(NINE, logging("a", "seq 3"))).code).toBe(0);

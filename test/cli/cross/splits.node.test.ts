@@ -69,6 +69,8 @@ test.each([
   const [{ difference, step, commands, equal_flags }] = exam.cross.splits;
   expect([code, difference.name, difference.report !== null]).toEqual([1, "rust", kind === "dump"]);
   expect(stdout).toContain(`After tick ${step}, rust differs from go`);
+  // The random failure can't be cut short without --request, so the split is in another run.
+  expect(/^also .*\nsplit /m.test(stdout)).toBe(command.length > 0);
   // The runbook describes final dumps, so a split only names the row.
   expect(/^runbook .*"(; --details| on the manual)/m.test(stdout)).toBe(kind === "dump");
   expect(exam.cross.lacks_events).toEqual(["go", "rust"]);
