@@ -80,7 +80,7 @@ jobs:
           # Skip the cache, which another workflow could have poisoned.
           package-manager-cache: false
           registry-url: https://registry.npmjs.org
-      - run: npm ci
+      - run: npm ci --workspaces=false
       # Provenance requires this repository's URL.
       - run: |
           npm pkg set "name=@${GITHUB_REPOSITORY_OWNER,,}/assay"

@@ -39,7 +39,7 @@ fetch_node() {
 npm_on_fetched_node() {
   local script
   # shellcheck disable=SC2016 # npm's shell expands the variable.
-  script=$(npm exec --offline --loglevel=error --call 'printf %s "$npm_execpath"') &&
+  script=$(npm exec --workspaces=false --offline --loglevel=error --call 'printf %s "$npm_execpath"') &&
     PATH=${fetched_node%/*}:$PATH "$fetched_node" --no-deprecation "$script" "$@"
 }
 

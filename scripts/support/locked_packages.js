@@ -91,7 +91,13 @@ export function installSubset({ root, folder, names, title, runsScripts = false 
 
   console.log(`installing ${title} (npm ci) ...`);
   // These override the user's settings, and those inherited from an npm that runs this script.
-  const overrides = ["--include=optional", "--dry-run=false", `--ignore-scripts=${!runsScripts}`];
+  const overrides = [
+    "--workspaces=false",
+    "--engine-strict=false",
+    "--include=optional",
+    "--dry-run=false",
+    `--ignore-scripts=${!runsScripts}`,
+  ];
   const args = ["ci", ...overrides, "--no-audit", "--no-fund", "--loglevel=error"];
   const { error, signal, status } = spawnSync("npm", args, { cwd: folder, stdio: "inherit" });
   // In these two cases, npm hasn't printed a reason itself.

@@ -18,7 +18,9 @@ install_all() {
   fi
   echo "installing all pinned packages, including the Workers runtime and test tools (npm ci) ..."
   # These flags override the user's settings and any inherited from a parent npm, such as --dry-run.
-  "$npm" ci --include=dev --include=optional --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error &&
+  # If the clone is a member of an npm workspace, npm would otherwise install that project instead.
+  "$npm" ci --workspaces=false --engine-strict=false --include=dev --include=optional --ignore-scripts=false \
+    --dry-run=false --no-audit --no-fund --loglevel=error &&
     record_installation
 }
 
