@@ -9,7 +9,8 @@ const FILE = "src/api/http/worker_env.d.ts";
 const RAW = "build/worker_env.d.ts";
 
 mkdirSync("build", { recursive: true });
-execFileSync("wrangler", ["types", RAW, "--include-runtime=false", "--strict-vars=false"], {
+const options = ["--config=wrangler.toml", "--include-runtime=false", "--strict-vars=false"];
+execFileSync("wrangler", ["types", RAW, ...options], {
   stdio: ["ignore", "ignore", "inherit"],
 });
 const [env] = /^interface __BaseEnv_Env \{[^}]*\}\n/m.exec(readFileSync(RAW, "utf8")) ?? [];

@@ -29,7 +29,8 @@ function wrangler(...args: string[]): string {
     WRANGLER_SEND_METRICS: "false",
     WRANGLER_HIDE_BANNER: "true",
   };
-  const { status, stdout, stderr, error } = spawnSync("wrangler", args, { encoding: "utf8", env });
+  const words = ["scripts/support/wrangler.sh", ...args];
+  const { status, stdout, stderr, error } = spawnSync("bash", words, { encoding: "utf8", env });
   if (error !== undefined) throw error;
   process.stderr.write(stderr);
   if (status !== 0) throw new Error(`wrangler exited with ${status}`);
