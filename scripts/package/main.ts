@@ -7,6 +7,7 @@
  * because only npm's preparation from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would
  * make npm warn everybody who installs the package.
  */
+
 import { execFileSync } from "node:child_process";
 import {
   chmodSync,
@@ -23,6 +24,7 @@ import { toJSONSchema } from "zod";
 import { WEB_UI_FOLDER } from "../../src/build/build_page.ts";
 import { LICENSES_FILE, licensePlugins } from "../../src/build/licenses.ts";
 import { PROTO_PARSER_ONLY } from "../../src/build/proto_parser_only.ts";
+import { WITHOUT_CONFIG_FILES } from "../../src/build/vite_settings.ts";
 import { bundle, compatibility, PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../../src/report/schema.ts";
@@ -65,7 +67,7 @@ console.error(describePackagedLabs(globSync("dist/**", { cwd: PROJECT_ROOT })));
 async function buildCommands(): Promise<void> {
   await build({
     root: PROJECT_ROOT,
-    configFile: false,
+    ...WITHOUT_CONFIG_FILES,
     logLevel: "warn",
     publicDir: false,
     plugins: [replaceModules, PROTO_PARSER_ONLY, licensePlugins()],

@@ -5,6 +5,7 @@ import { licensePlugins } from "./licenses.ts";
 import { PROTO_PARSER_ONLY } from "./proto_parser_only.ts";
 import { publishFolder } from "./publish_folder.js";
 import { VERSION_ONLY } from "./version_only.ts";
+import { WITHOUT_CONFIG_FILES } from "./vite_settings.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -72,7 +73,7 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
   const fresh = `${folder}.${process.pid}`;
   await build({
     root: ROOT,
-    configFile: false,
+    ...WITHOUT_CONFIG_FILES,
     logLevel: "warn",
     publicDir: false,
     plugins: [
