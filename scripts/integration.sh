@@ -4,6 +4,7 @@
 # gdb, Chromium and the compilers for cross_test.sh, and installs all but Python if it can. Ends
 # with `=== OK ===`.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 bash scripts/ci/setup_tools.sh
 . scripts/support/setup_compilers.sh

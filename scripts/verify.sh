@@ -2,6 +2,7 @@
 # Checks format, lint and types, then runs the quick tests of the engine, the Worker and each
 # command's main path. Needs only bash and npm. Ends with `=== OK ===`.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/.."
 . scripts/support/setup.sh
 . scripts/ci/steps.sh

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # `npm run check`: checks format, lint and types within seconds.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 . scripts/support/setup.sh
 . scripts/ci/steps.sh

@@ -2,6 +2,7 @@
 # `bash scripts/ci/debian.sh cross_test|verify` runs one of the README's commands in a clone of
 # HEAD, on a Debian 12 that has only the README's prerequisites. Needs Docker.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 
 case $* in

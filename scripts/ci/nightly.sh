@@ -3,6 +3,7 @@
 # takes hours. nightly.yml gives each its own job and timeout. Needs the same tools as
 # cross_test.sh, plus Clang 19 with libc++, Go 1.26 and Firefox. Ends with `=== OK ===`.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 
 CHECKS=(startup causes judge laws exhaustive sanitizers mistakes planted clang client firefox)

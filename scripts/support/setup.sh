@@ -30,3 +30,10 @@ export PATH="$PWD/node_modules/.bin:$PATH"
 export WRANGLER_SEND_METRICS=false
 export WRANGLER_HIDE_BANNER=true
 export CLOUDFLARE_CF_FETCH_ENABLED=false
+
+# The tests run the curl job and change folders, so a user's settings for either must not reach them.
+unset ORACLE LAB PROGRAM SUITE REQUIRE WITHOUT TIMEOUT ASSAY_HEADERS CDPATH
+# A proxy can't reach the oracles that scripts and tests start. `*` works only as the whole list.
+no_proxy=${no_proxy:-${NO_PROXY:-}}
+if [ "$no_proxy" != '*' ]; then no_proxy=127.0.0.1,localhost,::1${no_proxy:+,$no_proxy}; fi
+export no_proxy NO_PROXY=$no_proxy
