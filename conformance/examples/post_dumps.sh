@@ -627,15 +627,33 @@ describe_problem() {
   esac
 }
 
+# Prints the oracle's host if it is on this machine, but curl's settings send requests to a proxy.
+proxied_loopback() {
+  local host form='^(https?)://([^/]*@)?\[?(localhost|127\.[0-9.]+|::1)]?([:/]|$)'
+  local bypassed=",${no_proxy:-${NO_PROXY:-}}," proxy=${https_proxy:-${HTTPS_PROXY:-}}
+  [[ $oracle =~ $form ]] || return
+  host=${BASH_REMATCH[3]}
+  [ "${BASH_REMATCH[1]}" = https ] || proxy=${http_proxy:-}
+  [ -n "$proxy${all_proxy:-}${ALL_PROXY:-}" ] || return
+  case ${bypassed// /,} in ,\*, | *,"$host",* | *,127.*/*) return 1 ;; esac
+  echo "$host"
+}
+
 # describe_answer FILE: prints what is wrong with the last response, and what to do.
 describe_answer() {
-  local type none='no response from the oracle'
+  local type host none='no response from the oracle'
   local remedy='check ORACLE, or log in with ASSAY_HEADERS'
   local bots='On Cloudflare, also check Bot Fight Mode and Browser Integrity Check.'
   type=$(header '[Cc]ontent-[Tt]ype' 2>/dev/null)
   # Cloudflare's errors come as text, HTML or JSON.
   if [[ $status == 5* ]] && grep -q -E '([Ee]rror|code)[^0-9]{1,12}1102([^0-9]|$)' "$1"; then
     echo "$none: $CPU_LIMIT"
+    return
+  fi
+  # Don't quote curl's error, which may include the proxy's login.
+  host=$(untraced proxied_loopback)
+  if [[ -n $host && $type != *json* ]]; then
+    echo "$none through your proxy (HTTP status: ${status/000/none}); add $host to no_proxy"
     return
   fi
   case $status:$type in

@@ -2,6 +2,7 @@ import type { Agent, IncomingMessage } from "node:http";
 import { createRequire } from "node:module";
 import { BlockList, isIP } from "node:net";
 import { Readable } from "node:stream";
+import { isLoopback } from "../../report/text_parts/curl_command.ts";
 import { warn } from "../usage.ts";
 
 /**
@@ -38,6 +39,16 @@ const loadClient = (protocol: string): typeof import("node:http") =>
 /** Cached agents by origin; null means to use plain `fetch`. */
 const agents = new Map<string, Agent | null>();
 
+/** The loopback origins whose requests go through a proxy. */
+const proxiedLoopbacks = new Set<string>();
+
+/** Advises bypassing the proxy if it stood between us and a loopback oracle; otherwise null. */
+export function adviseOnProxy(address: string): string | null {
+  const { origin, hostname } = new URL(address);
+  if (!proxiedLoopbacks.has(origin)) return null;
+  return `the request went through your proxy; add ${hostname.replace(/[[\]]/g, "")} to no_proxy`;
+}
+
 /** Sends one request, through the environment's proxy if there is one. Follows no redirect. */
 export function fetchWithProxy(address: string, init: RequestInit): Promise<Response> {
   const url = new URL(address);
@@ -50,7 +61,7 @@ export function fetchWithProxy(address: string, init: RequestInit): Promise<Resp
  * Creates an origin's agent, or null for `fetch`. Warnings omit the proxy URL, which may hold a
  * password.
  */
-function createAgent({ protocol, hostname }: URL): Agent | null {
+function createAgent({ protocol, hostname, host, origin }: URL): Agent | null {
   const { no_proxy, NO_PROXY, NODE_USE_ENV_PROXY } = process.env;
   const proxy = proxyFor(protocol, process.env);
   if (proxy === null) return null;
@@ -58,7 +69,14 @@ function createAgent({ protocol, hostname }: URL): Agent | null {
   const bypassed = (no_proxy || NO_PROXY || "").match(/[^\s,]+/g) ?? [];
   // Connect directly ourselves: Node ignores no_proxy ranges, so `fetch` might use the proxy.
   if (bypassed.some((range) => isInRange(hostname, range))) return new Agent({ keepAlive: true });
-  if (NODE_USE_ENV_PROXY === "1") return null;
+  const isBypassed = bypassed.some((name) =>
+    ["*", hostname, host].includes(name.replace(/^\./, "")),
+  );
+  const noteProxy = () => !isBypassed && isLoopback(origin) && proxiedLoopbacks.add(origin);
+  if (NODE_USE_ENV_PROXY === "1") {
+    noteProxy();
+    return null;
+  }
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
     warn("assay: connecting without the proxy, which isn't an http(s) URL");
     return null;
@@ -70,6 +88,7 @@ function createAgent({ protocol, hostname }: URL): Agent | null {
     );
     return null;
   }
+  noteProxy();
   // Like curl, also bypass each name's subdomains.
   const names = bypassed.map((name) => name.replace(/^\.?(\w.*)/, "$1,.$1"));
   const proxyEnv = { http_proxy: proxy, https_proxy: proxy, no_proxy: names.join() };
