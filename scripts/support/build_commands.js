@@ -3,7 +3,8 @@
  * bundles. If the full set of packages isn't installed, it first installs the few that it needs.
  * Plain JavaScript, because it must run on an older Node.
  */
-import { existsSync, mkdirSync, rmSync, symlinkSync, utimesSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -30,6 +31,8 @@ const REQUIRED_PACKAGES = [
 const ORACLE_PACKAGES = ["miniflare", "vite", "wrangler"];
 
 const startTime = new Date();
+const CHECKSUM = `. scripts/support/changed.sh && list_bundled . && contents "\${bundled[@]}"`;
+const checksum = execFileSync("bash", ["-c", CHECKSUM], { cwd: ROOT });
 if (!isFullInstall) {
   const title = "what the command line needs";
   installSubset({ root: ROOT, folder: PACKAGES, names: REQUIRED_PACKAGES, title });
@@ -53,9 +56,10 @@ try {
 
 const fresh = `${COMMANDS}.${process.pid}`;
 await bundle("src/cli/start.js", fresh, ORACLE_PACKAGES, { codeSplitting: COMMAND_CHUNKS });
-// bin/assay treats the bundle as stale if a source is newer. Backdate it, so that edits during this
-// build count too.
-utimesSync(join(fresh, "start.js"), startTime, startTime);
+// bin/assay compares this checksum if a source has changed since its time. Backdate it, so that
+// edits during this build count too.
+writeFileSync(join(fresh, "contents"), checksum);
+utimesSync(join(fresh, "contents"), startTime, startTime);
 publishBundle(fresh, COMMANDS, "start.js");
 
 // Link Node where users' scripts expect it. A full installation puts the pinned Node there.

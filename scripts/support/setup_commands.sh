@@ -13,7 +13,7 @@ build() {
   local sum
   sum=$(contents "${sources[@]}")
   # Don't replace an up-to-date bundle: tests may be running it.
-  if [ -x "$own" ] && untouched "$bundle" "${bundled[@]}"; then
+  if [ -x "$own" ] && ! changed "$bundle_stamp" "${bundled[@]}"; then
     "$own" -e 'import("./src/build/build_mutants.ts").then(({ buildMutants }) => buildMutants())'
   else
     "$node" scripts/support/build_commands.js

@@ -193,15 +193,17 @@ test("a build stays valid until a source's contents change, regardless of timest
   expect(seen).toEqual(["yes", "no", "no", "yes", "no", "yes"]);
 });
 
-test("a bundle is only used while no source is newer", async () => {
+test("sources that arrive with old dates make a build stale, and a copy of it stays valid", async () => {
   const folder = temporaryFolder();
-  const script = `. ${ROOT}/scripts/support/changed.sh; cd ${folder}; untouched bundle source`;
-  const now = Date.now() / 1000;
-  const codeAt = async (name: string, time: number) => {
-    utimesSync(write(folder, name, ""), time, time);
-    return (await run("bash", ["-c", script])).code;
-  };
-  expect(await codeAt("source", now - 99)).toBe(1);
-  expect(await codeAt("bundle", now - 50)).toBe(0);
-  expect(await codeAt("source", now - 9)).toBe(1);
+  const script = `. ${ROOT}/scripts/support/changed.sh
+    check() { if changed "$1/stamp" "$1/src"; then echo stale; else echo valid; fi; }
+    mkdir -p a/src && echo 1 >a/src/one && echo 2 >a/src/two && contents a/src >a/stamp
+    touch -t 202101010000 a/stamp
+    cp -a a copy && check copy
+    # The check renews the stamp, so the next one doesn't read the sources.
+    [ copy/stamp -nt a/stamp ] && echo renewed
+    echo 3 >a/src/one && touch -t 202001010000 a/src/one && check a
+    touch -t 202101010000 copy/stamp && rm copy/src/two && check copy`;
+  const { stdout } = await run("bash", ["-c", script], { cwd: folder });
+  expect(stdout.trim().split("\n")).toEqual(["valid", "renewed", "stale", "stale"]);
 });
