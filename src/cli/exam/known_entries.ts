@@ -1,6 +1,6 @@
 import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../base/text/line_cells.ts";
 import { UsageError } from "../usage.ts";
-import { globMatcher, type NamedCase, nameMatcher } from "./cases.ts";
+import { globMatcher, type NamedCase, nameMatcher, spellingsOfName } from "./cases.ts";
 
 /**
  * The syntax of a known-failing list: one `GLOB [FIELD]` per line, with `#` comments.
@@ -17,7 +17,8 @@ export interface KnownEntry {
    */
   readonly prefix: string | null;
   readonly appliesTo: (program: number) => boolean;
-  readonly matches: (name: string) => boolean;
+  /** The glob without its prefix. */
+  readonly pattern: string;
   /** A pattern for the first wrong field, with or without indexes; null for any field. */
   readonly field: string | null;
   /**
@@ -51,11 +52,7 @@ export function parseKnownLines(
   programs: readonly string[],
   formerNames: readonly string[],
 ): KnownLine[] {
-  const aliases = new Map(suite.map(({ name, aliases = [] }) => [name, aliases]));
-  const matching = (glob: string) => {
-    const isMeant = nameMatcher(glob);
-    return (name: string): boolean => [name, ...(aliases.get(name) ?? [])].some(isMeant);
-  };
+  const names = suite.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
   let isFirst = true;
   let columns = PLAIN_COLUMNS;
   return text.split(/\r?\n/).map((line, index) => {
@@ -66,7 +63,7 @@ export function parseKnownLines(
     const [first = ""] = cells;
     const heading = isFirst ? cells.findIndex((cell) => CASE_HEADING.test(cell)) : -1;
     isFirst = false;
-    if ((heading === 0 || (heading > 0 && isTable)) && ![...aliases.keys()].some(matching(first))) {
+    if ((heading === 0 || (heading > 0 && isTable)) && !names.some(nameMatcher(first))) {
       const named = cells.findIndex((cell) => FIELD_HEADING.test(cell));
       columns = [heading, named >= 0 ? named : heading === 0 ? 1 : 0];
       return { text: line, entry: null };
@@ -86,18 +83,45 @@ export function parseKnownLines(
     const comment = reason === "" ? line.slice(content.length) : `# ${reason}`;
     const colon = glob.indexOf(":");
     const prefix = colon < 0 ? null : glob.slice(0, colon);
-    const names = prefix === null || programs.some(globMatcher(prefix)) ? programs : formerNames;
+    const listed = prefix === null || programs.some(globMatcher(prefix)) ? programs : formerNames;
     const appliesTo =
       prefix === null
         ? () => true
         : (program: number) =>
-            program < programs.length && globMatcher(prefix)(names[program] ?? "");
-    const matches = matching(glob.slice(colon + 1));
+            program < programs.length && globMatcher(prefix)(listed[program] ?? "");
+    const pattern = glob.slice(colon + 1);
     return {
       text: line,
-      entry: { glob, prefix, appliesTo, matches, field: field === "" ? null : field, comment },
+      entry: { glob, prefix, appliesTo, pattern, field: field === "" ? null : field, comment },
     };
   });
+}
+
+/**
+ * Returns a function that lists the entries for a case, in their order. A list may have thousands,
+ * so those without wildcards are looked up by name, and each result is kept.
+ */
+export function indexEntries(
+  entries: readonly KnownEntry[],
+  suite: readonly NamedCase[],
+): (name: string) => readonly KnownEntry[] {
+  const aliases = new Map(suite.map(({ name, aliases = [] }) => [name, aliases]));
+  const positions = new Map(entries.map((entry, position) => [entry, position]));
+  const byName = Map.groupBy(entries, ({ pattern }) => (/[*?]/.test(pattern) ? null : pattern));
+  const results = new Map<string, KnownEntry[]>();
+  const search = (name: string): KnownEntry[] => {
+    const names = [name, ...(aliases.get(name) ?? [])];
+    const matching = new Set([
+      ...names.flatMap(spellingsOfName).flatMap((spelling) => byName.get(spelling) ?? []),
+      ...(byName.get(null) ?? []).filter(({ pattern }) => names.some(nameMatcher(pattern))),
+    ]);
+    return [...matching].sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0));
+  };
+  return (name) => {
+    const result = results.get(name) ?? search(name);
+    results.set(name, result);
+    return result;
+  };
 }
 
 /** Writes an entry for exactly one case. A null `program` or `field` is omitted. */
