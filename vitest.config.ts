@@ -1,5 +1,7 @@
+import { join } from "node:path";
 import { cloudflareTest } from "@cloudflare/vitest-plugin";
 import { defineConfig } from "vitest/config";
+import { WITHOUT_CONFIG_FILES } from "./src/build/vite_settings.ts";
 import { clearRunnerVariables } from "./test/support/runner_variables.ts";
 import { SlowestFirst } from "./test/support/slowest_first.ts";
 
@@ -75,7 +77,10 @@ const COMMAND_LINE = {
  * runtime.
  */
 export default defineConfig({
+  // If the clone is part of a workspace, the defaults for these two settings are in that project.
+  css: WITHOUT_CONFIG_FILES.css,
   test: {
+    fsModuleCachePath: join(import.meta.dirname, "node_modules/.vitest-cache"),
     // Fail if a file of pinned logs is missing. Outside CI, Vitest would write it and pass.
     update: "none",
     sequence: { sequencer: SlowestFirst },
