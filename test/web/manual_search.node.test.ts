@@ -64,6 +64,7 @@ describe("the served index", () => {
     ["GitHub Actions", "/docs/ci#the-github-action"],
     ["assay diff", "/docs/reference/commands#assay-diff"],
     ["/v1/diff", "/docs/reference/http#post-v1diff"],
+    ["exit code timeout", "/docs/reference/commands#exit-codes"],
     ["exit code 2", "/docs/reference/commands#exit-codes"],
     ["How do I deploy to Cloudflare?", "/docs/deploy#deploy-an-oracle"],
     ["Hash doesn't match", "/docs/diagnosis#from-a-hash-alone"],

@@ -79,8 +79,8 @@ export const verifyDigestsEndpoint = defineEndpoint({
   summary: "Find the first wrong line in your digests",
   description:
     "Reports the first tick or operation that leaves your program in the wrong state, and what a correct run does at that " +
-    "point. To check only part of a run, use `from`, `until` and `stride`. Otherwise, digests that are correct but incomplete " +
-    "get the `partial` verdict. The report also tells you if your lines are numbered from 1 or are off by one tick.",
+    "point. To check only part of a run, use `from`, `until` and `stride`. Otherwise, correct digests with gaps " +
+    "get the `partial` verdict, and those that end early get `truncated`. The report also tells you if your lines are numbered from 1 or are off by one tick.",
   query: {
     from: FROM,
     until: UNTIL,

@@ -27,7 +27,7 @@ export const verifyAny = defineEndpoint({
   summary: "Check a dump or a hash without specifying the scenario",
   description:
     "Detects the lab from the dump's first bytes and the scenario from its contents, and reports both. The " +
-    "hash of a correct dump is also enough to identify them. Custom labs are tried first. A wrong dump can " +
+    "hash of a correct dump is also enough, if its scenario is listed. Custom labs are tried first. A wrong dump can " +
     "be mistaken for a different scenario, so in CI, use `POST /v1/labs/{lab}/verify` and specify the scenario.",
   query: REPORT_QUERY,
   takes: "nothing",

@@ -86,7 +86,10 @@ const MUTANT: CommandHelp = {
   options: {
     Arguments: [
       ["LAB", SHARED.builtInLab[1]],
-      ["BUG", "A bug ID from `assay bugs`, or `none` for a correct program."],
+      [
+        "BUG",
+        "The ID of a protocol or encoding bug from `assay bugs`, or `none` for a correct program.",
+      ],
       ["BUG:N", "Variant `N` of the bug, counting from 0."],
       ["BUG+BUG", "Several bugs at once. At most one can be a bug in the dump's encoding."],
       [

@@ -42,7 +42,7 @@ function formatOverview(): string {
       `--lab takes a built-in lab (${labNames()}) or a custom lab, which is a folder of test cases for your own program. Custom labs work with exam, random, verify, expected, bisect, diff, annotate, record, export and serve.`,
     ),
     wrapProse(
-      "Assay exits with 0 if everything matches, 1 if something differs, and 2 if there is no verdict: the command line was invalid, or the program crashed, timed out or printed something other than a hash.",
+      "Assay exits with 0 if everything matches, 1 if something differs, and 2 if there is no verdict: the command line was invalid, or the program crashed, hit the timeout or printed something other than a hash.",
     ),
     ["Run `assay COMMAND --help` to see a command's options."],
   ]);

@@ -114,7 +114,10 @@ const OPTIONS = {
         "ignore how a value is encoded: 1.0 versus 1, its width, its compression, or whether a protobuf default is written out",
       ],
       ["line ends", "treat LF and CRLF as equal, and ignore a missing final newline"],
-      ["text encoding", "treat UTF-8 and UTF-16 as equal, with or without a byte order mark"],
+      [
+        "text encoding",
+        "treat UTF-8 and UTF-16 as equal. UTF-16 must start with a byte order mark or an ASCII character",
+      ],
       ["timestamps", "ignore timestamps in text, such as 2026-01-31T10:00:00Z or 10:00:00.123"],
       ["NAME=", "ignore a named value in text. For example, pid= matches pid=4033"],
       ["FROM..TO", "ignore this range of bytes (inclusive)"],
