@@ -3,37 +3,51 @@ import { setImmediate } from "node:timers/promises";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
+const cleanUps = new Set<() => void>();
+
 /**
  * Runs `work`, and then `cleanUp`, even if the process exits or gets a signal first. The signal
  * still kills the process, unless the command handles it, as an `Interruption` does.
  */
 export async function withCleanUp<T>(work: () => Promise<T>, cleanUp: () => void): Promise<T> {
-  const removers = SIGNALS.map((signal) => cleanUpOnSignal(signal, cleanUp));
-  // Go first, because another listener may kill the process.
-  process.prependListener("exit", cleanUp);
+  const removeCleanUp = addCleanUp(cleanUp);
   try {
     return await work();
   } finally {
     cleanUp();
-    // Removing the listeners would discard a signal that is still pending.
-    await handlePendingSignals();
-    process.off("exit", cleanUp);
-    for (const removeListener of removers) removeListener();
+    await removeCleanUp();
   }
 }
 
-/** Listens for a signal, and returns a function that removes the listener. */
-function cleanUpOnSignal(signal: NodeJS.Signals, cleanUp: () => void): () => void {
-  const listener = (): void => {
-    if (process.listenerCount(signal) > 1) return;
-    cleanUp();
-    process.off(signal, listener);
-    process.kill(process.pid, signal);
-    // A container's first process survives its own signal, so exit with the code that shells use.
-    process.exit(128 + constants.signals[signal]);
+/** Runs `cleanUp` if the process exits or is killed, until the returned function is called. */
+export function addCleanUp(cleanUp: () => void): () => Promise<void> {
+  if (cleanUps.size === 0) {
+    for (const signal of SIGNALS) process.on(signal, onSignal);
+    // Go first, because another listener may kill the process.
+    process.prependListener("exit", runCleanUps);
+  }
+  cleanUps.add(cleanUp);
+  return async () => {
+    // Removing the listeners would discard a signal that is still pending.
+    await handlePendingSignals();
+    cleanUps.delete(cleanUp);
+    if (cleanUps.size > 0) return;
+    for (const signal of SIGNALS) process.off(signal, onSignal);
+    process.off("exit", runCleanUps);
   };
-  process.on(signal, listener);
-  return () => void process.off(signal, listener);
+}
+
+function runCleanUps(): void {
+  for (const cleanUp of cleanUps) cleanUp();
+}
+
+function onSignal(signal: (typeof SIGNALS)[number]): void {
+  if (process.listenerCount(signal) > 1) return;
+  runCleanUps();
+  process.off(signal, onSignal);
+  process.kill(process.pid, signal);
+  // A container's first process survives its own signal, so exit with the code that shells use.
+  process.exit(128 + constants.signals[signal]);
 }
 
 /**
