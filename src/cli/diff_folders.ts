@@ -18,7 +18,7 @@ import {
 } from "../report/files/folder_messages.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
-import type { Paint } from "../report/text_parts/labelled.ts";
+import { type Paint, verdictLine } from "../report/text_parts/labelled.ts";
 import { visible } from "../report/text_parts/visible.ts";
 import { findArtifact } from "./artifact.ts";
 import { writeOutputs } from "./exam_output.ts";
@@ -98,17 +98,15 @@ export async function diffFolders(
     others.length > 0
       ? `, ${wrong.length} ${isUndecided ? "not compared" : "don't"}`
       : singleFileNote;
-  const [tone, verdict] =
-    first === undefined
-      ? (["good", "MATCH"] as const)
-      : (["bad", isUndecided ? "NO VERDICT" : "MISMATCH"] as const);
-  const end = [...(isMatch ? [] : [agree + total]), ...notes].map((text) => `  ${visible(text)}\n`);
+  const badVerdict = isUndecided ? "no verdict" : "mismatch";
+  const verdict = first === undefined ? "match" : badVerdict;
+  const end = [...(isMatch ? [] : [agree + total]), ...notes];
   const describe = (paint: Paint) => [
     isMatch
-      ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
+      ? `${verdictLine(verdict, visible(`${b}: ${agree}${total}`), paint)}\n`
       : renderText(mismatch, paint, commandLine.has("details")),
     others.length > 0 ? wrongFilesTable(wrong) : "",
-    end.join(""),
+    end.map((text) => `  ${paint("prose", visible(text))}\n`).join(""),
   ];
   const { lab, versions } = shown ?? labOfFiles(null);
   const facts = { program: "", lab, suite: TWO_FOLDERS, versions };

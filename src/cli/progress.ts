@@ -1,19 +1,24 @@
 import type { Case } from "../report/exam/exam.ts";
 import { caseSummary, formatName, isBad } from "../report/exam/summary.ts";
+import { type Block, renderBlocks } from "../report/text_parts/block.ts";
+import { type Paint, UNPAINTED } from "../report/text_parts/labelled.ts";
+import { wrapText } from "./terminal/layout.ts";
+import { screenOf } from "./terminal/screen.ts";
+import { showCount } from "./terminal/status_line.ts";
 import { warn } from "./usage.ts";
 
 /**
- * Prints progress on stderr. A terminal gets one line that updates. A log gets separate lines,
- * which survive if the job is killed.
+ * Prints progress on stderr. A terminal gets the status line. A log gets separate lines, which
+ * survive if the job is killed.
  */
 
-/** Such as "3 of 8 done". Null in uncounted phases, such as the cause search. */
+/** Such as "3 of 8 done". Null before the first case ends, and in uncounted phases. */
 let count: string | null = null;
 
 export function showProgress(done: number, total: number): void {
-  count = done === total ? null : `${done} of ${total} done`;
-  if (process.stderr.isTTY !== true) return;
-  process.stderr.write(done === total ? "\r\u001b[K" : `\r${done}/${total}\u001b[K`);
+  const text = done === total ? null : `${done} of ${total} done`;
+  count = done === 0 ? null : text;
+  showCount(text);
 }
 
 /** Runs a task that calls `advance` after each step, and shows its progress towards `total`. */
@@ -22,6 +27,7 @@ export async function countProgress<T>(
   run: (advance: () => void) => Promise<T>,
 ): Promise<T> {
   let done = 0;
+  showProgress(done, total);
   try {
     return await run(() => showProgress(++done, total));
   } finally {
@@ -35,7 +41,7 @@ export async function withLoggedProgress<T>(
   seconds: number,
   run: () => Promise<T>,
 ): Promise<T> {
-  if (process.stderr.isTTY || !Number.isFinite(seconds)) return run();
+  if (screenOf(process.stderr) || !Number.isFinite(seconds)) return run();
   const start = performance.now();
   const timer = setInterval(() => {
     const elapsed = Math.round((performance.now() - start) / 1000);
@@ -56,7 +62,7 @@ export function createFirstFailureLogger(
   command: string,
   names: readonly string[] = [],
 ): (row: readonly (Case | null)[]) => void {
-  let isDone = process.stderr.isTTY === true;
+  let isDone = screenOf(process.stderr) !== null;
   return (row) => {
     const at = row.findIndex((result) => result !== null && isBad(result.outcome));
     const failure = row[at];
@@ -69,21 +75,27 @@ export function createFirstFailureLogger(
 
 /** Returns ". Press Ctrl-C to …" on a terminal, and "" in a log, where nobody can press it. */
 export function suggestInterrupt(purpose: string): string {
-  return process.stderr.isTTY ? `. Press Ctrl-C to ${purpose}` : "";
+  return screenOf(process.stderr) ? `. Press Ctrl-C to ${purpose}` : "";
 }
 
-export function logProgress(command: string, text: string): void {
-  warn(`assay ${command}: ${text}`);
+/** Leaves room for the `#` and the indent that `warn` adds. */
+const COMMENT_WIDTH = 4;
+
+export function logProgress(command: string, text: string, blocks: readonly Block[] = []): void {
+  const render = (paint: Paint) =>
+    [paint("prose", `assay ${command}: ${text}`), ...renderBlocks(blocks, { paint })].join("\n");
+  const screen = screenOf(process.stderr);
+  warn(screen === null ? render(UNPAINTED) : wrapText(render, screen.columns - COMMENT_WIDTH));
 }
 
 /** Prints a line of progress. `step` identifies the step, whose text may vary. */
-export type StepLogger = (step: string, text: string) => void;
+export type StepLogger = (step: string, text: string, blocks?: readonly Block[]) => void;
 
 /** Returns a logger that prints each step once, even if a search repeats it. */
 export function createStepLogger(command: string): StepLogger {
   const logged = new Set<string>();
-  return (step, text) => {
-    if (!logged.has(step)) logProgress(command, text);
+  return (step, text, blocks) => {
+    if (!logged.has(step)) logProgress(command, text, blocks);
     logged.add(step);
   };
 }

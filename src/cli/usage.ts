@@ -4,6 +4,7 @@ import { examOutcome } from "../engine/verdict/decide_suite.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/text_parts/visible.ts";
 import type { Effort } from "./effort.ts";
+import { eraseStatus } from "./terminal/status_line.ts";
 
 export interface Invocation {
   /**
@@ -60,6 +61,7 @@ export function exitCodeOf(...exams: readonly Exam[]): number {
  * terminal or CI runner would interpret them.
  */
 export function notice(text: string): void {
+  eraseStatus();
   process.stderr.write(`${text.replace(/[^\n\t]+/g, (part) => visible(part))}\n`);
 }
 

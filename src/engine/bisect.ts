@@ -8,7 +8,7 @@ import { type BisectResponse, bisectResponse } from "../report/runs/bisect_respo
 interface BisectContext {
   /** Maximum number of bytes to hash. */
   readonly byteLimit?: number;
-  readonly runContext?: RunContext;
+  readonly runContext?: RunContext | undefined;
   /** The server URL for suggested commands. */
   readonly origin?: string | null;
 }

@@ -87,5 +87,5 @@ function hexBlock(row: readonly Column[]): Block {
   if (expected === actual) return block(label, `  ${expected}`);
   const marks = row.map((column) => (column.expected === column.actual ? "  " : "^^"));
   const lines = [`- ${expected}`, `+ ${actual}`, `  ${marks.join(" ")}`];
-  return { label, lines: lines.map((line) => line.trimEnd()), painted: [2, "mark"] };
+  return { ...block(label, ...lines.map((line) => line.trimEnd())), painted: [2, "mark"] };
 }

@@ -60,19 +60,24 @@ const BARE_ANNOUNCEMENT = /^(Traceback|stack traceback|goroutine) /;
  * if nothing was printed.
  */
 export function errorSummary(stderr: string): string {
+  return errorLines(stderr).join(" ");
+}
+
+/** Finds the lines of {@link errorSummary}, trimmed and with spaces instead of tabs. */
+export function errorLines(stderr: string): string[] {
   const lines = stderr
     .replaceAll("\t", " ")
     .split(/\r?\n/)
     .filter((line) => line.trim() !== "");
   const at = lines.findIndex((line) => CRASH_REASON.test(line));
   if (at >= 0) {
-    const reason = lines[at]?.trim() ?? "";
     // Rust prints the message on the line after the source location.
-    return reason.endsWith(":") ? `${reason} ${lines[at + 1]?.trim() ?? ""}`.trim() : reason;
+    const count = lines[at]?.trim().endsWith(":") ? 2 : 1;
+    return lines.slice(at, at + count).map((line) => line.trim());
   }
   const isException = crashIn(stderr) === "exception";
   const reason =
     lines.findLast((line) => isException && EXCEPTION_REASON.test(line)) ??
     lines.find((line) => crashIn(line) !== null && !BARE_ANNOUNCEMENT.test(line));
-  return (reason ?? lines.at(-1) ?? "").trim();
+  return [(reason ?? lines.at(-1) ?? "").trim()];
 }

@@ -14,8 +14,14 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
-import { block, renderParagraphs } from "../../report/text_parts/block.ts";
-import { labelled, type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
+import {
+  type Block,
+  block,
+  prose,
+  renderBlocks,
+  renderParagraphs,
+} from "../../report/text_parts/block.ts";
+import { type Paint, paragraphs, verdictLine } from "../../report/text_parts/labelled.ts";
 import { folderCommand, referenceToBisect } from "../../report/text_parts/local_commands.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
@@ -113,7 +119,8 @@ async function bisectByDigests(
       ? []
       : [renderText(report, paint, isDetailed, { bisected: exam }).trimEnd()];
     const advice = adviceOnStates(exam, folderInfoOf(context), testCase.name);
-    return paragraphs([[sentence.join("; ")], shown, advice]);
+    const head = paint("verdict", paint("prose", sentence.join("; ")));
+    return paragraphs([[head], shown, renderBlocks([advice], { paint })]);
   };
   return { ...result, text };
 }
@@ -142,18 +149,20 @@ function describeSkipped({ count, from, to }: SkippedSteps, budget: number): str
 }
 
 /** Says how to see the fields behind a wrong digest. */
-function adviceOnStates(exam: Exam, folder: NonNullable<Exam["folder"]>, name: string): string[] {
-  if (exam.without?.includes("--dump-after")) return [];
+function adviceOnStates(exam: Exam, folder: NonNullable<Exam["folder"]>, name: string): Block {
+  if (exam.without?.includes("--dump-after")) return block("next");
   const reference = referenceToBisect(exam, folder);
   if (reference === null) {
-    return labelled(
+    return block(
       "next",
-      "To see the wrong fields, pass a correct program as --reference. Both need --dump-after.",
+      prose(
+        "To see the wrong fields, pass a correct program as --reference. Both need --dump-after.",
+      ),
     );
   }
-  return labelled(
+  return block(
     "next",
-    "If both programs support --dump-after, see the wrong fields:",
+    prose("If both programs support --dump-after, see the wrong fields:"),
     folderCommand("bisect", exam, folder, name, { reference }),
   );
 }
@@ -173,15 +182,17 @@ function digestMismatchResult(command: string, { step, expected, actual }: Diges
     block("rerun", visible(command)),
     block(
       "next",
-      "Check how your program computes and prints its digests. They may also cover state that the dump leaves out.",
-      "To compare only dumps, add --without digests.",
+      prose(
+        "Check how your program computes and prints its digests. They may also cover state that the dump leaves out.",
+        "To compare only dumps, add --without digests.",
+      ),
     ),
   ];
   return {
     command,
     note: `${sentence}; the digest is ${actual}, expected ${expected}`,
     text: (paint: Paint) =>
-      `${paint("bad", "MISMATCH")}  ${sentence}\n${renderParagraphs([blocks])}`,
+      `${verdictLine("mismatch", sentence, paint)}\n${renderParagraphs([blocks], { paint })}`,
   };
 }
 
@@ -403,7 +414,7 @@ class ReferenceSteps implements SteppedCase {
       dump,
     );
     const before = line === null ? [] : linesBefore(dump, line);
-    const more = renderParagraphs([[block("before", ...before)]]);
+    const more = (paint: Paint) => renderParagraphs([[block("before", before)]], { paint });
     return mismatchResult(program.dumpCommand(testCase, step), note, report, more);
   }
 

@@ -6,7 +6,7 @@ import { diagnosisBlocks } from "../../report/blocks.ts";
 import { withCourseVerdict } from "../../report/course/may_follow_course.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import { renderParagraphs } from "../../report/text_parts/block.ts";
-import type { Paint } from "../../report/text_parts/labelled.ts";
+import { type Paint, verdictLine } from "../../report/text_parts/labelled.ts";
 import { withDumpSaved } from "../../report/text_parts/runnable_command.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import { caseOfRun } from "../exam/examine.ts";
@@ -68,9 +68,9 @@ export async function bisectByShorterRuns(
   const blocks = diagnosisBlocks(
     withCourseVerdict({ ...EMPTY_SUMMARY, divergence, rule: divergence.rule }, courseFacts),
   );
-  const why = describeMissingDumpAfter(examConfig);
+  const sentence = `${describeMissingDumpAfter(examConfig)}, so Assay shortened this or another failing run`;
   const text = (paint: Paint) =>
-    `${paint("bad", "MISMATCH")}  ${why}, so Assay shortened this or another failing run\n${renderParagraphs([blocks], { paint })}`;
+    `${verdictLine("mismatch", sentence, paint)}\n${renderParagraphs([blocks], { paint })}`;
   return {
     ...result,
     note: `with ${withDumpSaved(divergence.command)}: ${divergence.sentence}`,

@@ -122,7 +122,7 @@ export class SimulatedSteps implements SteppedCase {
     const account = hasMoved(report)
       ? ""
       : `${stepSummaryLines(scenario.lab, wrong.account).join("\n")}\n`;
-    return mismatchResult(command, note, { ...report, diagnosis }, account);
+    return mismatchResult(command, note, { ...report, diagnosis }, () => account);
   }
 
   /**

@@ -2,7 +2,7 @@ import { nextFinding } from "../../labs/digests/search.ts";
 import type { Case, Exam, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
-import type { Paint } from "../../report/text_parts/labelled.ts";
+import { type Paint, verdictLine } from "../../report/text_parts/labelled.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
@@ -129,21 +129,23 @@ export function mismatchResult(
   command: string,
   note: string,
   report: Report,
-  more = "",
+  more: (paint: Paint) => string = () => "",
 ): BisectResult {
   const text: BisectResult["text"] = (paint, isDetailed, exam) => {
-    return `${note}\n\n${renderText(report, paint, isDetailed, { bisected: exam })}${more && `\n${more}`}`;
+    const head = `${paint("verdict", paint("prose", note))}\n`;
+    const parts = [head, renderText(report, paint, isDetailed, { bisected: exam }), more(paint)];
+    return parts.filter((part) => part !== "").join("\n");
   };
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 
 export function matchResult(passedCase: UnnamedCase, note: string): BisectResult {
-  const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
+  const text = (paint: Paint) => `${verdictLine("match", note, paint)}\n`;
   return { ...passedCase, outcome: "passed", note, text };
 }
 
 function unfinishedResult(command: string, note: string): BisectResult {
-  const text = (paint: Paint) => `${paint("bad", "UNFINISHED")}  ${note}\n`;
+  const text = (paint: Paint) => `${verdictLine("unfinished", note, paint)}\n`;
   return { ...failedRunVerdict(command, { kind: "timed-out", message: note, stderr: "" }), text };
 }
 

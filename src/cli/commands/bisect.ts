@@ -10,6 +10,7 @@ import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { type BisectResult, bisectCase } from "../bisection/bisection.ts";
 import { buildExamConfig, oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
+import { PAUSING_CONTEXT } from "../interruption.ts";
 import { findLabFolder } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
@@ -69,8 +70,8 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
   checkScenarioFlags(scenario, timed);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name}s to bisect`);
   const target = {
-    ...buildExamConfig(commandLine, timed, await checkerOf(commandLine)),
-    oracle: stateOracleOf(commandLine.text("endpoint")),
+    ...buildExamConfig(commandLine, timed, await checkerOf(commandLine, PAUSING_CONTEXT)),
+    oracle: stateOracleOf(commandLine.text("endpoint"), PAUSING_CONTEXT),
   };
   const bisection = (await lacksDumpAfter(target, scenario))
     ? await bisectByShorterRuns(target, scenario)

@@ -7,6 +7,7 @@ import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { assumedCapabilities } from "../../engine/verdict/capabilities.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LAB_ID } from "../../recorded/lab_files.ts";
+import { type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
 import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
 import { type ExportedLab, exportLab, takesConfig } from "../export/exported_lab.ts";
 import { LANGUAGES } from "../export/languages.ts";
@@ -19,6 +20,7 @@ import { describeTest } from "../export/test_steps.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "../lab_folder/open_folder.ts";
 import { type CommandLine, loadLabOption, readCommandLine } from "../options.ts";
+import { renderForStdout } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export async function run(call: Invocation): Promise<number> {
@@ -37,23 +39,24 @@ export async function run(call: Invocation): Promise<number> {
 
   const all: NewFiles = new Map();
   const table = join(labFolder, OFFSET_TABLE);
-  const lines = [
+  const tests = languages.map((language) => testFile(language, folder, labFolder));
+  for (const { path, source } of tests) if (source !== null) all.set(path, source);
+  const skipsDigests = tests.length > 0 && (await hasDigests(recorded));
+  const render = (paint: Paint) => [
     `${existing === null ? folder : table} has ${plural(recorded.cases.length, "case")}.`,
+    ...tests.flatMap((test) => describeTest(test, paint)),
+    ...(skipsDigests ? [paint("prose", ONLY_DUMPS)] : []),
+    ...(existing === null && tests.length === 0 ? adviceOnRecording(folder, paint) : []),
   ];
-  for (const language of languages) {
-    const test = testFile(language, folder, labFolder);
-    if (test.source !== null) all.set(test.path, test.source);
-    lines.push(...describeTest(test));
-  }
-  if (languages.length > 0 && (await hasDigests(recorded))) lines.push(ONLY_DUMPS);
-  if (existing === null && languages.length === 0) lines.push(...adviceOnRecording(folder));
+  // Render now, because the instructions depend on which files don't exist yet.
+  const text = renderForStdout(commandLine, (paint) => paragraphs([render(paint)]));
   const renewed: NewFiles = new Map();
   if (languages.length > 0 || existing !== null) {
     renewed.set(table, await withLabFileErrors(labFolder, offsetTable(recorded)));
   }
   for (const [path, content] of files) all.set(join(labFolder, path), content);
   writeNewFiles(all, renewed);
-  process.stdout.write(`${lines.join("\n")}\n`);
+  process.stdout.write(text);
   if (!LAB_ID.test(recorded.id) || REGISTRY.some(({ id }) => id === recorded.id)) {
     notice(
       `assay export: an oracle can't serve a lab named ${recorded.id}; rename the folder to serve it`,
@@ -62,11 +65,14 @@ export async function run(call: Invocation): Promise<number> {
   return EXIT.match;
 }
 
-function adviceOnRecording(folder: string): string[] {
+function adviceOnRecording(folder: string, paint: Paint): string[] {
   // Add ./ so that the name can't be mistaken for a built-in lab.
   const lab = shellWord(folder.includes("/") ? folder : `./${folder}`);
   return [
-    "They follow Assay's specification. To use one of your ports as the reference instead, run:",
+    paint(
+      "prose",
+      "They follow Assay's specification. To use one of your ports as the reference instead, run:",
+    ),
     `  assay record --lab ${lab} --program PROGRAM --update '*'`,
   ];
 }

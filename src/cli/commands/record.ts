@@ -5,7 +5,7 @@ import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, formatName } from "../../report/exam/summary.ts";
 import { renderBlocks } from "../../report/text_parts/block.ts";
-import { type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
+import { findingLine, type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
 import { visible } from "../../report/text_parts/visible.ts";
 import { matchingCases, selectCasesByPattern } from "../exam/cases.ts";
 import { writeOutputs } from "../exam_output.ts";
@@ -117,10 +117,13 @@ async function recordIn(
     renderRecordingText(
       recorded,
       [
-        ...renderBlocks(remarkBlocks(exam)),
+        ...renderBlocks(remarkBlocks(exam), { paint }),
         ...(lab.leftOut > 0 ? [`${plural(lab.leftOut, "case")} left out.`] : []),
       ],
-      [adviceOnUpdate(call, changed), isWritten ? [adviceOnCommit(folder, recordings)] : []],
+      [
+        adviceOnUpdate(call, changed, paint),
+        isWritten ? [paint("prose", adviceOnCommit(folder, recordings))] : [],
+      ],
       paint,
       isDetailed,
     ),
@@ -169,11 +172,15 @@ function describeDigestChange({ first_step, extra_lines, agrees_again }: Digests
   return `The dump is the same, but the digest of step ${first_step} changed.${again}`;
 }
 
-function adviceOnUpdate(call: Invocation, [first, ...others]: readonly string[]): string[] {
+function adviceOnUpdate(
+  call: Invocation,
+  [first, ...others]: readonly string[],
+  paint: Paint,
+): string[] {
   if (first === undefined) return [];
   const formatUpdate = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
   return [
-    `Assay kept the old recording. To replace ${formatName(first)}:`,
+    paint("prose", `Assay kept the old recording. To replace ${formatName(first)}:`),
     formatUpdate(first),
     ...(others.length > 0 ? ["To replace all changed cases:", formatUpdate("*")] : []),
   ];
@@ -197,15 +204,17 @@ function renderRecordingText(
   paint: Paint,
   isDetailed = false,
 ): string {
+  // A recording's error message may end with the command that replaces the recording.
+  const unwrapped: Paint = (tone, text) => (tone === "prose" ? text : paint(tone, text));
   const rows = recordingRows(recorded, isDetailed);
   const bad = recorded.filter(({ result }) => result.outcome !== "passed");
   const blocks = bad
     .slice(0, FULL_REPORTS)
     .map(({ name, recording, result }) => [
-      `${paint("bad", recording.kind.toUpperCase())}  ${name}`,
+      paint("heading", `${paint("bad", recording.kind.toUpperCase())}  ${name}`),
       ...(result.listing === undefined
-        ? caseLines(result, { paint, isDetailed })
-        : [describeDigestChange(result.listing)]),
+        ? caseLines(result, { paint: result.trouble ? unwrapped : paint, isDetailed })
+        : [findingLine(describeDigestChange(result.listing), paint)]),
     ]);
   if (bad.length > FULL_REPORTS) {
     blocks.push([`and ${bad.length - FULL_REPORTS} more; use --format json to see all`]);

@@ -19,6 +19,7 @@ import { isDetailsFlagUnavailable } from "../output.ts";
 import { clearOutputs } from "../output_files/clear_reports.ts";
 import { invocationFields } from "../program/program_settings.ts";
 import { createFirstFailureLogger } from "../progress.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import { exitCodeOf } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
@@ -75,7 +76,9 @@ export async function runCrossExam<TCase extends NamedCase>(
     large_run,
     stale_entries: [...(checked?.stale ?? [])],
   };
-  const concluded = await explainCross(examiner, results, interruption, { check });
+  const concluded = await inPhase("finding the cause", () =>
+    explainCross(examiner, results, interruption, { check }),
+  );
   const code = writeCrossExam(
     commandLine,
     examiner,

@@ -18,6 +18,7 @@ import type { ProgramSettings } from "../program/program_settings.ts";
 import { createFirstFailureLogger } from "../progress.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
 import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
@@ -166,7 +167,9 @@ async function shrinkAndExplain<TCase extends NamedCase>(
     describeOrigin: (before, after) => `shrunk from ${before} to ${after || "no flags"}`,
     simplify: (failure) => findSimplerFailure(examiner, failure, simplify),
   });
-  const findings = await explainCross(examiner, results, interruption, { shrunk });
+  const findings = await inPhase("finding the cause", () =>
+    explainCross(examiner, results, interruption, { shrunk }),
+  );
   return { ...findings, cases: listReportedCases(drawn, shrunk) };
 }
 

@@ -4,6 +4,7 @@ import type { Suite } from "../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 import type { Case, Score } from "../../report/exam/exam.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import type { ExamContext, Results } from "./exam_cause.ts";
 import type { ExamReportFields } from "./examine.ts";
 import { oracleVersions } from "./examine_scenario.ts";
@@ -23,7 +24,8 @@ export async function concludeExam(
   const score = await scoreOfExam(lab, suite, cases);
   if (cases.every(({ outcome }) => outcome === "passed")) return { versions, score };
   const { findCause } = await import("./exam_cause.ts");
-  return { versions, score, ...(await findCause(context, results)) };
+  const cause = await inPhase("finding the cause", () => findCause(context, results));
+  return { versions, score, ...cause };
 }
 
 /**

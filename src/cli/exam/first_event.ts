@@ -4,6 +4,7 @@ import { type FirstEvent, toFirstEvent } from "../../engine/program_probe.ts";
 import { verifyEvents } from "../../engine/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EventsReport } from "../../report/runs/events_report.ts";
+import { PAUSING_CONTEXT } from "../interruption.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
 import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
@@ -28,6 +29,7 @@ export async function checkProgramEvents(
       diagnoses,
       isExact: true,
       program: timed.program,
+      runContext: PAUSING_CONTEXT,
     });
   } catch (error) {
     if (error instanceof ProgramFailure) return error;

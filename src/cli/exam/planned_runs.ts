@@ -20,6 +20,7 @@ import type { Exam } from "../../report/exam/exam.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { Interruption } from "../interruption.ts";
 import { DeadlineError } from "../oracles/request_deadline.ts";
+import { watchCase } from "../terminal/status_line.ts";
 import type { NamedCase } from "./cases.ts";
 
 /** Runs one program according to a suite's plan, alone or for --cross. */
@@ -112,7 +113,8 @@ export class PlannedRuns<TCase extends NamedCase, Run extends { readonly outputs
   async run(testCase: TCase, plan: CasePlan): Promise<Run | null> {
     if (this.opened.has(testCase) || this.isStopped || this.interruption?.isOver)
       return this.opened.get(testCase) ?? null;
-    const run = await this.watch(testCase, this.start(testCase, plan)).catch((error) => {
+    const running = watchCase(testCase.name, () => this.start(testCase, plan));
+    const run = await this.watch(testCase, running).catch((error) => {
       if (error instanceof DeadlineError) return null;
       throw error;
     });

@@ -7,7 +7,6 @@ import { findingBlocks } from "../../report/blocks.ts";
 import { withCourseVerdict } from "../../report/course/may_follow_course.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_messages.ts";
 import { summarizeDiagnosis } from "../../report/suggested_steps.ts";
-import { renderBlocks } from "../../report/text_parts/block.ts";
 import { inParallel } from "../in_parallel.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import { logProgress, type StepLogger, showProgress, suggestInterrupt } from "../progress.ts";
@@ -20,7 +19,7 @@ export class ProofProgress implements ProofListener {
   course: CourseMarks = {};
   private isProving = false;
 
-  constructor(lab: Lab, log: StepLogger = (_, text) => logProgress("exam", text)) {
+  constructor(lab: Lab, log: StepLogger = (_, ...note) => logProgress("exam", ...note)) {
     this.lab = lab;
     this.log = log;
   }
@@ -29,9 +28,9 @@ export class ProofProgress implements ProofListener {
     this.isProving = true;
     const summary = summarizeDiagnosis(diagnosisDocument(this.lab, diagnosis), "the suite", true);
     // Omit the `course` line, which needs the final report.
-    const lines = renderBlocks(findingBlocks(withCourseVerdict(summary, this.course)));
+    const blocks = findingBlocks(withCourseVerdict(summary, this.course));
     const heading = `testing a possible cause with more runs${suggestInterrupt("skip them")}`;
-    this.log("cause", [heading, ...lines].join("\n"));
+    this.log("cause", heading, blocks);
   }
 
   onWithdrawn(): void {

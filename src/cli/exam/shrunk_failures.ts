@@ -1,5 +1,6 @@
 import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import type { ShrunkFailure } from "./cases.ts";
 import { type ExaminedCase, joinedNotes } from "./examine.ts";
 
@@ -38,7 +39,7 @@ async function shrinkOne<TCase>(
   failure: ExaminedCase<TCase>,
   { flagsOf, simplify, describeOrigin }: Shrinker<TCase>,
 ): Promise<ExaminedCase<TCase>> {
-  const { testCase, result } = (await simplify(failure)) ?? failure;
+  const { testCase, result } = (await inPhase("shrinking", () => simplify(failure))) ?? failure;
   const [before, after] = [flagsOf(failure.testCase), flagsOf(testCase)];
   if (before === after) return failure;
   const origin = describeOrigin(before, after);

@@ -6,6 +6,7 @@ import type { Results } from "../exam/exam_cause.ts";
 import { formatScenarioCommand } from "../exam/examine_scenario.ts";
 import { shrink } from "../exam/shrink.ts";
 import { runProgram } from "../program/program.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 /**
@@ -27,7 +28,7 @@ export async function summariseCrashes(
   // The output flag, if the program only crashed with one.
   const output = (first.trouble_in ?? "hash") === "hash" ? "" : ` --${first.trouble_in}`;
   let smallest = first;
-  await shrink(first.scenario, examConfig.effort.shrinkAttempts, async (scenario: Scenario) => {
+  const stillCrashes = async (scenario: Scenario) => {
     if (!mayTry()) return false;
     const flags = `${scenario.flags}${output}`;
     const result = await runProgram(examConfig, flags);
@@ -37,7 +38,10 @@ export async function summariseCrashes(
     if (failure.message !== first.trouble.message) return false;
     smallest = { ...first, scenario, trouble: failure };
     return true;
-  });
+  };
+  await inPhase("shrinking", () =>
+    shrink(first.scenario, examConfig.effort.shrinkAttempts, stillCrashes),
+  );
   const { message, stderr } = smallest.trouble;
   return {
     scenarios: crashes.length,

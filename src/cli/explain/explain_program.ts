@@ -14,6 +14,7 @@ import type { Explanation } from "../../report/explain/explain_text.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
 import { findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { brokenRuleOf, findFirstWrongEvent, quotedSections } from "../quoted_rules.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import { contractScenario } from "./contract_scenario.ts";
 import { summariseCrashes } from "./crashes.ts";
 import { diagnoseProgram } from "./diagnose_program.ts";
@@ -53,7 +54,9 @@ export async function explainProgram(request: ExplainInput): Promise<Explanation
   const examined = await findFailures(request);
   const { examConfig, results, tally } = examined;
   const input = { ...request, examConfig };
-  const { exam, answer, faults, smallest, search } = await diagnoseProgram(input, examined, checks);
+  const { exam, answer, faults, smallest, search } = await inPhase("finding the cause", () =>
+    diagnoseProgram(input, examined, checks),
+  );
   const badDumps = results.filter(({ result }) => hasBadDump(result));
   const scenarios = badDumps.map(({ testCase }) => testCase.scenario);
   const bad = await findBadScenario(examConfig, scenarios, input);

@@ -5,6 +5,7 @@ import type { ExplainReport } from "../../report/explain/explain_schema.ts";
 import type { Results } from "../exam/exam_cause.ts";
 import { examine, formatScenarioCommand } from "../exam/examine_scenario.ts";
 import { shrinkFailure } from "../exam/shrink.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import type { ExplainInput } from "./explain_input.ts";
 
 export interface SmallestFailure {
@@ -32,7 +33,9 @@ export async function findSmallestFailure(
   const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
   // Rerun for the digests, which characterise the failure better than the final state alone.
   const compared = isInTime() ? await examine(examConfig, original) : failed;
-  const smallest = await shrinkFailure(examConfig, original, compared, mayTry);
+  const smallest = await inPhase("shrinking", () =>
+    shrinkFailure(examConfig, original, compared, mayTry),
+  );
   const { listing } = smallest === original ? compared : await examine(examConfig, smallest);
   const command = formatScenarioCommand(examConfig.program, smallest.scenario);
   const from = formatScenarioCommand(examConfig.program, original.scenario);

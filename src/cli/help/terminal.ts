@@ -1,37 +1,32 @@
-import { paragraphs, wrapped } from "../../report/text_parts/labelled.ts";
+import { type Paint, paintParts, paragraphs } from "../../report/text_parts/labelled.ts";
 import { type CommandHelp, formatUsage, type OptionHelp } from "./command_help.ts";
 
-const WIDTH = 100;
-const NO_BREAK_SPACE = "\u00a0";
+/** Flags and placeholders stand out anyway, so they lose their backticks. They still stay whole. */
+const PLAIN_CODE = /`(--\w[^`]*|[A-Z]+)`/;
 
-/**
- * Wraps prose without splitting code. Flags and placeholders stand out anyway, so they lose their
- * backticks.
- */
-export function wrapProse(prose: string, width = WIDTH): string[] {
-  const plain = prose.replace(/`([^`]+)`/g, (span, code: string) =>
-    (/^--\w|^[A-Z]+$/.test(code) ? code : span).replaceAll(" ", NO_BREAK_SPACE),
-  );
-  return wrapped(plain, width).map((line) => line.replaceAll(NO_BREAK_SPACE, " "));
+function paintHelp(text: string, paint: Paint): string {
+  return paintParts(text.split(PLAIN_CODE), paint);
 }
 
 /** Formats two-column lists under their headings. The second column is aligned across all lists. */
-export function formatLists(lists: CommandHelp["options"]): string[][] {
+export function formatLists(lists: CommandHelp["options"], paint: Paint): string[][] {
   const rows = Object.values(lists).flat();
   const indent = Math.max(0, ...rows.map(([syntax]) => syntax.length)) + 4;
   const formatRow = ([syntax, text, detailsIn]: OptionHelp) =>
-    wrapProse(detailsIn ? `${text} See \`assay ${detailsIn}\`.` : text, WIDTH - indent).map(
-      (line, i) => (i === 0 ? `  ${syntax}` : "").padEnd(indent) + line,
-    );
-  return Object.entries(lists).map(([title, list]) => [`${title}:`, ...list.flatMap(formatRow)]);
+    `  ${syntax}`.padEnd(indent) +
+    paintHelp(detailsIn ? `${text} See \`assay ${detailsIn}\`.` : text, paint);
+  return Object.entries(lists).map(([title, list]) => [
+    paint("prose", `${title}:`),
+    ...list.map(formatRow),
+  ]);
 }
 
-export function formatCommandHelp(help: CommandHelp): string {
+export function formatCommandHelp(help: CommandHelp, paint: Paint): string {
   const examples = help.examples?.map((example) => `  ${example}`) ?? [];
   return paragraphs([
     [formatUsage(help)],
-    ...help.paragraphs.map((paragraph) => wrapProse(paragraph)),
-    ...formatLists(help.options),
+    ...help.paragraphs.map((paragraph) => [paintHelp(paragraph, paint)]),
+    ...formatLists(help.options, paint),
     examples.length === 0 ? [] : [examples.length === 1 ? "Example:" : "Examples:", ...examples],
   ]);
 }

@@ -14,6 +14,7 @@ import { renewOffsetTable } from "../export/offset_table.ts";
 import { inParallel } from "../in_parallel.ts";
 import { decideWithValidInput } from "../program/collect_case.ts";
 import { showProgress } from "../progress.ts";
+import { watchCase } from "../terminal/status_line.ts";
 import type { CaseChange } from "./golden_folder.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
@@ -91,8 +92,9 @@ async function refuseConvertedInput(
 /** Runs all cases and decides them together. Writes nothing to the lab. */
 export async function runCases(recorder: Recorder, cases: readonly RecordedCase[], jobs: number) {
   let done = 0;
+  showProgress(done, cases.length);
   const ran = await inParallel(cases, jobs, async (testCase) => {
-    const run = await recordCase(recorder, testCase);
+    const run = await watchCase(testCase.name, () => recordCase(recorder, testCase));
     showProgress(++done, cases.length);
     return run;
   });

@@ -44,11 +44,11 @@ export async function batchOracleOf(
 }
 
 /** Creates a lazily loaded StateOracle, since a passing exam doesn't need one. */
-export function stateOracleOf(endpoint: string | undefined): StateOracle {
+export function stateOracleOf(endpoint: string | undefined, runContext?: RunContext): StateOracle {
   const url = endpoint === undefined ? null : readEndpoint(endpoint);
   const load = async (): Promise<StateOracle> => {
-    const { LOCAL_STATES, remoteStates } = await import("./state_oracle.ts");
-    return url === null ? LOCAL_STATES : remoteStates(url);
+    const { localStates, remoteStates } = await import("./state_oracle.ts");
+    return url === null ? localStates(runContext) : remoteStates(url);
   };
   return {
     onDigests: async (...args) => (await load()).onDigests(...args),

@@ -8,6 +8,7 @@ import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { caseOfFlags, folderInfoOf } from "../lab_folder/lab_context.ts";
 import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
 import type { UserProgram } from "../program/user_program.ts";
+import { inPhase } from "../terminal/status_line.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
 import {
   classifyRun,
@@ -84,7 +85,8 @@ async function smallestCase(
   traits: ProgramTraits,
 ): Promise<ExaminedCase<RecordedCase>> {
   const { lab } = plan.context;
-  const testCase = caseOfFlags(flagText(await smallestFlags(plan, program, group, traits)), lab);
+  const flags = await inPhase("shrinking", () => smallestFlags(plan, program, group, traits));
+  const testCase = caseOfFlags(flagText(flags), lab);
   const result = await examined.examine(testCase, traits);
   if (!plan.isInterrupted()) return { testCase, result };
   const first = caseOfFlags(flagText(group.flags), lab);

@@ -24,10 +24,11 @@ import {
   asDetails,
   type Block,
   block,
+  prose,
   type RenderOptions,
   renderBlocks,
 } from "../text_parts/block.ts";
-import { labelled } from "../text_parts/labelled.ts";
+import { UNPAINTED } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer } from "./answer.ts";
 import { bisectionTextOf } from "./case_choices.ts";
@@ -49,6 +50,7 @@ export function renderAnswers(
   answers: readonly Answer[],
   renderOptions: RenderOptions = {},
 ): string[][] {
+  const { paint = UNPAINTED } = renderOptions;
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
   const isCourseFirst = excused.every(({ lead }) => lead.causes.length === 0);
   return answers.map((answer) => {
@@ -72,7 +74,7 @@ export function renderAnswers(
     const troubleLines = trouble ? renderTitledCase(trouble, answer, renderOptions) : [];
     // No blank line after the count, so that the answer starts on the second line.
     return [
-      ...countLine(answer),
+      ...countLine(answer).map((line) => paint("verdict", paint("prose", line))),
       ...joinParagraphs([opening, ...findings, troubleLines, renderBlocks(ending, renderOptions)]),
     ];
   });
@@ -97,10 +99,11 @@ export function renderRemarks(
   renderOptions: RenderOptions = {},
   hasScore = true,
 ): string[] {
+  const { paint = UNPAINTED } = renderOptions;
   const [answer] = answers;
   if (answer === undefined || answer.name !== "") {
-    const shared = describeSharedFailures(answers).flatMap((text) => labelled("agree", text));
-    return [...shared, ...adviceLines(answers)];
+    const shared = describeSharedFailures(answers).map((text) => block("agree", prose(text)));
+    return [...renderBlocks(shared, { paint }), ...adviceLines(answers, paint)];
   }
   const { exam, leadKind, layout, lead, next } = answer;
   const { score, conclusion } = exam;
@@ -112,13 +115,18 @@ export function renderRemarks(
   const blocks = [
     ...remarkBlocks(exam),
     block("compared", exam.files && joinList(exam.files)),
-    block("flags", ...(hasFlags ? [] : describeMissingFlags(exam))),
-    ...asDetails([block("tried", conclusion?.diagnosis && describeTried(conclusion.diagnosis))]),
+    block("flags", prose(...(hasFlags ? [] : describeMissingFlags(exam)))),
+    ...asDetails([
+      block("tried", prose(conclusion?.diagnosis && describeTried(conclusion.diagnosis))),
+    ]),
     ...(hasFailed(answer) ? [] : next),
   ];
   const largeRun = exam.cases.find(({ name }) => name === `${exam.lab}/${LARGE}`);
   const scoreLines = score !== null && isScored && hasScore ? scoreLine(score, largeRun) : [];
-  return [...scoreLines, ...renderBlocks(blocks, renderOptions)];
+  return [
+    ...scoreLines.map((line) => paint("prose", line)),
+    ...renderBlocks(blocks, renderOptions),
+  ];
 }
 
 /** Lists the course's errata once, below the last program that needs them. */
@@ -141,8 +149,12 @@ function aloneBlock({ name, exam, failure, trouble }: Answer): Block {
 }
 
 /** Whether the program failed any case, even a known-failing one. */
-function hasFailed({ exam }: Answer): boolean {
-  return exam.conclusion !== null || exam.cases.some(({ outcome }) => isBad(outcome));
+function hasFailed(answer: Answer): boolean {
+  return answer.exam.conclusion !== null || hasBadCase(answer);
+}
+
+export function hasBadCase({ exam }: Answer): boolean {
+  return exam.cases.some(({ outcome }) => isBad(outcome));
 }
 
 function joinParagraphs(paragraphs: readonly (readonly string[])[]): string[] {

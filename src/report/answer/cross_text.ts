@@ -1,5 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
-import { causeListBlocks, progressBlock } from "../blocks.ts";
+import { causeLineBlock, causeListBlocks, progressBlock } from "../blocks.ts";
 import { runbookBlocks } from "../diagnosis/runbook_line.ts";
 import { valueSourceBlocks } from "../dump/advice_text.ts";
 import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
@@ -24,10 +24,12 @@ import {
   asDetails,
   type Block,
   block,
+  prose,
   type RenderOptions,
   renderBlocks,
+  withTone,
 } from "../text_parts/block.ts";
-import { indented } from "../text_parts/labelled.ts";
+import { findingLine, indented } from "../text_parts/labelled.ts";
 import { withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
@@ -78,16 +80,19 @@ function oddParagraphs(odd: OddAnswer, renderOptions: RenderOptions): string[][]
   const [first = [], ...rest] = renderFindings(odd, renderOptions).filter(
     ({ length }) => length > 0,
   );
-  return [[...renderBlocks([block("odd", why)]), ...first], ...rest];
+  return [
+    [...renderBlocks([withTone("heading", block("odd", prose(why)))], renderOptions), ...first],
+    ...rest,
+  ];
 }
 
 function programFaultBlocks(exam: Exam): Block[] {
   return [
     ...(exam.cross?.differing_runs ?? []).flatMap((runs) => [
-      block("cause", describeDifferingRuns(runs)),
+      causeLineBlock(describeDifferingRuns(runs)),
       block("run twice", runs.may_share_file ? null : withDumpHashed(runs.command)),
     ]),
-    block("flags", ...describeIgnoringPorts(exam)),
+    block("flags", prose(...describeIgnoringPorts(exam))),
   ];
 }
 
@@ -101,7 +106,7 @@ function pairParagraphs(
   const hasDifferingLogs = leadKind === "event";
   const faults = [...programFaultBlocks(exam), ...patternBlocks(answer.pattern)];
   const logs = log === undefined ? [] : logBlocks(log, exam);
-  const invariant = block("broken", broken?.sentence);
+  const invariant = block("broken", prose(broken?.sentence));
   const step = split
     ? splitBlocks(split, {
         hasLines: hasDifferingLogs,
@@ -136,7 +141,7 @@ function wrongPortLines(port: WrongPort, answer: Answer, renderOptions: RenderOp
   const progress = progressBlock({ progress: report.progress, causes: [] });
   const summary = summarizeEncodingBugs(port);
   const opening = renderBlocks(
-    [block("port", why), ...causeListBlocks(summary), progress],
+    [withTone("heading", block("port", prose(why))), ...causeListBlocks(summary), progress],
     renderOptions,
   );
   if (report.rebuilt === undefined) return opening;
@@ -174,7 +179,7 @@ function logBlocks(log: LogDifference, exam: Exam): Block[] {
     shrunk &&
     `These logs are from ${idOfCase(exam, shrunk)} before it was shrunk. The shrunk run's logs don't show a difference.`;
   return [
-    block("logs", ...describeLogs(log), origin),
+    block("logs", describeLogs(log), prose(origin)),
     ...asDetails([block("shown by", ...log.commands)], log.line === null),
   ];
 }
@@ -199,8 +204,10 @@ function splitBlocks(
   return [
     block(
       "split",
-      `${when}, ${name} differs from ${from}${describeGroupDifference(difference)}.`,
-      is_first || hasDifferingLogs ? null : caveat,
+      prose(
+        `${when}, ${name} differs from ${from}${describeGroupDifference(difference)}.`,
+        is_first || hasDifferingLogs ? null : caveat,
+      ),
     ),
     // The runbook describes final dumps. In mid-run, any change in timing can affect any field.
     ...(isSecondRun ? [] : dumpBlocks(difference, isBesideLead || step !== null)),
@@ -221,7 +228,7 @@ function dumpBlocks(
   const summary = wrongPort ? summarizeEncodingBugs(wrongPort) : EMPTY_SUMMARY;
   const progress = wrongPort?.report.progress;
   const { runbook } = chooseAdvice({ ...report, progress }, summary, lead);
-  return [...runbookBlocks(report, runbook), block("bytes", ...moved)];
+  return [...runbookBlocks(report, runbook), block("bytes", prose(...moved))];
 }
 
 /**
@@ -253,7 +260,7 @@ function failureLines(
     block("rerun", ...commands),
   ];
   const lines = [
-    visible(describeGroups(cross, describeGroupDifference)),
+    findingLine(visible(describeGroups(cross, describeGroupDifference)), renderOptions.paint),
     ...indented(renderBlocks(blocks, renderOptions)),
   ];
   return renderTitledCase(failure, answer, renderOptions, lines);

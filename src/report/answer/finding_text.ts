@@ -1,5 +1,6 @@
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import {
+  causeLineBlock,
   causeListBlocks,
   guessedCauseBlocks,
   leadBlocks,
@@ -16,7 +17,14 @@ import type { Case } from "../exam/exam.ts";
 import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, isWrongFromStart, type ReportSummary } from "../report_summary.ts";
-import { type Block, block, type RenderOptions, renderBlocks } from "../text_parts/block.ts";
+import {
+  type Block,
+  block,
+  prose,
+  type RenderOptions,
+  renderBlocks,
+  withTone,
+} from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
 import { withDumpHashed, withDumpSaved } from "../text_parts/runnable_command.ts";
 import type { Answer } from "./answer.ts";
@@ -36,7 +44,7 @@ export function otherRunBlock({ isPublished }: Answer, { divergence }: ReportSum
     isPublished && !divergence?.is_fixed_by_course
       ? ", and assumes Assay's rules. If yours differ, it may not explain this failure"
       : "";
-  return block("also", `The next finding comes from another run${doubt}.`);
+  return block("also", prose(`The next finding comes from another run${doubt}.`));
 }
 
 /** Drops a case's note from the short log, if all of it is detail. */
@@ -84,7 +92,7 @@ function digestRuleBlock(
   const section = `${exam.lab}.md, "Mid-run state and digests"`;
   return block(
     "check",
-    `The digests are wrong from the first one on. Check what a digest covers: ${section}.`,
+    prose(`The digests are wrong from the first one on. Check what a digest covers: ${section}.`),
     linkToRule(ruleOfSection(section) as RuleId, origin, section),
   );
 }
@@ -125,19 +133,24 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
  * reveals its source.
  */
 function observationBlocks({ exam, lead, failure, hasCaseCause }: Answer): Block[] {
-  if (exam.differing_runs === undefined) return [block("flags", ...describeMissingFlags(exam))];
+  if (exam.differing_runs === undefined)
+    return [block("flags", prose(...describeMissingFlags(exam)))];
   const { message, command, may_share_file } = exam.differing_runs;
   const { causes } = hasCaseCause && failure ? reportSummaryOf(failure) : lead;
   return [
     causes.length > 0
-      ? block("wrong", message)
-      : { ...block("cause", message), painted: [0, "cause"] },
+      ? withTone("finding", block("wrong", prose(message)))
+      : causeLineBlock(message),
     block("run twice", may_share_file ? null : withDumpHashed(command)),
   ];
 }
 
 export function patternBlocks(pattern: Answer["pattern"]): Block[] {
-  return pattern ? [block("wrong", ...pattern.sentences), block("check", pattern.fix)] : [];
+  if (!pattern) return [];
+  return [
+    withTone("finding", block("wrong", prose(...pattern.sentences))),
+    block("check", prose(pattern.fix)),
+  ];
 }
 
 /**
@@ -166,7 +179,7 @@ function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readon
   const command = leadKind === "invariant" && !isShown ? broken?.command : null;
   const isRedundant = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
   return {
-    ...block("broken", broken?.sentence, command && withDumpSaved(command)),
+    ...block("broken", prose(broken?.sentence), command && withDumpSaved(command)),
     isDetail: isRedundant,
   };
 }

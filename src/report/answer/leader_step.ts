@@ -4,7 +4,7 @@ import { linkToManual } from "../manual_address.ts";
 import { namedCauseOf } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { formatAssayCommand } from "../suggested_steps.ts";
-import { block } from "../text_parts/block.ts";
+import { block, prose } from "../text_parts/block.ts";
 import type { Answer } from "./answer.ts";
 
 /**
@@ -21,9 +21,11 @@ export function withLeaderStep(answer: Answer): Answer {
   const examined = { ...exam, program: exam.program || YOUR_PROGRAM };
   const next = block(
     "next",
-    `Scenario ${report.scenario} ends with ${describeNodes(actual)} leading, expected ${describeNodes(expected)}. Trace your program's elections:`,
+    prose(
+      `Scenario ${report.scenario} ends with ${describeNodes(actual)} leading, expected ${describeNodes(expected)}. Trace your program's elections:`,
+    ),
     formatAssayCommand("trace", examined, [["scenario", report.scenario]], " --changes"),
-    describeHelp(report),
+    prose(describeHelp(report)),
   );
   return { ...answer, next: [next] };
 }

@@ -24,7 +24,7 @@ import {
   suggestRandomRuns,
   textStep,
 } from "../suggested_steps.ts";
-import { asDetails, type Block, block } from "../text_parts/block.ts";
+import { asDetails, type Block, block, prose, proseAround } from "../text_parts/block.ts";
 import {
   BISECTION,
   EXPLANATION,
@@ -131,7 +131,12 @@ function suggestForBothRules(exam: Exam, lead: ReportSummary): Block {
   if (exam.auto === undefined) return block("next", ...describeNextExams(exam));
   const events = suggestNextOutput(lead, false, exam.without);
   const ifSpecification = events && `${IF_SPECIFICATION}: ${events.text}`;
-  return block("next", `${IF_COURSE}: ${crossCommand(exam)}`, ifSpecification, events?.command);
+  return block(
+    "next",
+    proseAround(`${IF_COURSE}: `, crossCommand(exam)),
+    prose(ifSpecification),
+    events?.command,
+  );
 }
 
 /** Adapts the diagnosis's suggested step to the program's flags, and to what the log shows. */

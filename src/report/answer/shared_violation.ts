@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, block, prose } from "../text_parts/block.ts";
 import { withDumpSaved } from "../text_parts/runnable_command.ts";
 import { describeBrokenDump } from "./broken_invariant.ts";
 
@@ -28,7 +28,7 @@ export function findSharedViolation(exam: Exam): SharedViolation | undefined {
   const count = `The programs share a violation in ${plural(violations.length, "case")}.`;
   const advice = fails_case ? "" : " Pass --invariants to make this fail the exam.";
   const blocks = [
-    block("broken", describeBrokenDump(dump, invariant, detail), count + advice),
+    block("broken", prose(describeBrokenDump(dump, invariant, detail), count + advice)),
     block("shown by", withDumpSaved(command)),
   ];
   return { example, isWarning, blocks };

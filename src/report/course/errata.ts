@@ -5,7 +5,7 @@ import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import { pointsToEncoding, type ShownEvidence } from "../encoding_evidence.ts";
 import { linkToManual } from "../manual_address.ts";
 import type { Report } from "../schema.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, block, prose } from "../text_parts/block.ts";
 
 /**
  * Words a lab's errata: the rules on which the course's pages disagree with its published hashes.
@@ -23,7 +23,7 @@ export function describeErrata({ items, caveat }: Errata): string[] {
 /** Builds an exam's list. `programs` names those that it is for, if several were examined. */
 export function errataListBlock(errata: readonly string[], programs: readonly string[]): Block {
   const where = programs.length === 0 ? "" : ` in ${joinList(programs)}`;
-  return block(LABEL, `If you followed the course, check these first${where}:`, ...errata);
+  return block(LABEL, prose(`If you followed the course, check these first${where}:`, ...errata));
 }
 
 /** Links to the manual's table. An empty `origin` gives a path on the current oracle. */
@@ -57,5 +57,5 @@ function isMutation({ bug, findings }: Cause): boolean {
 export function errataLinkBlock(summary: ErrataLink & ShownEvidence): Block {
   const { errataLink } = summary;
   const line = errataLink && `${CHECK_ERRATA}: ${errataLink}`;
-  return { ...block(LABEL, line), isDetail: pointsToEncoding(summary) };
+  return { ...block(LABEL, prose(line)), isDetail: pointsToEncoding(summary) };
 }

@@ -3,7 +3,7 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { CourseDifference } from "../../labs/parts/course.ts";
 import type { Exam } from "../exam/exam.ts";
 import { examCommand, type ProgramUnderTest } from "../suggested_steps.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, type BlockLine, block, proseAround } from "../text_parts/block.ts";
 import { IF_COURSE, IF_SPECIFICATION, RULE_STANCE_WORDS } from "./course_messages.ts";
 
 /**
@@ -25,10 +25,10 @@ export function crossCommand(
 }
 
 /** Suggests the two exams that go beyond the published hashes: --cross and the auto suite. */
-export function describeNextExams(examined: ProgramUnderTest, programs?: string[]): string[] {
+export function describeNextExams(examined: ProgramUnderTest, programs?: string[]): BlockLine[] {
   return [
-    `${IF_COURSE}: ${crossCommand(examined, programs)}`,
-    `${IF_SPECIFICATION}, run the ${AUTO} suite: ${autoCommand(examined, programs)}`,
+    proseAround(`${IF_COURSE}: `, crossCommand(examined, programs)),
+    proseAround(`${IF_SPECIFICATION}, run the ${AUTO} suite: `, autoCommand(examined, programs)),
   ];
 }
 
@@ -51,8 +51,9 @@ export function excuseBlock(
   const usual = isOnlyDigests ? "which publishes no digests" : "whose rules differ from Assay's";
   const why = difference ? `which ${RULE_STANCE_WORDS[difference]}` : usual;
   const skip = isOnlyDigests ? `${describeSkippingDigests(examined)}, or ` : "";
-  const advice = `${capitalise(`${skip}compare your ports instead`)}: ${crossCommand(examined, programs)}`;
-  return block("course", `${who} may be correct if you followed the course, ${why}. ${advice}`);
+  const advice = capitalise(`${skip}compare your ports instead`);
+  const text = `${who} may be correct if you followed the course, ${why}. ${advice}: `;
+  return block("course", proseAround(text, crossCommand(examined, programs)));
 }
 
 function describeSkippingDigests({ program, required }: ProgramUnderTest): string {

@@ -17,7 +17,8 @@ import {
   STANCE_CAVEAT,
 } from "../course/course_messages.ts";
 import { courseDifferenceSchema } from "../schema.ts";
-import { columnLines } from "../text_parts/labelled.ts";
+import { block, prose, renderParagraphs } from "../text_parts/block.ts";
+import { columnLines, type Paint, UNPAINTED } from "../text_parts/labelled.ts";
 
 export const ALIAS_OF = z
   .string()
@@ -84,23 +85,24 @@ export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocume
  * Renders one line per bug: its id, its title, and the first suite that catches it. `lab` is null
  * for transport bugs, which all labs share.
  */
-export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
+export function bugListText(lab: Lab | null, bugs: readonly Bug[], paint = UNPAINTED): string {
   if (lab === null) {
     return listText(
       lab,
       `every lab: ${plural(bugs.length, "way")} a correct dump can be corrupted in transit`,
       bugs,
+      paint,
     );
   }
   const real = bugs.filter((bug) => !differenceOf(lab, bug));
   const differences = bugs.filter((bug) => differenceOf(lab, bug));
-  const known = listText(lab, `${lab.id}: known bugs`, real);
+  const known = listText(lab, `${lab.id}: known bugs`, real, paint);
   if (differences.length === 0) return known;
   const title = `${lab.id}: ${plural(differences.length, "difference")} from Assay's specification. ${STANCE_CAVEAT}`;
-  return `${known}\n${listText(lab, title, differences)}`;
+  return `${known}\n${listText(lab, title, differences, paint)}`;
 }
 
-function listText(lab: Lab | null, title: string, bugs: readonly Bug[]): string {
+function listText(lab: Lab | null, title: string, bugs: readonly Bug[], paint: Paint): string {
   const rows = bugs.map((bug) => {
     if (lab === null) return [bug.id, bug.title];
     const stance =
@@ -110,29 +112,28 @@ function listText(lab: Lab | null, title: string, bugs: readonly Bug[]): string 
     return [bug.id, bug.title, describeCaughtBy(lab, bug) + stance];
   });
   const lines = columnLines(rows).map((line) => `  ${line}`);
-  return `${title}\n${lines.join("\n")}\n`;
+  return `${paint("prose", title)}\n${lines.join("\n")}\n`;
 }
 
 /** Renders one bug in full. `assay` is the command that starts Assay, for the `try it` line. */
-export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
+export function bugText(lab: Lab | null, bug: Bug, assay: string, paint = UNPAINTED): string {
   const { id, title, description, effect, cause, fix, variants } = bug;
   const difference = lab ? differenceOf(lab, bug) : undefined;
   const stance = difference
     ? describeCourseDifference(difference)
     : `The course ${describeStance(bug.course, difference)}.`;
   const variantsNote = variants > 1 ? ` It has ${variants} variants; each is tried.` : "";
-  return [
-    `${id} (${lab?.id ?? "every lab"}): ${title}`,
-    `  what      ${description}${variantsNote}`,
-    `  effect    ${effect}`,
-    `  cause     ${cause}`,
-    `  ${difference ? "to match" : "fix     "}  ${fix}`,
-    ...(lab?.course ? [`  course    ${stance} ${STANCE_CAVEAT}`] : []),
-    ...(lab === null
-      ? []
-      : [`  shown by  ${describeCaughtBy(lab, bug)}`, ...tryLines(lab, bug, assay)]),
-    "",
-  ].join("\n");
+  const blocks = [
+    block("what", prose(`${description}${variantsNote}`)),
+    block("effect", prose(effect)),
+    block("cause", prose(cause)),
+    block(difference ? "to match" : "fix", prose(fix)),
+    block("course", prose(lab?.course ? `${stance} ${STANCE_CAVEAT}` : null)),
+    block("shown by", prose(lab && describeCaughtBy(lab, bug))),
+    block("try it", lab && formatTryCommand(lab, bug, assay)),
+  ];
+  const heading = paint("prose", `${id} (${lab?.id ?? "every lab"}): ${title}`);
+  return `${heading}\n${renderParagraphs([blocks], { paint })}`;
 }
 
 function describeCaughtBy({ suites }: Lab, bug: Bug): string {
@@ -141,9 +142,9 @@ function describeCaughtBy({ suites }: Lab, bug: Bug): string {
 }
 
 /** Formats the command that examines a mutant with this bug, in a suite that catches it. */
-function tryLines({ id: lab, suites }: Lab, bug: Bug, assay: string): string[] {
+function formatTryCommand({ id: lab, suites }: Lab, bug: Bug, assay: string): string | null {
   const suite = nameOfSuiteDetecting(suites, bug);
-  if (suite === null) return [];
+  if (suite === null) return null;
   const program = `'${assay} mutant ${lab} ${bug.id}'`;
-  return [`  try it    ${assay} exam --lab ${lab} --suite ${suite} --program ${program}`];
+  return `${assay} exam --lab ${lab} --suite ${suite} --program ${program}`;
 }

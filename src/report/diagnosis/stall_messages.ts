@@ -3,7 +3,7 @@ import { capitalise } from "../../base/text/sentences.ts";
 import type { Finding, Stall } from "../../diagnose/findings.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { StallDocument } from "../schema.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, block, prose } from "../text_parts/block.ts";
 import { describeAffectedPart } from "./mutation_messages.ts";
 import { describeSteps } from "./step_messages.ts";
 
@@ -43,7 +43,7 @@ export function stallBlocks(stall: StallDocument | undefined): Block[] {
   if (stall === undefined) return [];
   const places = [...stall.places.slice(0, LISTED_PLACES), "the handling of flags", "other code"];
   return [
-    block("evidence", `${stall.fact}.`),
-    block("suspect", `The cause may be in ${joinList(places, "or")}.`),
+    block("evidence", prose(`${stall.fact}.`)),
+    block("suspect", prose(`The cause may be in ${joinList(places, "or")}.`)),
   ];
 }

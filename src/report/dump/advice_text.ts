@@ -1,6 +1,6 @@
 import { describeRunbook } from "../diagnosis/runbook_line.ts";
 import type { Report, ValueSourceDocument } from "../schema.ts";
-import { asDetails, type Block, block } from "../text_parts/block.ts";
+import { asDetails, type Block, block, prose } from "../text_parts/block.ts";
 import type { DumpAdvice } from "./dump_advice.ts";
 import { nodeTableBlock } from "./node_table_text.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
@@ -17,7 +17,7 @@ export function wrongStateBlocks(
 ): Block[] {
   return [
     nodeTableBlock(nodes),
-    ...asDetails([block("entry", entry?.sentence)], isReversed || entry?.isDetail === true),
+    ...asDetails([block("entry", prose(entry?.sentence))], isReversed || entry?.isDetail === true),
     ...valueSourceBlocks(valueSource),
   ];
 }
@@ -25,8 +25,8 @@ export function wrongStateBlocks(
 export function valueSourceBlocks(valueSource: ValueSourceDocument | null): Block[] {
   if (valueSource === null) return [];
   return [
-    block("origin", valueSource.sentence, valueSource.example),
-    block("check", ...valueSource.check),
+    block("origin", prose(valueSource.sentence, valueSource.example)),
+    block("check", prose(...valueSource.check)),
   ];
 }
 

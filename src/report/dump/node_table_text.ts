@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { nodeFieldName } from "../../diagnose/check/node_states.ts";
 import type { NodeTable, Report } from "../schema.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, block, prose } from "../text_parts/block.ts";
 import { columnLines } from "../text_parts/labelled.ts";
 
 /** Formats the table of nodes for every front end. */
@@ -13,7 +13,7 @@ export function nodeTableBlock(table: NodeTable | null): Block {
     ...actual.map((value, i) => (value === expected[i] ? value : `${value} (${expected[i]})`)),
   ]);
   const lines = columnLines([["id", ...table.columns], ...rows]);
-  return block("nodes", ...lines, describeNodeTable(table));
+  return block("nodes", lines, prose(describeNodeTable(table)));
 }
 
 export function describeNodeTable({ nodes_left_out: count }: NodeTable): string {

@@ -1,5 +1,5 @@
 import type { Report } from "../schema.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, block, prose } from "../text_parts/block.ts";
 
 /**
  * Presents a report on a hash as one on the dump that was rebuilt from it. Any other report is
@@ -21,6 +21,6 @@ export function firstDivergenceOf(report: Report | null): Report["first_divergen
 export function rebuiltBlock({ rebuilt }: Report): Block {
   return block(
     "dump",
-    rebuilt && "Assay rebuilt your dump from its hash: these bytes have the same SHA-256.",
+    prose(rebuilt && "Assay rebuilt your dump from its hash: these bytes have the same SHA-256."),
   );
 }

@@ -8,7 +8,7 @@ import { describeShiftCause } from "../diagnosis/shift_messages.ts";
 import { type ReportSummary, type SuggestedStep, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { suggestEvents, textStep } from "../suggested_steps.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, type BlockLine, block, prose, proseAround } from "../text_parts/block.ts";
 import { EXPLANATION } from "../text_parts/local_commands.ts";
 import { describeDifferingRuns } from "./cross_messages.ts";
 import type { AutoPart, Exam } from "./exam.ts";
@@ -99,18 +99,29 @@ export function remarkBlocks(exam: Exam): Block[] {
     ...describeIgnoringPorts(exam),
   ];
   return [
-    block("note", ...(exam.notes ?? []).filter((note) => !inAnswer.includes(note))),
+    block(
+      "note",
+      markNotes(
+        exam,
+        (exam.notes ?? []).filter((note) => !inAnswer.includes(note)),
+      ),
+    ),
     block("suite", describeRandomSuite(exam)),
-    block("ran", decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null),
+    block("ran", prose(decideExamStatus(exam) === "passed" ? describeAutoParts(exam) : null)),
     // Skipped outputs only weaken a pass, so a failing exam shows them only with --details.
     { ...leftOutBlock(exam), isDetail: exam.totals.failed > 0 },
-    block("compared", compared, ...(compared ? describeInvariantCoverage(exam) : [])),
+    block("compared", prose(compared, ...(compared ? describeInvariantCoverage(exam) : []))),
     untestedBlock(untestedIn(exam)),
   ];
 }
 
+/** A custom lab's notes aren't marked as prose, because some of them end with a command. */
+export function markNotes({ folder }: Exam, notes: readonly string[]): readonly BlockLine[] {
+  return folder === undefined ? prose(...notes) : notes;
+}
+
 function leftOutBlock({ without }: Pick<Exam, "without">): Block {
-  return block("left out", without && `${joinList(without)}, as you asked`);
+  return block("left out", prose(without && `${joinList(without)}, as you asked`));
 }
 
 const AUTO_PARTS: Readonly<Record<AutoPart, readonly [singular: string, plural?: string]>> = {
@@ -166,7 +177,7 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   const recovery = block("next", suggestHealTest(exams), ...suggestPartitionTest(exams));
   if (recovery.lines.length > 0) return [recovery];
   const flag = exams.find((exam) => exam.auto?.next_flag)?.auto?.next_flag;
-  if (flag) return [block("next", adviseFlag(flag))];
+  if (flag) return [block("next", prose(adviseFlag(flag)))];
   const isBuiltIn = ({ score, cases }: Exam) =>
     score !== null ||
     ["published", "computed"].includes(cases[0]?.cross?.baseline?.provenance ?? "");
@@ -181,11 +192,18 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   if (first.suite === AUTO) return [];
   if (first.cross) {
     const ports = first.cross.programs.map(({ command }) => command);
-    return [block("next", `Compare them in more scenarios: ${crossCommand(first, ports)}`)];
+    return [
+      block("next", proseAround("Compare them in more scenarios: ", crossCommand(first, ports))),
+    ];
   }
   const programs = passed.map(({ program }) => program);
   if (passed.some(mayDifferLater)) return [block("next", ...describeNextExams(first, programs))];
-  return [block("next", `Rule out more bugs with a larger suite: ${autoCommand(first, programs)}`)];
+  return [
+    block(
+      "next",
+      proseAround("Rule out more bugs with a larger suite: ", autoCommand(first, programs)),
+    ),
+  ];
 }
 
 /** Whether a program based on the course could pass this exam but fail a larger one. */
@@ -275,10 +293,15 @@ export function nondeterminismAdvice(
   if (shift !== undefined)
     return block(
       "next",
-      `${describeShiftCause(shift).fix} The inserted bytes may be uninitialised struct padding.`,
+      prose(
+        `${describeShiftCause(shift).fix} The inserted bytes may be uninitialised struct padding.`,
+      ),
     );
   if (is_uninitialised)
-    return block("next", "Look for an uninitialised field, or run the program under valgrind.");
+    return block(
+      "next",
+      prose("Look for an uninitialised field, or run the program under valgrind."),
+    );
   const text = "Look for a hash map that you iterate without sorting its keys.";
-  return block("next", text, isHashOnly ? ADD_DUMP : null);
+  return block("next", prose(text, isHashOnly ? ADD_DUMP : null));
 }

@@ -3,7 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import { hasReversedField } from "../diagnosis/runbook_line.ts";
 import type { SuggestedStep } from "../report_summary.ts";
 import { examCommand } from "../suggested_steps.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, block, prose } from "../text_parts/block.ts";
 import {
   describeBaseline,
   describeChange,
@@ -22,7 +22,7 @@ export function groupBlock(exam: Exam): Block {
   const groups = [...groupBySplit(exam, exam.cases)]
     .sort(([, a], [, b]) => passes(a) - passes(b) || b.length - a.length)
     .map(([sentence, { length }]) => `${plural(length, "case")}: ${sentence}`);
-  return block("groups", ...groups);
+  return block("groups", prose(...groups));
 }
 
 /**
@@ -89,7 +89,7 @@ export function baselineBlocks(exam: Exam): Block[] {
   return [
     ...(isOfBuiltInLab(exam) ? [hashBlock(exam)] : []),
     // Skip this note for `auto`, where most cases never ask for digests.
-    block("note", exam.auto ? null : describeUndigested(exam.cases)),
+    block("note", prose(exam.auto ? null : describeUndigested(exam.cases))),
   ];
 }
 
@@ -219,7 +219,7 @@ function hashBlock(exam: Exam): Block {
   );
   const reassurance =
     hasMismatch && !failsAlone ? "With --cross, this doesn't fail the exam." : null;
-  return block("hashes", ...lines, reassurance);
+  return block("hashes", prose(...lines, reassurance));
 }
 
 function describeUndigested(cases: readonly Case[]): string | null {

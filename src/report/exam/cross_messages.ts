@@ -4,7 +4,7 @@ import { plural } from "../../base/text/plural.ts";
 import { entrySuffix } from "../diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_messages.ts";
 import { wrongStringSuffix } from "../diagnosis/string_messages.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, type BlockLine, block, prose } from "../text_parts/block.ts";
 import { formatFieldValue } from "../text_parts/format_value.ts";
 import { columnLines } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
@@ -177,11 +177,11 @@ export function differenceBlocks(
   const [expected, actual] = sidesOfDifference(difference);
   const step = digests && `${digests.step_name} ${digests.first_step}`;
   return [
-    block("digests", step && `${from} and ${name} first differ in ${step}`),
-    block("note", note),
+    block("digests", prose(step && `${from} and ${name} first differ in ${step}`)),
+    block("note", prose(note)),
     block(
       "sides",
-      report && `Below, - and "expected" mean ${expected}, and + means ${actual}.${doubt}`,
+      prose(report && `Below, - and "expected" mean ${expected}, and + means ${actual}.${doubt}`),
     ),
   ];
 }
@@ -202,17 +202,18 @@ export function describeLogs({
   before,
   lines,
   is_whole,
-}: LogDifference): string[] {
+}: LogDifference): BlockLine[] {
   const logs = `The event logs of ${from} and ${name}`;
   if (line === null) {
     const why = "so the cause is something that they don't record";
-    return [`${logs} are equal ${is_whole ? `in this run, ${why}` : "as far as Assay read them"}.`];
+    const extent = is_whole ? `in this run, ${why}` : "as far as Assay read them";
+    return prose(`${logs} are equal ${extent}.`);
   }
   const rows = [
     ...before.map((text) => ["both", `| ${text}`]),
     ...[from, name].map((side, i) => [side, lines[i] === null ? "(ends here)" : `| ${lines[i]}`]),
   ];
-  return [`${logs} first differ in line ${line}:`, ...columnLines(rows)];
+  return [...prose(`${logs} first differ in line ${line}:`), ...columnLines(rows)];
 }
 
 /**

@@ -2,7 +2,7 @@ import { joinList } from "../../base/text/lists.ts";
 import { type RuleId, ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { autoCommand, crossCommand } from "../course/next_exams.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
-import { type Block, block } from "../text_parts/block.ts";
+import { type Block, type BlockLine, block, prose, proseAround } from "../text_parts/block.ts";
 import type { Exam } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 import type { Untested } from "./untested_schema.ts";
@@ -15,7 +15,10 @@ export function untestedIn(exam: Exam): Untested {
 }
 
 export function untestedBlock(untested: Untested): Block {
-  return block("untested", describeUntestedHeal(untested), describeUntestedPartition(untested));
+  return block(
+    "untested",
+    prose(describeUntestedHeal(untested), describeUntestedPartition(untested)),
+  );
 }
 
 /** Says how far the heal was tested; null if it was fully tested. */
@@ -40,31 +43,31 @@ function describeUntestedPartition({ untested_heal, untested_partition }: Untest
 }
 
 /**
- * Suggests how to test the heal. Returns null if it was already tested, or if --without excludes a
+ * Suggests how to test the heal. Empty if it was already tested, or if --without excludes a
  * flag that the test needs.
  */
-export function suggestHealTest(exams: readonly Exam[]): string | null {
+export function suggestHealTest(exams: readonly Exam[]): BlockLine[] {
   const open = exams.filter(({ untested_heal }) => untested_heal !== undefined);
   const [first] = open;
-  if (first?.untested_heal === undefined) return null;
+  if (first?.untested_heal === undefined) return [];
   const flags = [...new Set(open.flatMap(({ untested_heal }) => untested_heal?.needs_flags ?? []))];
-  if (first.untested_heal.flag_names?.some((flag) => first.without?.includes(flag))) return null;
+  if (first.untested_heal.flag_names?.some((flag) => first.without?.includes(flag))) return [];
 
   const programs = listPrograms(open);
   const who = describePrograms(open);
   const goal = `To test ${first.untested_heal.procedure}`;
   if (open.every(({ untested_heal }) => untested_heal?.followers_seen === "unknown"))
-    return `${goal}, make ${who} support ${joinList(flags)} and reject unknown flags.`;
+    return prose(`${goal}, make ${who} support ${joinList(flags)} and reject unknown flags.`);
   if (first.auto !== undefined && flags.length > 0)
-    return `${goal}, add ${joinList(flags)} to ${who}.`;
+    return prose(`${goal}, add ${joinList(flags)} to ${who}.`);
   // Only mention the flags, because a fixed suite doesn't reveal whether the program supports them.
   const needs = flags.length > 0 ? ` (it needs ${joinList(flags)})` : "";
   const command = first.cross ? crossCommand(first, programs) : autoCommand(first, programs);
-  return `${goal}, run the auto suite${needs}: ${command}`;
+  return [proseAround(`${goal}, run the auto suite${needs}: `, command)];
 }
 
 /** Names every flag that `auto` still needs to test the partition, and links to their meaning. */
-export function suggestPartitionTest(exams: readonly Exam[]): (string | null)[] {
+export function suggestPartitionTest(exams: readonly Exam[]): (BlockLine | BlockLine[] | null)[] {
   const open = exams.filter(
     ({ untested_partition, auto }) => untested_partition && auto?.partition_flags,
   );
@@ -74,7 +77,9 @@ export function suggestPartitionTest(exams: readonly Exam[]): (string | null)[] 
   const section = `${first.lab}.md, "Parameters"`;
   const origin = first.cases[0]?.report?.reproduce.origin;
   return [
-    `To test the partition, add ${joinList(flags)} to ${describePrograms(open)} (${section}):`,
+    prose(
+      `To test the partition, add ${joinList(flags)} to ${describePrograms(open)} (${section}):`,
+    ),
     linkToRule(ruleOfSection(section) as RuleId, origin, section),
   ];
 }

@@ -1,8 +1,9 @@
+import { causeLineBlock } from "../blocks.ts";
 import { describeRunbook } from "../diagnosis/runbook_line.ts";
 import { chooseAdvice } from "../dump/dump_advice.ts";
 import { EMPTY_SUMMARY } from "../report_summary.ts";
-import { renderBlocks } from "../text_parts/block.ts";
-import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
+import { type Block, block, prose, renderBlocks } from "../text_parts/block.ts";
+import { indented, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
 import { withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import { remarkBlocks } from "./advice.ts";
@@ -38,46 +39,63 @@ export function renderRandomText(
   paint = UNPAINTED,
 ): string {
   const prefixOf = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
-  const blocks = programs.flatMap((program) => {
-    const { exam } = program;
-    const { differing_runs: differing, random } = exam;
-    if (differing !== undefined) {
-      return [
-        [
-          failedLine(prefixOf(program) + visible(differing.message), paint),
-          ...indented(labelled("rerun", "twice:", visible(withDumpHashed(differing.command)))),
-        ],
-      ];
-    }
-    return exam.cases.map((testCase, i) => {
-      const { flags = "", runs = 0 } = random?.found[i] ?? {};
-      const name = savedCases?.get(flags);
-      const rows = [
-        ...labelled("flags", flags === "" ? "none" : visible(flags)),
-        ...caseDetailLines(testCase),
-        ...labelled("runs", `${runs} of ${random?.runs} failed this way`),
-        ...labelled("rerun", buildCaseCommand(exam, testCase)),
-        ...(name === undefined ? [] : labelled("kept", `as case ${name}`)),
-      ];
-      return [failedLine(prefixOf(program) + describeFailure(testCase), paint), ...indented(rows)];
-    });
-  });
+  // A terminal repeats only the first failure.
+  const failures = programs
+    .flatMap((program) => failureParagraphs(program.exam, prefixOf(program), savedCases, paint))
+    .map((lines, i) => (i === 0 ? lines : lines.map((line) => paint("aside", line))));
   const totals = programs.map((program) => {
     const { random } = program.exam;
     return random === undefined ? "" : `${prefixOf(program)}${totalsOf(random, paint)}`;
   });
   if (programs.length > 1) totals.push(describePassedPrograms(programs));
-  const next = isKeepUseful ? ["Rerun with --keep to add these flags to the lab's cases."] : [];
+  const next = isKeepUseful
+    ? [paint("prose", "Rerun with --keep to add these flags to the lab's cases.")]
+    : [];
   const remarks =
     programs.length > 1
-      ? adviceLines(programs)
-      : renderBlocks(programs.flatMap(({ exam }) => remarkBlocks(exam)));
+      ? adviceLines(programs, paint)
+      : renderBlocks(
+          programs.flatMap(({ exam }) => remarkBlocks(exam)),
+          { paint },
+        );
   // Report an interruption only once, since one signal stops all programs. The totals cover the
   // other exam-level failures.
   const ended = programs
     .slice(0, 1)
     .flatMap(({ exam }) => listExamFailures(exam).filter(({ kind }) => kind === "unfinished"));
-  return paragraphs([...blocks, failureLines(ended, paint), remarks, next, totals]);
+  const last = totals.map((line) => paint("totals", line));
+  return paragraphs([...failures, failureLines(ended, paint), remarks, next, last]);
+}
+
+/** Renders each kind of failure of one program. `prefix` names the program if there are several. */
+function failureParagraphs(
+  exam: Exam,
+  prefix: string,
+  savedCases: KeepStatus["savedCases"],
+  paint: Paint,
+): string[][] {
+  const { differing_runs: differing, random } = exam;
+  const title = (sentence: string) => paint("verdict", failedLine(prefix + sentence, paint));
+  const render = (...blocks: readonly Block[]) => indented(renderBlocks(blocks, { paint }));
+  if (differing !== undefined) {
+    const rerun = block("rerun", "twice:", withDumpHashed(differing.command));
+    return [[title(visible(differing.message)), ...render(rerun)]];
+  }
+  return exam.cases.map((testCase, i) => {
+    const { flags = "", runs = 0 } = random?.found[i] ?? {};
+    const name = savedCases?.get(flags);
+    return [
+      title(describeFailure(testCase)),
+      ...render(block("flags", flags || "none")),
+      ...indented(stderrLines(testCase.trouble?.stderr ?? "", paint)),
+      ...render(
+        ...caseDetailBlocks(testCase),
+        block("runs", `${runs} of ${random?.runs} failed this way`),
+        block("rerun", buildCaseCommand(exam, testCase)),
+        block("kept", name === undefined ? null : `as case ${name}`),
+      ),
+    ];
+  });
 }
 
 /** Scripts read the last line, so it must cover every program. */
@@ -96,20 +114,17 @@ function describeFailure(testCase: Case): string {
   return visible([describeMismatch(report), ...(report.files?.notes ?? [])].join("; "));
 }
 
-function caseDetailLines({ report, trouble, note }: Case): string[] {
-  if (trouble !== null) return stderrLines(trouble.stderr);
-  const damage = report?.files?.damage;
+function caseDetailBlocks({ report, trouble, note }: Case): Block[] {
+  if (trouble !== null) return [];
+  const runbook = report && describeRunbook(report, chooseAdvice(report, EMPTY_SUMMARY).runbook);
   return [
-    ...labelled(
-      "runbook",
-      report && describeRunbook(report, chooseAdvice(report, EMPTY_SUMMARY).runbook),
-    ),
-    ...(damage === undefined ? [] : labelled("cause", visible(damage.title))),
-    ...(note === null ? [] : labelled("note", visible(note))),
+    block("runbook", prose(runbook)),
+    causeLineBlock(report?.files?.damage?.title ?? null),
+    block("note", prose(note)),
   ];
 }
 
 function totalsOf(random: RandomExam, paint: Paint): string {
   const totals = describeRandomRuns(random, "above");
-  return random.agreed + random.differed === 0 ? failedLine(totals, paint) : totals;
+  return random.agreed + random.differed === 0 ? failedLine(totals, paint) : paint("prose", totals);
 }

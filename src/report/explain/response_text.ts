@@ -13,7 +13,7 @@ import { untestedBlock } from "../exam/heal_advice.ts";
 import type { ReportSummary } from "../report_summary.ts";
 import { stepSummaryLines } from "../runs/trace_messages.ts";
 import { formatAssayCommand } from "../suggested_steps.ts";
-import { asDetails, type Block, block, renderParagraphs } from "../text_parts/block.ts";
+import { asDetails, type Block, block, prose, renderParagraphs } from "../text_parts/block.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { ExplainResponse } from "./explain_schema.ts";
 import { summarizeExplanation } from "./explain_summary.ts";
@@ -53,7 +53,7 @@ export function layOutResponse(
   const sections = [...broken, ...appliedSections(first?.rules ?? [])];
   const rules = new Set(sections.flatMap((section) => ruleOfSection(section ?? "") ?? []));
   return {
-    title: describeStatus(response, answer),
+    title: joinTitle(describeStatus(response, answer)),
     groups: [
       [
         block("wrong", first?.sentence),
@@ -102,18 +102,28 @@ function suggestHealRun(lab: Lab, { untested_heal }: ExplainResponse): string | 
   return `To test ${untested_heal.procedure}, also send a follower's output (${replica?.flag}) from a run with ${stop?.flag} ${stop?.example}.`;
 }
 
+/** A report's first line: a word in capitals, and a sentence. */
+export type Title = readonly [word: string, sentence: string];
+
+export function joinTitle(title: Title): string {
+  return title.join("  ");
+}
+
 export function describeStatus(
   { status, message }: ExplainResponse,
   { causes: [cause] }: ReportSummary,
-): string {
+): Title {
   const isNamed = status === "explained" && cause !== undefined && isSure(cause);
-  return `${STATUS_LABELS[status]}  ${message}${isNamed ? `: ${cause.title}` : ""}`;
+  return [STATUS_LABELS[status], `${message}${isNamed ? `: ${cause.title}` : ""}`];
 }
 
 export function seenBlock({ seen: { scenarios, wrong_scenarios, whole } }: ExplainResponse): Block {
   const states =
     whole === 0 ? "" : `; every state was seen in ${whole === scenarios ? "all" : whole} of them`;
-  return block("seen", `${plural(scenarios, "scenario")}, ${wrong_scenarios} failing${states}`);
+  return block(
+    "seen",
+    prose(`${plural(scenarios, "scenario")}, ${wrong_scenarios} failing${states}`),
+  );
 }
 
 export function triedBlocks({ tried, explanations: [first], left_out }: ExplainResponse): Block[] {
@@ -121,8 +131,8 @@ export function triedBlocks({ tried, explanations: [first], left_out }: ExplainR
   if (tried.sets > 0) all.push(`${plural(tried.sets, "combination")} of them`);
   const predicted = first?.foretold.runs ? `; ${describePredictions(first.foretold)}` : "";
   return [
-    block("tried", `${joinList(all)}${predicted}`),
-    block("not tried", ...left_out.map(({ what, why }) => `${what} (${why})`)),
+    block("tried", prose(`${joinList(all)}${predicted}`)),
+    block("not tried", prose(...left_out.map(({ what, why }) => `${what} (${why})`))),
   ];
 }
 
@@ -137,7 +147,10 @@ export function stateBlocks(lab: Lab, { sentence, account, rules }: FirstWrongSt
     changes: reported.changes.slice(0, LISTED_FIELDS),
   };
   const lines = shown === null ? [] : stepSummaryLines(lab, shown).filter((line) => line !== "");
-  return [block("state", sentence, ...lines), block("applies", ...appliedSections(rules))];
+  return [
+    block("state", prose(sentence), lines),
+    block("applies", prose(...appliedSections(rules))),
+  ];
 }
 
 /**

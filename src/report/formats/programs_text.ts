@@ -1,4 +1,5 @@
-import { renderAnswers, renderRemarks } from "../answer/answer_text.ts";
+import type { Answer } from "../answer/answer.ts";
+import { hasBadCase, renderAnswers, renderRemarks } from "../answer/answer_text.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import type { Case, ProgramsExam } from "../exam/exam.ts";
@@ -26,17 +27,29 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
   const isCut = sharedCases(answers.map(({ rows }) => rows)).length > LISTED_CASES && !isDetailed;
   const listed = isCut ? rows.slice(0, 1 + LISTED_ROWS) : rows;
   const more = listed.length < rows.length ? [`and ${rows.length - listed.length} more`] : [];
+  // A terminal repeats only the first failing program's answer.
+  const first = answers.findIndex(hasBadCase);
+  const ofProgram = (lines: readonly string[], i: number) =>
+    i === first ? lines : lines.map((line) => paint("aside", line));
+  const otherCases = (answer: Answer, i: number) =>
+    otherCaseLines(answer, renderOptions).map((lines) => ofProgram(lines, i));
   return paragraphs([
-    ...renderAnswers(answers, renderOptions),
+    ...renderAnswers(answers, renderOptions).map(ofProgram),
     [...columnLines(listed), ...more],
-    ...(isDetailed ? answers.flatMap((answer) => otherCaseLines(answer, renderOptions)) : []),
+    ...(isDetailed ? answers.flatMap(otherCases) : []),
     labelledExams(answers).flatMap((exam, i) =>
-      exam.folder === undefined ? [] : caveatLines(exam, answers[i]?.name),
+      exam.folder === undefined ? [] : caveatLines(exam, paint, answers[i]?.name),
     ),
     failureLines(failures, paint),
-    machineLines(answers.map(({ exam }) => exam)),
+    machineLines(
+      answers.map(({ exam }) => exam),
+      paint,
+    ),
     renderRemarks(answers, renderOptions),
-    [...answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`), totals],
+    [
+      ...answers.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),
+      paint("totals", totals),
+    ],
   ]);
 }
 

@@ -6,6 +6,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Episodes } from "../../labs/trace/episodes.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
+import { UNPAINTED } from "../text_parts/labelled.ts";
 
 const episodeSchema = z.strictObject({
   kind: z
@@ -56,10 +57,14 @@ export function episodesResponse(
 }
 
 /** Renders each episode's title with its sentences below. Ends with a newline. */
-export function episodesAsText({ step_name }: Pick<Lab, "step_name">, episodes: Episodes): string {
+export function episodesAsText(
+  { step_name }: Pick<Lab, "step_name">,
+  episodes: Episodes,
+  paint = UNPAINTED,
+): string {
   const lines = episodes.listed.flatMap(({ from, until, title, sentences }) => [
-    `${describeStepRange(step_name, from, until)}: ${title}`,
-    ...sentences.map((sentence) => `    ${sentence}`),
+    paint("label", paint("prose", `${describeStepRange(step_name, from, until)}: ${title}`)),
+    ...sentences.map((sentence) => `    ${paint("prose", sentence)}`),
   ]);
   const more = episodes.total - episodes.listed.length;
   if (more > 0) lines.push(`and ${plural(more, "more episode", "more episodes")}`);

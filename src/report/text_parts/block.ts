@@ -1,12 +1,21 @@
 import type { RuleId } from "../../labs/parts/rule_id.ts";
 import { linkToRule } from "../diagnosis/specification_address.ts";
-import { labelled, type Paint, paragraphs, UNPAINTED } from "./labelled.ts";
+import {
+  LABEL_WIDTH,
+  type Paint,
+  paintParts,
+  paragraphs,
+  type Tone,
+  UNPAINTED,
+} from "./labelled.ts";
 import { visible } from "./visible.ts";
 
 /** A label and its lines: the unit that text, Markdown, HTML and the web UI all render. */
 export interface Block {
   readonly label: string;
   readonly lines: readonly string[];
+  /** The same lines, split like a {@link ProseLine}. */
+  readonly lineParts: readonly ProseLine["parts"][];
   /**
    * The specification rule that these lines cite. An oracle's log links to it, since the reader may
    * have no checkout.
@@ -16,12 +25,12 @@ export interface Block {
   readonly isDetail?: boolean;
   /** Omitted with `--details`, where detail blocks replace it. */
   readonly isSummary?: boolean;
-  /** Replaces `lines`, which suggest `--details`, under `hidesDetailsHints`. */
-  readonly withoutHint?: readonly string[];
+  /** Replaces lines that suggest `--details`, under `hidesDetailsHints`. */
+  readonly withoutHint?: Block;
   /** Whether a blank line precedes the block even when it directly follows the verdict. */
   readonly standsApart?: boolean;
-  /** The index of a line to colour, and its tone. */
-  readonly painted?: readonly [line: number, tone: Parameters<Paint>[0]];
+  /** The index of a line that stands out, and its tone. */
+  readonly painted?: readonly [line: number, tone: Tone];
 }
 
 export interface RenderOptions {
@@ -37,9 +46,38 @@ export interface RenderOptions {
   readonly hidesCause?: boolean;
 }
 
+/** A terminal may wrap a line's prose. It never wraps a plain string. */
+export type BlockLine = string | ProseLine;
+
+interface ProseLine {
+  /** Alternately prose and verbatim text, starting with prose. */
+  readonly parts: readonly string[];
+}
+
+/** Marks lines as prose, skipping null and undefined. A command in one needs backticks. */
+export function prose(...lines: readonly (string | null | undefined)[]): ProseLine[] {
+  return lines.flatMap((text) => (typeof text === "string" ? { parts: [text] } : []));
+}
+
+/** Builds a line in which every second part stays whole: `proseAround("Run ", command, ".")`. */
+export function proseAround(...parts: readonly string[]): ProseLine {
+  return { parts };
+}
+
 /** Creates a block, skipping null and undefined lines. */
-export function block(label: string, ...lines: readonly (string | null | undefined)[]): Block {
-  return { label, lines: lines.filter((line) => typeof line === "string") };
+export function block(
+  label: string,
+  ...content: readonly (BlockLine | readonly BlockLine[] | null | undefined)[]
+): Block {
+  const lineParts = content
+    .flatMap((lines) => lines ?? [])
+    .map((line) => (typeof line === "string" ? ["", line] : line.parts));
+  return { label, lines: lineParts.map((parts) => parts.join("")), lineParts };
+}
+
+/** Gives a block's first line a tone. */
+export function withTone(tone: Tone, source: Block): Block {
+  return { ...source, painted: [0, tone] };
 }
 
 export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
@@ -47,13 +85,13 @@ export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
 }
 
 /** Builds a list that is truncated to `max` lines, except with `--details`. */
-export function truncatedBlocks(label: string, lines: readonly string[], max: number): Block[] {
+export function truncatedBlocks(label: string, lines: readonly BlockLine[], max: number): Block[] {
   const hidden = lines.length - max;
-  if (hidden <= 0) return [{ label, lines }];
+  if (hidden <= 0) return [block(label, lines)];
   const first = max === 0 ? [] : [...lines.slice(0, max), `and ${hidden} more in the details`];
   return [
-    { label, lines: first, isSummary: true },
-    { label, lines, isDetail: true },
+    { ...block(label, first), isSummary: true },
+    { ...block(label, lines), isDetail: true },
   ];
 }
 
@@ -72,12 +110,18 @@ export function renderBlocks(
   blocks: readonly Block[],
   { paint = UNPAINTED, isDetailed, origin, hidesDetailsHints }: RenderOptions = {},
 ): string[] {
-  return selectBlocks(blocks, isDetailed).flatMap(({ label, cites, painted, ...texts }) => {
-    const lines = (hidesDetailsHints && texts.withoutHint) || texts.lines;
+  return selectBlocks(blocks, isDetailed).flatMap((source) => {
+    const { label, cites, painted, withoutHint } = source;
+    const { lineParts } = (hidesDetailsHints && withoutHint) || source;
     const link = cites ? linkToRule(cites, origin) : null;
-    return labelled(label, ...lines.map(visible), link && visible(link)).map((line, i) =>
-      i === painted?.[0] ? paint(painted[1], line) : line,
-    );
+    return [...lineParts, ...block("", link).lineParts].map((parts, i) => {
+      const tone = i === painted?.[0] ? painted[1] : null;
+      const name = i === 0 ? label : "";
+      const padding = "".padEnd(LABEL_WIDTH - name.length);
+      const text = paintParts(parts.map(visible), paint);
+      const head = paint(tone === "cause" ? "bad" : "label", name) + padding;
+      return head + (tone === null ? text : paint(tone, text));
+    });
   });
 }
 

@@ -17,10 +17,46 @@ export function paragraphs(blocks: readonly (readonly string[])[]): string {
   return shown.map((block) => `${block.join("\n")}\n`).join("\n");
 }
 
-/** Styles text by its meaning, for example with terminal colours. */
-export type Paint = (tone: "good" | "bad" | "cause" | "mark", text: string) => string;
+/** What a piece of text is. Tones can be nested. */
+export type Tone =
+  // These only choose a colour.
+  | "good"
+  | "bad"
+  | "mark"
+  | "label"
+  // A terminal wraps prose between words, and nothing else. Never paint a command as prose.
+  | "prose"
+  // These make up the answer, which a terminal repeats above the totals if it would scroll away. A
+  // heading says whom the lines below it are about.
+  | "verdict"
+  | "heading"
+  | "cause"
+  | "finding"
+  | "crash"
+  | "totals"
+  // Never part of the answer, whatever its other tones: it is about another program.
+  | "aside";
+
+/** Tells the front end what a text is. Don't measure, truncate or escape the result. */
+export type Paint = (tone: Tone, text: string) => string;
 
 export const UNPAINTED: Paint = (_, text) => text;
+
+/** Joins parts that are alternately prose and verbatim text, starting with prose. */
+export function paintParts(parts: readonly string[], paint: Paint): string {
+  return parts.map((part, i) => (i % 2 === 0 ? paint("prose", part) : part)).join("");
+}
+
+/** Formats a line such as `MISMATCH  the hash is wrong`. */
+export function verdictLine(verdict: string, sentence: string, paint: Paint): string {
+  const word = paint(verdict === "match" ? "good" : "bad", verdict.toUpperCase());
+  return `${word}  ${findingLine(sentence, paint)}`;
+}
+
+/** Marks a sentence that says what was found in a run. */
+export function findingLine(sentence: string, paint = UNPAINTED): string {
+  return paint("finding", paint("prose", sentence));
+}
 
 /** Wraps a line between words. A list item gets a hanging indent. */
 export function wrapped(line: string, width: number): string[] {

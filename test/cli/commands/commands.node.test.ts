@@ -736,6 +736,8 @@ describe("colour and progress", () => {
     ["a terminal and --color never", "--color never", { isTerminal: true }, false],
     ["--color always and NO_COLOR", "--color always", { env: { NO_COLOR: "1" } }, true],
     ["--color auto", "--color auto", {}, false],
+    ["a dumb terminal", "", { isTerminal: true, env: { TERM: "dumb" } }, false],
+    ["a terminal in CI", "", { isTerminal: true, env: { CI: "true" } }, true],
     ["a terminal and another format", "--format markdown", { isTerminal: true }, false],
   ])("colour is on or off as expected with %s", async (_, line, environment, isColored) => {
     const { code, stdout } = await verify(line, environment);
@@ -751,8 +753,9 @@ describe("colour and progress", () => {
     const lines = (await verify("--color always")).stdout.split("\n");
     const coloured = lines.filter((line) => line.includes(ESCAPE));
     expect(coloured[0]).toMatch(/^.\[1m.\[31mMISMATCH.\[/);
-    expect(coloured[1]).toMatch(/^ {2}.\[31m +\^\^/);
-    expect(coloured[2]).toMatch(/^ {2}.\[33mcause /);
+    expect(coloured).toContainEqual(expect.stringMatching(/^ +.\[31m +\^\^/));
+    expect(coloured).toContainEqual(expect.stringMatching(/^ {2}.\[1mrunbook.\[22m +Row/));
+    expect(coloured).toContainEqual(expect.stringMatching(/^ {2}.\[1m.\[31mcause\S+ +.\[1m\w/));
   });
 
   test("a file gets no colour, even with --color always", async () => {
@@ -763,9 +766,8 @@ describe("colour and progress", () => {
 
   test("progress is shown on a terminal, and removed in the end", async () => {
     const { stderr } = await exam(RIGHT, "--jobs 1", { isTerminal: true });
-    expect(stderr).toBe(
-      `${[1, 2, 3, 4, 5].map((n) => `\r${n}/6${ESCAPE}[K`).join("")}\r${ESCAPE}[K`,
-    );
+    expect([...new Set(stderr.match(/\d(?= of 6 done)/g))].join("")).toBe("012345");
+    expect(stderr.endsWith(`\r${ESCAPE}[K`)).toBe(true);
   });
 });
 
@@ -897,7 +899,7 @@ test("an exam on a terminal has colour and progress, and the exit code of its ou
   const { code, stdout, stderr } = await spawnCli(line, { isTerminal: true });
   expect(code).toBe(1);
   expect(stdout).toContain(`${ESCAPE}[31mMISMATCH`);
-  expect(stderr).toContain(`\r1/6${ESCAPE}[K`);
+  expect(stderr).toContain("running, 1 of 6 done");
 });
 
 test("every lab is known to the command line", () => {

@@ -10,7 +10,11 @@ import { REGISTRY } from "../../../src/labs/registry.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { examineProgram } from "../../engine/store_job.ts";
 import { expectSameAdvice, expectSameAdviceInExam } from "../../report/answer/advice_law.ts";
-import { expectCommandsToParse, renderEveryFormat } from "../../report/answer/command_law.ts";
+import {
+  expectCommandsToParse,
+  expectCommandsToStayWhole,
+  renderEveryFormat,
+} from "../../report/answer/command_law.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";
@@ -46,6 +50,7 @@ async function collectSubmissionLogs(program: SampleProgram) {
   for (const [kind, actual] of Object.entries({ dump: wrong.dump, hash: wrong.sha256 })) {
     const report = await verify(await expected(wrong.scenario), actual, context);
     expectSameAdvice(report);
+    expectCommandsToStayWhole((paint) => renderText(report, paint, true));
     logs.push({ title: `${program.title} [${kind}]`, text: renderText(report) });
   }
   return logs;

@@ -22,8 +22,8 @@ describe.each([
 
   test("progress counts against the whole run", async () => {
     const { stderr } = await random(b, ["--count=70", "--", "-n", "100..9999"], true);
-    const counts = Array.from({ length: 69 }, (_, i) => `${i + 1}/70`);
-    expect(stderr.match(/(?<=\r)\d+\/\d+/g)).toEqual(counts);
+    const counts = Array.from({ length: 70 }, (_, i) => `${i} of 70`);
+    expect([...new Set(stderr.match(/\d+ of \d+(?= done)/g))]).toEqual(counts);
   });
 
   test("the first failure is logged once, and flags that all reject aren't one", async () => {

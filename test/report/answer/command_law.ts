@@ -1,9 +1,11 @@
 import { expect } from "vitest";
 import { splitWords } from "../../../src/base/text/split_words.ts";
 import { FULL_EFFORT } from "../../../src/cli/effort.ts";
+import { renderSpans } from "../../../src/cli/terminal/spans.ts";
 import { renderExamText } from "../../../src/report/exam/exam_text.ts";
 import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { HTML } from "../../../src/report/formats/html.ts";
+import type { Paint } from "../../../src/report/text_parts/labelled.ts";
 
 /** The law that the command line's parser accepts every `assay` command that a report prints. */
 
@@ -51,8 +53,22 @@ export async function expectCommandsToParse(...outputs: string[]): Promise<strin
   return commands;
 }
 
-/** Renders an exam in every format, and as text with --details. */
+/** Commands, quoted lines and table rows. */
+const COPIED =
+  /(?<!`)\bassay \w+ --|\bcurl -|(?<!the flags|you ran) --seed \d+ --|^\| |\S {2,}\S.* {2,}\S/;
+
+/** The law that nothing to be copied or compared is painted as prose, which a terminal wraps. */
+export function expectCommandsToStayWhole(render: (paint: Paint) => string): void {
+  const wrappable = renderSpans(render)
+    .flat()
+    .filter(({ tones }) => tones.includes("prose"));
+  expect(wrappable.map(({ text }) => text).filter((text) => COPIED.test(text))).toEqual([]);
+}
+
+/** Renders an exam in every format, and as text with --details. Checks its prose on the way. */
 export function renderEveryFormat(exam): string[] {
+  for (const isDetailed of [false, true])
+    expectCommandsToStayWhole((paint) => renderExamText(exam, { paint, isDetailed }));
   const formats = [...Object.values(REPORT_FORMATS), HTML];
   return [...formats.map(({ render }) => render(exam)), renderExamText(exam, { isDetailed: true })];
 }
