@@ -196,7 +196,8 @@ test("the program gets the caller's value of every variable that the script uses
   const script = readFileSync(JOB, "utf8");
   const names = script
     .match(/(?<=\$\{?)[a-z]\w*|^[A-Z_]+(?==)/gm)
-    .filter((name) => !name.startsWith("assay_"));
+    // The script only reads curl's proxy settings, and needs them to be valid.
+    .filter((name) => !name.startsWith("assay_") && !name.endsWith("_proxy"));
   expect(names).toEqual(expect.arrayContaining(["PROTOCOL", "work", "input", "words", "login"]));
   const own = Object.fromEntries(names.map((name) => [name, `(my\n"${name}")`]));
   const PROGRAM = `'${process.execPath}' -p 'JSON.stringify(process.env)' --`;

@@ -829,7 +829,7 @@ describe("assay random", () => {
     expect(await random(command, "--count 4 --seed 5")).toEqual({
       code: 0,
       stdout: expect.stringMatching(
-        /^optional .*doesn't support --digests.*\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
+        /^optional .*doesn't support --digests.*\n\nsuite +random --count 4 --seed 5\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
       ),
       stderr: "",
     });
