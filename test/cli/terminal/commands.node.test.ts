@@ -70,10 +70,16 @@ describe("a report wraps its prose, but no command", () => {
     write(side, "a \u001b[2J.txt", `line\n${word} and some more words\n`);
     return side;
   });
+  const dump = Buffer.from(Array.from({ length: 60 }, (_, i) => i * 4));
+  const encodings = [
+    write(folder, "raw.bin", dump),
+    write(folder, "b64.bin", dump.toString("base64")),
+  ];
   const unexecutable = write(folder, "a-program-that-is-not-executable", "");
 
   test.each([
     ["two folders", ["diff", left, right], /assay diff .*/g],
+    ["damage in transit", ["diff", ...encodings], /base64 -d .*/g],
     ["record", ["record", `--lab=${recorded}`, `--program=${differs}`], /assay record .*/g],
     ["a custom lab's random", [...CUSTOM, `--reference=${echoes}`, ...FLAGS], /assay exam .*/g],
     ["a shrunk case", [...RANDOM, "--lab=kv", `--program=${zeros}`, "--details"], /sh \/.*/g],
