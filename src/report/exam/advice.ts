@@ -85,9 +85,14 @@ export function describeCompared(exam: Exam): string | null {
   return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;
 }
 
+export function hasRandomSuite({ suite }: Exam): boolean {
+  return suite.startsWith("random --");
+}
+
 /** Gives the options of a random run, including its seed, unless its totals have that. */
-function describeRandomSuite({ suite, random }: Exam): string | null {
-  if (random === undefined) return suite.startsWith("random --") ? suite : null;
+function describeRandomSuite(exam: Exam): string | null {
+  const { suite, random } = exam;
+  if (random === undefined) return hasRandomSuite(exam) ? suite : null;
   return random.agreed + random.differed === 0 ? `random --seed ${random.seed}` : null;
 }
 

@@ -154,3 +154,18 @@ test("with --cross, the odd program's answer explains the shrunk run", {
   expect(runsIn(stdout)).toEqual([exampleOf(exam).cross.flags]);
   expect(exam.cross.odd[0].totals).toEqual(exam.totals);
 });
+
+test("each kind of trouble gets one block, and its other cases are only counted", async () => {
+  const program = script(
+    temporaryFolder(),
+    "trouble.sh",
+    `case $2 in *[02468]) echo $2 >&2; exit 9 ;; esac`,
+  );
+  const args = ["--lab=kv", "--count=8", HASHES_ONLY, `--program=${program}`];
+  const { stdout, exam } = await reported("random", ...args);
+  const kinds = Map.groupBy(exam.cases, ({ trouble }) => trouble.kind);
+  expect(kinds.size).toBe(2);
+  const firstNames = [...kinds.values()].map(([first]) => first.name);
+  expect(stdout.match(/(?<=^TROUBLE +)\S+/gm)).toEqual(firstNames);
+  expect(stdout).toMatch(/--details shows \d more in trouble/);
+});
