@@ -792,7 +792,7 @@ describe("assay random", () => {
       (given) => !given.has("outage"),
     ).map(({ name }) => name);
     expect(code).toBe(1);
-    const simplest = `${ALWAYS_WRONG} --seed 0 --nodes 1 --rounds 0 --proposals 0`;
+    const simplest = `${ALWAYS_WRONG} --seed 0 --nodes 1 --rounds 0 --proposals 0 --dump > dump.bin`;
     // No rule is suspected, because no message or deadline can make a dump's first bytes wrong.
     expect(stdout).not.toMatch(/^suspect /m);
     expect(stdout.slice(stdout.indexOf("\nreproduce\n")).split("\n").slice(1, 7)).toEqual([
