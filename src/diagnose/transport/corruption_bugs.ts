@@ -61,7 +61,7 @@ export const BASE64_BUG = defineDetectedBug({
   effect: "A third more bytes, all of them letters, digits, + and /.",
   cause: "A dump that went through JSON, an e-mail or a CI variable.",
   runbook: "magic",
-  fix: "Decode it first: base64 -d FILE > dump.bin.",
+  fix: "Decode it first: `base64 -d FILE > dump.bin`.",
 });
 
 export const HEX_DUMP_BUG = defineDetectedBug({
@@ -71,7 +71,7 @@ export const HEX_DUMP_BUG = defineDetectedBug({
   effect: "Two to five times as many bytes, all of them text.",
   cause: "The output of xxd or hexdump instead of the file.",
   runbook: "sent-hex-listing",
-  fix: "Send the file itself, or decode it: xxd -r -p FILE > dump.bin (omit -p if it has offsets).",
+  fix: "Send the file itself, or decode it: `xxd -r -p FILE > dump.bin` (omit -p if it has offsets).",
 });
 
 export const GZIP_BUG = defineDetectedBug({
@@ -159,7 +159,7 @@ export const URL_ENCODED = defineDetectedBug({
   effect: "Up to three times as many bytes, all of them text.",
   cause: "curl --data-urlencode, http.PostForm in Go, or a dictionary as data= in Python.",
   runbook: null,
-  fix: "Send the raw bytes as the whole body: curl --data-binary @dump.bin.",
+  fix: "Send the raw bytes as the whole body: `curl --data-binary @dump.bin`.",
 });
 
 export const HEX_AS_BASE64 = defineDetectedBug({

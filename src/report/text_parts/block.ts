@@ -54,14 +54,9 @@ interface ProseLine {
   readonly parts: readonly string[];
 }
 
-/** Where a fix for damage in transit ends with a command, which must stay whole. */
-const COMMAND_START = /(?<=: )(?=(?:base64|curl|xxd) -)/;
-
 /** Marks lines as prose, skipping null and undefined. A command in one needs backticks. */
 export function prose(...lines: readonly (string | null | undefined)[]): ProseLine[] {
-  return lines.flatMap((text) =>
-    typeof text === "string" ? { parts: text.split(COMMAND_START) } : [],
-  );
+  return lines.flatMap((text) => (typeof text === "string" ? { parts: [text] } : []));
 }
 
 /** Builds a line in which every second part stays whole: `proseAround("Run ", command, ".")`. */
