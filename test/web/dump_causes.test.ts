@@ -43,10 +43,9 @@ test.each([
 ])('a cause explains its "found" or "likely" label: %s, %s', (bug, isOnly, label, reason) => {
   const cause = causeOf(finding({ bug }), isOnly);
   expect(certaintyLabel(cause)).toBe(label);
-  expect(causeBlocks(cause)).toContainEqual({
-    label: "evidence",
-    lines: [`This reproduces your dump exactly.${reason}`],
-  });
+  const evidence = causeBlocks(cause).find((block) => block.label === "evidence");
+  expect(evidence.lines).toEqual([`This reproduces your dump exactly.${reason}`]);
+  expect(evidence.isDetail).toBeUndefined();
 });
 
 test("a mutation has the id of its rule", () => {

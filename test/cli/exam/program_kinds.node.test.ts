@@ -155,7 +155,9 @@ describe.each(Object.keys(ROUTES))("auto by %s", (route) => {
 
 test("the job finds the operation for a program that has only a dump", async () => {
   const program = script(cwd, "dump.sh", `[ "$9" = --dump ] || exit 2; exec ${wrong} "$@"`);
-  expect(linesAt("fails", (await ROUTES.job(program, "auto")).stdout)[0]).toMatch(/ --dump \| sha256sum$/);
+  expect(linesAt("fails", (await ROUTES.job(program, "auto")).stdout)[0]).toMatch(
+    / --dump \| sha256sum$/,
+  );
 });
 
 test("a program that dumps its initial state is told so, with no cause or rule", async () => {
