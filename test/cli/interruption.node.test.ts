@@ -40,7 +40,7 @@ test.each([
     const line = [command, "--lab", "zab", "--jobs", "1", "--program", program, ...more];
     const ended = runCli(line);
     const pid = await waitForPid(`${folder}/pid`);
-    process.emit("SIGINT");
+    process.emit("SIGINT", "SIGINT");
     const { stdout, ...rest } = await ended;
     expect([rest.code, stdout.split("\n").at(-2)]).toEqual([code, totals]);
     expect(stdout).not.toMatch(/^ *(cause|evidence|tried) /m);

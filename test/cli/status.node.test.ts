@@ -47,7 +47,7 @@ async function examine(words: string[], flags: string[] = [], old = PASSING) {
   const watcher = setInterval(() => {
     if (!existsSync(HUNG)) return;
     clearInterval(watcher);
-    process.emit("SIGINT");
+    process.emit("SIGINT", "SIGINT");
   }, 20);
   const { code } = await runCli([...words, ...outputs, ...flags], { env: { HUNG } });
   clearInterval(watcher);

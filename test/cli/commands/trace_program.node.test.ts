@@ -148,7 +148,7 @@ describe("a trace that ends early", () => {
     const ended = trace(...A, "--jobs", "1", "--program", program);
     const pid = await waitForPid(pidFile);
     expect(process.stdout.write).toHaveBeenCalledWith(expect.stringMatching(/^ +1 +0 /));
-    process.emit("SIGINT");
+    process.emit("SIGINT", "SIGINT");
     const { code, stdout, stderr } = await ended;
     expect([code, ticksIn(stdout)]).toEqual([2, [0, 1]]);
     expect(stderr).toBe("assay trace: interrupted at tick 2\n");

@@ -130,7 +130,7 @@ test("Ctrl-C ends all programs and reports the cases that didn't run", async () 
   // Wait until the second case starts, which means that the first has been checked.
   const { flags } = published("B");
   await eventually(() => expect(readFileSync(`${folder}/runs`, "utf8")).toContain(flags));
-  process.emit("SIGINT");
+  process.emit("SIGINT", "SIGINT");
   const { code, stdout } = await ended;
   expect(code).toBe(2);
   expect(stdout).toMatch(/^zab\/A {2}passed {2}not run$/m);

@@ -130,7 +130,7 @@ test("an interrupted --keep reports, and leaves the lab unchanged", async () => 
   const marker = join(temporaryFolder(), "recording");
   const result = keep(lab, `touch ${marker}; exec sleep 60`);
   await eventually(() => expect(existsSync(marker)).toBe(true));
-  process.emit("SIGINT");
+  process.emit("SIGINT", "SIGINT");
   expect(await result).toEqual(unkept("interrupted"));
   expect(readFolder(lab)).toEqual(before);
 });
@@ -145,6 +145,6 @@ test("a signal ends the wait for another recording", async () => {
   const lab = temporaryFolder();
   const interruption = new Interruption(() => 0);
   const waiting = withFolderLock(lab, () => withFolderLock(lab, async () => {}, interruption));
-  process.emit("SIGINT");
+  process.emit("SIGINT", "SIGINT");
   await expect(waiting.finally(() => interruption.end())).rejects.toThrow(InterruptedError);
 });
