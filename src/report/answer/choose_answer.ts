@@ -94,7 +94,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     rule: judgedSummary.rule,
   };
 
-  // Unless the failure is fixed, show the case that the lead is about.
+  // Show the published failure or the example, or else the case that the lead is about.
   const leadCase = kind === "invariant" ? broken?.case : (pattern?.case ?? lead.divergence?.case);
   const failure =
     findFailedCase(fixedFailure?.name ?? leadCase) ?? findFailedCase(topFailure?.name);

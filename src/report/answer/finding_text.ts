@@ -101,7 +101,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
   const { leadKind, layout, pattern, lead, failure } = answer;
   const { divergence } = lead;
   const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, renderOptions);
-  // Unless its failure is fixed, the log shows the run in which the divergence was found.
+  // Without a published failure or an example, the log shows the run with the divergence.
   const isFixed = hasFixedFailure(answer);
   const isSameRun = divergence?.case === failure?.name || (!isFixed && leadKind !== "foundation");
   // The short log gives a second run's commands only if the lead was found in that run.

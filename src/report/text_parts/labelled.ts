@@ -17,7 +17,7 @@ export function paragraphs(blocks: readonly (readonly string[])[]): string {
   return shown.map((block) => `${block.join("\n")}\n`).join("\n");
 }
 
-/** What a piece of text is. Tones can be nested. */
+/** A tone tells the terminal how to show a piece of text. One piece can have several. */
 export type Tone =
   // These only choose a colour.
   | "good"
@@ -27,7 +27,7 @@ export type Tone =
   // A terminal wraps prose between words, and nothing else. Never paint a command as prose.
   | "prose"
   // These make up the answer, which a terminal repeats above the totals if it would scroll away. A
-  // heading says whom the lines below it are about.
+  // heading names the program or case that the lines below it describe.
   | "verdict"
   | "heading"
   | "cause"
