@@ -141,16 +141,17 @@ async function resolveRequest(request: ScenarioRequest): Promise<Scenario> {
 }
 
 /**
- * Merges `parameters` with the top-level keys that choose a state of the run. Other keys may be the
- * caller's own data.
+ * Merges `parameters` with the top-level keys that name one of the lab's parameters. Other keys may
+ * be the caller's own data.
  */
 function collectParameters(lab: Lab, request: ScenarioRequest): Map<string, string> {
   const texts = new Map<string, string>();
   for (const [name, value] of Object.entries(request.parameters ?? {})) {
     texts.set(name, formatParameter(name, value));
   }
-  for (const [name, value] of Object.entries(request)) {
-    if (!lab.parameters[name]?.is_view || value == null) continue;
+  for (const name of Object.keys(lab.parameters)) {
+    const value: unknown = Reflect.get(request, name);
+    if (value == null) continue;
     const text = formatParameter(name, value);
     if (texts.has(name) && texts.get(name) !== text) {
       throw invalidArgument(name, value, `the same value as parameters.${name}`);

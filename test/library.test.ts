@@ -62,15 +62,26 @@ describe("verify", () => {
   });
 });
 
-test("a request may have unrelated keys, even with a parameter's name", async () => {
-  const row = { ...D, title: "one node", options: {}, nodes: ["alpha"], seed: 7 };
+test("a request may have keys that aren't parameters of its lab", async () => {
+  const row = { ...D, title: "one node", options: {}, keys: ["alpha"], seed: undefined };
   expect(await expected(row)).toEqual(await expected(D));
+});
+
+test("a parameter beside `parameters` changes the run", async () => {
+  const parameters = { seed: 1, nodes: 3, rounds: 400, proposals: 2 };
+  const partition = "0,2,2,0,1,2,2,1";
+  const request = { lab: "zab", parameters, partition };
+  const { dump } = await expected({ lab: "zab", parameters: { ...parameters, partition } });
+  expect((await verify(request, dump)).verdict).toBe("match");
+  expect((await verify({ lab: "zab", parameters }, dump)).verdict).toBe("mismatch");
 });
 
 test.each([
   ["an unknown lab", { lab: "x" }, "not-found", 'unknown lab "x"; expected one of '],
   ["an unknown scenario", { lab: "zab", scenario: "Z" }, "invalid-parameters", 'scenario is "Z"'],
   ["both ways", { ...D, parameters: { seed: 1 } }, "invalid-parameters", "seed can't be combined"],
+  ["a key beside a scenario", { ...D, seed: 7 }, "invalid-parameters", "seed can't be combined"],
+  ["a key of another type", { ...D, nodes: ["a"] }, "invalid-parameters", "nodes is an object"],
   [
     "two values",
     { lab: "kv", scenario: "B", replica: 3, parameters: { replica: 4 } },
