@@ -1,6 +1,7 @@
+import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { dropFile, launchOptions } from "../../scripts/support/browser.ts";
+import { dropFile, dropFiles, launchOptions } from "../../scripts/support/browser.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -49,6 +50,33 @@ test("over plain HTTP, the page copies commands and reports on a dump", async ()
   await checkWrongDump();
   expect(urls.some(isFallback)).toBe(true);
   expect(await page.getByRole("alert").allTextContents()).toEqual([]);
+});
+
+test("a hosted page saves the files and their link only in a report on a built-in lab", {
+  tags: "deep",
+}, async () => {
+  const { page } = await openUnder("assay.test");
+  const save = async (button: string) => {
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: button }).click();
+    return readFileSync(await (await download).path(), "utf8");
+  };
+  const heldBy = async (a: Uint8Array, b: Uint8Array, field: string) => {
+    await dropFiles(page, { a, b });
+    await page.locator(".verdict", { hasText: field }).first().waitFor();
+    await page.getByRole("button", { name: "Copy link" }).waitFor();
+    await page.locator("details.folded").evaluate((details) => details.setAttribute("open", ""));
+    const [html, json] = [await save("Save report"), await save("Report (JSON)")];
+    expect(html).toContain(field);
+    return [html.includes(";base64,"), html.includes("files="), json.includes("files=")];
+  };
+  await page.getByRole("link", { name: "Compare", exact: true }).first().click();
+  await page.getByLabel(/file A/).waitFor({ state: "attached" });
+  const own = [Buffer.from('{"score": 1}'), Buffer.from('{"score": 2}')] as const;
+  expect(await heldBy(...own, "score")).toEqual([false, false, false]);
+  const A = scenarioById(zab, "A");
+  const wrong = dumpWith(A, { bug: "counter-from-zero", variant: 0 });
+  expect(await heldBy(dumpWith(A), wrong, "counter")).toEqual([true, true, true]);
 });
 
 test("on localhost, the page uses WebCrypto", async () => {

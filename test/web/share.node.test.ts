@@ -102,15 +102,14 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
     expect(paper).toBe("1000px");
     // The saved report must have no local URLs, which other people couldn't open.
     expect(readFileSync(file, "utf8")).not.toMatch(/127\.0\.0\.1|localhost/);
-    if (of !== "a listing") {
-      const given = Object.values(content)[1] ?? Object.values(content)[0];
+    if ("dump.bin" in content) {
       const second = report.waitForEvent("download");
       await report
         .getByRole("link", { name: /^Save / })
         .nth(1)
         .click();
       await (await second).saveAs(file);
-      expect(readFileSync(file)).toEqual(Buffer.from(given as Uint8Array));
+      expect(readFileSync(file)).toEqual(Buffer.from(content["dump.bin"] as Uint8Array));
     }
     rmSync(folder, { recursive: true });
   },

@@ -8,17 +8,17 @@ import { buildDifferenceRow } from "./field_values.ts";
 import { hexLineAt, rowsAround } from "./hex_rows.ts";
 
 const BYTES_PER_ROW = 8;
-/** The most rows of bytes, or of fields, in a saved report. It also embeds the complete files. */
+/** The most rows of bytes, or of fields, in a saved report. */
 const MAX_ROWS = 1_000;
 
 /** Collects a saved report's files, unless very large, and the rows around their differences. */
 export function savedDumps(
   files: readonly InputFile[],
   sides: Sides | null,
-  notes: SavedDumps["notes"] = [],
+  { notes = [], embedsFiles = false }: Partial<Pick<SavedDumps, "notes" | "embedsFiles">> = {},
 ): SavedDumps {
   const small = files.filter(({ bytes }) => bytes.length <= LIMITS.shown_dump_bytes);
-  const common = { notes, files: small };
+  const common = { notes, files: small, embedsFiles };
   if (sides?.actual == null) return { ...common, fields: [], more_fields: 0, rows: [] };
   const places = listMarkedDifferences(sides);
   const shown = hasNames(sides.fields) ? places.slice(0, MAX_ROWS) : [];

@@ -102,7 +102,7 @@ export function ShareDump({
     const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
     const finding = answer.isAmbiguous ? undefined : answer.causes[0]?.findings[0];
     const rule = finding === undefined ? null : quoteOfCause(lab, finding);
-    const dumps = savedDumps(files, sides, beside);
+    const dumps = savedDumps(files, sides, { notes: beside, embedsFiles: true });
     return htmlOfReport({ ...sharedReport, scenario: named }, title, dumps, { ...answer, rule });
   };
   return (
