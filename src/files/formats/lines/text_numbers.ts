@@ -22,15 +22,26 @@ const NUMBER = new RegExp(
   String.raw`(?<![\w.]|\d:)(?:(?:${FORTRAN}|${DECIMAL})(?![\w.]{0,64}\d|${OTHER_POWER})|${NOT_FINITE})(?!\.[a-zA-Z])`,
   "g",
 );
-/** A number with a decimal comma, such as `1.234,56`, `1.234,-` or `1,25E-05`. */
-const DECIMAL_COMMA = /^\s*[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+),(?:\d+(?:[eE][-+]?\d+)?|-+)\s*$/;
+/**
+ * A number with a decimal comma, such as `1.234,56`, `1.234,-` or `1,25E-05`. Captures the text
+ * before and after it.
+ */
+const DECIMAL_COMMA =
+  /^([^\d,]*)(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+),(?:\d+(?:[eE][-+]?\d+)?|-)([^\d,]*)$/;
+/** Text that introduces a pair of numbers: `pos=`, `pos ` or a bracket, but not `Euro `. */
+const LABEL = /(?:[=:([{<]|[a-z]{3}(?<![Ee]uro) )\s*[-+]?$/;
+/** A character of a currency or another unit. */
+const UNIT = /[$A-Za-z\x80-\uffff]/;
 
 /**
- * Whether the whole text is one number with a decimal comma. {@link writeText} would read its parts
- * as floats: 1.234 in `1.234,56`.
+ * Whether the text is one number with a decimal comma, with or without a currency. {@link writeText}
+ * would read its parts as floats: 1.234 in `1.234,56`.
  */
 export function isDecimalCommaNumber(bytes: Uint8Array, start: number, end: number): boolean {
-  return DECIMAL_COMMA.test(byteString(bytes, start, end));
+  const match = DECIMAL_COMMA.exec(byteString(bytes, start, end));
+  if (match === null) return false;
+  const [, before = "", after = ""] = match;
+  return !LABEL.test(before) || UNIT.test(after);
 }
 
 /**
