@@ -215,7 +215,9 @@ export class Comparer {
   ) {
     const { verdict, files } = compared.report;
     if (compared.lab !== null || compared.damage !== null || this.layout !== null) return;
-    if (verdict === "match" || files === undefined || files.recognised_by !== undefined) return;
+    if (verdict === "match" || files === undefined) return;
+    // A file's name doesn't tell whether it holds the bytes themselves or their encoding.
+    if (files.recognised_by !== undefined && files.recognised_by !== "name") return;
     const dumps = inputFiles.map(({ bytes }) => bytes);
     if (!mayBePasted(dumps, files.read_as === "text")) return;
     const { pastedHint } = await import("./pasted_hint.ts");

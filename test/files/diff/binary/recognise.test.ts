@@ -62,6 +62,25 @@ test("further differences are reported with their offsets", async () => {
   ]);
 });
 
+const hexText = (bytes) => Buffer.from(Buffer.from(bytes).toString("hex"));
+const base64Text = (bytes) => Buffer.from(Buffer.from(bytes).toString("base64"));
+
+test.each([
+  ["hex", ".cbor", unitsBy(cbor).map(hexText), "text"],
+  ["hex", ".msgpack", unitsBy(msgpack).map(hexText), "text"],
+  ["hex", ".msgpack", [hexText(msgpack({ hp: 85 })), msgpack({ hp: 1 })], "bytes"],
+  ["base64", ".msgpack", unitsBy(msgpack).map(base64Text), "bytes"],
+])("%s in a %s file gets a hint with the decoded difference", async (as, ending, pair, read_as) => {
+  const { files } = await reportOn(...pair, { ending });
+  expect(files).toMatchObject({ read_as, suggested_as: as });
+  expect(files.hint).toContain("hp is 1, expected 85");
+});
+
+test("a CBOR string that looks like hex stays a string", async () => {
+  const { files } = await reportOn(cbor("abc"), cbor("abd"), { ending: ".cbor" });
+  expect([files.finding, files.hint ?? null]).toEqual(['the file is "abd", expected "abc"', null]);
+});
+
 test("ignoring line ends doesn't hide a difference in a binary file that looks like text", async () => {
   const options = { ending: ".msgpack", ignore: ["line ends"] };
   expect(await verdictOn("41 0a", "41 0d 0a", options).catch(() => "refused")).not.toBe("match");
