@@ -8,8 +8,17 @@ const TAB_SUBSTITUTE = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
 const LONG_DASH = /(?:^|\s)([\u2013\u2014])\w/;
 
 /**
- * Quotes any flags that a shell would expand. Flags that an earlier version recorded unquoted are
- * left alone, because their dump came from the expanded flags.
+ * Gives the same spelling to all flags that pass the same arguments. Flags that a shell would expand
+ * are unchanged, because their arguments are unknown.
+ */
+export function canonicalFlags(flags: string): string {
+  return shellSyntaxIn(flags) === null ? splitWords(flags).map(shellWord).join(" ") : flags;
+}
+
+/**
+ * Returns a case's flags. They keep the `recorded` spelling while the arguments are the same, so
+ * that respelling them doesn't change the case. Otherwise anything that a shell would expand is
+ * quoted, unless an earlier version recorded it unquoted: that dump came from the expanded flags.
  */
 export function quotedFlags(
   flags: string,
@@ -17,10 +26,11 @@ export function quotedFlags(
   refuse: (why: string) => never,
 ): string {
   // Keep the surrounding quotes if an earlier version recorded them as part of the flags.
-  if (recorded === `"${flags}"`) return recorded;
-  if (flags === recorded || shellSyntaxIn(flags) === null) return flags;
+  if (recorded === flags || recorded === `"${flags}"`) return recorded;
   try {
-    return splitWords(flags).map(shellWord).join(" ");
+    const quoted = splitWords(flags).map(shellWord).join(" ");
+    if (recorded !== undefined && canonicalFlags(recorded) === quoted) return recorded;
+    return shellSyntaxIn(flags) === null ? flags : quoted;
   } catch (error) {
     if (error instanceof OpenQuoteError) refuse(error.message);
     throw error;

@@ -1,6 +1,7 @@
 import { LIMITS } from "../base/limits.ts";
 import { latin1Text } from "../base/text/byte_characters.ts";
 import { shellWord } from "../base/text/shell_word.ts";
+import { canonicalFlags } from "./case_flags.ts";
 import {
   DUMP_PLACEHOLDER,
   HASH_LINE_BYTES,
@@ -48,12 +49,13 @@ export async function readExecutionRules(
     const sample = alike.find(([, recording]) => rulesOf(recording) === undefined);
     const shown = sample && (await showsFormerRules(sample, table, readDump)) ? "0.8" : undefined;
     const all = alike.map(([, recording]) => rulesOf(recording) ?? shown);
-    for (const [i, [, { flags }]] of alike.entries()) byFlags.set(flags, all[i]);
+    for (const [i, [, { flags }]] of alike.entries()) byFlags.set(canonicalFlags(flags), all[i]);
     if (all.includes("0.8")) byKind.set(kind, "0.8");
     else if (sample === undefined || kind) byKind.set(kind, "0.9");
   }
   return (flags) => {
-    const rules = byFlags.has(flags) ? byFlags.get(flags) : byKind.get(hasPlaceholder({ flags }));
+    const key = byFlags.size === 0 ? flags : canonicalFlags(flags);
+    const rules = byFlags.has(key) ? byFlags.get(key) : byKind.get(hasPlaceholder({ flags }));
     if (rules === undefined) return { ...output, mayHaveFormerRules: true };
     return rules === "0.8" ? { ...output, ...FORMER_RULES } : output;
   };

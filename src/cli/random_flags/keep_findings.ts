@@ -1,5 +1,6 @@
 import { InterruptedError, type RunContext } from "../../base/run_context.ts";
 import { InputText } from "../../base/text/input_text.ts";
+import { canonicalFlags } from "../../recorded/case_flags.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { CASES_FILE } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -38,7 +39,7 @@ export async function keepFindings(
   };
   try {
     const cases = await withFolderLock(context.folder, keep, { runContext });
-    return new Map(cases.map(({ name, flags }) => [flags, name]));
+    return new Map(findings.map((flags) => [flags, (findCase(cases, flags) as RecordedCase).name]));
   } catch (error) {
     await printLinesToAdd(context, findings, error as Error);
     return new Map();
@@ -81,6 +82,10 @@ async function planAddition(
   return { table, oldCases, newCases, lines: formatCaseLines(table, newCases) };
 }
 
+function findCase(cases: readonly RecordedCase[], flags: string): RecordedCase | undefined {
+  return cases.find((testCase) => canonicalFlags(testCase.flags) === canonicalFlags(flags));
+}
+
 /** Gives each finding that isn't a case yet an unused name, such as `random-1`. */
 function nameNewCases(
   oldCases: readonly RecordedCase[],
@@ -90,7 +95,7 @@ function nameNewCases(
   const newCases: RecordedCase[] = [];
   let number = 1;
   for (const flags of findings) {
-    if (oldCases.some((oldCase) => oldCase.flags === flags)) continue;
+    if (findCase([...oldCases, ...newCases], flags)) continue;
     while (taken.has(`random-${number}`)) number++;
     newCases.push({ name: `random-${number++}`, flags });
   }

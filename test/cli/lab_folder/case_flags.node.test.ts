@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -32,6 +33,31 @@ test("a program gets a case's arguments unexpanded, also from the command in a r
   expect(exam).toMatchObject({ code: 0, stderr: "" });
   const [{ command }] = JSON.parse(exam.stdout).cases;
   expect((await run("sh", ["-c", command])).stdout).toBe(dump());
+});
+
+test.each([
+  ["--n 1", "--n  1", true],
+  ["--n 1", `'--n' "1"`, true],
+  [`--n "a b"`, String.raw`--n a\ b`, true],
+  ["--n $5", `--n "$"5`, true],
+  ["--n 1 2", `--n "1 2"`, false],
+  ["--n 1", "--n 1 ''", false],
+])("after %s becomes %s, the recording still counts: %s", async (before, after, isSame) => {
+  const { lab, assay, dump } = labOf(before);
+  await assay("record");
+  const recorded = dump();
+  write(lab, "cases.tsv", `${after}\tone\n`);
+  expect((await assay("exam")).code).toBe(isSame ? 0 : 2);
+  expect((await assay("record", `${ECHO} regressed`)).code).toBe(isSame ? 1 : 0);
+  expect(dump() === recorded).toBe(isSame);
+});
+
+test("a case in a suite file gets the lab's hash for the same arguments", async () => {
+  const { lab, assay } = labOf("");
+  write(lab, "cases.tsv", `--n 1\tone\t${hash("sha256", "<--n><1><--dump>")}\n`);
+  write(lab, "lab.yaml", "assay: 1\noutput: dump\n");
+  const suite = write(lab, "suite.tsv", `--n "1"\tother\n`);
+  expect((await assay("exam", ECHO, "--suite", suite)).code).toBe(0);
 });
 
 test("an open quote is refused with its line", async () => {
