@@ -26,7 +26,7 @@ const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes)
 export function orchardFiles(): Map<string, string | Uint8Array> {
   const dump = orchardDump(7, 40, 12);
   const spring = { flags: "--days 90", size_bytes: dump.length, sha256: sha256(dump) };
-  const facts = { program: "./orchard", revision: null, layout_sha256: null };
+  const facts = { program: "./orchard", layout_sha256: null };
   return new Map<string, string | Uint8Array>([
     ["cases.tsv", "# flags, name\n--days 90\tspring\n\tbare\n"],
     ["layout.ksy", ORCHARD_LAYOUT],

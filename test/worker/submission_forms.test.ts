@@ -30,7 +30,7 @@ async function labWith(dumps: Record<string, Bytes>) {
     cases.set(name, { flags: name, size_bytes: dump.length, sha256: await sha256Hex(dump) });
     lab.set(`golden/${name}.bin`, dump);
   }
-  const facts = { program: "./odd", revision: null, layout_sha256: null };
+  const facts = { program: "./odd", layout_sha256: null };
   const rows = Object.keys(dumps).map((name) => `${name}\t${name}\n`);
   return lab
     .set("cases.tsv", rows.join(""))

@@ -78,7 +78,7 @@ export async function exportLab(
     cases.set(name, { flags: scenario.flags, size_bytes: dump.length, sha256, digests_sha256 });
   }
   const program = exportedBy(lab.id);
-  files.set(MANIFEST, manifestText({ program, revision: null, layout_sha256, cases }));
+  files.set(MANIFEST, manifestText({ program, layout_sha256, cases }));
   // Write cases.tsv last, so that a half-written folder isn't a lab.
   const ordered = [...files].sort(
     ([a], [b]) => Number(a === CASES_FILE) - Number(b === CASES_FILE),

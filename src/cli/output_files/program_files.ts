@@ -26,12 +26,16 @@ export function findPathsIn(command: string): string[] {
  */
 export function findProgramPaths(command: string): string[] {
   const [executable = ""] = splitLeniently(quoteProgram(command));
-  const folders = executable.includes("/") ? [] : (process.env["PATH"] ?? "").split(delimiter);
-  const installed = folders.map((folder) => join(folder, executable)).find(isFile);
-  return [installed ?? executable, ...findPathsIn(command)];
+  return [findOnPath(executable) ?? executable, ...findPathsIn(command)];
 }
 
-function splitLeniently(command: string): string[] {
+export function findOnPath(name: string): string | null {
+  const folders = name.includes("/") ? [] : (process.env["PATH"] ?? "").split(delimiter);
+  return folders.map((folder) => join(folder, name)).find(isFile) ?? null;
+}
+
+/** Splits a command into words. Returns none if it has an unclosed quote. */
+export function splitLeniently(command: string): string[] {
   try {
     return splitWords(command);
   } catch (error) {

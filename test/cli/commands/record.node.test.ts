@@ -44,6 +44,32 @@ test("a reference's dumps are stored, and recording again changes nothing", asyn
   expect(contents(lab)).toEqual(before);
 });
 
+test.each([
+  ["sh 'my port.sh'", true],
+  ["env sh 'my port.sh' cases.tsv", true],
+  ["TOKEN=swordfish sh 'my port.sh'", false],
+  ["sh 'my port.sh' swordfish", false],
+  ["sh 'my port.sh' # it's swordfish", false],
+])("the manifest stores the command %s: %s", async (program, isStored) => {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", "-n\ta\n");
+  write(lab, "my port.sh", "echo a");
+  await runCli(["record", "--lab=.", "--program", program], { cwd: lab });
+  expect(JSON.parse(contents(lab)["manifest.json"]).program).toBe(isStored ? program : null);
+});
+
+test("a stored revision stays until a recording changes", async () => {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", "-n\ta\n");
+  await record(lab, "echo a");
+  const old = contents(lab)["manifest.json"].replace('"revision": null', '"revision": "c0ffee"');
+  write(lab, "golden/manifest.json", old);
+  await record(lab, "echo a");
+  expect(contents(lab)["manifest.json"]).toBe(old);
+  await record(lab, "echo b", "--update=a");
+  expect(JSON.parse(contents(lab)["manifest.json"]).revision).toBeNull();
+});
+
 test("a dump that the layout doesn't fit is recorded only with --force", async () => {
   const lab = orchardFolder(folder, "logged");
   const logging = script(folder, "logged.sh", `echo loading; ${reference} "$@"`);

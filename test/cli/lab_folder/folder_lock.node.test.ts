@@ -36,9 +36,9 @@ const recordArgs = (lab: string, body: string) => [
 ];
 
 /** Starts Node. `signal` resolves to the signal that killed it, or null if it exited. */
-function startNode(args: readonly string[], env = {}) {
+function startNode(args: readonly string[]) {
   const child = spawn(process.execPath, args, {
-    env: { ...process.env, ...COMPILE_CACHE_ENV, ...env },
+    env: { ...process.env, ...COMPILE_CACHE_ENV },
     stdio: ["ignore", "ignore", "pipe"],
   });
   return { child, signal: once(child, "exit").then(([, signal]) => signal) };
@@ -85,12 +85,17 @@ test.each(["SIGTERM", "SIGHUP"] as const)(
 );
 
 test("a signal that arrives after the last run, while Assay is busy, records nothing", async () => {
-  const [lab, tools] = [createLab(), temporaryFolder()];
+  const lab = createLab();
   const before = readFolder(lab);
-  // Assay waits synchronously for the revision, just before it writes.
-  writeFileSync(join(tools, "git"), "#!/bin/sh\nkill -INT $PPID\n", { mode: 0o755 });
-  const PATH = `${tools}:${process.env["PATH"]}`;
-  const { signal } = startNode([BIN, ...recordArgs(lab, "echo x")], { PATH });
+  // Assay looks for .gitattributes just before it writes.
+  const hook = `const fs = require("node:fs");
+    const { lstatSync } = fs;
+    fs.lstatSync = (path, ...rest) => {
+      if (path.endsWith(".gitattributes")) process.kill(process.pid, "SIGINT");
+      return lstatSync(path, ...rest);
+    };`;
+  const preload = write(temporaryFolder(), "hook.cjs", hook);
+  const { signal } = startNode(["--require", preload, BIN, ...recordArgs(lab, "echo x")]);
   expect(await signal).toBe("SIGINT");
   expect(readFolder(lab)).toEqual(before);
 });

@@ -78,7 +78,7 @@ describe("exam fetches only the files that differ from the program's output", ()
       const hashes = { sha256: sha256(name), digests_sha256: sha256(digestsOf(name)) };
       return [name, { flags: name, size_bytes: name.length, ...hashes, rules: "0.9" }] as const;
     });
-    const facts = { program: "./it", revision: null, layout_sha256: null };
+    const facts = { program: "./it", layout_sha256: null };
     files = new Map([
       ["lab.yaml", "assay: 1\noutput: either\n"],
       ["cases.tsv", names.map((name) => `${name}\t${name}\n`).join("")],

@@ -24,7 +24,7 @@ async function examinerWith(config: string, { hasDigests = true, ...settings } =
   const files = {
     "cases.tsv": "--n 1\ta\n",
     "lab.yaml": `assay: 1\n${config}\n`,
-    [MANIFEST]: manifestText({ program: "P", revision: null, layout_sha256: null, cases }),
+    [MANIFEST]: manifestText({ program: "P", layout_sha256: null, cases }),
     "golden/a.bin": DUMP,
     ...(hasDigests && { "golden/a.digests": DIGESTS }),
   };
