@@ -73,7 +73,7 @@ describe.each(LABS)("the auto suite of $id", async (lab) => {
     expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));
   });
 
-  const last = { zab: " fixed", kv: " heal" }[lab.id] ?? "";
+  const last = { zab: " fixed", kv: " fixed heal" }[lab.id] ?? "";
   test.each([
     [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
     [["hash", ...own], `published probes basic thorough short recovery${last}`, "--dump"],

@@ -5,8 +5,8 @@ import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
 import { findLab } from "../../src/labs/index.ts";
 
 /**
- * Pins the names, flags and order of each released suite's cases. A new case could fail a program
- * that passes today, so put it in a new suite and add a row. Never change a row.
+ * Pins the names, flags and order of each released suite's cases. Only `auto` may gain a case, when
+ * a wrong port is known to pass it. Its existing cases keep their names and parameters.
  */
 
 test.each([
@@ -19,7 +19,7 @@ test.each([
   ["kv", "catalogue", 3, "7ba060b36484feb3"],
   ["kv", "basic", 6, "2222b5df65ec09b8"],
   ["kv", "thorough", 21, "dbedf4d049471aad"],
-  ["kv", "auto", 318, "da371c696dbc9285"],
+  ["kv", "auto", 319, "41ec2e506114a718"],
   ["raft", "published", 6, "e2698b628eded87f"],
   ["raft", "catalogue", 4, "6ed7a41d44360153"],
   ["raft", "basic", 37, "f11f860817f56366"],

@@ -21,7 +21,7 @@ export const catchUp: CatchUp = {
   replayAdvice:
     "First check that the replay in heal() applies every committed entry: this run wasn't compared right after it.",
   stopAdvice:
-    "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader.",
+    "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader. Without --cut-until, it runs in operation ops * 3 / 4: multiply first.",
   hasCut: ({ workload }) => workload === "partition",
   healOf(parameters) {
     const { ops, cut_until, replica, stop } = parameters as Numbers;

@@ -41,7 +41,7 @@ export interface Parameter<T> {
   readonly default: string | null;
   /** Whether Assay defines the parameter, and the course doesn't. */
   readonly extension: boolean;
-  /** Set if no fixed suite or random scenario uses it. Reports then omit it unless it is passed. */
+  /** Set if no fixed suite or `Lab.random` uses it. Reports then omit it unless it is passed. */
   readonly is_opt_in?: boolean;
   /** Set if it only selects which state is dumped, so it can be combined with a scenario name. */
   readonly is_view?: boolean;

@@ -323,24 +323,37 @@ describe.each(LABS)("random scenarios of $id", (lab) => {
 
   test("give every parameter several values, and sometimes leave out optional ones", () => {
     const cases = randomCases(lab, new Draws({ hi: 0, lo: 3 }), 300);
-    for (const [name, { required, is_opt_in }] of Object.entries(lab.parameters)) {
+    for (const [name, { required }] of Object.entries(lab.parameters)) {
       const given = cases.map(({ scenario }) => new Map(scenario.query).get(name));
-      // Random scenarios never use an opt-in flag, because a program needn't support it.
-      expect(new Set(given).size > 1, name).toBe(!is_opt_in);
+      expect(new Set(given).size > 1, name).toBe(name !== "request");
       expect(given.includes(undefined), name).toBe(!required);
     }
   });
 
-  test("never change for a seed", () => {
+  test("change for a seed only on purpose", () => {
     const frozen: Record<string, string> = {
       paxos: "4c24d60489988f334412f72ba98ed6cf44fa085977fd0be60e15bd347a672d31",
       zab: "33027a8881f0c5094694e0657660d9996746e24456f9d5833eb9315007a6e9cc",
-      kv: "8d1f546bfdd2d7c34c87412059bbffdf6f582362082cd5115273590c2ddc017d",
+      kv: "28a61854b569aa389635d8c0c8f207b8ea131ecd09b0f936a70c76de5a3fb92d",
       raft: "75c21b2224d3922bf13f77eac5a2ef6cee14910ac8b398a82bf13d884711e323",
     };
     const digest = createHash("sha256").update(commands(1, 1000).join("\n")).digest("hex");
     expect(digest).toBe(frozen[lab.id]);
   });
+});
+
+test.each([
+  ["supports", true],
+  ["lacks", false],
+])("random kv scenarios stop at the default heal only if a program %s --stop", (_, hasStop) => {
+  const isWanted = (parameters) => hasStop || !parameters.has("stop");
+  const cases = randomCases(findLab("kv"), new Draws({ hi: 0, lo: 1 }), 100, isWanted);
+  const stopped = cases
+    .map(({ scenario }) => Object.fromEntries(scenario.query))
+    .filter(({ stop }) => stop === "heal");
+  expect(stopped.length > 0).toBe(hasStop);
+  // Only in such a run do ops * 3 / 4 and ops / 4 * 3 give different dumps.
+  expect(stopped.some(({ ops, cut_until }) => !cut_until && ops % 4 >= 2)).toBe(hasStop);
 });
 
 describe("random numbers", () => {
