@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
 import { readTextFile } from "../files.ts";
 import { UsageError } from "../usage.ts";
-import { respellRange } from "./number_notations.ts";
+import { respellRanges } from "./number_notations.ts";
 
 /** A part of a word: fixed text, or something that varies from run to run. */
 export type PatternSegment =
@@ -119,8 +119,8 @@ const RANGE = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
 const MALFORMED_RANGE = /^text:|\d\.\.|\.\.\d/;
 
 function readSegments(text: string): PatternWord {
-  const respelled = respellRange(text);
-  if (respelled !== null)
+  const respelled = respellRanges(text);
+  if (respelled !== text)
     throw new UsageError(`${text} has a bound that isn't in plain digits; write ${respelled}`);
   const parts = text.split(RANGE);
   const isCut = parts.some(
