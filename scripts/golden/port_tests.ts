@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { exportLab } from "../../src/cli/export/exported_lab.ts";
 import { LANGUAGES } from "../../src/cli/export/languages.ts";
 import type { NewFiles } from "../../src/cli/export/new_files.ts";
-import { OFFSET_TABLE, offsetTable } from "../../src/cli/export/offset_table.ts";
+import { offsetTable } from "../../src/cli/export/offset_table.ts";
 import { BODY_MARK } from "../../src/cli/export/test_language.ts";
 import { casesOf } from "../../src/engine/plan/suite_case.ts";
 import { LABS } from "../../src/labs/index.ts";
+import { OFFSET_TABLE } from "../../src/recorded/lab_files.ts";
 
 const PORTS = join(import.meta.dirname, "../../conformance/ports");
 

@@ -106,7 +106,7 @@ function findLinkedLabs(labs: string): string[] {
 }
 
 async function findWarnings(folder: string, lab: RecordedLab): Promise<string[]> {
-  const warnings = [...lab.warnings];
+  const warnings = [...lab.missingInputs, ...lab.warnings];
   const unrecorded = await describeUnrecordedCases(lab);
   if (unrecorded !== null) warnings.push(unrecorded);
   // Warn about a nested copy, which repeating `cp -r NAME labs/NAME` creates.

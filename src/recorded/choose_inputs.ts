@@ -8,6 +8,7 @@ import {
   type FolderListing,
   LabFileError,
   type LabFiles,
+  OFFSET_TABLE,
 } from "./lab_files.ts";
 import type { Manifest } from "./manifest.ts";
 import { withoutMetadata } from "./metadata_files.ts";
@@ -18,6 +19,7 @@ import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 export interface ChosenInputs {
   readonly chosen: readonly PairedInput[];
   readonly leftOut: number;
+  readonly missingInputs: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -37,7 +39,8 @@ export async function chooseInputs(
 ): Promise<ChosenInputs> {
   const { expected, rejected, skip, list } = patterns;
   const isSuiteFile = (path: string) =>
-    path !== CONFIG_FILE && path !== list && (expected.length > 0 || !path.startsWith("golden/"));
+    ![CONFIG_FILE, OFFSET_TABLE, list].includes(path) &&
+    (expected.length > 0 || !path.startsWith("golden/"));
   const matches = listing.paths.filter(isSuiteFile).toSorted();
   checkPatterns(matches, patterns);
   const existing = new Set(matches);
@@ -62,19 +65,26 @@ export async function chooseInputs(
   }
 
   const used = new Set(all.flatMap((pair) => [pair.input, pair.expected]));
-  const doubts = {
+  const describe = (pathsByIssue: Record<string, readonly string[]>) =>
+    Object.entries(pathsByIssue).flatMap(([what, doubtfulPaths]) =>
+      warningsOn(doubtfulPaths.filter(isWanted), what),
+    );
+  const remedy = `restore what is missing, or add the path to skip in ${CONFIG_FILE}`;
+  const missingInputs = describe({
     "an expected output without an input": paths.filter((path) => !used.has(path)),
+    // A link hides nothing if `skip` excludes everything below it.
+    "a broken link, which may hide cases": listing.brokenLinks.filter(
+      (link) => !matchesAny(skip, `${link}/*/*`),
+    ),
+  }).map((issue) => `${issue}; ${remedy}`);
+  const warnings = describe({
     "not a case, but nearly matches a pattern": listing.nearMisses.filter(isSuiteFile),
-    "a broken link, which may hide cases": listing.brokenLinks,
     "listed, but matches no pattern": [...(listed ?? [])].filter((path) => !existing.has(path)),
     "matches 'rejected', but counts as valid because it has an expected output": chosen
       .filter((pair) => !pair.isRejected && matchesAny(rejected, pair.input))
       .map((pair) => pair.input),
-  };
-  const warnings = Object.entries(doubts).flatMap(([what, doubtfulPaths]) =>
-    warningsOn(doubtfulPaths.filter(isWanted), what),
-  );
-  return { chosen, leftOut: all.length - chosen.length, warnings };
+  });
+  return { chosen, leftOut: all.length - chosen.length, missingInputs, warnings };
 }
 
 function checkPatterns(

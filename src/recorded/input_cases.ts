@@ -1,6 +1,7 @@
 import { chooseInputs, searchedPatterns } from "./choose_inputs.ts";
 import type { CasePatterns } from "./lab_config.ts";
 import {
+  CONFIG_FILE,
   FILE_LIST,
   LabFileError,
   type LabFiles,
@@ -19,9 +20,18 @@ export interface FoundCases {
   readonly cases: readonly RecordedCase[];
   /** How many more cases there would be without `skip` and `list` in `lab.yaml`. */
   readonly leftOut: number;
+  /** Why the lab lacks inputs, each with its remedy. Its cases still run, but no exam passes. */
+  readonly missingInputs: readonly string[];
   /** Warnings about the lab's files, such as inputs that seem to have been missed. */
   readonly warnings: readonly string[];
 }
+
+/** Whether a recorded case that the lab doesn't list may return, so its recording must stay. */
+export function mayHideCases({ leftOut, missingInputs }: FoundCases): boolean {
+  return leftOut > 0 || missingInputs.length > 0;
+}
+
+const NO_VALID_INPUT = `the lab has no valid input, so any broken program would pass; add one that matches input in ${CONFIG_FILE}, and check skip and list`;
 
 /** Creates a case for each input file. Throws a LabFileError if files are missing. */
 export async function findInputCases(
@@ -32,14 +42,17 @@ export async function findInputCases(
   const listing = files.list?.(searchedPatterns(patterns));
   if (listing !== undefined) {
     const { chosen, ...others } = await chooseInputs(files, listing, patterns, manifest);
-    return { cases: casesOf(chosen, listing.describe), ...others };
+    const missingInputs = others.missingInputs.concat(
+      chosen.every(({ isRejected }) => isRejected) ? NO_VALID_INPUT : [],
+    );
+    return { cases: casesOf(chosen, listing.describe), ...others, missingInputs };
   }
   // A served lab's file list is already filtered by `skip` and `list`.
-  const { byPath, leftOut } = await readFileList(files);
+  const { byPath, ...others } = await readFileList(files);
   const chosen = pairInputs([...byPath.keys()].sort(), patterns);
   if (chosen.length === 0) refuseFileList();
   const cases = casesOf(chosen, (path) => byPath.get(path) ?? refuseFileList());
-  return { cases, leftOut, warnings: [] };
+  return { cases, ...others, warnings: [] };
 }
 
 function casesOf(
@@ -64,25 +77,32 @@ export function filesOfCases(cases: readonly RecordedCase[]): ListedFile[] {
 }
 
 /** Older versions can read only the array form. */
-type FileList = ListedFile[] | { files: ListedFile[]; left_out: number };
+type FileList =
+  ListedFile[] | { files: ListedFile[]; left_out: number; missing?: readonly string[] };
 
-export function fileListText({ cases, leftOut }: FoundCases): string {
+export function fileListText({ cases, leftOut, missingInputs: missing }: FoundCases): string {
   const files = filesOfCases(cases);
-  const list: FileList = leftOut === 0 ? files : { files, left_out: leftOut };
-  return JSON.stringify(list, ["files", "left_out", "path", "size_bytes", "sha256"]);
+  const list: FileList =
+    leftOut + missing.length === 0 ? files : { files, left_out: leftOut, missing };
+  return JSON.stringify(list, ["files", "left_out", "missing", "path", "size_bytes", "sha256"]);
 }
 
 async function readFileList(labFiles: LabFiles) {
   const text = await readLabText(labFiles, FILE_LIST);
   try {
     const list: FileList = JSON.parse(text ?? "");
-    const { files, left_out } = Array.isArray(list) ? { files: list, left_out: 0 } : list;
+    const {
+      files,
+      left_out,
+      missing = [],
+    } = Array.isArray(list) ? { files: list, left_out: 0 } : list;
     const listed = files.map(({ path, size_bytes, sha256 }) => ({
       path: `${path}`,
       size_bytes,
       sha256,
     }));
-    return { byPath: new Map(listed.map((file) => [file.path, file])), leftOut: Number(left_out) };
+    const byPath = new Map(listed.map((file) => [file.path, file]));
+    return { byPath, leftOut: Number(left_out), missingInputs: missing.map(String) };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
     return refuseFileList();

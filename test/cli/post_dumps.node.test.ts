@@ -48,7 +48,11 @@ const inputs = writeLab(`${PATTERNS}\nignore: member order`, {
   ...ORDER,
   "ok/notes.txt": "private",
 });
-const invalid = writeLab("rejected: bad/*.in", FILES, "invalid");
+const invalid = writeLab(
+  "input: ok/empty.in\nexpected: ok/empty.out\nrejected: bad/*.in",
+  FILES,
+  "invalid",
+);
 const changing = writeLab("input: ok/*.in", FILES, "changing");
 
 const saved = writeLab("input: a.in\nexpected: a.out", { "a.in": "a", "a.out": "a" }, "saved");
@@ -399,13 +403,15 @@ test("wrong rejections and acceptances fail the job", async () => {
 });
 
 test.each(EXIT_CASES)("%s is a rejection in the job: %s", async (body, isRejection) => {
-  const { code } = await job({ LAB: "invalid", PROGRAM: script(folder, "end.sh", body) });
+  const PROGRAM = script(folder, "end.sh", `grep -q no || exit 0; ${body}`);
+  const { code } = await job({ LAB: "invalid", PROGRAM });
   expect(code).toBe(isRejection ? 0 : 1);
 });
 
 test("a gateway's HTML page isn't mistaken for an input file", async () => {
   const ORACLE = await gateway((path) => (path.includes("lab-files") ? page(200) : undefined));
-  expect((await job({ ORACLE, LAB: "invalid", PROGRAM: "false" })).code).toBe(1);
+  const { code, stderr } = await job({ ORACLE, LAB: "invalid", PROGRAM: "false" });
+  expect([code, stderr]).toEqual([1, expect.stringContaining("HTTP 200 with text/html")]);
 });
 
 test("an old script that supports only flags can't pass a lab with input files", async () => {

@@ -254,7 +254,7 @@ describe("rejections", () => {
       "--program",
       "echo no script >&2; exit 2",
     ]);
-    expect([code, stdout.match(/no script/g).length]).toEqual([0, 1]);
+    expect([code, stdout.match(/no script/g).length]).toEqual([2, 1]);
   });
 
   test("may be panics if lab.yaml names their exit code", async () => {

@@ -168,6 +168,10 @@ export const suiteSummarySchema = z
       .optional()
       .describe("Any additional cases in which the program must reject the file at `input`"),
     left_out: z.int().optional().describe("Any cases that lab.yaml excludes"),
+    missing_inputs: z
+      .array(z.string())
+      .optional()
+      .describe("Why a custom lab lacks inputs, with the remedy. If present, no exam passes"),
     mutation: mutationScoreSchema
       .nullable()
       .describe("How many mutations of the simulation the suite detects; null if none were tried"),

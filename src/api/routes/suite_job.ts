@@ -78,7 +78,13 @@ export function requireNoPlaceholder({ id, recorded }: LabAdapter): void {
  * Formats an input-file lab for older scripts. It uses separate line kinds, so a script that
  * doesn't support them falls short of the total instead of passing.
  */
-function renderInputs({ id: lab, leftOut }: LabAdapter, cases: readonly RecordedCase[]): string {
+function renderInputs(
+  { id: lab, leftOut, recorded }: LabAdapter,
+  cases: readonly RecordedCase[],
+): string {
+  // These scripts decide the verdict themselves, so only an error keeps them from passing.
+  const [missing] = recorded?.missingInputs ?? [];
+  if (missing !== undefined) throw new Problem("lab-file", [{ detail: `${lab}: ${missing}` }]);
   const lines = cases.flatMap(({ name, input, isRejected }) => {
     if (input === undefined) return [];
     const words = [visible(name), inputHref(lab, input), copyName(input)].map(encodeWord);

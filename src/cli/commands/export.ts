@@ -6,13 +6,13 @@ import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { assumedCapabilities } from "../../engine/verdict/capabilities.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { LAB_ID } from "../../recorded/lab_files.ts";
+import { LAB_ID, OFFSET_TABLE } from "../../recorded/lab_files.ts";
 import { type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
 import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
 import { type ExportedLab, exportLab, takesConfig } from "../export/exported_lab.ts";
 import { LANGUAGES } from "../export/languages.ts";
 import { type NewFiles, writeNewFiles } from "../export/new_files.ts";
-import { hasDigests, OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
+import { hasDigests, offsetTable } from "../export/offset_table.ts";
 import { testFile } from "../export/test_file.ts";
 import type { TestLanguage } from "../export/test_language.ts";
 import { ONLY_DUMPS } from "../export/test_messages.ts";
@@ -105,6 +105,6 @@ async function existingLab(commandLine: CommandLine, folder: string): Promise<Ex
     throw new UsageError(`--${option} is for built-in labs; a test runs all cases of ${folder}`);
   }
   const recorded = await openLabFolder(folder);
-  printLabWarnings(folder, recorded);
+  printLabWarnings(folder, recorded, recorded.missingInputs);
   return { files: new Map(), recorded };
 }

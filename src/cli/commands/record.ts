@@ -3,6 +3,7 @@ import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
+import { failedLine } from "../../report/exam/exam_text.ts";
 import { caseLines, formatName } from "../../report/exam/summary.ts";
 import { renderBlocks } from "../../report/text_parts/block.ts";
 import { findingLine, type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
@@ -119,6 +120,7 @@ async function recordIn(
       [
         ...renderBlocks(remarkBlocks(exam), { paint }),
         ...(lab.leftOut > 0 ? [`${plural(lab.leftOut, "case")} left out.`] : []),
+        ...lab.missingInputs.map((message) => failedLine(message, paint)),
       ],
       [
         adviceOnUpdate(call, changed, paint),

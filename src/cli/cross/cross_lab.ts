@@ -8,6 +8,7 @@ import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../report/exam/exam.ts";
+import type { AbsentCases } from "../../report/exam/exam_of.ts";
 import type { ShrunkFailure } from "../exam/cases.ts";
 import type { Planner } from "../exam/planned_runs.ts";
 import type { NamedProgram } from "../exam/program_names.ts";
@@ -21,11 +22,9 @@ import type { UserProgram } from "../program/user_program.ts";
  * The lab operations that --cross needs. Implemented in cross_simulated.ts and
  * cross_recorded_lab.ts.
  */
-export interface CrossLab<TCase> {
+export interface CrossLab<TCase> extends AbsentCases {
   readonly id: string;
   readonly settings: ProgramSettings;
-  /** How many cases the lab's configuration excludes. */
-  readonly leftOut?: number;
   readonly versions: Versions;
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */

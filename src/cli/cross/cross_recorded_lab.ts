@@ -32,6 +32,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     id: lab.id,
     settings: context.programSettings,
     leftOut: lab.leftOut,
+    missingInputs: lab.missingInputs,
     versions: recordedVersions(lab),
     stepName: "step",
     hasSpecifiedDigests: false,

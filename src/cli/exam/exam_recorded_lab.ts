@@ -74,6 +74,7 @@ export async function prepareRecordedExam(
     suite,
     cases: lab.cases.map((recordedCase) => folderCase(lab, recordedCase)),
     leftOut: lab.leftOut,
+    missingInputs: lab.missingInputs,
     createPlanner: async (selected) => customLabPlanner(selected, programSettings),
     commandOf: (program, { recordedCase }) => createProgram(program).dumpCommand(recordedCase),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),

@@ -148,10 +148,15 @@ static void find_files(const std::string& path, const std::string& pattern, std:
 
 // Fails if the table is truncated, or the lab has changed since it was written.
 static void require_current(const std::string& lab, const std::vector<Words>& rows) {
-    const auto cases = std::count_if(rows.begin(), rows.end(), [](const Words& row) { return row[0] == "case"; });
+    long cases = 0, missing = 0, total = 0;
+    for (const Words& row : rows) {
+        cases += row[0] == "case";
+        missing += row[0] == "missing";
+        if (row[0] == "total") total = std::atol(row.back().c_str());
+    }
     require(cases > 0, lab + "/golden/offsets.tsv has no cases " + rows[0][0]);
-    require(std::count(rows.begin(), rows.end(), Words{"total", std::to_string(cases)}) > 0,
-            lab + "/golden/offsets.tsv is incomplete; run assay export --lab " + lab);
+    // A merge can add cases without raising the total.
+    require(total > 0 && total <= cases + missing, lab + "/golden/offsets.tsv is incomplete; run assay export --lab " + lab);
     std::set<std::string> known;
     for (const Words& row : rows) {
         if (row[0] == "file" || row[0] == "unused") known.insert(lab + '/' + row.at(1));
@@ -221,6 +226,9 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
     }
     for (const Words& row : rows) {
         if (row[0] == "course" && exit_code != 0 && may_follow_course) std::cout << "course " << row.at(1) << '\n';
+        if (row[0] != "missing") continue;
+        std::cout << row.at(1) << '\n';
+        exit_code = 1;
     }
     return exit_code;
 }

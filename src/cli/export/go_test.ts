@@ -69,10 +69,15 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	has := func(row ...string) bool {
 		return slices.ContainsFunc(rows, func(other []string) bool { return slices.Equal(row, other) })
 	}
-	cases := rowsOf("case")
+	cases, missing := rowsOf("case"), rowsOf("missing")
+	// A merge can add cases without raising the total.
+	isComplete := slices.ContainsFunc(rowsOf("total"), func(row []string) bool {
+		total, err := strconv.Atoi(row[len(row)-1])
+		return err == nil && total <= len(cases)+len(missing)
+	})
 	if len(cases) == 0 {
 		t.Fatalf("%s/golden/offsets.tsv has no cases %s", lab, rows[0][0])
-	} else if !has("total", fmt.Sprint(len(cases))) {
+	} else if !isComplete {
 		t.Fatalf("%s/golden/offsets.tsv is incomplete; run assay export --lab %[1]s", lab)
 	}
 	assayRequireCurrent(t, lab, rows)
@@ -134,6 +139,9 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 	}
 	if course := rowsOf("course"); t.Failed() && mayFollowCourse && len(course) > 0 {
 		t.Log("course", course[0][1])
+	}
+	for _, row := range missing {
+		t.Error(row[1])
 	}
 }
 

@@ -7,14 +7,17 @@
  *     unused          PATH                                  a file that no case needs
  *     pattern         GLOB  REMEDY                          each match must have a row above
  *     note            TEXT                                  for the test's log
+ *     missing         TEXT                                  lost inputs; fails after the cases ran
  *     rejection-code  CODE                                  from lab.yaml
  *     beyond-course   NAME                                  course-based programs may differ here
  *     course          TEXT                                  for the log, if only such cases fail
  *     case            NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
  *     field           START  END  TYPE  PATH  HINT          for the case above; HINT is a row index
- *     total           CASES                                 the last row
+ *     total           COUNT                                 of case and missing rows; the last row
  *
- * Tests skip unknown kinds of rows. A macOS metadata file needs no row (metadata_files.ts).
+ * Tests skip unknown kinds of rows, so one that doesn't know `missing` falls short of the total and
+ * fails. More rows than the total are fine: git merges two branches that each add a case without
+ * adding up their totals. A macOS metadata file needs no row (metadata_files.ts).
  */
 import { areEqual } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
@@ -26,7 +29,13 @@ import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic } from "../../labs/lab_entry.ts";
 import { isBeyondCourse } from "../../labs/parts/course.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { CONFIG_FILE, LAYOUT_FILE, LabFileError, readLabText } from "../../recorded/lab_files.ts";
+import {
+  CONFIG_FILE,
+  LAYOUT_FILE,
+  LabFileError,
+  OFFSET_TABLE,
+  readLabText,
+} from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   CASES_FILE,
@@ -43,8 +52,6 @@ import { notice } from "../usage.ts";
 import { type FieldSpan, fieldSpans } from "./field_spans.ts";
 import { NO_HINT, ONLY_DUMPS } from "./test_messages.ts";
 import { watchedFileRows } from "./watched_files.ts";
-
-export const OFFSET_TABLE = "golden/offsets.tsv";
 
 const HEADING = "# Generated for the tests from assay export --test. Don't edit.";
 
@@ -84,11 +91,12 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
       ? [["note", `${CONFIG_FILE} leaves out ${plural(lab.leftOut, "case")}`]]
       : []),
     ...((await hasDigests(lab)) ? [["note", ONLY_DUMPS]] : []),
+    ...lab.missingInputs.map((message) => ["missing", oneLine(message)]),
     ...(cases[0]?.rejectionCodes ?? []).map((code) => ["rejection-code", code]),
     ...beyondCourse.map(({ name }) => ["beyond-course", name]),
     ...(beyondCourse.length > 0 ? [["course", BEYOND_COURSE]] : []),
     ...caseRows,
-    ["total", cases.length],
+    ["total", cases.length + lab.missingInputs.length],
   ];
   return rows.map((row) => `${row.join("\t")}\n`).join("");
 }

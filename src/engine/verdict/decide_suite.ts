@@ -202,6 +202,7 @@ const BY_SEVERITY: readonly SuiteOutcome[] = ["trouble", "failed"];
 
 /** The combined outcome for all programs in an exam: `passed` if and only if each one passed. */
 export function examOutcome(...exams: readonly Exam[]): SuiteOutcome {
+  if (exams.some(({ missing_inputs }) => missing_inputs)) return "trouble";
   // A random run in which only one side fails is a mismatch, whatever became of its shrunk case.
   if (exams.some(({ random }) => random?.differed)) return "failed";
   // With --fail-fast, one program's failure leaves the others unfinished. Report that failure, not

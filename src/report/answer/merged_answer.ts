@@ -49,13 +49,14 @@ function findLeadingCaseName({ failure, trouble, rows }: Answer): string | undef
 }
 
 /**
- * Returns a program's exam-level failures, prefixed with its name. A stale known-failing entry
- * applies to all programs, so it is reported only for the first.
+ * Returns a program's exam-level failures, prefixed with its name. Stale known-failing entries and
+ * missing inputs apply to all programs, so they are reported only for the first.
  */
 export function listProgramFailures(answers: readonly Answer[], index: number): ExamFailure[] {
   const { name, failures } = answers[index] as Answer;
   return failures.flatMap((failure) => {
-    if (failure.kind === "stale-entry") return index === 0 ? failure : [];
+    if (failure.kind === "stale-entry" || failure.kind === "missing-inputs")
+      return index === 0 ? failure : [];
     if (name === "") return failure;
     return { ...failure, name: `${name}:${failure.name}`, message: `${name}: ${failure.message}` };
   });
@@ -63,9 +64,9 @@ export function listProgramFailures(answers: readonly Answer[], index: number): 
 
 function mergeExams(answers: readonly Answer[], rows: readonly CaseRow[]): Exam {
   const { exam } = answers[0] as Answer;
-  const { stale_entries, left_out, interrupted } = exam;
+  const { stale_entries, left_out, missing_inputs, interrupted } = exam;
   const not_run = answers.reduce((sum, answer) => sum + answer.exam.not_run, 0);
-  return buildExam(exam, rows, stale_entries, { not_run, left_out, interrupted });
+  return buildExam(exam, rows, stale_entries, { not_run, left_out, missing_inputs, interrupted });
 }
 
 function describeStatus(
@@ -92,6 +93,7 @@ function describeStatus(
 const FAILURE_HEADINGS: Readonly<Record<ExamFailure["kind"], string>> = {
   "stale-entry": "the known-failing list has stale entries",
   "empty-exam": "no case was examined",
+  "missing-inputs": "the lab lacks inputs",
   unfinished: "the exam is unfinished",
   "random-runs": "random runs differed",
 };

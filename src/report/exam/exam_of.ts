@@ -32,8 +32,19 @@ export function buildExam(
   };
 }
 
-export function leftOutOf({ leftOut = 0 }: { readonly leftOut?: number }): Pick<Exam, "left_out"> {
-  return leftOut > 0 ? { left_out: leftOut } : {};
+/** The cases that a custom lab lacks, on purpose or not. */
+export interface AbsentCases {
+  /** How many cases the lab's configuration excludes. */
+  readonly leftOut?: number;
+  readonly missingInputs?: readonly string[];
+}
+
+export function leftOutOf(lab: AbsentCases): Pick<Exam, "left_out" | "missing_inputs"> {
+  const { leftOut = 0, missingInputs = [] } = lab;
+  return {
+    ...(leftOut > 0 && { left_out: leftOut }),
+    ...(missingInputs.length > 0 && { missing_inputs: [...missingInputs] }),
+  };
 }
 
 const ONE_SUBMISSION = "one submission";

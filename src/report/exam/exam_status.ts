@@ -12,7 +12,7 @@ export type ExamStatus = NonNullable<Exam["status"]>;
 
 /** A failure of the exam as a whole, rather than of one case. */
 export interface ExamFailure {
-  readonly kind: "stale-entry" | "empty-exam" | "unfinished" | "random-runs";
+  readonly kind: "stale-entry" | "empty-exam" | "missing-inputs" | "unfinished" | "random-runs";
   readonly name: string;
   readonly message: string;
   readonly isInterruption?: true;
@@ -40,7 +40,7 @@ export function listExamFailures(exam: Exam): ExamFailure[] {
       message: `${formatName(entry)} in the known-failing list matches no case; remove it`,
     }),
   );
-  const examWide = [findMissingVerdict(exam), findRandomDifference(exam)];
+  const examWide = [findMissingVerdict(exam), findMissingInputs(exam), findRandomDifference(exam)];
   return [
     ...examWide.flatMap((failure) => (failure === null ? [] : { ...failure, name: "exam" })),
     ...stale,
@@ -58,6 +58,10 @@ function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
   if (not_run > 0) return { kind: "unfinished", message: `${plural(not_run, "case")} did not run` };
   const compared = random ? random.agreed + random.differed : totals.passed + totals.known_failing;
   return compared > 0 ? null : { kind: "empty-exam", message: "no case was examined" };
+}
+
+function findMissingInputs({ missing_inputs }: Exam): Omit<ExamFailure, "name"> | null {
+  return missing_inputs ? { kind: "missing-inputs", message: missing_inputs.join(". ") } : null;
 }
 
 /**

@@ -68,7 +68,7 @@ function testOfNotRun(count: number): Test {
 }
 
 function testOfFailure({ kind, name, message }: ExamFailure): Test {
-  const element = kind === "unfinished" ? "error" : "failure";
+  const element = kind === "unfinished" || kind === "missing-inputs" ? "error" : "failure";
   return { name, result: { element, message, type: kind, body: message } };
 }
 

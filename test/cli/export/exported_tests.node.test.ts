@@ -131,10 +131,18 @@ test.for(LANGUAGES)(
     for (const cut of [
       table.slice(0, table.lastIndexOf("case\t") + 6),
       table.replace(/^case\tc\t.*\n/m, ""),
+      table.replace(/^total.*\n/m, ""),
     ]) {
       put("golden/offsets.tsv", cut);
       expect(await failure()).toContain("is incomplete; run assay export --lab lab");
     }
+    put("golden/offsets.tsv", table.replace(/^total.*/m, "total\t2"));
+    expect(await failure()).toBe("");
+
+    put("lost.out", "");
+    await renew();
+    expect(await failure()).toContain('an expected output without an input: "lost.out"');
+    rmSync(join(lab, "lost.out"));
     if (panicCode !== undefined) {
       put("p.bad", "");
       await renew();

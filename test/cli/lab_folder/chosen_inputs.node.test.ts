@@ -74,11 +74,13 @@ test("files that may be lost cases are named, unless they are skipped", async ()
     empty("t/a.in t/a.out t/b.IN t/b.out t/deep/c.in t/old/d.in no/e.in"),
   );
   symlinkSync("gone", join(lab, "no/more"));
-  expect((await openLabFolder(lab)).warnings).toEqual([
-    'an expected output without an input: "t/b.out"',
-    'not a case, but nearly matches a pattern: "t/b.IN", "t/deep/c.in"',
-    'a broken link, which may hide cases: "no/more"',
-  ]);
+  expect(await openLabFolder(lab)).toMatchObject({
+    warnings: ['not a case, but nearly matches a pattern: "t/b.IN", "t/deep/c.in"'],
+    missingInputs: [
+      expect.stringContaining('an expected output without an input: "t/b.out"'),
+      expect.stringContaining('a broken link, which may hide cases: "no/more"'),
+    ],
+  });
 });
 
 test("macOS metadata files cause no warnings", async () => {

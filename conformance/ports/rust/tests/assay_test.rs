@@ -56,7 +56,10 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
     let rows_of = |kind: &'static str| rows.iter().filter(move |row| row[0] == kind);
     let cases = rows_of("case").count();
     assert!(cases > 0, "{}/{} has no cases {}", lab, name, table);
-    if !rows.contains(&vec!["total", &cases.to_string()]) {
+    // A merge can add cases without raising the total.
+    let count = cases + rows_of("missing").count();
+    let mut totals = rows_of("total").flat_map(|row| row[row.len() - 1].parse::<usize>());
+    if !totals.any(|total| total <= count) {
         panic!("{}/{} is incomplete{}", lab, name, renew);
     }
     for row in rows_of("file") {
@@ -97,6 +100,7 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
     if may_follow_course && !failures.is_empty() {
         failures.extend(rows_of("course").map(|row| format!("course {}\n", row[1])));
     }
+    failures.extend(rows_of("missing").map(|row| format!("{}\n", row[1])));
     assert!(failures.is_empty(), "{}", failures);
 }
 
