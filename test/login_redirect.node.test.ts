@@ -56,6 +56,6 @@ test.each([
   const { origin, requests } = await startMock(status);
   expect(await runDocumentedCommand(origin)).toBe(exitCode);
   expect(requests).toEqual([
-    { url: "/v1/labs/zab/verify?scenario=A&format=text&fail=1", clientId: "example", body: "dump" },
+    { url: "/v1/labs/zab/verify?scenario=A&format=text", clientId: "example", body: "dump" },
   ]);
 });

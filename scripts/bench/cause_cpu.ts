@@ -76,7 +76,7 @@ async function cpuOf(
 ): Promise<number> {
   const before = cpu().own;
   const request = { method: "POST", body: dump as Uint8Array<ArrayBuffer> };
-  const response = await fetch(`${url}/v1/labs/zab/verify?scenario=${id}&${query}`, request);
+  const response = await fetch(`${url}/v1/labs/zab/verify?scenario=${id}&fail=0&${query}`, request);
   await response.arrayBuffer();
   if (!response.ok) throw new Error(`${response.url} answered ${response.status}`);
   return cpu().own - before;

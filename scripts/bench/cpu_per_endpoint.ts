@@ -108,7 +108,10 @@ function verifyRequest(
   more: string,
   bodyOf: (scenario: Scenario) => Uint8Array,
 ): BenchRequest {
-  return { path: at(scenario, `verify?${queryOf(scenario)}${more}`), body: bodyOf(scenario) };
+  return {
+    path: at(scenario, `verify?${queryOf(scenario)}&fail=0${more}`),
+    body: bodyOf(scenario),
+  };
 }
 
 async function send(origin: string, { path, body }: BenchRequest): Promise<void> {

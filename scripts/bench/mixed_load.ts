@@ -63,22 +63,22 @@ async function kindsOf(url: string): Promise<RequestKind[]> {
       share: 3,
       isCheap: true,
       request: (serial) => [
-        `${lab}/verify?scenario=F`,
+        `${lab}/verify?scenario=F&fail=0`,
         Uint8Array.from(buggy[serial % buggy.length] ?? []),
       ],
     },
     {
       name: "wrong dump",
       share: 4,
-      request: (serial) => [`${lab}/verify?scenario=F`, changed(serial)],
+      request: (serial) => [`${lab}/verify?scenario=F&fail=0`, changed(serial)],
     },
     { name: "digests", share: 2, request: () => [`${lab}/digests?scenario=A&format=text`] },
     {
       name: "wrong digests",
       share: 1,
-      request: () => [`${lab}/digests/verify?scenario=A`, wrongDigests],
+      request: () => [`${lab}/digests/verify?scenario=A&fail=0`, wrongDigests],
     },
-    { name: "diff", share: 4, request: () => ["/v1/diff", formOf({ expected, actual })] },
+    { name: "diff", share: 4, request: () => ["/v1/diff?fail=0", formOf({ expected, actual })] },
   ];
 }
 

@@ -81,7 +81,7 @@ async function sampleWrongDumps(
 
 async function postDump(origin: string, wrongDump: WrongDump): Promise<DumpOutcome> {
   const { plant, scenario, dump } = wrongDump;
-  const url = `${origin}/v1/labs/${plant.lab}/verify?${formatScenarioQuery(scenario)}`;
+  const url = `${origin}/v1/labs/${plant.lab}/verify?${formatScenarioQuery(scenario)}&fail=0`;
   const response = await fetch(url, { method: "POST", body: new Uint8Array(dump) });
   if (!response.ok) throw new Error(`${plant.id}: ${url}: ${await response.text()}`);
   const report = reportSchema.parse(await response.json());

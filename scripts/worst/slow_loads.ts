@@ -12,8 +12,8 @@ function upload(seed: number, proposals: number, rate: number, isCorrect: boolea
   const query = `seed=${seed}&nodes=5&rounds=${Math.min(2_000_000, 10 * proposals)}&proposals=${proposals}`;
   return {
     name: "",
-    // With fail=1, a false mismatch gets an error status, which makes the row miss its goal.
-    path: `/v1/labs/zab/verify?${query}${isCorrect ? "&fail=1" : ""}`,
+    // A false mismatch gets an error status, which makes the row miss its goal.
+    path: `/v1/labs/zab/verify?${query}${isCorrect ? "" : "&fail=0"}`,
     headers: DUMP_HEADERS,
     bytes_per_second: rate,
     body() {

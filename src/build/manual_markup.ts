@@ -123,7 +123,7 @@ function forAnyOracle(code: string): string {
   return code
     .replaceAll(LOCAL_ORACLE, SOME_ORACLE)
     .replace(CURL_COMMAND, (command, curl: string, rest: string) => {
-      const decidesJob = /fail=1|\/post_dumps\.sh/.test(rest);
+      const decidesJob = /--fail-with-body|\/post_dumps\.sh/.test(command);
       const isChecked = rest.includes("--max-redirs");
       return decidesJob && !isChecked ? withRedirectCheck(curl, SOME_ORACLE) + rest : command;
     });

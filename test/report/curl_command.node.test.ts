@@ -24,7 +24,7 @@ test("in the served manual, each command that decides a job rejects redirects, o
   const pages = [...(await manualFiles("", ""))].filter(([path]) => /(?<!\.\w+)\.txt$/.test(path));
   const blocks = pages.flatMap(([, text]) => String(text).match(/^```[\s\S]*?^```$/gm) ?? []);
   const lines = blocks.flatMap((block) => block.replaceAll("\\\n", "").split("\n"));
-  const commands = lines.filter((line) => /curl .*(fail=1|\/post_dumps\.sh)/.test(line));
+  const commands = lines.filter((line) => /curl .*(--fail-with-body|\/post_dumps\.sh)/.test(line));
   expect(commands.length).toBeGreaterThan(5);
   expect(commands.filter((line) => line.split(" -L --max-redirs 0 ").length !== 2)).toEqual([]);
 });

@@ -56,8 +56,8 @@ test.each([
 );
 
 describe("two dumps", () => {
-  test("are compared as bytes, and fail=1 answers a mismatch with 422", async () => {
-    const response = await send(BOTH, "?format=text&fail=1");
+  test("are compared as bytes, and a mismatch gets 422", async () => {
+    const response = await send(BOTH, "?format=text");
     expect([response.status, response.headers.get("Assay-Verdict")]).toEqual([422, "mismatch"]);
     const lines = (await response.text()).split("\n");
     expect([lines[0], ...lines.slice(-3, -1)]).toEqual([

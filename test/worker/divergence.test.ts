@@ -31,7 +31,7 @@ describe("a list of digests", () => {
   ): Promise<DigestsReport> => {
     const response = await post(path(lab, query), body, headers);
     const report = digestsReportSchema.parse(await response.json());
-    expect(response.status).toBe(200);
+    expect(response.status).toBe(report.verdict === "match" ? 200 : 422);
     expect(response.headers.get("Assay-Verdict")).toBe(report.verdict);
     return report;
   };
@@ -110,10 +110,10 @@ describe("a list of digests", () => {
   ])("%s is partial, unless the query asks for that part", async (_, text, declared, missing) => {
     const partial = await reportOn(text);
     expect(partial).toMatchObject({ verdict: "partial", listing: { missing_lines: missing } });
-    const failing = await post(path("zab", "scenario=A&fail=1"), text);
+    const failing = await post(path("zab", "scenario=A"), text);
     expect(failing.status).toBe(422);
     expect(failing.headers.get("Assay-Verdict")).toBe("partial");
-    const meant = await post(path("zab", `scenario=A&fail=1&${declared}`), text);
+    const meant = await post(path("zab", `scenario=A&${declared}`), text);
     expect(meant.status).toBe(200);
     expect(meant.headers.get("Assay-Verdict")).toBe("match");
   });
@@ -127,15 +127,15 @@ describe("a list of digests", () => {
     expect(first_divergence?.shift).toMatchObject({ steps: -1 });
   });
 
-  test("gets a text report on request, and 422 for a mismatch with fail=1", async () => {
+  test("gets a text report on request, and 422 for a mismatch", async () => {
     const wrong = wrongAt(OF_A, 169);
     const headers = { "Content-Type": "text/plain", Accept: "text/plain" };
-    const response = await post(path("zab", "scenario=A&fail=1"), wrong, headers);
+    const response = await post(path("zab", "scenario=A"), wrong, headers);
     expect(response.status).toBe(422);
     expect(await response.text()).toMatch(
       /^MISMATCH {2}zab scenario A: the first wrong line is line 170, for tick 169\n/,
     );
-    const right = await post(path("zab", "scenario=A&fail=1&format=text"), OF_A);
+    const right = await post(path("zab", "scenario=A&format=text"), OF_A);
     expect(right.status).toBe(200);
     expect(await right.text()).toMatch(/^MATCH {2}zab scenario A: all 1000 lines are correct\n/);
   });

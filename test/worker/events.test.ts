@@ -71,7 +71,7 @@ describe("a submitted event log", () => {
   )("of %s that lacks a line gets a report of that line, as JSON and as text", async (id) => {
     const lines = (await eventsOf(id, "scenario=B")).split("\n");
     const wrong = lines.toSpliced(50, 1).join("\n");
-    const response = await post(path(id, "scenario=B"), wrong);
+    const response = await post(path(id, "scenario=B&fail=0"), wrong);
     expect(response.status).toBe(200);
     const report = eventsReportSchema.parse(await response.json());
     expect(report).toMatchObject({
@@ -79,7 +79,7 @@ describe("a submitted event log", () => {
       listing: { agreeing_lines: 50 },
       first_difference: { line: 51, expected: JSON.parse(lines[50] as string) },
     });
-    const failing = await post(path(id, "scenario=B&format=text&fail=1"), wrong);
+    const failing = await post(path(id, "scenario=B&format=text"), wrong);
     expect(failing.status).toBe(422);
     expect(await failing.text()).toContain(`MISMATCH  ${id} scenario B: line 51`);
   });

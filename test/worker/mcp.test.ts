@@ -71,9 +71,10 @@ describe("an MCP client", () => {
   test("can compare two dumps from any program", async () => {
     const dumps = { expected_base64: btoa("\x01\x02"), actual_base64: btoa("\x01\x03") };
     const layout = "meta: {id: x}\nseq: [{id: a, type: u1}, {id: b, type: u1}]";
-    expect((await use("diff", { ...dumps, layout })).text).toMatch(
-      /^MISMATCH {2}actual, byte 1: b is 3, expected 2\n/,
-    );
+    expect(await use("diff", { ...dumps, layout })).toEqual({
+      isError: false,
+      text: expect.stringMatching(/^MISMATCH {2}actual, byte 1: b is 3, expected 2\n/),
+    });
     const settings = { ...dumps, layout, ignore: ["b"], format: "json" };
     expect(JSON.parse((await use("diff", settings)).text).verdict).toBe("match");
     const { isError, text } = await use("diff", { ...dumps, actual_base64: "?" });
@@ -106,12 +107,14 @@ describe("an MCP client", () => {
     const of = await post("/v1/labs/zab/verify?scenario=D&format=text", wrong, {
       "Content-Type": "application/octet-stream",
     });
-    expect((await use("verify", { ...named, dump_base64: base64 })).text).toBe(await of.text());
+    const mismatch = await use("verify", { ...named, dump_base64: base64 });
+    expect(mismatch).toEqual({ isError: false, text: await of.text() });
     const hash = await use("verify", { ...named, sha256: `${"0".repeat(64)}\n`, format: "json" });
     expect(JSON.parse(hash.text)).toMatchObject({ verdict: "mismatch" });
     const digestLines = await (await call("/v1/labs/zab/digests?scenario=D")).text();
     const digests = digestLines.replace(/^7 \w{8}/m, "7 deadbeef");
-    expect((await use("verify", { ...named, digests })).text).toContain("tick 7");
+    const wrongTick = await use("verify", { ...named, digests });
+    expect(wrongTick).toEqual({ isError: false, text: expect.stringContaining("tick 7") });
     const events = (await (await call("/v1/labs/zab/events?scenario=D")).text()).replace(
       /.*\n/,
       "",

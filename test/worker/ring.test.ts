@@ -13,9 +13,9 @@ const [scenario] = ring.suites[0].scenarios;
 if (scenario === undefined) throw new Error("no scenario");
 const dump = simulate(instantiateScenario(ring, scenario));
 
-async function call(path: string, init: RequestInit = {}): Promise<string> {
+async function call(path: string, init: RequestInit = {}, status = 200): Promise<string> {
   const response = await app.request(path, init, env, createExecutionContext());
-  expect([path, response.status]).toEqual([path, 200]);
+  expect([path, response.status]).toEqual([path, status]);
   return response.text();
 }
 
@@ -51,5 +51,6 @@ test.each([
     "FAILED  ring\nR1  passed\nR2  missing\n",
   ],
 ])("POST %s", async (path, body, shown) => {
-  expect(await call(path, { method: "POST", body })).toContain(shown);
+  const status = /^(MATCH|ASK) /.test(shown) ? 200 : 422;
+  expect(await call(path, { method: "POST", body }, status)).toContain(shown);
 });

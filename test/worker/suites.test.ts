@@ -98,8 +98,8 @@ describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id,
       const hashes = Object.fromEntries(suite.scenarios.map(({ id, sha256 }) => [id, sha256]));
       const text = Object.entries(hashes).map(([id, sha256]) => `${id} ${sha256.toUpperCase()}\n`);
       const [byLines, byJson] = await Promise.all([
-        post(`${path}/score?fail=1`, text.join(""), TEXT),
-        post(`${path}/score?fail=1`, JSON.stringify({ hashes }), JSON_TYPE),
+        post(`${path}/score`, text.join(""), TEXT),
+        post(`${path}/score`, JSON.stringify({ hashes }), JSON_TYPE),
       ]);
       expect([byLines.status, byJson.status]).toEqual([200, 200]);
       const scored = await byLines.json<Scored>();
@@ -127,13 +127,13 @@ describe("the score of a suite", () => {
     async (saved) => {
       const { lab, version, size, suite } = saved;
       const given = suite.scenarios.slice(0, size).map(({ id, sha256 }) => `${id} ${sha256}\n`);
-      const path = `/v1/labs/${lab}/suites/${suite.id}/score?fail=1`;
+      const path = `/v1/labs/${lab}/suites/${suite.id}/score`;
       const response = await post(path, given.join(""), TEXT);
       expect(response.status).toBe(200);
       const { scenarios, score } = await response.json<Scored>();
       expect(scenarios).toHaveLength(size);
       expect(score.suite.version).toBe(version);
-      const text = await (await post(`${path}&format=text`, given.join(""), TEXT)).text();
+      const text = await (await post(`${path}?format=text`, given.join(""), TEXT)).text();
       expect(text).toContain(`version ${suite.version} adds ${suite.scenarios[size]?.id}`);
       expect((await post(path, given.slice(1).join(""), TEXT)).status).toBe(422);
       // Listing a newer scenario, even without a hash, makes the oracle score the current version.
@@ -158,7 +158,7 @@ describe("the score of a suite", () => {
 
   test("counts an id without a hash as missing, since the program may have crashed", async () => {
     const [a] = LABS[0].scenarios;
-    const response = await post(`${PUBLISHED}/score?fail=1`, `A ${a?.sha256}\nB \nC\n`, TEXT);
+    const response = await post(`${PUBLISHED}/score`, `A ${a?.sha256}\nB \nC\n`, TEXT);
     expect(response.status).toBe(422);
     const { scenarios, score } = await response.json<Scored>();
     expect(scenarios.slice(0, 3).map(({ verdict }) => verdict)).toEqual([
@@ -213,8 +213,8 @@ describe("the score of a suite", () => {
     expect(scenarios[0]).toMatchObject({ id: "A", verdict: "passed" });
   });
 
-  test("begins with the verdict as text, and is 422 with fail=1", async () => {
-    const response = await post(`${PUBLISHED}/score?format=text&fail=1`, `A ${ZERO}`);
+  test("begins with the verdict as text, and is 422 unless every scenario passes", async () => {
+    const response = await post(`${PUBLISHED}/score?format=text`, `A ${ZERO}`);
     expect(response.status).toBe(422);
     const text = await response.text();
     expect(text).toMatch(/^FAILED {2}zab\ncause +not found: .*\nA {2}failed\nB {2}missing\n/);

@@ -15,7 +15,7 @@ const ZERO = "0".repeat(64);
 function postSuite(parts: Parts): Promise<Response> {
   const form = new FormData();
   for (const [name, value] of parts) form.append(name, value);
-  return post("/v1/labs/kv/suites/published/verify?fail=1&diagnosis=0", form);
+  return post("/v1/labs/kv/suites/published/verify?diagnosis=0", form);
 }
 
 test.each<[string, Record<string, string>, string]>([

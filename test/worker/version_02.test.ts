@@ -35,8 +35,12 @@ function shapeOf(value: unknown): unknown {
 }
 
 test.each<[string, () => BodyInit | Promise<BodyInit>, object]>([
-  ["verify?scenario=D", () => wrongDump, olderReport],
-  ["digests/verify?scenario=D", async () => (await wrongDigests()).join("\n"), olderDigestsReport],
+  ["verify?scenario=D&fail=0", () => wrongDump, olderReport],
+  [
+    "digests/verify?scenario=D&fail=0",
+    async () => (await wrongDigests()).join("\n"),
+    olderDigestsReport,
+  ],
   [
     "bisect?scenario=D&of=digest",
     async () => (await wrongDigests()).slice(3, 5).join("\n"),
@@ -51,7 +55,7 @@ test.each<[string, () => BodyInit | Promise<BodyInit>, object]>([
 test("errors and text reports are the same under /0.2", async () => {
   const problem = await getJson<ProblemBody>("/0.2/v1/labs/none", 404);
   expect(problem.code).toBe("not-found");
-  const path = "/v1/labs/zab/verify?scenario=D&format=text&fail=1";
+  const path = "/v1/labs/zab/verify?scenario=D&format=text";
   const dumps = { "Content-Type": "application/octet-stream" };
   const older = await post(`/0.2${path}`, "x", dumps);
   expect(older.status).toBe(422);
@@ -126,7 +130,7 @@ function diffForm(): FormData {
 }
 
 test.each([
-  ["/v1/diff", () => ({ method: "POST", body: diffForm() })],
+  ["/v1/diff?fail=0", () => ({ method: "POST", body: diffForm() })],
   ["/v1/verify", () => ({ method: "POST", body: simulate(published(LABS[0], "A")) })],
   ["/v1/labs/zab/expected?scenario=A", () => ({})],
   ["/v1/labs/zab/suites/published", () => ({})],

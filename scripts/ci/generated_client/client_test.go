@@ -27,7 +27,7 @@ func TestScenarioA(t *testing.T) {
 	client := must(NewClientWithResponses(os.Getenv("ORACLE")))
 	dump := must(os.ReadFile("dump.bin"))
 	verify := func() *Report {
-		params := &VerifyZabParams{Scenario: new(VerifyZabParamsScenario("A"))}
+		params := &VerifyZabParams{Scenario: new(VerifyZabParamsScenario("A")), Fail: new(VerifyZabParamsFail("0"))}
 		response := must(client.VerifyZabWithBodyWithResponse(t.Context(), params, "application/octet-stream", bytes.NewReader(dump)))
 		if response.JSON200 == nil {
 			t.Fatalf("verify: %s: %s", response.Status(), response.Body)

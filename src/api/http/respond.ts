@@ -50,8 +50,8 @@ export function largeBodyOf(response: Response): Uint8Array | undefined {
 /** For responses that depend on the request body. */
 export const NO_STORE_HEADERS = { "Cache-Control": "no-store", Vary: "Accept" };
 
-/** Returns the status and headers for a verdict. A mismatch gets 200, or 422 if `fail` is set. */
-export function verdictStatus({ verdict }: { readonly verdict: string }, fail = false) {
+/** Returns the status and headers for a verdict. Only a match gets 200, unless `fail` is false. */
+export function verdictStatus({ verdict }: { readonly verdict: string }, fail = true) {
   return {
     status: fail && verdict !== "match" ? 422 : 200,
     headers: { "Assay-Verdict": verdict, ...NO_STORE_HEADERS },

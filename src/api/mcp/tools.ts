@@ -264,7 +264,9 @@ function verifyRequest(args: Arguments): ApiRequest {
     throw new ArgumentError(`${what}; pass exactly one of ${SUBMISSIONS.join(", ")}`);
   }
   const submission = String(args[name]);
-  const query = { format: "text", ...args, details: args["details"] ? 1 : undefined };
+  // A mismatch is a result, so it must not become a tool error.
+  const query = { format: "text", ...args, details: args["details"] ? 1 : undefined, fail: 0 };
+  const options = ["format", "details", "fail"];
   if (name === "digests" || name === "events") {
     if (args["after"] !== undefined) {
       throw new ArgumentError(
@@ -272,9 +274,9 @@ function verifyRequest(args: Arguments): ApiRequest {
       );
     }
     const type = "application/octet-stream";
-    return { path: pathOf(`${name}/verify`, query, ["format", "details"]), type, body: submission };
+    return { path: pathOf(`${name}/verify`, query, options), type, body: submission };
   }
-  const path = pathOf("verify", query, ["after", "format", "details"]);
+  const path = pathOf("verify", query, ["after", ...options]);
   if (name === "sha256") {
     return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
   }
@@ -310,7 +312,7 @@ function diffRequest(args: Arguments): ApiRequest {
       else body.append(name, String(option.kind === "flag" ? Number(value) : value));
     }
   }
-  return { path: `/v1/diff?format=${args["format"] ?? "text"}`, body };
+  return { path: `/v1/diff?format=${args["format"] ?? "text"}&fail=0`, body };
 }
 
 function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> {

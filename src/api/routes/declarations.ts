@@ -40,7 +40,7 @@ export const NOT_MODIFIED = {
 
 export const FAIL = {
   type: SWITCH,
-  description: "Set to 1 to get status 422 for any verdict other than `match`",
+  description: "Set to 0 to get status 200 instead of 422 for a verdict other than `match`",
 };
 
 export const DETAILS = {
@@ -55,7 +55,7 @@ export function verdictResponses<Content extends object>(content: Content, verdi
   return {
     200: { description: "The report", content, headers },
     422: {
-      description: "The report, if you set `fail=1` and the verdict isn't `match`",
+      description: "The report, if the verdict isn't `match` and you didn't set `fail=0`",
       content,
       headers,
     },

@@ -27,7 +27,7 @@ export function overview(labs: Labs, served: readonly ServedLab[], origin: strin
 
 > A conformance oracle for deterministic simulations. Assay runs the simulation itself and compares the expected dump with the one you submit. It reports where they first differ (offset, node, field and both values) and which bug causes the difference. Each finding states its certainty. Treat it as proven only if it says "proven".
 
-Specify a scenario with \`scenario=ID\` or with the lab's parameters, such as \`seed=42&nodes=3&rounds=1000&proposals=5\`. A wrong dump isn't an error: you get status 200 and a verdict. An invalid request gets an RFC 9457 error that identifies the offending parameter. The API is stateless and doesn't need a key.
+Specify a scenario with \`scenario=ID\` or with the lab's parameters, such as \`seed=42&nodes=3&rounds=1000&proposals=5\`. A wrong dump gets its report with status 422, or 200 if you set \`fail=0\`. An invalid request gets an RFC 9457 error that identifies the offending parameter. The API is stateless and doesn't need a key.
 
 Send a dump as the raw request body, as the only file in a form, or as \`{"dump": "<base64>"}\`. Reports are JSON unless you set \`format=text\`. Check the \`verdict\` field, and print the \`answer\` field.
 

@@ -35,7 +35,7 @@ export const scoreSuite = defineEndpoint({
     format: formatParameter(JSON_OR_TEXT),
     fail: {
       type: SWITCH,
-      description: "Set to 1 to get status 422 unless every scenario passes",
+      description: "Set to 0 to get status 200 instead of 422 if a scenario doesn't pass",
     },
   },
   takes: "lab",
@@ -47,7 +47,7 @@ export const scoreSuite = defineEndpoint({
   responses: {
     200: { description: "The score", content: json(scoredSuiteSchema, "text/plain") },
     422: {
-      description: "The score, if you set `fail=1` and a scenario didn't pass",
+      description: "The score, if a scenario didn't pass and you didn't set `fail=0`",
       content: json(scoredSuiteSchema, "text/plain"),
     },
   },

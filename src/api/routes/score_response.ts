@@ -29,7 +29,7 @@ import { objectShape, recordOf, sentHash } from "../bodies/json_shape.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
-import { jsonOrText } from "../http/respond.ts";
+import { jsonOrText, verdictStatus } from "../http/respond.ts";
 import { findSuite } from "../labs/documents.ts";
 import type { ParsedRequest } from "./endpoint.ts";
 import type { ScoredSuite } from "./score_schema.ts";
@@ -66,7 +66,7 @@ export async function scoreResponse({
   const suite = versionWith(latest, new Set(hashes.keys()));
   const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
   const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
-  const status = query.fail === true && !isPassed ? 422 : 200;
+  const { status } = verdictStatus({ verdict: isPassed ? "match" : "mismatch" }, query.fail);
   const text = () => renderScored(answer, isPassed, latest, originOf(c.req.url));
   return jsonOrText(query.format, answer, text, { status });
 }

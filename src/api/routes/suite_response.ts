@@ -90,17 +90,16 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
     origin: originOf(c.req.url),
     runContext,
   });
+  // The curl job reads Assay-Verdict, and treats any status except 200 and 202 as an oracle error.
+  const fail = query.fail ?? results.program === null;
   if (exam === null) {
-    const { status, headers } = verdictStatus({ verdict: "pending" }, query.fail);
-    return textResponse(
-      renderInstructions(lab.id, posted.instructions),
-      query.fail ? status : 202,
-      headers,
-    );
+    const { status, headers } = verdictStatus({ verdict: "pending" }, fail);
+    const instructions = renderInstructions(lab.id, posted.instructions);
+    return textResponse(instructions, fail ? status : 202, headers);
   }
   const replaced = lab.simulation ? await notesOnReplacement(c, call.registry, lab.id) : [];
   if (replaced.length > 0) exam.notes = [...replaced, ...(exam.notes ?? [])];
-  const { status, headers } = verdictStatus({ verdict: VERDICTS[examOutcome(exam)] }, query.fail);
+  const { status, headers } = verdictStatus({ verdict: VERDICTS[examOutcome(exam)] }, fail);
   return query.format === "text"
     ? textResponse(
         renderExamText(exam, { isDetailed: query.details, origin: originOf(c.req.url) }),

@@ -58,7 +58,7 @@ export const verifyEndpoint = defineEndpoint({
   summary: "Check a dump or a hash",
   description:
     "Reports whether the dump is correct. If it isn't, the report identifies the first wrong " +
-    "byte and field, and the likely cause. The status is 200 either way, unless you set `fail=1`.",
+    "byte and field, and the likely cause. A wrong dump gets status 422, unless you set `fail=0`.",
   query: {
     ...REPORT_QUERY,
     diagnosis: {

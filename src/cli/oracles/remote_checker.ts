@@ -33,7 +33,7 @@ export class RemoteChecker {
     actual: Uint8Array | string,
     options: VerifyOptions,
   ): Promise<Report> {
-    const path = `verify?${formatScenarioQuery(scenario)}${formatOptionsQuery(options)}`;
+    const path = `verify?${formatScenarioQuery(scenario)}&fail=0${formatOptionsQuery(options)}`;
     const sent =
       typeof actual === "string"
         ? { path, body: JSON.stringify({ sha256: actual }), type: "application/json" }

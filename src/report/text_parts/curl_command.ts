@@ -28,5 +28,5 @@ export function downloadJobCommand(origin: string): string {
  * paste it into scripts. `url` must already have a query string.
  */
 export function postCommand(file: string, url: string): string {
-  return `${withRedirectCheck(CURL, url)} --data-binary @${file} '${url}&format=text&fail=1'`;
+  return `${withRedirectCheck(CURL, url)} --data-binary @${file} '${url}&format=text'`;
 }

@@ -106,7 +106,9 @@ describe("an oracle with --host, on a system without CA certificates", () => {
       reportFor("assay.test", "http"),
       ...pages.map((path) => throughProxy(path, "assay.test", "http")),
     ]);
-    const commands = texts.map((text) => text.match(/curl -.*(fail=1'|\/post_dumps\.sh.*)$/gm));
+    const commands = texts.map((text) =>
+      text.match(/curl -.*(--fail-with-body.*'|\/post_dumps\.sh.*)$/gm),
+    );
     expect(commands).not.toContain(null);
     for (const name of ["A.bin", "B.bin", "rust.bin", "go.bin", "digests.txt"])
       write(cwd, name, "");

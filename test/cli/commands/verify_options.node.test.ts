@@ -98,10 +98,10 @@ const ROWS: Record<string, Row> = {
 
 /** The route's query parameters. Their effects match the status, followed by the text report. */
 const QUERY_ROWS: Record<string, Pick<Row, "value" | "effect" | "only">> = {
-  fail: { value: "1", effect: /^422 / },
-  format: { value: "tap", effect: /^200 TAP version/ },
+  fail: { value: "0", effect: /^200 / },
+  format: { value: "tap", effect: /^422 TAP version/ },
   details: { value: "1", effect: /[0-9a-f]{64}/ },
-  diagnosis: { value: "0", effect: /^200 (?!.*\n {2}cause)/s, only: "built-in" },
+  diagnosis: { value: "0", effect: /^422 (?!.*\n {2}cause)/s, only: "built-in" },
 };
 
 async function verify(options: Options): Promise<string> {

@@ -71,6 +71,7 @@ const changed =
 async function answered(request: IncomingMessage, body: Buffer): Promise<Report> {
   const query = new URL(request.url ?? "", "http://x").searchParams;
   query.delete("diagnosis");
+  query.delete("fail");
   const id = query.get("scenario");
   const scenario = id === null ? zab.scenario(new Map(query)) : published(id);
   const checker = new LocalChecker();
@@ -126,8 +127,8 @@ describe("an oracle over HTTP", () => {
       },
     );
     expect(asked).toEqual([
-      `POST /v1/labs/zab/verify?${query}&diagnosis=0 application/octet-stream`,
-      `POST /v1/labs/zab/verify?${query}&diagnosis=0 application/json`,
+      `POST /v1/labs/zab/verify?${query}&fail=0&diagnosis=0 application/octet-stream`,
+      `POST /v1/labs/zab/verify?${query}&fail=0&diagnosis=0 application/json`,
     ]);
   });
 
@@ -232,8 +233,8 @@ describe("an oracle over HTTP", () => {
     const report = await new RemoteChecker(url).verify(A, NOBODY, { until: "bugs" });
     expect(report.verdict).toBe("mismatch");
     expect(asked.map((line) => line.split(" ")[1])).toEqual([
-      "/v1/labs/zab/verify?scenario=A&diagnosis=bugs",
-      "/v1/labs/zab/verify?scenario=A",
+      "/v1/labs/zab/verify?scenario=A&fail=0&diagnosis=bugs",
+      "/v1/labs/zab/verify?scenario=A&fail=0",
     ]);
   });
 
@@ -477,7 +478,7 @@ describe("--endpoint", () => {
     const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;
     const { stdout } = await runCli(words(line));
     expect(stdout).toContain(
-      ` | curl -sS --fail-with-body --data-binary @- '${url}/v1/labs/zab/verify?scenario=A&format=text&fail=1'\n`,
+      ` | curl -sS --fail-with-body --data-binary @- '${url}/v1/labs/zab/verify?scenario=A&format=text'\n`,
     );
     expect(stdout).toContain(`  page      ${url}/#verify?lab=zab`);
     expect(stdout).not.toContain(" assay verify ");

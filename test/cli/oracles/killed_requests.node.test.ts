@@ -36,11 +36,11 @@ test.each([
   ["a large run", `/v1/labs/zab/expected?${LARGE}`, null],
   [
     "a wrong dump",
-    `/v1/labs/zab/verify?${LARGE}`,
+    `/v1/labs/zab/verify?${LARGE}&fail=0`,
     new Blob(["DSEZAB01"], { type: "application/octet-stream" }),
   ],
-  ["wrong digests", `/v1/labs/raft/digests/verify?${SMALL}`, `999 ${"0".repeat(64)}\n`],
-  ["two files", "/v1/diff?format=json", twoFiles()],
+  ["wrong digests", `/v1/labs/raft/digests/verify?${SMALL}&fail=0`, `999 ${"0".repeat(64)}\n`],
+  ["two files", "/v1/diff?format=json&fail=0", twoFiles()],
 ])("a request with %s can be killed in each of its turns", async (_, path, body) => {
   const ask = async ({ url }: MiniflareOracle, turn: number, headers = {}) => {
     // Use a new seed for each turn, because a cached run would skip its pauses.

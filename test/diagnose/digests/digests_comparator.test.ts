@@ -373,7 +373,7 @@ describe("the text report", () => {
     expect(text).toContain(
       "zabctl --seed 1 --nodes 1 --rounds 200 --proposals 5 --digests > digests.txt\n",
     );
-    expect(text).toContain("'http://x/v1/labs/zab/digests/verify?scenario=D&format=text&fail=1'");
+    expect(text).toContain("'http://x/v1/labs/zab/digests/verify?scenario=D&format=text'");
   });
 
   test("names the possible ticks if the digest list has every tenth line", async () => {

@@ -490,6 +490,6 @@ describe("the report", () => {
     expect(words).toContain(
       "state     node 2 before tick 4 of a correct run: role Looking, current_epoch 0",
     );
-    expect(words).toContain("'http://x/v1/labs/zab/events/verify?scenario=A&format=text&fail=1'");
+    expect(words).toContain("'http://x/v1/labs/zab/events/verify?scenario=A&format=text'");
   });
 });

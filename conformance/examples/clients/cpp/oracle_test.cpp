@@ -24,7 +24,7 @@ int main() {
   const std::string dump(std::istreambuf_iterator<char>(file), {});
   const char* given = std::getenv("ORACLE");
   const std::string oracle = given ? given : "http://127.0.0.1:8787";
-  const std::string url = oracle + "/v1/labs/zab/verify?scenario=A";
+  const std::string url = oracle + "/v1/labs/zab/verify?scenario=A&fail=0";
 
   std::string body;
   CURL* curl = curl_easy_init();

@@ -15,7 +15,7 @@ func TestScenarioA(t *testing.T) {
 		t.Fatal(err)
 	}
 	oracle := cmp.Or(os.Getenv("ORACLE"), "http://127.0.0.1:8787")
-	url := oracle + "/v1/labs/zab/verify?scenario=A"
+	url := oracle + "/v1/labs/zab/verify?scenario=A&fail=0"
 	response, err := http.Post(url, "application/octet-stream", bytes.NewReader(dump))
 	if err != nil {
 		t.Fatal(err)

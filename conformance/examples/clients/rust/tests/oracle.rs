@@ -4,7 +4,7 @@ use std::{env, error::Error, fs};
 fn scenario_a() -> Result<(), Box<dyn Error>> {
     let dump = fs::read("dump.bin")?; // Or call your simulation.
     let oracle = env::var("ORACLE").unwrap_or("http://127.0.0.1:8787".into());
-    let mut response = ureq::post(format!("{oracle}/v1/labs/zab/verify?scenario=A"))
+    let mut response = ureq::post(format!("{oracle}/v1/labs/zab/verify?scenario=A&fail=0"))
         .config()
         .http_status_as_error(false)
         .build()
