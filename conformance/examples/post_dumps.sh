@@ -105,9 +105,11 @@ SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^WARNING: DATA RACE"
 PANIC_LINES="^panic: 
 ^goroutine [0-9]+ (gp=.*)?[[]
-^thread '.*' ([(][0-9]+[)] )?panicked at "
+thread '.{0,99}' ([(][0-9]+[)] )?panicked at "
 EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
+Traceback [(]most recent call last[)]:$
+Exception in thread .main. [a-z]+[.]
 ^(terminate called |libc[+][+]abi.*: terminating)
 ^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )
 ^[!-~]+:[0-9]+:in .*Error[)]"
@@ -517,12 +519,24 @@ print_head() {
   printf %s "$text"
 }
 
+# Copies stdin to stdout without colour codes, and with carriage returns as line breaks.
+print_plain() {
+  local escape=$'\033' return=$'\r' newline=$'\\\n'
+  LC_ALL=C sed -e "s/$escape\[[0-9;:?]*[A-Za-z]//g" -e "s/$escape(B//g" \
+    -e "s/$return\$//" -e "s/$return/$newline/g"
+}
+
 # print_report PATTERNS EXCERPT: prints the first crash report in stderr, unless EXCERPT has it.
 print_report() {
   local report
-  LC_ALL=C grep -q -a -E "$1" "$work/stderr" || return
-  report=$(LC_ALL=C grep -a -m 1 -A 1 -E "$1" "$work/stderr" | head -c 1000)
-  [[ $2 == *"$report"* ]] || printf '%s\n' "$report"
+  # Most logs have no crash, colour or progress line, and need only this quick search.
+  LC_ALL=C grep -q -a -E "$1"$'\n[\033\r]' "$work/stderr" || return
+  print_plain <"$work/stderr" | LC_ALL=C grep -a -m 1 -A 1 -E "$1" >"$work/report"
+  [ -s "$work/report" ] || return
+  report=$(head -c 1000 "$work/report")
+  # The report may continue a long, unfinished line.
+  LC_ALL=C grep -q -a -E "$1" <<<"$report" || report=$(tail -c 1000 "$work/report")
+  [[ $(print_plain <<<"$2") == *"$report"* ]] || printf '%s\n' "$report"
 }
 
 # Prints the first and last 2 KiB of stderr.

@@ -1,3 +1,4 @@
+import { quotedLines } from "../../base/text/error_output.ts";
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -54,7 +55,7 @@ async function compareProgramEvents(
   const report = await checkProgramEvents(timed, scenario, range);
   if ("trouble" in report) {
     const { message, stderr } = report.trouble;
-    notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());
+    notice([`assay events: with --events, ${message}`, ...quotedLines(stderr)].join("\n"));
     return EXIT.noVerdict;
   }
   const examined = {

@@ -1,4 +1,4 @@
-import { CRASH_PATTERNS, type CrashKind } from "../../base/text/error_output.ts";
+import { CRASH_PATTERNS, type CrashKind, withoutColours } from "../../base/text/error_output.ts";
 
 /** How many bytes to keep from each end of stderr. */
 const END_BYTES = 2048;
@@ -22,27 +22,34 @@ export class ErrorExcerpt {
     this.window += chunk.toString("latin1");
     if (this.window.length < 2 * END_BYTES) return;
     // Leave matches near the end for later: they may continue in the next chunk.
-    this.search(this.window.length - REPORT_BYTES);
+    this.search(REPORT_BYTES);
     // Prepend a space, so that `^` can't match in the middle of a line.
-    this.window = ` ${this.window.slice(-2 * REPORT_BYTES)}`;
+    if (this.window.length > 2 * REPORT_BYTES)
+      this.window = ` ${this.window.slice(-2 * REPORT_BYTES)}`;
   }
 
   toString(): string {
     const hidden = this.bytes - this.head.length - this.tail.length;
     if (hidden === 0) return Buffer.concat([this.head, this.tail]).toString();
-    this.search(this.window.length);
+    this.search(0);
     const ends = `${this.head}\n(${hidden} bytes omitted)\n${this.tail}`;
-    const lost = [...this.reports.values()].filter((report) => !ends.includes(report));
+    const plainEnds = withoutColours(ends);
+    const lost = [...this.reports.values()].filter((report) => !plainEnds.includes(report));
     return [...lost, ends].join("\n");
   }
 
-  /** Keeps each report's line and the next, where Rust and C++ print the reason. */
-  private search(until: number): void {
+  /**
+   * Keeps each report's line and the next, where Rust and C++ print the reason. Skips reports that
+   * start in the last `margin` bytes.
+   */
+  private search(margin: number): void {
+    this.window = withoutColours(this.window);
     const { window, reports } = this;
     for (const [kind, pattern] of CRASH_PATTERNS) {
       const at = reports.has(kind) ? -1 : window.search(pattern);
-      if (at < 0 || at >= until) continue;
-      const from = Math.max(window.lastIndexOf("\n", at) + 1, at - REPORT_BYTES);
+      if (at < 0 || at >= window.length - margin) continue;
+      const lineStart = Math.max(window.lastIndexOf("\n", at), window.lastIndexOf("\r", at)) + 1;
+      const from = Math.max(lineStart, at - REPORT_BYTES);
       const lines = window.slice(from, at + REPORT_BYTES).split("\n", 2);
       reports.set(kind, Buffer.from(lines.join("\n"), "latin1").toString());
     }
