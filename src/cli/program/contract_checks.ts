@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import { sha256Hex } from "../../base/sha256.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
 import { plural } from "../../base/text/plural.ts";
-import { describeProcessEnd, GO_RUN_REFUSAL } from "../../engine/verdict/ending.ts";
+import { describeProcessEnd } from "../../engine/verdict/ending.ts";
 import type { ParsedHashOutput } from "../../engine/verdict/printed_hash.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
-import { unwrapEnd } from "../../engine/verdict/wrappers.ts";
+import { unwrapEnd, withoutWrapperLines } from "../../engine/verdict/wrappers.ts";
 import { afterStep } from "../../labs/define.ts";
 import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import { simulate } from "../../labs/expected.ts";
@@ -266,7 +266,7 @@ function checkRefusal(result: ProgramResult): Finding {
       `the program ${describeProcessEnd(unwrapEnd(result.ending, stderr))}; expected exit code 2`,
     );
   if (kind !== "refused") return failureFinding(result);
-  return stderr.replace(GO_RUN_REFUSAL, "").trim() === ""
+  return withoutWrapperLines(stderr).length === 0
     ? broken("exited with code 2, but stderr is empty")
     : PASSED;
 }

@@ -16,7 +16,13 @@ import {
   type Output,
   sizeOfOutput,
 } from "./outputs.ts";
-import { isBinary, isPlainRefusal, isSameAnswer, isSameOutput } from "./unsupported_flags.ts";
+import {
+  isBinary,
+  isPlainError,
+  isPlainRefusal,
+  isSameAnswer,
+  isSameOutput,
+} from "./unsupported_flags.ts";
 
 /** Derives a case's outputs from its executions, which execution_plan.ts chooses. */
 
@@ -117,11 +123,7 @@ export function deriveCaseOutputs(
     const result = executions[name];
     if (name === "digests" && testCase.mayLackDigests && repeatsDump(executions))
       return { ...failedOutput(badOutput(describeIgnoredDigests("dump")), true), isExcused: true };
-    const isUnknown =
-      isDoubtful(testCase, executions, name) &&
-      [executions, probed].some((other) =>
-        answersAsToUnknownFlag(testCase, executions, name, other),
-      );
+    const isUnknown = isTreatedAsUnknown(testCase, executions, name, probed);
     const isRedirected = testCase.writesFile && name === "digests" && isEmpty(result?.execution);
     // If the flag leaves stdout unchanged, treat it as declined. The program may use it for
     // something else, such as saving a file.
@@ -131,9 +133,9 @@ export function deriveCaseOutputs(
       isSameOutput(result.execution, executions.hash.execution);
     const output =
       isUnknown || isRedirected || changesNothing ? declined(name, result?.output) : result?.output;
-    return testCase.isLarge ? withRefusedSize(result, output) : output;
+    return testCase.isLarge ? withRefusedSize(executions, name, output) : output;
   };
-  const hash = hashOf(testCase, executions);
+  const hash = hashOf(testCase, executions, probed);
   const dump = isDumpDue(testCase, hash)
     ? (executions.perturbed?.output ?? optional("dump"))
     : undefined;
@@ -154,7 +156,7 @@ export function deriveCaseOutputs(
       }
     : {
         ...outputs,
-        refusesFlags: refusesFlags(executions, flags),
+        refusesFlags: refusesFlags(executions, flags, hash),
         assayFlags: testCase.scenario ? assayFlagsOf(testCase.scenario) : [],
         assumesDumpFlag: testCase.assumesDumpFlag,
       };
@@ -170,7 +172,7 @@ export function isDumpDue({ required }: PlannedCase, hash: Output | undefined): 
 }
 
 /**
- * Whether the response to an output flag, such as a panic or usage text, might be how the program
+ * Whether the response to a request for an output, such as a panic or usage text, might be how the program
  * treats any unknown flag.
  */
 export function isDoubtful(
@@ -179,7 +181,12 @@ export function isDoubtful(
   name: OutputName,
 ): boolean {
   const { execution, output } = executions[name] ?? {};
-  if (name === testCase.required || execution === undefined) return false;
+  if (execution === undefined) return false;
+  if (name === "hash") {
+    const isOptional = testCase.required === "either" || testCase.isLarge === true;
+    return isOptional && isPlainError(execution) && !isPlainRefusal(execution);
+  }
+  if (name === testCase.required) return false;
   if (output?.kind === "failed") return !output.isDeclined && output.failure.kind !== "oracle";
   if (output?.kind !== "given" || name !== "dump" || output.isExpected) return false;
   const hash = executions.hash?.output;
@@ -187,6 +194,18 @@ export function isDoubtful(
   // a hash.
   if (testCase.scenario === undefined && hash?.kind !== "given") return false;
   return !isBinary(execution) && !(hash?.kind === "given" && hash.sha256 === output.sha256);
+}
+
+function isTreatedAsUnknown(
+  testCase: PlannedCase,
+  executions: CaseExecutions,
+  name: OutputName,
+  probed: CaseExecutions | undefined,
+): boolean {
+  return (
+    isDoubtful(testCase, executions, name) &&
+    [executions, probed].some((other) => answersAsToUnknownFlag(testCase, executions, name, other))
+  );
 }
 
 function answersAsToUnknownFlag(
@@ -247,7 +266,11 @@ function withIgnoredDigests(
   return { ...output, failure: { ...output.failure, message }, isIgnored: true };
 }
 
-function hashOf(testCase: PlannedCase, executions: CaseExecutions): Output | undefined {
+function hashOf(
+  testCase: PlannedCase,
+  executions: CaseExecutions,
+  probed: CaseExecutions | undefined,
+): Output | undefined {
   if (!executions.hash) return undefined;
   const { execution, output } = executions.hash;
   if (output?.kind === "given") {
@@ -261,11 +284,16 @@ function hashOf(testCase: PlannedCase, executions: CaseExecutions): Output | und
   // the dump is correct.
   if (isSameOutput(execution, executions.dump?.execution) && isBinary(execution))
     return declined("hash", output);
-  return testCase.isLarge ? withRefusedSize(executions.hash, output) : output;
+  const isUnknown = isTreatedAsUnknown(testCase, executions, "hash", probed);
+  const hash = isUnknown ? declined("hash", output) : output;
+  return testCase.isLarge ? withRefusedSize(executions, "hash", hash) : hash;
 }
 
-function withRefusedSize(result: ExecutionResult | null | undefined, output: Output | undefined) {
-  if (output?.kind !== "failed" || !result || !isPlainRefusal(result.execution)) return output;
+/** A program may refuse the large run as it refuses a flag, but not with a panic. */
+function withRefusedSize(executions: CaseExecutions, name: OutputName, output: Output | undefined) {
+  const execution = executions[name]?.execution;
+  if (output?.kind !== "failed" || !output.isDeclined || !execution || !isPlainError(execution))
+    return output;
   return failedOutput({ ...output.failure, kind: "refused" }, true);
 }
 
@@ -273,7 +301,11 @@ function withRefusedSize(result: ExecutionResult | null | undefined, output: Out
  * Whether a program that gave no final state declined the scenario's optional flags. Undefined if
  * it also fails without them.
  */
-function refusesFlags(executions: CaseExecutions, flags: readonly string[]): boolean | undefined {
+function refusesFlags(
+  executions: CaseExecutions,
+  flags: readonly string[],
+  hash: Output | undefined,
+): boolean | undefined {
   const bare = [executions.bare, executions["bare-dump"]].flatMap(
     (result) => result?.execution ?? [],
   );
@@ -293,7 +325,7 @@ function refusesFlags(executions: CaseExecutions, flags: readonly string[]): boo
         isPlainRefusal(execution) || (unknown && isSameAnswer(execution, `--${flag}`, unknown)),
     );
   };
-  const mayLackHash = !executions.hash || isDeclined(executions.hash.output);
+  const mayLackHash = !executions.hash || isDeclined(hash);
   return (
     declines(executions.hash, executions.bare) ||
     (mayLackHash && declines(executions.dump, executions["bare-dump"]))

@@ -42,8 +42,10 @@ const SIGNALS: Readonly<Record<string, number>> = {
   SIGXFSZ: 25,
 };
 
-/** `go run` exits with 1 for any error, and prints the program's real exit code. */
-export const GO_RUN_REFUSAL = /^exit status 2\s*$/m;
+/** The exit codes that reject an input, unless the lab lists its own. */
+const DEFAULT_REJECTION_CODES = [1, 2];
+/** The highest exit code that `rejection-codes` can list. */
+const MAX_EXIT_CODE = 0xff;
 
 /** Says why a process gave no output to compare; null if it succeeded. */
 export function classifyRunFailure(
@@ -67,8 +69,7 @@ export function classifyRunFailure(
     return failure("not-started", `the shell could not run the program (exit code ${code})`);
   }
   if (caseKind.input === undefined) {
-    const isUsageError = code === USAGE_EXIT_CODE || (code === 1 && GO_RUN_REFUSAL.test(stderr));
-    if (isUsageError && crashIn(stderr) === null) {
+    if (code === USAGE_EXIT_CODE && crashIn(stderr) === null) {
       return failure("refused", `the program rejected its flags (exit code ${USAGE_EXIT_CODE})`);
     }
   } else if (isRejection(outer, stderr, caseKind)) {
@@ -82,27 +83,31 @@ export function classifyRunFailure(
     return failure("timed-out", "the program didn't finish within the time limit");
   if (code === shellCodeOf({ code: null, signal: "SIGXFSZ" }))
     return failure("bad-output", "the program was stopped because it wrote too much");
-  const expected = caseKind.isRejected ? `; expected ${describeRejection(caseKind, stderr)}` : "";
+  const expected = caseKind.isRejected ? `; ${describeRejection(end, stderr, caseKind)}` : "";
   return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);
 }
 
 /** A lab's `rejection-codes` may list the program's exit code, or that of its wrapper. */
 function isRejection(outer: ProcessEnd, stderr: string, { rejectionCodes }: CaseKind): boolean {
-  if (rejectionCodes === undefined) return isErrorExit(outer, stderr);
-  return [outer, unwrapEnd(outer, stderr)].some((end) => rejectionCodes.includes(shellCodeOf(end)));
+  const inner = unwrapEnd(outer, stderr);
+  if (rejectionCodes === undefined)
+    return DEFAULT_REJECTION_CODES.includes(shellCodeOf(inner)) && isErrorExit(outer, stderr);
+  return [outer, inner].some((end) => rejectionCodes.includes(shellCodeOf(end)));
 }
 
 /**
- * Whether the program chose to exit with an error, as opposed to a signal, timeout, panic or
- * sanitizer report.
+ * Whether the program chose to exit with an error, as opposed to a signal, timeout, panic, uncaught
+ * exception or sanitizer report.
  */
 export function isErrorExit(outer: ProcessEnd, stderr: string): boolean {
-  const { code } = unwrapEnd(outer, stderr);
+  return hasErrorCode(unwrapEnd(outer, stderr)) && crashIn(stderr) === null;
+}
+
+/** Whether the exit code is the program's own, and not one by which a shell or system reports. */
+function hasErrorCode({ code }: ProcessEnd): boolean {
   if (code === null || [0, SHELL.timedOut, ...NOT_STARTED].includes(code)) return false;
-  if (isWindowsCrash(code)) return false;
   const isSignal = code < 0 || (code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL);
-  // An uncaught exception counts as an error exit, because many parsers reject input that way.
-  return !isSignal && [null, "exception"].includes(crashIn(stderr));
+  return !isSignal && !isWindowsCrash(code);
 }
 
 function isWindowsCrash(code: number): boolean {
@@ -122,12 +127,18 @@ export function describeProcessEnd({ code, signal }: ProcessEnd): string {
   return name === undefined ? `exited with code ${code}` : `was killed by ${name}`;
 }
 
-function describeRejection({ rejectionCodes }: CaseKind, stderr: string): string {
-  if (rejectionCodes !== undefined)
-    return `a rejection, with exit code ${rejectionCodes.join(" or ")}`;
-  return crashIn(stderr) === "panic"
-    ? "a rejection, not a panic. If it rejects by panicking, add that code to rejection-codes in lab.yaml"
-    : "a rejection";
+/** Says what a rejection is. Unless a signal ended the program, also says how to allow its exit. */
+function describeRejection(end: ProcessEnd, stderr: string, { rejectionCodes }: CaseKind): string {
+  const crash = crashIn(stderr);
+  const codes = (rejectionCodes ?? DEFAULT_REJECTION_CODES).join(" or ");
+  const expected =
+    crash !== null && rejectionCodes === undefined
+      ? `expected a rejection, not ${crash === "panic" ? "a panic" : "an uncaught exception"}`
+      : `expected a rejection, with exit code ${codes}`;
+  const code = shellCodeOf(end);
+  if (!hasErrorCode(end) || code > MAX_EXIT_CODE) return expected;
+  const line = `rejection-codes: [${[...(rejectionCodes ?? []), code].join(", ")}]`;
+  return `${expected}. If this is how it rejects input, put this line in lab.yaml: ${line}`;
 }
 
 /** The exit code as a POSIX shell would report it. */

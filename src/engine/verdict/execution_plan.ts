@@ -1,3 +1,4 @@
+import { scenarioById } from "../../labs/define.ts";
 import { bareFlagsOf } from "../../labs/scenario_flags.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
 import {
@@ -83,6 +84,7 @@ function* followingExecutions(
   if (testCase.outputs.some((name) => wasKilled(executions[name]) && !isDeclined(outputs[name])))
     return;
   if (testCase.isProbe) yield* planBareExecutions(testCase);
+  if (isDoubtful(testCase, executions, "hash") && !isDeclined(hash)) yield "unknown";
   if (testCase.dumpsIfWrong && hash?.kind === "given" && hash.isExpected === false) yield "dump";
   const isDue = { dump: isDumpDue(testCase, hash), digests: hasState(outputs) };
   for (const name of ["dump", "digests"] as const) {
@@ -134,7 +136,7 @@ export function planExecution(testCase: PlannedCase, name: ExecutionName): Plann
     case "digests":
       return planWith("digests");
     case "unknown":
-      return planWith(null, `${testCase.flags} ${UNKNOWN_FLAG}`.trim());
+      return planWith(null, `${flagsBesideUnknown(testCase)} ${UNKNOWN_FLAG}`.trim());
     case "bare":
       return planWith(null, bare());
     case "bare-dump":
@@ -144,6 +146,13 @@ export function planExecution(testCase: PlannedCase, name: ExecutionName): Plann
     default:
       return planWith("hash");
   }
+}
+
+/** Avoids the large run, in which a program that ignores unknown flags would repeat its error. */
+function flagsBesideUnknown({ flags, isLarge, scenario }: PlannedCase): string {
+  if (!isLarge || scenario === undefined) return flags;
+  const [first] = scenario.lab.scenarios;
+  return first ? scenarioById(scenario.lab, first.id).flags : flags;
 }
 
 /**

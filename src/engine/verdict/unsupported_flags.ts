@@ -3,7 +3,7 @@ import { latin1Text } from "../../base/text/byte_characters.ts";
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
 import { describeProcessEnd, isErrorExit } from "./ending.ts";
 import { type Execution, HEAD_BYTES, sizeOfOutput } from "./outputs.ts";
-import { unwrapEnd } from "./wrappers.ts";
+import { unwrapEnd, withoutWrapperLines } from "./wrappers.ts";
 
 /**
  * Detects that a program doesn't support a flag: it either refuses the flag outright, or treats it
@@ -14,18 +14,39 @@ import { unwrapEnd } from "./wrappers.ts";
 export const UNKNOWN_FLAG = "--no-such-flag";
 
 const NOT_IMPLEMENTED = /not ?(yet )?implemented|unimplemented/i;
+const NOT_SUPPORTED = /(not|n't) ?(yet )?(support|implement)|un(supported|implemented)/i;
+const NAMES_A_FLAG = /--\w|\b(flag|option|argument)/i;
+/** Matches an internal error such as `unsupported message type`. */
+const NAMES_SOMETHING_ELSE = /un(supported|implemented) +\w/i;
+
+/** Whether the program exited with an error, without crashing or starting its output. */
+export function isPlainError(execution: Execution): boolean {
+  if (execution.kind === "output" || execution.ending === undefined) return false;
+  return isErrorExit(execution.ending, execution.trouble.stderr) && !hasPartOfOutput(execution);
+}
 
 /**
- * Whether the program exited with an error, without crashing or starting its output. A panic or
- * exception that says "not implemented" counts too.
+ * Whether an execution shows by itself that the program lacks a flag: it exits with code 2, or says
+ * so. Any other error may be a bug, unless an unknown flag gets {@link isSameAnswer the same}.
  */
 export function isPlainRefusal(execution: Execution): boolean {
   if (execution.kind === "output" || execution.ending === undefined || hasPartOfOutput(execution))
     return false;
-  const { stderr } = execution.trouble;
+  const { kind, stderr } = execution.trouble;
   const crash = crashIn(stderr);
-  if (crash === null) return isErrorExit(execution.ending, stderr);
-  return crash !== "sanitizer" && NOT_IMPLEMENTED.test(errorSummary(stderr));
+  if (crash !== null) return crash !== "sanitizer" && NOT_IMPLEMENTED.test(errorSummary(stderr));
+  return (
+    isPlainError(execution) &&
+    (kind === "refused" || [stderr, outputHead(execution)].some(saysUnsupported))
+  );
+}
+
+/** Earlier lines may be a log, so only the last one counts without naming a flag. */
+function saysUnsupported(message: string): boolean {
+  return withoutWrapperLines(message).some((line, i, { length }) => {
+    const isLastWord = i === length - 1 && !NAMES_SOMETHING_ELSE.test(line);
+    return NOT_SUPPORTED.test(line) && (isLastWord || NAMES_A_FLAG.test(line));
+  });
 }
 
 /** Whether a program printed real output, rather than nothing or a message such as its usage. */
@@ -75,6 +96,8 @@ export function isSameAnswer(execution: Execution, flag: string, unknown: Execut
   const mask = (text: string) =>
     text.replaceAll(UNKNOWN_FLAG.slice(2), "FLAG").replaceAll(flag.slice(2), "FLAG");
   if (mask(describeAnswer(execution)) !== mask(describeAnswer(unknown))) return false;
+  // A usage message may repeat the arguments, so only the exit code counts.
+  if (isPlainError(execution) && isPlainError(unknown)) return true;
 
   const [size, unknownSize] = [sizeOfOutput(execution) ?? 0, sizeOfOutput(unknown) ?? 0];
   const mentions = (unknownSize - size) / (UNKNOWN_FLAG.length - flag.length);

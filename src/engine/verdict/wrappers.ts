@@ -1,3 +1,4 @@
+import { plainLines } from "../../base/text/error_output.ts";
 import type { ProcessEnd } from "./process_end.ts";
 
 /**
@@ -42,7 +43,7 @@ const MAKE_AFTERWORD = new RegExp(
 
 /** The line in which a wrapper says how the program ended, by the wrapper's own exit code. */
 const WRAPPER_LINES: ReadonlyMap<number | null, RegExp> = new Map([
-  [1, /^signal: (?<signalText>.+)$/],
+  [1, /^(?:exit status (?<code>\d+)|signal: (?<signalText>.+))$/],
   [
     2,
     new RegExp(String.raw`^${MAKE_FAILURE.source}.+\] (?:Error (?<code>-?\d+)|(?<signalText>.+))$`),
@@ -67,10 +68,7 @@ const CYGWIN_CORE_FLAG = 0x80;
 
 /** Returns the end of the innermost program, which is `end` itself if there was no wrapper. */
 export function unwrapEnd(end: ProcessEnd, stderr: string): ProcessEnd {
-  const lines = stderr
-    .trimEnd()
-    .split(/\r?\n/)
-    .filter((line) => !MAKE_AFTERWORD.test(line));
+  const lines = plainLines(stderr).filter((line) => !MAKE_AFTERWORD.test(line));
   // Wrappers can be nested, and each prints its line after those of the program that it ran.
   let inner = end;
   for (const line of lines.toReversed()) {
@@ -81,6 +79,12 @@ export function unwrapEnd(end: ProcessEnd, stderr: string): ProcessEnd {
     if (reported === null || start > 0) break;
   }
   return findCygwinCrash(inner) ?? inner;
+}
+
+/** The lines of stderr that the program printed itself. */
+export function withoutWrapperLines(stderr: string): string[] {
+  const patterns = [...WRAPPER_LINES.values(), MAKE_AFTERWORD];
+  return plainLines(stderr).filter((line) => !patterns.some((pattern) => pattern.test(line)));
 }
 
 function parseWrapperLine(wrapperCode: number | null, line: string): ProcessEnd | null {

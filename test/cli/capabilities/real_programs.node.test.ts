@@ -120,7 +120,10 @@ describe("a required flag", () => {
     ["--digests", "--digests is required"],
     ["--cut", "These scenarios need --cut"],
   ])("is an error if it is missing: %s", async (flag, why) => {
-    const program = withFault("lacks.sh", `case "$*" in *${flag}*) exit 1 ;; esac`);
+    const program = withFault(
+      "lacks.sh",
+      `case "$*" in *${flag}* | *--no-such-flag*) exit 1 ;; esac`,
+    );
     expect(await onBothRoutes(program, { require })).toEqual(errors(why));
     const both = ["--program", FULL, "--program", program];
     expect(

@@ -6,7 +6,7 @@ import {
   stateIn,
 } from "../../../src/engine/verdict/case_executions.ts";
 import { decideCase } from "../../../src/engine/verdict/decide_case.ts";
-import { OutputCollector } from "../../../src/engine/verdict/execution_plan.ts";
+import { OutputCollector, planExecution } from "../../../src/engine/verdict/execution_plan.ts";
 import { uncheckedOutput } from "../../../src/engine/verdict/outputs.ts";
 import {
   BUILT_IN,
@@ -222,19 +222,34 @@ test.each([
 );
 
 test.each([
-  ["an error exit", LARGE, exited(1), "declined refused"],
-  ["an error exit in another case", BUILT_IN, exited(1), "declined crashed"],
-  ["a crash", LARGE, CRASH, "crashed"],
-  ["an error after output", LARGE, exited(1, DUMP), "crashed"],
+  ["exit code 2", LARGE, exited(2), exited(1), "declined refused"],
+  ["the code of an unknown flag", LARGE, exited(1), exited(1), "declined refused"],
+  ["a message", LARGE, exited(1, "", "not supported"), exited(2), "declined refused"],
+  ["another error", LARGE, exited(1), exited(2), "crashed"],
+  ["an error, if unknown flags are ignored", LARGE, exited(1), printed(DUMP_HASH), "crashed"],
+  [
+    "the code of an unknown flag in another case",
+    BUILT_IN,
+    exited(1),
+    exited(1),
+    "declined crashed",
+  ],
+  ["another error in another case", BUILT_IN, exited(1), exited(2), "crashed"],
+  ["a crash", LARGE, CRASH, exited(2), "crashed"],
+  ["an error after output", LARGE, exited(1, DUMP), exited(1), "crashed"],
 ])(
   "only the large run may be refused for its size: %s",
-  async (_, testCase, execution, summary) => {
+  async (_, testCase, execution, unknown, summary) => {
     for (const name of ["hash", "dump"]) {
-      const { outputs } = await collect(testCase, { [name]: execution });
+      const { outputs } = await collect(testCase, { [name]: execution, unknown });
       expect(summarize(outputs[name]), name).toBe(summary);
     }
   },
 );
+
+test("the large run's unknown flag is tried in a small scenario", () => {
+  expect(planExecution(LARGE, "unknown").flags).toMatch(/^--seed 42 .* --no-such-flag$/);
+});
 
 const CRASHING = { dump: CRASH, unknown: CRASH };
 const everywhere = (execution) => ({

@@ -68,6 +68,7 @@ const FAULTS: Answers = {
   "a wrong byte": ({ right }) => ({
     stdout: Buffer.from(right).fill(right[20] === 48 ? 49 : 48, 20, 21),
   }),
+  "an internal error": () => ({ code: 5, stderr: "internal error: no leader\n" }),
   "a signal": () => ({ code: 139 }),
   "a panic in Go": () => goPanic("index out of range"),
   "a panic in Rust": () => rustPanic("attempt to add with overflow"),
@@ -117,8 +118,9 @@ export function answerOf(program, name: string, question: Question): Answer {
   };
   const { code = 0, stdout = "", stderr = "" } = all[name](question);
   const log = "tick=1 roles=[Leader, Follower]\n".repeat(program.logLines);
-  // Python prints its traceback last.
-  return { code, stdout, stderr: log + stderr + (stderr.startsWith("Traceback") ? "" : log) };
+  // Nothing is logged after Python's traceback, or after a refusal.
+  const isLast = /^(Traceback|not supported)/.test(stderr);
+  return { code, stdout, stderr: log + stderr + (isLast ? "" : log) };
 }
 
 const isRight = (names: string[]) => names.every((name) => name === "right");

@@ -20,6 +20,8 @@ test.each([
     'Exception in thread "main" java.lang.IllegalStateException: gap',
   ],
   ['Traceback (most recent call last):\n  File "kv.py"\nKeyError: 3\n', "KeyError: 3"],
+  ["\r1%\r2%\x1b[31mno entry\x1b[0m\n", "2%no entry"],
+  ["\r1%\r2%panic: boom\n\ngoroutine 1 [running]:\n\t/x.go:3\n", "2%panic: boom"],
 ])("the error summary of %j is %j", (stderr, words) => {
   expect(errorSummary(stderr)).toBe(words);
 });
@@ -78,30 +80,30 @@ test.each([
   [0, OVERFLOW, "crashed", "crashed"],
   [1, "", "crashed", "rejected"],
   [2, "", "refused", "rejected"],
-  [3, "", "crashed", "rejected"],
+  [3, "", "crashed", "crashed"],
   [2, GO_PANIC, "crashed", "crashed"],
   [2, OVERFLOW, "crashed", "crashed"],
-  [2, traceback("KeyError"), "crashed", "rejected"],
+  [2, traceback("KeyError"), "crashed", "crashed"],
   [1, "unknown flag\nexit status 2\n", "refused", "rejected"],
   [1, "exit status 2 \r\n", "refused", "rejected"],
   [1, "exit status 2", "refused", "rejected"],
-  [1, "exit status 3\n", "crashed", "rejected"],
-  [1, "exit status 22\n", "crashed", "rejected"],
+  [1, "exit status 3\n", "crashed", "crashed"],
+  [1, "exit status 22\n", "crashed", "crashed"],
   [1, "child: exit status 2\n", "crashed", "rejected"],
-  [3, "exit status 2\n", "crashed", "rejected"],
+  [3, "exit status 2\n", "crashed", "crashed"],
   [1, `${GO_PANIC}exit status 2\n`, "crashed", "crashed"],
-  [123, "", "crashed", "rejected"],
+  [123, "", "crashed", "crashed"],
   [124, "", "timed-out", "timed-out"],
-  [125, "", "crashed", "rejected"],
+  [125, "", "crashed", "crashed"],
   [126, "", "not-started", "not-started"],
   [127, "", "not-started", "not-started"],
-  [128, "", "crashed", "rejected"],
+  [128, "", "crashed", "crashed"],
   [129, "", "crashed", "crashed"],
   [152, "", "crashed", "crashed"],
   [153, "", "bad-output", "bad-output"],
   [192, "", "crashed", "crashed"],
-  [193, "", "crashed", "rejected"],
-  [255, "", "crashed", "rejected"],
+  [193, "", "crashed", "crashed"],
+  [255, "", "crashed", "crashed"],
   [-1, "", "crashed", "crashed"],
   ["SIGSEGV", "", "crashed", "crashed"],
   ["SIGKILL", "", "crashed", "crashed"],
@@ -128,6 +130,25 @@ test.each([
   expect(classifyRunFailure(endOf(end), "", { input: {}, rejectionCodes })?.kind).toBe(kind);
 });
 
+test.each([
+  [65, "", undefined, "[65]"],
+  [1, "exit status 65\n", undefined, "[65]"],
+  [101, RUST_PANIC, undefined, "[101]"],
+  [1, traceback("ValueError"), undefined, "[1]"],
+  [1, "", [65, 70], "[65, 70, 1]"],
+  ["SIGSEGV", "", undefined, undefined],
+  [134, RUST_PANIC, undefined, undefined],
+  [1, "signal: killed\n", undefined, undefined],
+  [124, "", undefined, undefined],
+  [23, OVERFLOW, undefined, undefined],
+  [1000, "", undefined, undefined],
+])("after %j with %j and the codes %j, the advice is to list %s", (end, stderr, codes, list) => {
+  const classify = (rejectionCodes) =>
+    classifyRunFailure(endOf(end), stderr, { input: {}, isRejected: true, rejectionCodes });
+  expect(classify(codes).message.split("rejection-codes: ")[1]).toBe(list);
+  if (list) expect(classify(JSON.parse(list)).kind).toBe("rejected");
+});
+
 test("rejection codes don't apply to a case without an input file", () => {
   expect(classifyRunFailure(endOf(3), "", { rejectionCodes: [3] })?.kind).toBe("crashed");
 });
@@ -139,7 +160,15 @@ test.each([
   [126, "", false],
   [127, "", false],
   ["SIGTERM", "", false],
-  [1, traceback("ValueError"), true],
+  [1, traceback("ValueError"), false],
+  [128, "", true],
+  [129, "", false],
+  [192, "", false],
+  [193, "", true],
+  [0x7fff_ffff, "", true],
+  [0x8000_0000, "", false],
+  [0xfffe_ffff, "", false],
+  [0xffff_0000, "", true],
   [1, RUST_PANIC, false],
   [1, OVERFLOW, false],
 ])("ending with %j and %j is an error exit: %s", (end, stderr, isError) => {
@@ -159,17 +188,15 @@ test.each([
 });
 
 test.each([
-  [0x7fff_ffff, undefined, "rejected"],
   [0x8000_0000, undefined, "crashed"],
   [0xc000_0005, undefined, "crashed"],
   [0xc000_0005, [5], "crashed"],
   [0xfffe_ffff, undefined, "crashed"],
   [0xfffe_ffff, [255], "crashed"],
-  [0xffff_0000, undefined, "rejected"],
-  [0xffff_ffff, undefined, "rejected"],
+  [0xffff_ffff, undefined, "crashed"],
   [0xffff_ffff, [255], "rejected"],
   [0xffff_ffff, [1], "crashed"],
-  [3, undefined, "rejected"],
+  [3, undefined, "crashed"],
   [9009, undefined, "not-started"],
 ])("on Windows, the status %i with the rejection codes %j is %s", (code, rejectionCodes, kind) => {
   const testCase = { input: {}, isRejected: true, rejectionCodes };

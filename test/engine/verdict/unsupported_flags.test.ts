@@ -27,7 +27,18 @@ import {
 
 test.each([
   ["exit code 2", exited(2), true],
-  ["exit code 1 and usage", exited(1, USAGE), true],
+  ["exit code 1 and usage", exited(1, USAGE), false],
+  ["an internal error", exited(1, "", "internal error: index out of range\n"), false],
+  ["an unsupported flag", exited(1, "", `--dump isn't supported yet\n${USAGE}`), true],
+  ["an unsupported option, on stdout", exited(3, "unsupported option\n"), true],
+  [
+    "a last word, under go run",
+    exited(1, "", "outages are not implemented\nexit status 1\n"),
+    true,
+  ],
+  ["something else unsupported", exited(1, "", "unsupported message type 7\n"), false],
+  ["not supported, in the log only", exited(1, "", "colours not supported\nno leader\n"), false],
+  ["not supported, in a panic", exited(2, "", goPanic("type 7 is not supported")), false],
   ["exit code 0", exited(0), false],
   ["a signal", exited(139), false],
   ["a timeout in the job", exited(124), false],
@@ -159,6 +170,8 @@ test.each([
   ["the same crash", exited(139), exited(139), true],
   ["another signal", exited(139), exited(134), false],
   ["another exit code", exited(1), exited(3), false],
+  ["the same error, in other words", exited(1, "no --dump here"), exited(1, USAGE), true],
+  ["the same error, after output", exited(1, DUMP), exited(1, USAGE), false],
   ["a crash, and a silent success", exited(139), exited(0), false],
   ["other logs", exited(139, "", "tick 1"), exited(139, "", "tick 2"), true],
   ["a panic on the flag", ...alike((flag) => panicked(`bad flag ${flag}`)), true],
@@ -179,6 +192,8 @@ const [UNKNOWN, PLAIN] = [`${UNKNOWN_FLAG} 3`, ""];
 test.each([
   ["a refusal", exited(2), {}, true],
   ["the crash of an unknown flag", exited(139), { [UNKNOWN]: exited(139) }, true],
+  ["the error of an unknown flag", exited(1), { [UNKNOWN]: exited(1) }, true],
+  ["an error of its own", exited(1), { [UNKNOWN]: exited(2) }, false],
   ["a crash of its own", exited(139), { [UNKNOWN]: exited(2) }, false],
   ["the usual output", printed(HASH), { [UNKNOWN]: exited(2), [PLAIN]: printed(HASH) }, true],
   ["other output", printed("x"), { [UNKNOWN]: exited(2), [PLAIN]: printed(HASH) }, false],

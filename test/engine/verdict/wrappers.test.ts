@@ -17,7 +17,7 @@ test.each([
   [1, "signal: illegal instruction 0x7a at pc 0\n", "rejected"],
   [1, "signal: killed\nis not a valid line\n", "rejected"],
   [1, "unknown signal: killed\n", "rejected"],
-  [3, "signal: killed\n", "rejected"],
+  [2, "signal: killed\n", "rejected"],
   [0, "signal: killed\n", undefined],
   [2, made("Segmentation fault (core dumped)"), "crashed"],
   [2, made("Aborted", "gmake[2]"), "crashed"],
@@ -30,7 +30,7 @@ test.each([
   [2, made("Bus error", "make[1]") + made("Error 2"), "crashed"],
   [2, `signal: killed\n${made("Error 1")}`, "crashed"],
   [2, `bad input\n${made("Error 1")}`, "rejected"],
-  [2, made("Error 255", "make[1]") + made("Error 2"), "rejected"],
+  [2, made("Error 1", "make[1]") + made("Error 2"), "rejected"],
   [2, made("Error 0"), "rejected"],
   [2, made("Fehler 1"), "rejected"],
   [2, `line 1: ${made("Killed")}`, "crashed"],
@@ -42,7 +42,9 @@ test.each([
   [2, `${made("Killed")}bad input\n`, "rejected"],
   [2, `${made("Killed")}${made("Error 1")}`, "rejected"],
   ...[1536, 2816, 34304, 35584].map((code) => [code, "", "crashed"]),
-  ...[256, 512, 768, 2817, 65536 + 2816].map((code) => [code, "", "rejected"]),
+  [1, "\x1b[31msignal: killed\x1b[0m\n", "crashed"],
+  [1, "50%\rsignal: killed\n", "crashed"],
+  [1, "bad input\nexit status 3\n", "crashed"],
 ])("on an invalid input, exit code %i with %j is %s", (code, stderr, kind) => {
   expect(classify(code, stderr)?.kind).toBe(kind);
 });
@@ -60,11 +62,13 @@ test.each([
 });
 
 test.each([
-  [1, "signal: killed\n", "the program was killed by SIGKILL; expected a rejection"],
-  [2816, "", "the program was killed by SIGSEGV; expected a rejection"],
-  [2, made("Error 3"), "the program rejected the input (exit code 3)"],
+  [1, "signal: killed\n", "the program was killed by SIGKILL"],
+  [2816, "", "the program was killed by SIGSEGV"],
+  [2, made("Error 3"), "the program exited with code 3"],
+  [1, "exit status 3\n", "the program exited with code 3"],
+  ...[256, 512, 768, 2817, 68352].map((code) => [code, "", `the program exited with code ${code}`]),
 ])("after exit code %i with %j, the message describes the program", (code, stderr, message) => {
-  expect(classify(code, stderr)?.message).toBe(message);
+  expect(classify(code, stderr)?.message.split(";")[0]).toBe(message);
 });
 
 test.each([
