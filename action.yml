@@ -9,7 +9,7 @@ inputs:
     description: "The shell command that runs your program."
     default: ""
   programs:
-    description: "Several commands, one per line, to compare programs in one exam. Use it instead of program."
+    description: "Several commands, one per line, to compare programs in one exam. Lines that start with # are skipped. Use it instead of program."
     default: ""
   names:
     description: "Names for the programs, such as rust,go. By default, they are based on the commands."

@@ -125,6 +125,22 @@ fail() {
 
 # ---- Settings
 
+# trim VARIABLE TEXT: assigns the text without surrounding white space, which YAML blocks and pasted
+# secrets bring along.
+trim() {
+  [[ $2 =~ ^[[:space:]]*(.*[^[:space:]])? ]]
+  printf -v "$1" %s "${BASH_REMATCH[1]}"
+}
+
+# print_list TEXT: joins names with commas, where they are separated by commas or white space.
+print_list() {
+  local IFS=$' \t\r\n,' name list=
+  for name in $1; do
+    list+=${name:+${list:+,}$name}
+  done
+  printf %s "$list"
+}
+
 # Moves ASSAY_HEADERS into `login`, so that child processes don't inherit it.
 read_login() {
   local line number=0
@@ -146,7 +162,7 @@ read_login() {
 read_oracle() {
   local form='^([^/]*//)?[^/]*@(.*)'
   unset oracle
-  oracle=${ORACLE:-}
+  trim oracle "${ORACLE:-}"
   [ -n "$oracle" ] || fail "ORACLE isn't set; expected a URL, such as http://127.0.0.1:8787"
   [[ ! $oracle =~ $form ]] || ORACLE=${BASH_REMATCH[1]}${BASH_REMATCH[2]}
 }
@@ -168,20 +184,20 @@ print_secret_options() {
 }
 
 read_settings() {
-  suite=${SUITE:-published}
-  required=${REQUIRE:-}
-  required=${required//[[:space:]]/}
-  without=${WITHOUT:-}
-  without=${without//[[:space:]]/}
-  max_seconds=${TIMEOUT:-60}
-  [ -n "${LAB:-}" ] || fail "LAB isn't set; expected the name of a lab, such as zab"
-  [[ $LAB$suite != *[!A-Za-z0-9._-]* ]] ||
-    fail "LAB is $LAB and SUITE is $suite; expected plain names, such as zab and published"
+  trim lab "${LAB:-}"
+  trim suite "${SUITE:-}"
+  trim max_seconds "${TIMEOUT:-}"
+  : "${suite:=published}" "${max_seconds:=60}"
+  required=$(print_list "${REQUIRE:-}")
+  without=$(print_list "${WITHOUT:-}")
+  [ -n "${lab:-}" ] || fail "LAB isn't set; expected the name of a lab, such as zab"
+  [[ $lab$suite != *[!A-Za-z0-9._-]* ]] ||
+    fail "LAB is $lab and SUITE is $suite; expected plain names, such as zab and published"
   [[ $required != *[!a-z,-]* ]] || fail "REQUIRE is $required; expected names, such as dump,digests"
   [[ $without != *[!a-z,-]* ]] || fail "WITHOUT is $without; expected names, such as dump,outage"
   [[ $max_seconds =~ ^[1-9][0-9]{0,8}$ ]] ||
     fail "TIMEOUT is $max_seconds; expected whole seconds, such as 60"
-  case $LAB in
+  case $lab in
     zab | raft | paxos | kv) max_mib=64 ;;
     *) max_mib=256 ;;
   esac
@@ -223,12 +239,24 @@ quote_file() {
   printf %s "$1"
 }
 
+# set_program COMMAND: sets `program` to the command without the white space, line
+# continuation or comments at its end, which would hide the arguments.
+set_program() {
+  local breaks=$'\r\n' last_line
+  local form="^[[:space:]]*(([\\].|[^\\])*([\\][^$breaks]|[^[:space:]\\]))"
+  [[ $1 =~ $form ]] || fail 'PROGRAM is blank or a comment; expected a command, such as ./zabctl'
+  program=$(quote_file "${BASH_REMATCH[1]}")
+  last_line=${program##*$'\n'}
+  # Only a comment can hide a stray parenthesis from the shell.
+  if [[ $last_line == *'#'* ]] && sh -n -c "$program )" 2>/dev/null; then
+    set_program "${program%'#'*}"
+  fi
+}
+
 # Sets `program`, a command for sh.
 read_program() {
   local word words=()
-  [[ ${PROGRAM:-} =~ [^[:space:]](.*[^[:space:]])? ]] ||
-    fail 'PROGRAM is blank; expected a command, such as ./zabctl'
-  program=$(quote_file "${BASH_REMATCH[0]}")
+  set_program "${PROGRAM:-}"
   sh -n -c "$program" 2>/dev/null && return
   # PROGRAM isn't valid shell syntax, so treat it as plain words.
   for word in $PROGRAM; do
@@ -703,7 +731,7 @@ ask() {
 # post QUERY FILE...: posts files from the work folder, and sets `verdict`.
 post() {
   local file form=(-F ":protocol=$PROTOCOL")
-  local path="/v1/labs/$LAB/suites/$suite/verify?$1${required:+&require=$required}"
+  local path="/v1/labs/$lab/suites/$suite/verify?$1${required:+&require=$required}"
   local pattern='[Aa]ssay-[Vv]erdict: (pending|match|mismatch|trouble)[[:space:]]'
   path+=${without:+&without=$without}
   for file in program "${@:2}"; do
@@ -872,7 +900,7 @@ main() {
   done
   make_work_folder
   start_watcher
-  say "running the $suite suite for $LAB"
+  say "running the $suite suite for $lab"
   for report in text=- "$@"; do
     write_report "${report%%=*}" "${report#*=}"
   done

@@ -176,6 +176,20 @@ describe.concurrent("exam.sh", () => {
     expect(`${readFileSync(join(cwd, "used"), "utf8").trim()} ${stdout}`).toMatch(printed);
   });
 
+  test("ignores white space around its variables, and passes them all on", async () => {
+    const cwd = repository({ package: file, program: name });
+    const settings = { ASSAY: ` ${file}\n`, LAB: "zab\r\n", SUITE: "published\n", TIMEOUT: "1\n" };
+    const env = { ...COMPILE_CACHE_ENV, ...STRICT_NPM, ...settings };
+    const lists = { PROGRAM: "true", REQUIRE: "dump\ndigests\n", WITHOUT: "outage\ndigests\n" };
+    const [conflict, slow] = await Promise.all(
+      [lists, { PROGRAM: "sleep 600; true\n" }].map((more) =>
+        run("sh", [script], { cwd, env: { ...env, ...more } }),
+      ),
+    );
+    expect(conflict.stderr).toContain("can't both require digests and leave it out");
+    expect(slow.stdout).toContain("didn't finish within 1 s");
+  });
+
   testRows<[string, NodeJS.Signals, string]>(2, [
     ["sh", "SIGTERM", "script"],
     ["bash --posix", "SIGINT", "group"],

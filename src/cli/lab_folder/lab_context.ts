@@ -19,7 +19,7 @@ import {
   readCommandLine,
 } from "../options.ts";
 import { isOldReport } from "../output_files/recognise_report.ts";
-import { quoteProgram } from "../program/program_command.ts";
+import { quoteProgram, requireCommand } from "../program/program_command.ts";
 import { type ProgramSettings, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { type Invocation, UsageError, warn } from "../usage.ts";
@@ -73,7 +73,10 @@ export async function createLabContext(
   const flagSettings = settingsOf(commandLine, { cases });
   const typed = commandLine.text("reference");
   const withAllFlags = { ...flagSettings, without: [] };
-  const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), withAllFlags);
+  const reference =
+    typed === undefined
+      ? null
+      : new UserProgram(quoteProgram(requireCommand("--reference", typed)), withAllFlags);
   printLabWarnings(folder, lab);
   const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.

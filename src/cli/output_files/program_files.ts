@@ -1,7 +1,7 @@
 import { delimiter, join } from "node:path";
 import { OpenQuoteError, splitWords } from "../../base/text/split_words.ts";
 import { isFile } from "../files.ts";
-import { quoteProgram } from "../program/program_command.ts";
+import { bareCommand, quoteProgram } from "../program/program_command.ts";
 
 /**
  * Matches a quoted string, or a run of characters without spaces, shell operators, `=` or brackets.
@@ -25,7 +25,7 @@ export function findPathsIn(command: string): string[] {
  * Like {@link findPathsIn}, but adds the executable, which may contain spaces or be on the PATH.
  */
 export function findProgramPaths(command: string): string[] {
-  const [executable = ""] = splitLeniently(quoteProgram(command));
+  const [executable = ""] = splitLeniently(quoteProgram(bareCommand(command)));
   return [findOnPath(executable) ?? executable, ...findPathsIn(command)];
 }
 

@@ -9,14 +9,41 @@ import {
 } from "../../recorded/input_command.ts";
 import { isFile, isFolder } from "../files.ts";
 import { type CommandLine, requireText } from "../options.ts";
+import { UsageError } from "../usage.ts";
 import type { Launch } from "./launcher_process.ts";
 import { findWindowsProgram, IS_WINDOWS, planWindowsLaunch } from "./windows_command.ts";
 
-/**
- * The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing.
- */
+/** The command of `--program`, ready for flags. Throws a UsageError if it is missing. */
 export function programOf(commandLine: CommandLine): string {
-  return quoteProgram(requireText(commandLine, "program", "the command that runs your program"));
+  const typed = requireText(commandLine, "program", "the command that runs your program");
+  return quoteProgram(requireCommand("--program", typed));
+}
+
+/** Like {@link bareCommand}, but throws a UsageError if nothing is left to run. */
+export function requireCommand(option: string, typed: string): string {
+  const command = bareCommand(typed);
+  if (command === "") throw new UsageError(`${option} is empty or a comment; expected a command`);
+  return command;
+}
+
+/**
+ * Drops the white space and comments at the end of a command, which would hide the flags that are
+ * appended to it. post_dumps.sh does the same.
+ */
+export function bareCommand(typed: string): string {
+  if (IS_WINDOWS) return typed.trim();
+  const command = trimCommand(typed);
+  const hashAt = command.lastIndexOf("#");
+  // Only a comment can hide a stray parenthesis from the shell.
+  const endsInComment =
+    hashAt > command.lastIndexOf("\n") && shellSyntaxError(`${quoteProgram(command)} )`) === null;
+  return endsInComment ? bareCommand(command.slice(0, hashAt)) : command;
+}
+
+/** Drops surrounding white space and a final line continuation, but not an escaped space. */
+function trimCommand(typed: string): string {
+  const last = [...typed.matchAll(/\\[^\r\n]|[^\s\\]/g)].at(-1);
+  return last === undefined ? "" : typed.slice(0, last.index + last[0].length).trimStart();
 }
 
 /**
@@ -47,7 +74,8 @@ export function withPaths(command: string, paths: PlaceholderPaths = {}): string
 /** Decides how to start a command with `args` on this system. */
 export function planLaunch(command: string, args = "", paths: PlaceholderPaths = {}): Launch {
   if (IS_WINDOWS) return planWindowsLaunch(command, args, paths);
-  const line = `${withPaths(command, paths)} ${args}`;
+  // Without flags, add nothing: a here-document's last line must stay as it is.
+  const line = withPaths(command, paths) + (args === "" ? "" : ` ${args}`);
   return { words: plainWords(line), line };
 }
 

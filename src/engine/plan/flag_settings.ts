@@ -21,7 +21,9 @@ export function readFlagSettings(
 ): FlagSettings {
   const known = "parameters" in lab ? namesInBuiltInLab(lab) : namesInCustomLab(lab);
   const read = (option: Option, verb: string): string[] => {
-    const names = (valuesOf(option) ?? []).map((name) => name.trim().replace(/^--/, ""));
+    const names = (valuesOf(option) ?? [])
+      .flatMap((names) => names.trim().split(/\s+/))
+      .map((name) => name.replace(/^--/, ""));
     const unknown = names.find((name) => !known[option].includes(name))?.slice(0, 80);
     if (unknown === undefined) return [...new Set(names)];
     const hint = didYouMean(unknown, known[option], `expected one of ${known[option].join(", ")}`);

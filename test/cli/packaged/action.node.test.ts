@@ -165,6 +165,29 @@ describe.concurrent("scripts/action.sh", () => {
     };
   }
 
+  test("accepts every input as a YAML block, with comments among the programs", async () => {
+    const blocks = {
+      lab: "zab",
+      suite: "published",
+      scenario: " D",
+      programs: `# Ports\n${RIGHT}  # Rust\r\n  # ${RIGHT}\n${WRONG} # Go`,
+      program: "",
+      names: "rust\ngo",
+      cross: "true",
+      invariants: "false",
+      require: "hash\ndump",
+      without: "digests,\nevents",
+      timeout: "60",
+      "known-failing": "",
+      package: "",
+      endpoint: "",
+      "working-directory": folder,
+    };
+    const inputs = Object.entries(blocks).map(([name, value]) => [name, `${value}\n`]);
+    const { code, log } = await act(Object.fromEntries(inputs));
+    expect([code, log]).toEqual([1, expect.stringMatching(/rust.*go/)]);
+  });
+
   testRows<[string, string, number, string, string, RegExp[]]>(1, [
     ["right", RIGHT, 0, "match", "1 passed, 0 failed, 0 in trouble", [CONCLUSION]],
     [
