@@ -36,6 +36,11 @@ export class NoResponseError extends OracleError {}
  */
 export class TemporaryFolderError extends Error {}
 
+/** Whether an error means that this process, or the system, can open no more files. */
+export function isOutOfDescriptors(error: unknown): boolean {
+  return ["EMFILE", "ENFILE"].includes((error as NodeJS.ErrnoException | undefined)?.code ?? "");
+}
+
 /** Standard output was closed early, as in `assay … | head`. */
 export class BrokenPipeError extends Error {}
 

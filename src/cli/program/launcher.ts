@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -39,6 +40,10 @@ const MINIMAL_NODE_FLAGS = [
   "--v8-pool-size=1",
 ];
 
+/** How long to wait for a step that takes no time unless it has failed silently. */
+const STALL_MILLISECONDS = 5_000;
+const TICK_MILLISECONDS = 50;
+
 /** The launcher has died. */
 export class LauncherError extends Error {
   readonly stderr: string;
@@ -61,6 +66,30 @@ class Deferred<T> {
   });
 }
 
+function systemError(message: string, code?: string): Error {
+  return Object.assign(new Error(message), { code });
+}
+
+/**
+ * Awaits `step`, or else throws the result of `stalled`. Counts ticks instead of reading the time,
+ * so that being too busy to notice the step's end doesn't count as a stall.
+ */
+function unlessStalled<T>(
+  step: Promise<T>,
+  milliseconds: number,
+  stalled: () => Error,
+): Promise<T> {
+  return new Promise((resolve, reject) => {
+    let ticks = Math.ceil(milliseconds / TICK_MILLISECONDS);
+    const timer = setInterval(() => {
+      if (--ticks > 0) return;
+      clearInterval(timer);
+      reject(stalled());
+    }, TICK_MILLISECONDS);
+    step.then(resolve, reject).finally(() => clearInterval(timer));
+  });
+}
+
 /** A program's process group, streams and exit status, each resolved when it becomes known. */
 class PendingProgram {
   readonly group = new Deferred<number>();
@@ -69,7 +98,7 @@ class PendingProgram {
 
   handleEvent(event: LauncherEvent): void {
     if ("pid" in event) this.group.resolve(event.pid);
-    else if ("error" in event) this.group.reject(new Error(event.error));
+    else if ("error" in event) this.group.reject(systemError(event.error, event.errorCode));
     else this.ending.resolve(event);
   }
 }
@@ -94,17 +123,19 @@ export class StartedProgram {
   readonly ended: Promise<ProcessEnd>;
   readonly closed: Promise<ProcessEnd>;
   private readonly controls: ProgramControls;
+  private readonly giveUp: () => void;
 
   constructor(
     group: number,
     streams: readonly [Socket, Socket],
-    ended: Promise<ProcessEnd>,
+    ended: Deferred<ProcessEnd>,
     controls: ProgramControls,
   ) {
     this.group = group;
     this.controls = controls;
     [this.stdout, this.stderr] = streams;
-    this.ended = ended.then((ending) => {
+    this.giveUp = () => ended.resolve({ code: null, signal: "SIGKILL" });
+    this.ended = ended.promise.then((ending) => {
       this.ending = ending;
       return ending;
     });
@@ -121,6 +152,8 @@ export class StartedProgram {
     // Close the streams, which a child that left the group could otherwise hold open forever.
     this.stdout.destroy();
     this.stderr.destroy();
+    // A program that runs as another user, or hangs in the kernel, survives the signal.
+    if (this.ending === null) setTimeout(this.giveUp, STALL_MILLISECONDS).unref();
   }
 
   /** Frees the program's resources. Call this once its result is known. */
@@ -138,6 +171,7 @@ export function abortPrograms(programs: readonly StartedProgram[]): void {
 
 class Launcher {
   private readonly child: ChildProcess;
+  private readonly folder: string;
   private readonly pipes: NamedPipes;
   private readonly pending = new Map<number, PendingProgram>();
   private readonly programs = new Map<number, StartedProgram>();
@@ -150,6 +184,7 @@ class Launcher {
       "assay-",
       tmpdir().length < MAX_FOLDER_LENGTH ? tmpdir() : "/tmp",
     );
+    this.folder = folder;
     this.pipes = new NamedPipes(folder);
     const address = IS_WINDOWS ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, "programs");
     createServer((socket) => this.accept(socket))
@@ -178,7 +213,8 @@ class Launcher {
     launch: Launch,
     env: NodeJS.ProcessEnv,
     cwd: string,
-    stdin?: string,
+    stdin: string | undefined,
+    timeoutMilliseconds: number,
   ): Promise<StartedProgram> {
     const id = ++this.lastId;
     const pending = new PendingProgram();
@@ -196,21 +232,31 @@ class Launcher {
       for (const _ of pending.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
       this.send({ id, ...launch, cwd, env, stdin, pipes });
-      const group = await pending.group.promise;
+      const group = await unlessStalled(
+        pending.group.promise,
+        timeoutMilliseconds + STALL_MILLISECONDS,
+        () => new Error("it didn't start within the time limit"),
+      );
+      const kill = () =>
+        IS_WINDOWS ? this.send({ kill: id }) : processGroups.signalGroup(group, "SIGKILL");
       for (const stream of pending.streams) {
         const pipe = unread.shift();
         if (pipe) stream.resolve(pipe.read());
       }
       const [stdout, stderr] = pending.streams;
-      const streams = [await stdout.promise, await stderr.promise] as const;
-      const kill = () =>
-        IS_WINDOWS ? this.send({ kill: id }) : processGroups.signalGroup(group, "SIGKILL");
-      const program = new StartedProgram(group, streams, pending.ending.promise, { kill, forget });
+      const connected = Promise.all([stdout.promise, stderr.promise]);
+      const streams = await unlessStalled(connected, STALL_MILLISECONDS, () => {
+        kill();
+        // Node silently drops a connection if it has no descriptor for it.
+        return systemError("a connection was lost", "EMFILE");
+      });
+      const program = new StartedProgram(group, streams, pending.ending, { kill, forget });
       this.programs.set(id, program);
       if (id <= this.lastCancelledId) abortPrograms([program]);
       return program;
     } catch (error) {
       for (const pipe of unread) pipe?.discard();
+      for (const { promise } of pending.streams) void promise.then((stream) => stream.destroy());
       forget();
       throw error;
     }
@@ -222,7 +268,8 @@ class Launcher {
   }
 
   private send(order: LauncherOrder): void {
-    this.child.send(order);
+    // The method is missing if the launcher couldn't be spawned, which `watchForExit` reports.
+    this.child.send?.(order);
   }
 
   /** If the launcher dies, fails its programs with its stderr. */
@@ -259,6 +306,7 @@ class Launcher {
 
   private end(error: Error): void {
     if (current === this) current = null;
+    rmSync(this.folder, { recursive: true, force: true });
     // Kill all programs, since their exits would never be reported without the launcher.
     for (const program of this.programs.values()) program.launcherError = error;
     this.killAll();
@@ -281,10 +329,11 @@ export async function startProgram(
   env: NodeJS.ProcessEnv,
   cwd = process.cwd(),
   stdin?: string,
+  timeoutMilliseconds = Number.POSITIVE_INFINITY,
 ): Promise<StartedProgram> {
   if (isStopped) throw new InterruptedError();
   current ??= new Launcher();
-  return current.start(launch, env, cwd, stdin);
+  return current.start(launch, env, cwd, stdin, timeoutMilliseconds);
 }
 
 /**
@@ -294,6 +343,10 @@ export async function startProgram(
 export function stopPrograms(): void {
   isStopped = true;
   current?.killAll();
+}
+
+export function areProgramsStopped(): boolean {
+  return isStopped;
 }
 
 export function allowPrograms(): void {

@@ -28,7 +28,7 @@ export type LauncherOrder = LaunchRequest | { readonly kill: number } | { readon
 /** The launcher's message that a program has started, failed to start, or exited. */
 export type LauncherEvent = { readonly id: number } & (
   | { readonly pid: number }
-  | { readonly error: string }
+  | { readonly error: string; readonly errorCode: string | undefined }
   | { readonly code: number | null; readonly signal: NodeJS.Signals | null }
 );
 
@@ -56,6 +56,8 @@ export function runLauncher(
   const send = (event: LauncherEvent): void => {
     if (process.connected) process.send?.(event);
   };
+  const sendError = (id: number, { message, code }: NodeJS.ErrnoException): void =>
+    send({ id, error: message, errorCode: code });
   const connection = (header: string): Promise<Socket> =>
     new Promise((resolve, reject) => {
       const socket = connect(address).on("error", reject);
@@ -95,7 +97,7 @@ export function runLauncher(
         cwd,
         env,
       });
-      child.on("error", ({ message }) => send({ id, error: message }));
+      child.on("error", (error) => sendError(id, error));
       // Windows gives a killed process the exit code 1, which would look like a rejection.
       child.on("exit", (code, signal) =>
         send(killed.has(child) ? { id, code: null, signal: "SIGKILL" } : { id, code, signal }),
@@ -116,7 +118,7 @@ export function runLauncher(
   process.on("message", (message: LauncherOrder) => {
     if ("ended" in message) children.delete(message.ended);
     else if ("kill" in message) kill(children.get(message.kill));
-    else start(message).catch((error) => send({ id: message.id, error: String(error) }));
+    else start(message).catch((error) => sendError(message.id, error));
   });
   process.on("disconnect", () => {
     rmSync(folder, { recursive: true, force: true });

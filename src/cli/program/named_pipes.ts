@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { closeSync, constants, openSync, rmSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
+import { isOutOfDescriptors } from "../usage.ts";
 
 /**
  * A named pipe for one stream of one program. It is open for reading, so a writer doesn't have to
@@ -59,7 +60,9 @@ export class NamedPipes {
   take(): NamedPipe | null {
     if (this.unused.length === 0 && this.isPossible) {
       const paths = Array.from({ length: BATCH }, () => join(this.folder, `pipe-${this.made++}`));
-      this.isPossible = spawnSync("mkfifo", paths, { stdio: "ignore" }).status === 0;
+      const { status, error } = spawnSync("mkfifo", paths, { stdio: "ignore" });
+      if (isOutOfDescriptors(error)) throw error;
+      this.isPossible = status === 0;
       if (this.isPossible) this.unused.push(...paths);
     }
     const path = this.unused.pop();

@@ -2,7 +2,8 @@ import { chmodSync } from "node:fs";
 import { expect, test } from "vitest";
 import { startProgram } from "../../../src/cli/program/launcher.ts";
 import { plainWords, planLaunch } from "../../../src/cli/program/program_command.ts";
-import { ROOT, run, temporaryFolder, write } from "../support.ts";
+import { testRows } from "../../support/deep.ts";
+import { BIN_COMMAND, ROOT, run, temporaryFolder, write } from "../support.ts";
 
 /** program.node.test.ts covers reading a program's output and stopping it. */
 
@@ -69,6 +70,19 @@ test("a launcher that dies during a run isn't reported as the program's crash", 
     { kind: "not-started", message: expect.stringContaining("launcher was killed by SIGKILL") },
     "output",
   ]);
+});
+
+testRows<[string, string]>(1, [
+  ["named pipes", "$PATH"],
+  ["sockets, for lack of mkfifo", "/nowhere"],
+])("an exam that runs out of descriptors for %s suggests fewer jobs", async (_, path) => {
+  const exam = "exam --lab zab --suite basic --jobs 40 --program true";
+  expect(
+    await run("sh", ["-c", `ulimit -n 50; PATH=${path} ${BIN_COMMAND} ${exam}`]),
+  ).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("too many open files; use a lower --jobs"),
+  });
 });
 
 test.each([

@@ -219,6 +219,13 @@ describe("a program whose output is read while it runs", () => {
     expect(bytes).toBe(3_000_000);
   });
 
+  test("times out if it prints without end, although it is always waiting for the reader", async () => {
+    stopClock();
+    const read = async () => void vi.advanceTimersByTime(HOUR);
+    const result = await runProgram(timed("yes #", HOUR), "", read);
+    expect(result).toMatchObject({ trouble: { kind: "timed-out" } });
+  });
+
   test("is ended if the reader throws", async () => {
     const refuse = async () => Promise.reject(new Error("no more"));
     await expect(runProgram(timed("yes #"), "", refuse)).rejects.toThrow("no more");
