@@ -20,9 +20,6 @@ import type { TimedProgram } from "./program.ts";
 import { runProgram, type Sink } from "./program.ts";
 import { ProgramFailure } from "./program_feed.ts";
 
-/** An upper bound on the length of a well-formed digest line. */
-const MAX_LINE_BYTES = 80;
-
 /**
  * Compares a program's digests with the expected ones while it prints them, so a run may have any
  * length.
@@ -112,33 +109,20 @@ class DigestStream {
    * needn't be parsed.
    */
   async buffer(expected_sha256: string | null): Promise<Feed> {
-    const unparsed: Uint8Array[] = [];
-    const chunks: Uint8Array[] = [];
-    const parse = (): void => {
-      for (const chunk of unparsed.splice(0)) chunks.push(this.hashed(this.digests.push(chunk)));
-    };
-    const asPrinted = createHash("sha256");
-    let size = 0;
-    await this.run(async (chunk) => {
-      asPrinted.update(chunk);
-      unparsed.push(chunk);
-      size += chunk.length;
-      // Parse oversized output now. That drops what isn't a digest, so endless output can't fill
-      // the memory.
-      if (size > this.scenario.steps * MAX_LINE_BYTES) parse();
-    });
-    if (asPrinted.digest("hex") === expected_sha256) {
+    const { stdout } = await this.run(LIMITS.body_bytes);
+    if (createHash("sha256").update(stdout).digest("hex") === expected_sha256) {
       this.sha256 = expected_sha256;
-      return (push) => push(Buffer.concat(unparsed));
+      return (push) => push(stdout);
     }
-    parse();
-    chunks.push(this.finish());
-    return (push) => push(Buffer.concat(chunks));
+    const lines = [this.hashed(this.digests.push(stdout)), this.finish()];
+    return (push) => push(Buffer.concat(lines));
   }
 
-  private async run(sink: Sink): Promise<void> {
-    this.execution = await runProgram(this.timed, `${this.scenario.flags} --digests`, sink);
-    if (this.execution.kind === "trouble") throw new ProgramFailure(this.execution.trouble);
+  private async run(output: number | Sink) {
+    const execution = await runProgram(this.timed, `${this.scenario.flags} --digests`, output);
+    this.execution = execution;
+    if (execution.kind === "trouble") throw new ProgramFailure(execution.trouble);
+    return execution;
   }
 
   private hashed(lines: string): Uint8Array {
