@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { type Dirent, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { lstatSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
 import { type FilePattern, matchesAny } from "../recorded/file_pattern.ts";
@@ -13,6 +13,7 @@ import {
 } from "../recorded/lab_files.ts";
 import { isMetadataFile, isMetadataRequested } from "../recorded/metadata_files.ts";
 import { CASES_FILE, isLfsPointer } from "../recorded/recorded_lab.ts";
+import { EntryError, type FolderEntry, walkFolder } from "./walk_folder.ts";
 
 /** Lower size limits for parsed files, since parsing takes many times a file's size in memory. */
 const PARSED_BYTES = new Map<string, number>([
@@ -78,34 +79,22 @@ function listFiles(
   const brokenLinks: string[] = [];
   const reaches = (all: readonly FilePattern[], path: string) =>
     all.some((pattern) => pattern.reaches(path));
-
-  /** `above` has the real paths of the ancestor folders, to detect symlink cycles. */
-  const visitFolder = (prefix: string, above: readonly string[]): void => {
-    options.onRead?.(prefix);
-    const real = withReadErrors(prefix, () => realpathSync(root + prefix));
-    if (above.includes(real)) return;
-    const ancestors = [...above, real];
-    for (const entry of withReadErrors(prefix, () => readdirSync(real, { withFileTypes: true }))) {
-      entries.add(prefix + entry.name);
-      visit(prefix + entry.name, entry, ancestors);
+  const enters = ({ path, isLink }: FolderEntry) =>
+    reaches(patterns, path) || (!isLink && reaches(loosened, path));
+  try {
+    for (const { path, kind, isLink } of walkFolder(root, { enters, onRead: options.onRead })) {
+      entries.add(path);
+      const isFolder = kind === "folder" || kind === "cycle";
+      const isFound = isFolder ? reaches(patterns, path) : matchesAny(patterns, path);
+      if (isFound && isLink && kind !== "broken") checkLink(root, path);
+      if (isFolder) continue;
+      if (isFound) paths.push(path);
+      else if (kind === "broken" && reaches(patterns, path)) brokenLinks.push(path);
+      else if (matchesAny(loosened, path)) nearMisses.push(path);
     }
-  };
-  const visit = (path: string, entry: Dirent, above: readonly string[]): void => {
-    const isLink = entry.isSymbolicLink();
-    if (isLink) options.onRead?.(path);
-    const target = isLink
-      ? withReadErrors(path, () => statSync(root + path, MAY_BE_ABSENT))
-      : entry;
-    const isFolder = target?.isDirectory();
-    const isFound = isFolder ? reaches(patterns, path) : matchesAny(patterns, path);
-    if (isFound && isLink && target) checkLink(root, path);
-    if (isFolder) {
-      if (isFound || (!isLink && reaches(loosened, path))) visitFolder(`${path}/`, above);
-    } else if (isFound) paths.push(path);
-    else if (target === undefined && reaches(patterns, path)) brokenLinks.push(path);
-    else if (matchesAny(loosened, path)) nearMisses.push(path);
-  };
-  visitFolder("", []);
+  } catch (error) {
+    throw error instanceof EntryError ? readError(error.path, error.message) : error;
+  }
   const isMetadata = (path: string) =>
     isMetadataFile(path, entries) && !isMetadataRequested(patterns, path);
   return {

@@ -1,27 +1,34 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { LIMITS } from "../base/limits.ts";
+import type { Work } from "../base/work.ts";
+import { EntryError, walkFolder, withEntryErrors } from "../build/walk_folder.ts";
+import { CYCLE, readRegularFile } from "./files.ts";
 
 /**
  * Reads a folder as one dump: its files, each after a line with its name and size. Returns null if
- * they exceed the limit on a dump's size.
+ * they exceed the limit on a dump's size. Throws an EntryError for an unusable link or file.
  */
-export function readFolderDump(path: string): Buffer | null {
-  const files = filesIn(path);
-  const size = files.reduce((sum, file) => sum + statSync(join(path, file)).size, 0);
-  if (size > LIMITS.file_bytes) return null;
-  return Buffer.concat(
-    files.flatMap((file) => {
-      const bytes = readFileSync(join(path, file));
-      return [Buffer.from(`== ${file}, ${bytes.length} bytes\n`), bytes, Buffer.from("\n")];
-    }),
-  );
-}
-
-/** Lists a folder's files recursively, in an order that doesn't depend on the platform. */
-function filesIn(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((name) => statSync(join(folder, name)).isFile())
-    .map((name) => name.replaceAll("\\", "/"))
-    .sort((a, b) => (a < b ? -1 : 1));
+export function* readFolderDump(folder: string): Work<Buffer | null> {
+  const files: { path: string; size: number }[] = [];
+  let total = 0;
+  for (const { path, kind } of walkFolder(folder)) {
+    yield;
+    if (kind === "broken") throw new EntryError(path, "a broken link");
+    if (kind === "cycle") throw new EntryError(path, CYCLE);
+    if (kind !== "file") continue;
+    const { size } = withEntryErrors(path, () => statSync(join(folder, path)));
+    // Count the name too, because links can make a small folder list any number of empty files.
+    total += path.length + size;
+    if (total > LIMITS.file_bytes) return null;
+    files.push({ path, size });
+  }
+  const parts: Uint8Array[] = [];
+  // Sort in an order that doesn't depend on the platform.
+  for (const { path, size } of files.sort((a, b) => (a.path < b.path ? -1 : 1))) {
+    yield;
+    const bytes = withEntryErrors(path, () => readRegularFile(join(folder, path), size));
+    parts.push(Buffer.from(`== ${path}, ${bytes.length} bytes\n`), bytes, Buffer.from("\n"));
+  }
+  return Buffer.concat(parts);
 }

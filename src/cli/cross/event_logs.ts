@@ -1,14 +1,12 @@
-import { rmSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { join } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { firstDifferentLine } from "../../engine/files/first_different_line.ts";
 import { answersAsWithoutFlag } from "../../engine/verdict/unsupported_flags.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LogDifference } from "../../report/exam/exam.ts";
 import { longText } from "../long_files.ts";
+import { RunFolder } from "../program/run_folder.ts";
 import type { UserProgram } from "../program/user_program.ts";
-import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { UsageError } from "../usage.ts";
 
 /** Compares two programs' --events output as plain text. This never changes a verdict. */
@@ -41,13 +39,13 @@ export async function compareEventLogs(
   odd: LoggingProgram,
   testCase: RecordedCase,
 ): Promise<LogFindings> {
-  const folder = makeTemporaryFolder("assay-events-");
+  const folder = new RunFolder("assay-events-");
   try {
-    const oddLog = await saveLog(odd, testCase, join(folder, "odd"));
+    const oddLog = await saveLog(odd, testCase, folder.pathOf("odd"));
     const lacking = oddLog.kind === "lacking" ? [odd.name] : [];
     if (oddLog.kind === "failed") return { lacking, note: oddLog.note };
     for (const peer of peers) {
-      const peerLog = await saveLog(peer, testCase, join(folder, "peer"));
+      const peerLog = await saveLog(peer, testCase, folder.pathOf("peer"));
       if (peerLog.kind === "failed") return { lacking, note: peerLog.note };
       if (peerLog.kind === "lacking") continue;
       if (oddLog.kind === "lacking") return { lacking };
@@ -55,7 +53,7 @@ export async function compareEventLogs(
     }
     return { lacking: [...peers.slice(0, 1).map(({ name }) => name), ...lacking] };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    await folder.remove();
   }
 }
 

@@ -1,8 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
 import { hashInsteadOf } from "../../base/text/sent_instead.ts";
+import { finished } from "../../base/work.ts";
+import { EntryError } from "../../build/walk_folder.ts";
 import { checkRecordedHash } from "../../engine/check_recorded.ts";
 import { ignoredBy } from "../../recorded/recorded_lab.ts";
-import { describeReadError, isFolder, readFileDump } from "../files.ts";
+import { describeEntryError, isFolder, readFileDump } from "../files.ts";
 import { readFolderDump } from "../folder_dump.ts";
 import { REPORT_OPTIONS } from "../options.ts";
 import { checkOutputs } from "../output.ts";
@@ -54,10 +56,9 @@ function readFileOrFolder(path: string): Uint8Array {
   if (!isFolder(path)) return readFileDump(path);
   let dump: Buffer | null;
   try {
-    dump = readFolderDump(path);
+    dump = finished(readFolderDump(path));
   } catch (error) {
-    const cause = error as NodeJS.ErrnoException;
-    throw new UsageError(`${cause.path ?? path}: ${describeReadError(cause)}`);
+    throw error instanceof EntryError ? new UsageError(describeEntryError(path, error)) : error;
   }
   if (dump === null)
     throw new UsageError(`${path} exceeds the limit of ${LIMITS.file_bytes} bytes`);

@@ -1,6 +1,6 @@
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { folderFiles } from "../../build/folder_files.ts";
+import { walkFolder } from "../../build/walk_folder.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles } from "../../recorded/lab_files.ts";
 import { CASES_FILE, openRecordedLab } from "../../recorded/recorded_lab.ts";
 import { isFolder } from "../files.ts";
@@ -52,7 +52,7 @@ export async function findLabInputs(folder: string): Promise<LabInputs> {
 function listGoldenFiles(folder: string): string[] {
   const golden = join(folder, "golden");
   if (!isFolder(golden)) return [];
-  return readdirSync(golden, { recursive: true, encoding: "utf8" })
+  return Array.from(walkFolder(golden), ({ path }) => path)
     .filter((name) => GOLDEN_FILE.test(name))
     .flatMap((name) => [name, name.replace(/\.bin$/, ".txt")])
     .map((name) => join("golden", name));

@@ -1,5 +1,5 @@
-import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseKind } from "../../engine/verdict/ending.ts";
 import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
@@ -27,8 +27,6 @@ import {
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { isFolder } from "../files.ts";
-import { readFolderDump } from "../folder_dump.ts";
-import { makeTemporaryFolder } from "../temporary_folder.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { requireFreeSpace, throwIfDiskFull } from "./free_space.ts";
 import {
@@ -39,6 +37,8 @@ import {
   runProgram,
   type Sink,
 } from "./program.ts";
+import { RunFolder } from "./run_folder.ts";
+import { readWrittenDump } from "./written_dump.ts";
 
 type CaseArguments = Pick<RecordedCase, "flags"> & OutputTraits & CaseKind;
 
@@ -172,17 +172,13 @@ export class UserProgram {
     const refusal = refusalIfLeftOut(this.settings.without, flag);
     if (refusal !== null) return refusal;
     const args = joinWords(testCase.flags, flag);
-    let folder: string | undefined;
-    const temporary = (name: string): string => {
-      folder ??= makeTemporaryFolder("assay-dump-");
-      return join(folder, name);
-    };
+    const folder = new RunFolder("assay-dump-");
     try {
       const path = joinWords(this.command, args).includes(DUMP_PLACEHOLDER)
-        ? temporary(DUMP_FILE)
+        ? folder.pathOf(DUMP_FILE)
         : "";
       const program = this.command;
-      const input = testCase.input && (await provideInput(program, testCase.input, temporary));
+      const input = testCase.input && (await provideInput(program, testCase.input, folder));
       const timed = {
         ...this.settings,
         // Don't apply --without to the case's own flags, whatever they are called.
@@ -204,7 +200,7 @@ export class UserProgram {
       this.writesFolder ||= path !== "" && isFolder(path);
       if (ended.kind === "trouble" || !this.writesFile(testCase) || !read || testCase.isRejected)
         return ended;
-      const written = read(path);
+      const written = await read(path, this.settings.timeoutMilliseconds);
       return Buffer.isBuffer(written)
         ? { ...ended, stdout: written, size: written.length }
         : { kind: "trouble", trouble: written };
@@ -213,24 +209,20 @@ export class UserProgram {
       if (!(error instanceof UsageError || error instanceof OracleError)) throw error;
       return { kind: "trouble", trouble: { kind: "oracle", message: error.message, stderr: "" } };
     } finally {
-      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+      await folder.remove();
     }
   }
 }
 
 /** Returns the input's path for a command: the original file if possible, else a temporary copy. */
-async function provideInput(
-  program: string,
-  input: CaseInput,
-  temporary: (name: string) => string,
-): Promise<string> {
+async function provideInput(program: string, input: CaseInput, folder: RunFolder): Promise<string> {
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
   // Check that the file exists, or the program's failure to open it would count as a rejection.
   if (!input.download && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
   if (input.download || !canSubstitutePath(program, file)) {
     const bytes = (await input.download?.read()) ?? readFileSync(file);
-    file = temporary(copyName(input));
+    file = folder.pathOf(copyName(input));
     writeFileSync(file, bytes);
   }
   return file;
@@ -242,18 +234,4 @@ export function outputFlag(after: number | null): string {
 
 function joinWords(...parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" ");
-}
-
-function readWrittenDump(path: string): Buffer | RunFailure {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) {
-    return badOutput(`the program didn't write its dump to ${DUMP_PLACEHOLDER}`);
-  }
-  const isTooLarge = stats.size > LIMITS.file_bytes;
-  const dump = stats.isDirectory() ? readFolderDump(path) : isTooLarge ? null : readFileSync(path);
-  if (dump === null) return badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
-  const isEmptyFolder = stats.isDirectory() && dump.length === 0;
-  return isEmptyFolder
-    ? badOutput(`the program wrote an empty folder to ${DUMP_PLACEHOLDER}`)
-    : dump;
 }

@@ -547,6 +547,15 @@ describe("assay diff of two folders", () => {
     expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("no such file") });
   });
 
+  test.each([".", ".."])("refuses a link to %s, which would never end", async (target) => {
+    const files = folders({ "1": GAME }, { "1": GAME }, `cycle${target.length}`);
+    for (const path of files) symlinkSync(target, join(path, "up"));
+    expect(await runCli(["diff", ...files])).toMatchObject({
+      code: 2,
+      stderr: `assay diff: ${files[0]}/up: a link to a parent folder\n`,
+    });
+  });
+
   test("refuses folders without a common file name", async () => {
     const { code, stderr } = await runCli([
       "diff",

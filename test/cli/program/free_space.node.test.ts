@@ -54,7 +54,8 @@ test.each([
 test("an error exit on a full disk doesn't count as a rejection", async () => {
   const lab = createLab({ "lab.yaml": "assay: 1\ninput: a.in\nrejected: a.in\n", "a.in": "a" });
   const args = ["exam", "--lab", lab, "--program", programWith("exit 1")];
-  expect([(await runCli(args)).code, (await runOnFullDisk(args)).code]).toEqual([0, 2]);
+  expect((await runCli(args)).stdout).toContain("1 passed");
+  expect(await runOnFullDisk(args)).toMatchObject({ code: 2, stdout: "" });
 });
 
 test("an input that can't be copied to a full disk gets the same advice", async () => {

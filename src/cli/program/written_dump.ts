@@ -1,0 +1,62 @@
+import { lstatSync, statSync } from "node:fs";
+import { setImmediate } from "node:timers/promises";
+import { LIMITS } from "../../base/limits.ts";
+import { type Work, YieldCounter } from "../../base/work.ts";
+import { EntryError, withEntryErrors } from "../../build/walk_folder.ts";
+import { badOutput } from "../../engine/verdict/outputs.ts";
+import { DUMP_PLACEHOLDER } from "../../recorded/case_output.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
+import { describeEntryError, readRegularFile } from "../files.ts";
+import { readFolderDump } from "../folder_dump.ts";
+import { isOutOfDescriptors } from "../usage.ts";
+import { areProgramsStopped } from "./launcher.ts";
+
+/** The work of listing or reading one entry of a folder. */
+const ENTRY_UNITS = 100;
+
+/**
+ * Reads the file or folder that a program left at {dump}. Gives up after the time limit or a
+ * signal, because links can make a small folder take for ever to list.
+ */
+export async function readWrittenDump(
+  path: string,
+  timeoutMilliseconds: number,
+): Promise<Buffer | RunFailure> {
+  const work = readFileOrFolder(path);
+  const counter = new YieldCounter();
+  const deadline = performance.now() + timeoutMilliseconds;
+  try {
+    for (;;) {
+      const { done, value } = work.next();
+      if (done) return value ?? badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
+      if (!counter.shouldYieldAfter(ENTRY_UNITS)) continue;
+      await setImmediate();
+      if (performance.now() < deadline && !areProgramsStopped()) continue;
+      const message = `the folder at ${DUMP_PLACEHOLDER} wasn't read within ${timeoutMilliseconds / 1000} s; use --timeout to raise the limit`;
+      return { kind: "timed-out", message, stderr: "" };
+    }
+  } catch (error) {
+    if (!(error instanceof EntryError)) throw error;
+    if (isOutOfDescriptors(error.cause)) throw error.cause;
+    return badOutput(describeEntryError(DUMP_PLACEHOLDER, error));
+  }
+}
+
+/** Returns null if the dump is too large. */
+function* readFileOrFolder(path: string): Work<Buffer | RunFailure | null> {
+  if (withEntryErrors("", () => lstatSync(path, { throwIfNoEntry: false })) === undefined) {
+    return badOutput(`the program didn't write its dump to ${DUMP_PLACEHOLDER}`);
+  }
+  const stats = withEntryErrors("", () => statSync(path));
+  if (stats.isDirectory()) {
+    const dump = yield* readFolderDump(path);
+    return dump?.length === 0
+      ? badOutput(`the program wrote an empty folder to ${DUMP_PLACEHOLDER}`)
+      : dump;
+  }
+  if (!stats.isFile()) {
+    return badOutput(`${DUMP_PLACEHOLDER} is a pipe, socket or device; expected a file or folder`);
+  }
+  if (stats.size > LIMITS.file_bytes) return null;
+  return withEntryErrors("", () => readRegularFile(path, stats.size));
+}
