@@ -1,5 +1,4 @@
 import { plural } from "../../base/text/plural.ts";
-import { shellWord } from "../../base/text/shell_word.ts";
 import { stateDifference } from "../../engine/files/compare_states.ts";
 import { ignoresNothing } from "../../engine/lab_settings.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
@@ -23,7 +22,7 @@ import {
 } from "../../report/text_parts/block.ts";
 import { type Paint, paragraphs, verdictLine } from "../../report/text_parts/labelled.ts";
 import { folderCommand, referenceToBisect } from "../../report/text_parts/local_commands.ts";
-import { visible } from "../../report/text_parts/visible.ts";
+import { visible, visibleWord } from "../../report/text_parts/visible.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
@@ -72,7 +71,7 @@ async function bisectByDigests(
   const { without } = program.settings;
   const known = recordingProgram(lab.manifest?.program);
   const example =
-    known === null || known === program.command ? "" : `, such as ${shellWord(known)}`;
+    known === null || known === program.command ? "" : `, such as ${visibleWord(known)}`;
   const missing = without.includes("dump-after")
     ? "--without excludes --dump-after"
     : `missing --reference; expected the reference program${example}`;
@@ -179,7 +178,7 @@ function digestMismatchResult(command: string, { step, expected, actual }: Diges
   const blocks = [
     block("expected", visible(expected)),
     block("actual", visible(actual)),
-    block("rerun", visible(command)),
+    block("rerun", command),
     block(
       "next",
       prose(

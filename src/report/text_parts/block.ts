@@ -8,7 +8,7 @@ import {
   type Tone,
   UNPAINTED,
 } from "./labelled.ts";
-import { visible } from "./visible.ts";
+import { visible, visibleCommand } from "./visible.ts";
 
 /** A label and its lines: the unit that text, Markdown, HTML and the web UI all render. */
 export interface Block {
@@ -64,14 +64,18 @@ export function proseAround(...parts: readonly string[]): ProseLine {
   return { parts };
 }
 
+/** The labels under which every plain string is a shell command. */
+const COMMAND_LABELS = ["rerun", "shown by"];
+
 /** Creates a block, skipping null and undefined lines. */
 export function block(
   label: string,
   ...content: readonly (BlockLine | readonly BlockLine[] | null | undefined)[]
 ): Block {
+  const verbatim = (line: string) => (COMMAND_LABELS.includes(label) ? visibleCommand(line) : line);
   const lineParts = content
     .flatMap((lines) => lines ?? [])
-    .map((line) => (typeof line === "string" ? ["", line] : line.parts));
+    .map((line) => (typeof line === "string" ? ["", verbatim(line)] : line.parts));
   return { label, lines: lineParts.map((parts) => parts.join("")), lineParts };
 }
 

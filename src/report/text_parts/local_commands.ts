@@ -1,9 +1,8 @@
-import { shellWord } from "../../base/text/shell_word.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
-import { visible } from "./visible.ts";
+import { visibleCommand, visibleWord } from "./visible.ts";
 
 /** The default port of `assay serve`. */
 export const DEFAULT_PORT = 8787;
@@ -81,7 +80,7 @@ export function mayAddCases({ required = [] }: RunSettings): boolean {
  * it would be parsed as an option.
  */
 export function quotedOption(name: string, value: string): string {
-  return `--${name}${value.startsWith("-") ? "=" : " "}${shellWord(visible(value))}`;
+  return `--${name}${value.startsWith("-") ? "=" : " "}${visibleWord(value)}`;
 }
 
 /** The `suite` of the exam that `assay bisect` writes. */
@@ -130,6 +129,7 @@ export function folderCommand(
     ...ignored.map((field) => ["ignore", field]),
     ...others.map(({ name, value }) => [name, value]),
   ].map(([option = "", value = ""]) => quotedOption(option, value));
-  const end = flags === null ? "" : ` -- ${visible(flags)}`.trimEnd();
-  return `${assay} ${name} ${[...options, ...more].join(" ")}${settingsOptions(settingsFor(name, exam))}${end}`;
+  const end = flags === null ? "" : ` -- ${flags}`.trimEnd();
+  const settings = settingsOptions(settingsFor(name, exam));
+  return visibleCommand(`${assay} ${name} ${[...options, ...more].join(" ")}${settings}${end}`);
 }

@@ -1,5 +1,5 @@
 import { DUMP_FILE } from "../../recorded/case_output.ts";
-import { shorten, visible } from "./visible.ts";
+import { shorten, visible, visibleCommand } from "./visible.ts";
 
 /**
  * Prepares a program's command for a person to paste. JSON has the command as Assay ran it, which
@@ -9,8 +9,11 @@ import { shorten, visible } from "./visible.ts";
 /** Enough for a command line with every flag, but not for a long table of outages. */
 const COMMAND_LENGTH = 4000;
 
+/** Comments out a truncated command, which could write to another file than the whole one. */
 export function formatCommand(command: string): string {
-  return visible(shorten(command, COMMAND_LENGTH));
+  return command.length <= COMMAND_LENGTH
+    ? visibleCommand(command)
+    : `# truncated: ${visible(shorten(command, COMMAND_LENGTH))}`;
 }
 
 /** A dump flag that ends a command, or either half of the check for uninitialised memory. */
@@ -18,7 +21,8 @@ const DUMP_FLAG = / --dump(-after \d+)?(?=\)?$|; \(export )/g;
 
 function sendDumpTo(destination: string, command: string): string {
   // A program that is given the file's name writes its dump there, even with one of these flags.
-  return command.includes(DUMP_FILE) ? command : command.replace(DUMP_FLAG, `$& ${destination}`);
+  const isGiven = command.includes(DUMP_FILE);
+  return visibleCommand(isGiven ? command : command.replace(DUMP_FLAG, `$& ${destination}`));
 }
 
 /** Redirects the command's output to a file, if that output is a dump. */

@@ -1,3 +1,5 @@
+import { shellWord } from "../../base/text/shell_word.ts";
+
 /** Invisible or misleading characters, such as controls, bidi marks and lone surrogates. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Noncharacter_Code_Point}]/gu;
 
@@ -10,14 +12,43 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Noncharacter_Code_Poi
  * `##teamcity[`. One character of each marker is escaped too.
  */
 export function visible(text: string): string {
+  return escapeUnsafe(text, (character) => {
+    const code = character.codePointAt(0) ?? 0;
+    const digits = code.toString(16);
+    return code < 0x100 ? `\\x${digits.padStart(2, "0")}` : `\\u{${digits}}`;
+  });
+}
+
+function escapeUnsafe(text: string, encode: (character: string) => string): string {
   return text
-    .replace(INVISIBLE, (character) => {
-      const code = character.codePointAt(0) ?? 0;
-      const digits = code.toString(16);
-      return code < 0x100 ? `\\x${digits.padStart(2, "0")}` : `\\u{${digits}}`;
-    })
-    .replace(/^(\s*):(?=:)/, "$1\\x3a")
-    .replace(/##(?=\w*\[)/g, "#\\x23");
+    .replace(INVISIBLE, encode)
+    .replace(/^(\s*):(?=:)/, (_, spaces) => spaces + encode(":"))
+    .replace(/##(?=\w*\[)/g, () => `#${encode("#")}`);
+}
+
+/** Like {@link visible} for a shell command, which must still run when it is pasted. */
+export function visibleCommand(command: string): string {
+  return visible(command) === command ? command : `eval ${printfWord(command)}`;
+}
+
+/** Quotes text as one shell argument that {@link visible} leaves alone. */
+export function visibleWord(text: string): string {
+  return visible(text) === text ? shellWord(text) : printfWord(text);
+}
+
+/**
+ * Spells text with printf's escapes, since dash has no `$'…'`. The shell drops final line feeds.
+ * Also escapes `!`, which older versions of bash expand here, and a `-` that would start an option.
+ */
+function printfWord(text: string): string {
+  const format = text.replace(/[\\%]/g, "$&$&").replace(/^-|['!]/g, printfEscape);
+  return `"$(printf '${escapeUnsafe(format, printfEscape)}')"`;
+}
+
+function printfEscape(character: string): string {
+  if (character === "\n") return "\\n";
+  const bytes = [...new TextEncoder().encode(character)];
+  return bytes.map((byte) => `\\${byte.toString(8).padStart(3, "0")}`).join("");
 }
 
 /**
