@@ -58,9 +58,11 @@ const HEADING = "# Generated for the tests from assay export --test. Don't edit.
 type Row = readonly (string | number)[];
 
 interface TestCase extends RecordedCase {
-  /** The expected dump and its path. Both are empty for an input that must be rejected. */
-  readonly dump: Uint8Array;
+  /** The expected dump's path; empty for an input that must be rejected. */
   readonly file: string;
+  readonly fields: readonly FieldSpan[];
+  /** The built-in scenario that gives the same dump; null unless all earlier cases have one too. */
+  readonly scenario: Scenario | null;
 }
 
 /**
@@ -69,8 +71,10 @@ interface TestCase extends RecordedCase {
 export async function offsetTable(lab: RecordedLab): Promise<string> {
   requireExactBytes(lab);
   const cases: TestCase[] = [];
-  for (const recordedCase of lab.cases) cases.push(await testCase(lab, recordedCase));
-  const builtIn = await builtInScenarios(cases);
+  for (const recordedCase of lab.cases) {
+    cases.push(await testCase(lab, recordedCase, cases.at(-1)?.scenario !== null));
+  }
+  const builtIn = cases.at(-1)?.scenario ? cases.map(({ scenario }) => scenario) : null;
   const hints = new Map<string, number>();
   const fieldRow = ({ start, end, type, path, hint }: FieldSpan): Row => {
     const hintRow = hints.get(hint) ?? hints.size + 1;
@@ -78,8 +82,8 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
     return ["field", start, end, type, path, hintRow];
   };
   const caseRows = cases.flatMap((exportedCase, i) => [
-    caseRow(exportedCase, requestOf(lab, exportedCase, builtIn?.[i])),
-    ...(exportedCase.isRejected ? [] : fieldSpans(lab.layout, exportedCase.dump).map(fieldRow)),
+    caseRow(exportedCase, requestOf(lab, exportedCase, builtIn?.[i] ?? null)),
+    ...exportedCase.fields.map(fieldRow),
   ]);
   const used = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
   const beyondCourse = cases.filter((_, i) => builtIn?.[i] && isBeyondCourse(builtIn[i]));
@@ -137,8 +141,13 @@ function requireExactBytes({ ignored, options, printsHash }: RecordedLab): void 
   );
 }
 
-async function testCase(lab: RecordedLab, recordedCase: RecordedCase): Promise<TestCase> {
-  if (recordedCase.isRejected) return { ...recordedCase, dump: new Uint8Array(0), file: "" };
+/** Reads what the table needs from a case's dump, so that only one dump is in memory at a time. */
+async function testCase(
+  lab: RecordedLab,
+  recordedCase: RecordedCase,
+  mayBeBuiltIn: boolean,
+): Promise<TestCase> {
+  if (recordedCase.isRejected) return { ...recordedCase, file: "", fields: [], scenario: null };
   const { dump, isHash } = await readGoldenDump(lab, recordedCase);
   if (isHash) {
     throw new LabFileError(
@@ -147,8 +156,9 @@ async function testCase(lab: RecordedLab, recordedCase: RecordedCase): Promise<T
   }
   return {
     ...recordedCase,
-    dump,
     file: recordedCase.expected?.path ?? goldenFile(recordedCase.name),
+    fields: fieldSpans(lab.layout, dump),
+    scenario: mayBeBuiltIn ? await builtInScenario(recordedCase.flags, dump) : null,
   };
 }
 
@@ -171,21 +181,17 @@ function encodeForUrl(text: string): string {
 }
 
 /** Builds a case's verify URL path. Prefers the built-in lab, which can diagnose causes. */
-function requestOf(lab: RecordedLab, { name }: TestCase, builtIn: Scenario | undefined): string {
-  if (builtIn === undefined) return `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(name)}`;
+function requestOf(lab: RecordedLab, { name }: TestCase, builtIn: Scenario | null): string {
+  if (builtIn === null) return `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(name)}`;
   return `${builtIn.lab.id}/verify?${builtIn.query.map((pair) => pair.join("=")).join("&")}`;
 }
 
-/** The cases as scenarios of a built-in lab. Null unless every dump matches its simulation. */
-async function builtInScenarios(cases: readonly TestCase[]): Promise<Scenario[] | null> {
-  const scenarios: Scenario[] = [];
-  for (const { flags, dump } of cases) {
-    const lab = await findLabByMagic(REGISTRY, dump)?.load();
-    const scenario = lab && knownScenario(lab, flags);
-    if (!scenario || !areEqual(dump, (await simulatedLab(lab).dumpOf(scenario)).dump)) return null;
-    scenarios.push(scenario);
-  }
-  return scenarios;
+/** A case as a scenario of a built-in lab. Null unless its dump matches the simulation. */
+async function builtInScenario(flags: string, dump: Uint8Array): Promise<Scenario | null> {
+  const lab = await findLabByMagic(REGISTRY, dump)?.load();
+  const scenario = lab && knownScenario(lab, flags);
+  if (!scenario) return null;
+  return areEqual(dump, (await simulatedLab(lab).dumpOf(scenario)).dump) ? scenario : null;
 }
 
 function oneLine(text: string): string {
