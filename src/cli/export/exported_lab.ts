@@ -17,7 +17,8 @@ import {
 } from "../../recorded/recorded_lab.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { isFile } from "../files.ts";
-import { ATTRIBUTES, ATTRIBUTES_TEXT, renderDumpForReview } from "../lab_folder/golden_folder.ts";
+import { ATTRIBUTES, ATTRIBUTES_TEXT } from "../lab_folder/golden_folder.ts";
+import { renderDumpForReview } from "../lab_folder/review_text.ts";
 import type { NewFiles } from "./new_files.ts";
 import { runbookHints } from "./runbook_hints.ts";
 

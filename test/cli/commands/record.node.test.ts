@@ -49,7 +49,7 @@ test.each([
   ["env sh 'my port.sh' cases.tsv", true],
   ["TOKEN=swordfish sh 'my port.sh'", false],
   ["sh 'my port.sh' swordfish", false],
-  ["sh 'my port.sh' # it's swordfish", false],
+  ["sh 'my port.sh' --key=swordfish", false],
 ])("the manifest stores the command %s: %s", async (program, isStored) => {
   const lab = temporaryFolder();
   write(lab, "cases.tsv", "-n\ta\n");
