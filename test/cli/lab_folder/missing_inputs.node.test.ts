@@ -71,7 +71,9 @@ test("a served lab passes no client while an input is missing", {
     await job("conformance/examples/post_dumps.sh"),
     await runCli(["exam", "--endpoint", oracle.url, "--lab=suite", "--program=cat"]),
   ];
-  const stdout = expect.stringMatching(`${REMEDY}[^]*1 passed`);
+  const stdout = expect.stringMatching(
+    `${REMEDY}[^]*1 passed, 0 failed, 0 in trouble, inputs missing`,
+  );
   expect(await examine()).toMatchObject([
     { code: 1, stdout },
     { code: 2, stdout },
