@@ -17,6 +17,7 @@ import {
 import type { OutputTraits } from "./case_output.ts";
 import { FilePattern } from "./file_pattern.ts";
 import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
+import { requireNoConflict } from "./merge_conflict.ts";
 
 /** The version of the format. Raise it when an older Assay would misread the file. */
 const FORMAT = "1";
@@ -55,6 +56,7 @@ export interface LabConfig {
 /** Parses `lab.yaml`; `text` is null for a lab without one. Throws a LabFileError with the line. */
 export function readConfig(text: string | null): LabConfig {
   if (text === null) return { patterns: null, options: {} };
+  requireNoConflict(CONFIG_FILE, text);
   try {
     const entries = readEntries(text);
     return {

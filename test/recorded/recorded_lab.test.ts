@@ -77,8 +77,10 @@ test.each([
   [
     "golden/manifest.json",
     "<<<<<<< HEAD\n{",
-    "golden/manifest.json: unresolved git merge conflict",
+    "golden/manifest.json: unresolved git merge conflict; run assay record",
   ],
+  ["cases.tsv", "-n\ta\n<<<<<<< HEAD\n=======\n", "cases.tsv:2: unresolved git merge conflict"],
+  ["lab.yaml", "assay: 1\r\n>>>>>>> side\r\n", "lab.yaml:2: unresolved git merge conflict"],
   [
     "golden/manifest.json",
     '{"assay": 1, "cases": {"a": 1}}',

@@ -1,4 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
+import { mergeManifest } from "../../recorded/merge_manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
@@ -67,7 +68,7 @@ async function recordIn(
   command: string,
   call: Invocation,
 ): Promise<number> {
-  const lab = await openLabFolder(folder);
+  const lab = await openLabFolder(folder, undefined, mergeManifest);
   if (!lab.cases.some(needsRecording)) {
     throw new UsageError(
       `${folder} has nothing to record: lab.yaml defines the expected results. Run assay exam`,
@@ -88,7 +89,12 @@ async function recordIn(
     call,
     isForced: commandLine.has("force"),
   };
-  const selected = selectCasesByPattern(all, { scenario: commandLine.text("scenario") });
+  const requested = new Set(selectCasesByPattern(all, { scenario: commandLine.text("scenario") }));
+  // Record the disputed cases even with --scenario, or one side's entry would stay unchecked.
+  const disputed = new Set(lab.manifest?.disputed);
+  const selected = all.filter(
+    (testCase) => requested.has(testCase) || disputed.has(testCase.recordedCase.name),
+  );
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
     selected.map(({ recordedCase }) => recordedCase),

@@ -7,9 +7,11 @@ import { type SuiteVerdict, summarizeTally } from "../../engine/verdict/decide_s
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { FORMER_RULES } from "../../recorded/execution_rules.ts";
-import { CONFIG_FILE } from "../../recorded/lab_files.ts";
+import { CONFIG_FILE, LabFileError } from "../../recorded/lab_files.ts";
+import { MANIFEST } from "../../recorded/manifest.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { findInputConversion } from "../../recorded/recorded_lab.ts";
+import { findInputConversion, needsRecording } from "../../recorded/recorded_lab.ts";
+import { describeCases } from "../../recorded/unrecorded_cases.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { inParallel } from "../in_parallel.ts";
 import { decideWithValidInput } from "../program/collect_case.ts";
@@ -49,6 +51,7 @@ async function runAndStore(
     golden,
     program,
   } = recorder;
+  const disputed = findDisputedCases(recorder, cases);
   const conversions = await inParallel(cases, jobs, (testCase) =>
     refuseConvertedInput(recorder, testCase),
   );
@@ -61,6 +64,10 @@ async function runAndStore(
   );
   // Identify the built-in source lab before storing, since only the old dumps may reveal it.
   const lab = await withSource(golden.lab, REGISTRY);
+  const isSettled = cases.every(
+    (testCase, i) => !disputed.has(testCase) || "change" in (recordings[i] as Recording),
+  );
+  if (!isSettled) return { recordings, notes: [UNSETTLED], isWritten: false };
   const isStored = await golden.store(program.command, changes);
   const isRenewed = await renewOffsetTable(folder, golden);
   const notes = [
@@ -71,6 +78,26 @@ async function runAndStore(
     ...notesOnPublishedHashes(lab, cases, recordings),
   ];
   return { recordings, notes, isWritten: isStored || isRenewed };
+}
+
+const UNSETTLED = `nothing was written: ${MANIFEST} keeps its merge conflict until every case that differs between its sides is recorded`;
+
+/**
+ * Finds the cases for which the sides of a merge conflict have different recordings. Throws a
+ * LabFileError unless --update names them all, so that neither side wins by itself.
+ */
+function findDisputedCases(
+  { golden, mayChange, call }: Recorder,
+  cases: readonly RecordedCase[],
+): ReadonlySet<RecordedCase> {
+  const names = new Set(golden.lab.manifest?.disputed);
+  const disputed = cases.filter((testCase) => needsRecording(testCase) && names.has(testCase.name));
+  const unnamed = disputed.filter((testCase) => !mayChange(testCase));
+  if (unnamed.length === 0) return new Set(disputed);
+  const command = updateCommand(call, ...unnamed.map(({ name }) => name));
+  throw new LabFileError(
+    `${MANIFEST}: the sides of the merge conflict have different recordings of ${describeCases(unnamed)}. Nothing was written. To replace both with the program's output: ${command}`,
+  );
 }
 
 /**

@@ -1,12 +1,13 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 
-/** The user's `assay record` command, extended to replace the cases that match `glob`. */
+/** The user's `assay record` command, extended to replace the cases that match `globs`. */
 export function updateCommand(
   { assay, args }: Pick<Invocation, "assay" | "args">,
-  glob: string,
+  ...globs: readonly string[]
 ): string {
-  return [assay, "record", ...[...args, "--update", glob].map(shellWord)].join(" ");
+  const updates = globs.flatMap((glob) => ["--update", glob]);
+  return [assay, "record", ...[...args, ...updates].map(shellWord)].join(" ");
 }
 
 /** Rejects `--update` without a value. Defaulting to all cases could overwrite wanted dumps. */

@@ -1,16 +1,18 @@
 import { basename, join, resolve } from "node:path";
 import { folderFiles } from "../../build/folder_files.ts";
+import { checkRecordings } from "../../recorded/check_recordings.ts";
 import { openRecordedLab, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import { statsOf } from "../files.ts";
 
-/** A lab with more files than this is checked once a second, not for each request. */
+/** How many of a lab's paths are checked for each request. The rest are checked once a second. */
 const MAX_ALWAYS_CHECKED = 150;
 const CHECK_MILLISECONDS = 1_000;
 /** On some file systems, two changes within this time leave the same timestamp. */
 const TIMESTAMP_MILLISECONDS = 2_000;
 
 /**
- * A served lab. Opening it reads all inputs, so it is reopened only after a file or folder changes.
+ * A served lab. Opening it reads all inputs and recordings, so it is reopened only after a file or
+ * folder changes.
  */
 export class WatchedLab {
   readonly folder: string;
@@ -24,7 +26,8 @@ export class WatchedLab {
   private checkedAt = 0;
 
   constructor(folder: string) {
-    this.folder = folder;
+    // A checkout may delete the working directory, and create it again.
+    this.folder = resolve(folder);
   }
 
   /** Returns the lab, reopening it if needed. Throws a LabFileError if it is invalid. */
@@ -45,8 +48,11 @@ export class WatchedLab {
     times.clear();
     this.isOpening = true;
     try {
-      onRead(".");
-      return await openRecordedLab(basename(resolve(folder)), folderFiles(folder, { onRead }));
+      // Watch the folders first: git and `assay record` change them whenever they replace a file.
+      for (const path of [".", "golden"]) onRead(path);
+      const lab = await openRecordedLab(basename(folder), folderFiles(folder, { onRead }));
+      await checkRecordings(lab);
+      return lab;
     } catch (error) {
       this.opened = null;
       throw error;
@@ -58,8 +64,11 @@ export class WatchedLab {
 
   private hasChanged(): boolean {
     const isDue = performance.now() - this.checkedAt > CHECK_MILLISECONDS;
-    if (!isDue && this.times.size > MAX_ALWAYS_CHECKED) return false;
-    for (const [file, time] of this.times) if (statsOf(file)?.ctimeMs !== time) return true;
+    let count = 0;
+    for (const [file, time] of this.times) {
+      if (!isDue && count++ === MAX_ALWAYS_CHECKED) return false;
+      if (statsOf(file)?.ctimeMs !== time) return true;
+    }
     this.checkedAt = performance.now();
     return false;
   }
