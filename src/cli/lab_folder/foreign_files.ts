@@ -1,7 +1,7 @@
 import { digestText, readDigests } from "../../recorded/digest_list.ts";
 import { LabFileError, readLabText } from "../../recorded/lab_files.ts";
 import { goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
-import type { CaseChange } from "./golden_folder.ts";
+import type { CaseChange } from "./case_change.ts";
 import { renderDumpForReview } from "./review_text.ts";
 
 /**

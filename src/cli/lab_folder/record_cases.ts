@@ -17,7 +17,7 @@ import { inParallel } from "../in_parallel.ts";
 import { decideWithValidInput } from "../program/collect_case.ts";
 import { showProgress } from "../progress.ts";
 import { watchCase } from "../terminal/status_line.ts";
-import type { CaseChange } from "./golden_folder.ts";
+import type { CaseChange } from "./case_change.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";

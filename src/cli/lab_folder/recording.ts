@@ -5,7 +5,8 @@ import type { DigestsCheck, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import type { Invocation } from "../usage.ts";
-import type { CaseChange, GoldenFolder } from "./golden_folder.ts";
+import type { CaseChange } from "./case_change.ts";
+import type { GoldenFolder } from "./golden_folder.ts";
 import type { RecordedLabContext } from "./lab_context.ts";
 
 export interface Recorder {
