@@ -2,7 +2,8 @@ import { join } from "node:path";
 import { folderFiles } from "../../build/folder_files.ts";
 import { walkFolder } from "../../build/walk_folder.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles } from "../../recorded/lab_files.ts";
-import { CASES_FILE, openRecordedLab } from "../../recorded/recorded_lab.ts";
+import { mergeManifest } from "../../recorded/merge_manifest.ts";
+import { CASES_FILE, type CasesOverride, openRecordedLab } from "../../recorded/recorded_lab.ts";
 import { isFolder } from "../files.ts";
 import { PATTERN_FILE } from "../random_flags/flag_pattern.ts";
 
@@ -35,10 +36,12 @@ export async function findLabInputs(folder: string): Promise<LabInputs> {
   };
   const locate = (path: string) => join(folder, path);
   try {
-    const { cases } = await openRecordedLab(folder, watched).catch((error) => {
+    // Accept a manifest with a merge conflict, since `record` does.
+    const open = (cases?: CasesOverride) => openRecordedLab(folder, watched, cases, mergeManifest);
+    const { cases } = await open().catch((error) => {
       if (!(error instanceof LabFileError)) throw error;
       // Retry without cases: `random` and `--suite FILE` accept a lab that has none.
-      return openRecordedLab(folder, watched, () => []);
+      return open(() => []);
     });
     const flags = cases.map((testCase) => testCase.flags);
     return { files: paths.map(locate), matches: matches.map(locate), flags };

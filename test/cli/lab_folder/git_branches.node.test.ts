@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
@@ -128,6 +128,16 @@ test("a running oracle refuses a lab while its manifest is outdated", {
 
   await git("checkout main -- team");
   expect(await examine(OLD)).toMatchObject([{ code: 0 }, { code: 0 }]);
+});
+
+test("a report can't overwrite an input while the manifest has a conflict", async () => {
+  const lab = writeLab("input: t/*", { "t/a": "a" });
+  await runCli(["record", "--lab", lab, "--program=cat"]);
+  appendFileSync(join(lab, "golden/manifest.json"), "<<<<<<< HEAD\n=======\n>>>>>>> side\n");
+  const before = readFolder(lab);
+  const words = ["--program=cat", "--format=json", "--output", join(lab, "t/a")];
+  expect((await runCli(["record", "--lab", lab, ...words])).code).toBe(2);
+  expect(readFolder(lab)).toEqual(before);
 });
 
 const LFS_POINTER = "version https://git-lfs.github.com/spec/v1\n";
