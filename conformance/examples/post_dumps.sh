@@ -591,6 +591,21 @@ print_errors() {
   printf %s "$excerpt"
 }
 
+# take_dump FILE: moves a regular file at {dump} to FILE. Fails if it is too large.
+take_dump() {
+  rm -f "$1"
+  [ -f "$work/dump.bin" ] || return 0
+  if [ -L "$work/dump.bin" ]; then
+    # Copy a link's target, which may have no end, or be overwritten by the next run.
+    head -c $((max_mib * 1024 * 1024 + 1)) "$work/dump.bin" >"$1" || rm -f "$1"
+  else
+    mv "$work/dump.bin" "$1"
+  fi
+  is_too_large "$1" "$max_mib" || return 0
+  rm -f "$1"
+  return 1
+}
+
 # run NAME PERTURBATION OUTPUT :ARGUMENT...: runs the program, and prints a record of the run.
 run() {
   local word code output=$work/outputs/$1 words=("$1" "$2") dump_mark='\x7bdump\x7d'
@@ -602,12 +617,9 @@ run() {
   start_program "${words[@]}"
   code=$?
   [ $code = 0 ] || has_space || return
-  [ $code != $TIMED_OUT ] || has_hung=yes
-  if [ "$3" = file ]; then
-    rm -f "$output"
-    [ ! -f "$work/dump.bin" ] || mv "$work/dump.bin" "$output"
-  fi
-  [ ! -e "$work/dump.bin" ] || rm -r "$work/dump.bin"
+  [ "$3" != file ] || take_dump "$output" || code=$TOO_LARGE
+  [[ $code != "$TIMED_OUT" && $code != "$TOO_LARGE" ]] || has_hung=yes
+  [[ ! -e $work/dump.bin && ! -L $work/dump.bin ]] || rm -rf "$work/dump.bin"
   printf '%s\0' "$1" "$code"
   if [ -f "$output" ]; then
     unhashed+=("$1")
@@ -793,7 +805,7 @@ follow_instructions() {
   for line in "${instructions[@]}"; do
     # shellcheck disable=SC2206 # Its words have no spaces, and globbing is off.
     words=($line)
-    # After a timeout, skip the remaining runs. The oracle asks again for those it still needs.
+    # After a killed run, skip the remaining ones. The oracle asks again for those it still needs.
     [[ -z $has_hung || ! ${words[0]} =~ ^(input|run)$ ]] || continue
     case ${words[0]} in
       input) fetch_input "${words[@]:1}" ;;

@@ -49,7 +49,8 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     invariant_dump_bytes:
       "The total size of the wrong dumps checked for invariant violations in one curl job",
     compared_log_bytes: "How much of an event log `--cross` compares, from the start",
-    timed_out_cases: "Cases that can time out before an exam of a built-in lab stops",
+    timed_out_cases:
+      "Cases that can time out or write too much before an exam of a built-in lab stops",
     diagnosed_cases: "Failing cases diagnosed per exam",
     listed_differences: "Differing fields listed in a report. The rest are still counted.",
   },

@@ -8,6 +8,7 @@ import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { REPORT_FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
+import { testRows } from "../support/deep.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
 import { standIn } from "./mock_oracle.ts";
@@ -223,6 +224,22 @@ test("{input} and {dump} are replaced, whatever the temporary folder's name", as
   expect(await saving("cp {input} {dump}")).toMatchObject({ code: 0, stdout: totals(1) });
   expect(await saving("sh -c 'cat {input}' > {dump}")).toMatchObject({ code: 0 });
   expect(await saving("true {dump}")).toMatchObject({ code: 1, stdout: totals(0, 0, 1) });
+});
+
+testRows<[string, string]>(1, [
+  ["truncate -s 1T {dump}", "wrote too much"],
+  ["mkfifo {dump}", "wrote no file"],
+  ["ln -s /dev/zero {dump}", "wrote no file"],
+  ["printf a > {dump}.real; ln -s dump.bin.real {dump}", "1 passed"],
+])("the job ends after `%s`", async (PROGRAM, said) => {
+  expect((await job({ LAB: "saved", PROGRAM })).stdout).toContain(said);
+});
+
+test("endless output stops the job after five cases", { tags: "deep" }, async () => {
+  const PROGRAM = script(folder, "flood.sh", "exec yes");
+  const { stdout, stderr } = await job({ PROGRAM, SUITE: "basic" });
+  expect(stdout).toContain("0 passed, 0 failed, 5 in trouble, 35 not run");
+  expect(stderr.match(/MiB of output/g)).toHaveLength(5);
 });
 
 test("a lab may have only hashes", async () => {

@@ -9,7 +9,7 @@ import {
 import { copyName } from "../../recorded/input_cases.ts";
 import { withInputFile } from "../../recorded/input_command.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { type CaseKind, classifyRunFailure } from "../verdict/ending.ts";
+import { type CaseKind, classifyRunFailure, SHELL } from "../verdict/ending.ts";
 import type { PlannedExecution } from "../verdict/execution_plan.ts";
 import {
   badOutput,
@@ -68,7 +68,8 @@ export function toExecution(
   const ending = { code, signal: null };
   const trouble = classifyRunFailure(ending, stderr, caseKind);
   const printed = { stdout: output?.head ?? new Uint8Array(), size: output ? output.size : 0 };
-  if (trouble !== null) return { kind: "trouble", trouble, ending, ...printed };
+  const isOverlong = code === SHELL.overlong;
+  if (trouble !== null) return { kind: "trouble", trouble, ending, isOverlong, ...printed };
   if (output === null && !caseKind.isRejected) {
     const message = `the program wrote no file at ${DUMP_PLACEHOLDER} (only assay exam can read a folder there)`;
     return { kind: "trouble", trouble: badOutput(message, stderr) };

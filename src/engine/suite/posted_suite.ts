@@ -105,10 +105,10 @@ export class PostedSuite {
     return this.results.executions.has(name);
   }
 
-  /** Whether so many executions timed out that the diagnosis should stop requesting more. */
+  /** Whether the job killed so many executions that the diagnosis should stop requesting more. */
   get hasHungOften(): boolean {
     this.hungExecutions ??= [...this.results.executions.values()].filter(
-      ({ code }) => code === SHELL.timedOut,
+      ({ code }) => code === SHELL.timedOut || code === SHELL.overlong,
     ).length;
     return this.hungExecutions >= LIMITS.timed_out_cases;
   }

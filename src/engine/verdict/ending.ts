@@ -12,9 +12,15 @@ export type CaseKind = Pick<RecordedCase, "input" | "isRejected" | "rejectionCod
 export const USAGE_EXIT_CODE = 2;
 /**
  * The exit codes of `timeout` and of shells. A program killed by a signal gets 128 plus the
- * signal's number.
+ * signal's number. `overlong` is that of SIGXFSZ; the curl job also reports it for too much output.
  */
-export const SHELL = { timedOut: 124, notExecutable: 126, notFound: 127, signal: 128 };
+export const SHELL = {
+  timedOut: 124,
+  notExecutable: 126,
+  notFound: 127,
+  signal: 128,
+  overlong: 153,
+};
 const MAX_SIGNAL = 64;
 /** The exit code of a batch file whose program is missing. */
 const CMD_NOT_FOUND = 9009;
@@ -81,7 +87,7 @@ export function classifyRunFailure(
   }
   if (code === SHELL.timedOut)
     return failure("timed-out", "the program didn't finish within the time limit");
-  if (code === shellCodeOf({ code: null, signal: "SIGXFSZ" }))
+  if (code === SHELL.overlong)
     return failure("bad-output", "the program was stopped because it wrote too much");
   const expected = caseKind.isRejected ? `; ${describeRejection(end, stderr, caseKind)}` : "";
   return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);

@@ -109,7 +109,9 @@ function* followingExecutions(
 }
 
 function hasHung(result: ExecutionResult | null | undefined): boolean {
-  return result?.execution.kind === "trouble" && result.execution.trouble.kind === "timed-out";
+  const execution = result?.execution;
+  if (execution?.kind !== "trouble") return false;
+  return execution.trouble.kind === "timed-out" || execution.isOverlong === true;
 }
 
 /**

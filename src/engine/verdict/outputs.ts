@@ -26,6 +26,8 @@ export interface FailedExecution {
   /** The start and the size of whatever the program printed before it failed. */
   readonly stdout?: Uint8Array;
   readonly size?: number | null;
+  /** Whether the program was killed for writing too much. */
+  readonly isOverlong?: boolean;
 }
 
 /** Every runner keeps at least this many bytes of an output. */
@@ -82,6 +84,8 @@ export interface FailedOutput {
   readonly isExcused?: boolean;
   /** Set if an execution with an output flag failed: how it ended, without mentioning the flag. */
   readonly endingWithFlag?: string;
+  /** Whether the program was killed for writing too much. */
+  readonly isOverlong?: boolean;
 }
 
 /** An output that can't be compared, through no fault of the program. */

@@ -45,7 +45,10 @@ export function readFailedExecution(execution: FailedExecution, flag?: string): 
     const message = "the program exited with code 2 after it began its output";
     trouble = { ...trouble, kind: "crashed", message };
   }
-  const output = failedOutput(trouble, isPlainRefusal(execution));
+  const output = {
+    ...failedOutput(trouble, isPlainRefusal(execution)),
+    ...(execution.isOverlong && { isOverlong: true }),
+  };
   if (flag === undefined) return output;
   const failure = { ...trouble, message: `with ${flag}, ${trouble.message}` };
   return { ...output, failure, endingWithFlag: trouble.message };

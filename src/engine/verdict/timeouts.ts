@@ -2,8 +2,8 @@ import { LIMITS } from "../../base/limits.ts";
 import { type CaseOutputs, OUTPUT_NAMES } from "./outputs.ts";
 
 /**
- * Stops a built-in lab's exam once too many cases time out, so that a CI job still has time to
- * write its reports.
+ * Stops a built-in lab's exam once too many cases time out or write too much, so that a CI job
+ * still has time to write its reports.
  */
 export class TimeoutLimit {
   private cases = 0;
@@ -11,7 +11,8 @@ export class TimeoutLimit {
   add(outputs: CaseOutputs): void {
     const hasTimedOut = OUTPUT_NAMES.some((name) => {
       const output = outputs[name];
-      return output?.kind === "failed" && !output.isDeclined && output.failure.kind === "timed-out";
+      if (output?.kind !== "failed" || output.isDeclined) return false;
+      return output.failure.kind === "timed-out" || output.isOverlong;
     });
     if (hasTimedOut) this.cases++;
   }
@@ -21,4 +22,4 @@ export class TimeoutLimit {
   }
 }
 
-export const STOPPED_NOTE = `the exam stopped after ${LIMITS.timed_out_cases} cases timed out`;
+export const STOPPED_NOTE = `the exam stopped after ${LIMITS.timed_out_cases} cases timed out or wrote too much`;

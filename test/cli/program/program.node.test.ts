@@ -203,6 +203,7 @@ describe.concurrent("runProgram reports", () => {
         kind: "bad-output",
         message: `the program printed more than ${LIMITS.body_bytes} bytes`,
       },
+      isOverlong: true,
     });
   });
 });

@@ -6,6 +6,7 @@ import {
   planExecution,
 } from "../../../src/engine/verdict/execution_plan.ts";
 import { uncheckedOutput } from "../../../src/engine/verdict/outputs.ts";
+import { readFailedExecution } from "../../../src/engine/verdict/read_outputs.ts";
 import { TimeoutLimit } from "../../../src/engine/verdict/timeouts.ts";
 import {
   BARE_FLAGS,
@@ -135,11 +136,15 @@ test.each([
   expect(planExecution(WITH_FLAGS, name)).toEqual({ name, flags, output, isPerturbed });
 });
 
+const OVERLONG = { ...stopped("bad-output"), isOverlong: true };
+
 test.each([
   ["a timeout", { hash: failing("timed-out") }, 0, true],
   ["one timeout too few", { hash: failing("timed-out"), dump: failing("timed-out") }, 1, false],
   ["a timeout with --digests", { hash: RIGHT, digests: failing("timed-out") }, 0, true],
   ["a timeout that declines a flag", { hash: RIGHT, dump: failing("timed-out", true) }, 0, false],
+  ["too much output", { hash: readFailedExecution(OVERLONG) }, 0, true],
+  ["malformed output", { hash: failing("bad-output") }, 0, false],
   ["a crash", { hash: CRASHED }, 0, false],
 ])("only enough cases with a timeout stop an exam: %s", (_, outputs, fewer, isReached) => {
   const limit = new TimeoutLimit();
