@@ -2,7 +2,14 @@ import type { RunContext } from "../base/run_context.ts";
 import { describeFileName } from "../base/text/sent_instead.ts";
 import type { ReferenceDump } from "../labs/any_lab.ts";
 import { saveStateCommand, withDumpPath } from "../recorded/case_output.ts";
-import { copyName, inputHref, queryValue } from "../recorded/input_cases.ts";
+import { inputHref, printedCopyName, queryValue } from "../recorded/input_cases.ts";
+import {
+  chooseFileName,
+  DUMP_FILE,
+  EXPECTED_FILE,
+  findNamedFiles,
+  type NamedFiles,
+} from "../recorded/printed_files.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import type { RecordedLab } from "../recorded/recorded_lab.ts";
 import type { Report } from "../report/schema.ts";
@@ -17,9 +24,10 @@ export interface ServedCase {
   readonly testCase: RecordedCase;
 }
 
-export function formatServedCommand(testCase: RecordedCase): string {
+export function formatServedCommand(testCase: RecordedCase, named: NamedFiles): string {
   const { input } = testCase;
-  return input ? `PROGRAM < ${copyName(input)}` : `PROGRAM ${withDumpPath(testCase)}`.trimEnd();
+  if (input) return `PROGRAM < ${printedCopyName(input, named)}`;
+  return `PROGRAM ${withDumpPath(testCase, chooseFileName(DUMP_FILE, named))}`.trimEnd();
 }
 
 export function caseUrl({ origin, lab, testCase }: ServedCase, endpoint: string): string {
@@ -60,13 +68,15 @@ export async function checkServed(
 
 function commandsFor(served: ServedCase): Report["reproduce"] {
   const { origin, lab, testCase } = served;
-  const command = formatServedCommand(testCase);
+  const named = findNamedFiles([], lab.cases);
+  const dump = chooseFileName(DUMP_FILE, named);
+  const command = formatServedCommand(testCase, named);
   return {
     program: testCase.input
-      ? `curl -fsS -o ${copyName(testCase.input)} '${origin}${inputHref(lab.id, testCase.input)}' && ${command} > dump.bin`
-      : saveStateCommand("PROGRAM", testCase),
-    curl: postCommand("dump.bin", caseUrl(served, "verify")),
-    expected_dump: `curl -sS -o expected.bin '${caseUrl(served, "expected")}&format=dump'`,
+      ? `curl -fsS -o ${printedCopyName(testCase.input, named)} '${origin}${inputHref(lab.id, testCase.input)}' && ${command} > ${dump}`
+      : saveStateCommand("PROGRAM", testCase, dump),
+    curl: postCommand(dump, caseUrl(served, "verify")),
+    expected_dump: `curl -sS -o ${chooseFileName(EXPECTED_FILE, named)} '${caseUrl(served, "expected")}&format=dump'`,
     page: null,
   };
 }

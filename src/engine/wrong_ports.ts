@@ -1,10 +1,11 @@
 import { findEncodingCauses } from "../diagnose/program/encoding_causes.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
+import type { NamedFiles } from "../recorded/printed_files.ts";
 import { rankFailures } from "../report/answer/rank_failures.ts";
 import { findingDocument } from "../report/diagnosis/diagnosis_messages.ts";
 import type { Case, WrongPort } from "../report/exam/exam.ts";
 import type { FindingDocument, Report } from "../report/schema.ts";
-import { programLines } from "../report/text_parts/local_commands.ts";
+import { withProgramCommand } from "../report/text_parts/dump_commands.ts";
 import type { ScenarioOutcome } from "./choose_cause.ts";
 import { findDumpFacts, withStalledProgress } from "./dump_facts.ts";
 import { searchHashCauses } from "./exam_dump_facts.ts";
@@ -21,7 +22,7 @@ import { type VerifyContext, verify } from "./verify.ts";
 export async function findWrongPorts(
   names: readonly string[],
   results: readonly ScenarioOutcome[],
-  context: VerifyContext,
+  context: PortsContext,
 ): Promise<WrongPort[]> {
   const published = new Map(
     results.flatMap(({ scenario, result }) => (scenario.published ? [[result, scenario]] : [])),
@@ -36,11 +37,15 @@ export async function findWrongPorts(
   return ports;
 }
 
+interface PortsContext extends VerifyContext {
+  readonly namedFiles?: NamedFiles;
+}
+
 /** Tries the failed cases in the order in which the log prefers them. */
 async function explainGroup(
   names: string[],
   published: ReadonlyMap<Case, Scenario>,
-  context: VerifyContext,
+  context: PortsContext,
 ): Promise<WrongPort | null> {
   const name = names[0] as string;
   const passed = [...published].flatMap(([result, scenario]) =>
@@ -86,7 +91,7 @@ async function checkHash(
   scenario: Scenario,
   { sha256, command }: Record<"sha256" | "command", string>,
   hasDump: boolean,
-  context: VerifyContext,
+  context: PortsContext,
 ): Promise<Report> {
   const correct = await expected(scenario);
   const submission = { kind: hasDump ? "dump" : "hash", sha256 } as const;
@@ -96,8 +101,7 @@ async function checkHash(
     ({ fields } = await findDumpFacts(correct, submission, causes, context));
   }
   const report = await verify(correct, sha256, { ...context, until: "place" });
-  const reproduce = { ...report.reproduce, ...programLines(command, null) };
-  return { ...report, ...fields, reproduce };
+  return withProgramCommand({ ...report, ...fields }, command, context.namedFiles);
 }
 
 /** A port's output, unless it fails by itself, for example by hashing its dump incorrectly. */

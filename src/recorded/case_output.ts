@@ -34,8 +34,6 @@ export interface CaseCall extends OutputTraits {
 
 /** Stands for the path that the program writes its dump to, in a command or a case's flags. */
 export const DUMP_PLACEHOLDER = "{dump}";
-/** The dump file's name in printed commands. */
-export const DUMP_FILE = "dump.bin";
 
 export const OUTPUT_ADVICE =
   'if your programs don\'t support --dump, add two lines to lab.yaml: "assay: 1", then "output: stdout" if they print the dump anyway, or "output: hash" if they print only a hash';
@@ -82,7 +80,7 @@ export function printedHashOf(testCase: OutputTraits, output: Uint8Array): strin
   return /^([0-9a-f]{64})\s*$/.exec(latin1Text(output).toLowerCase())?.[1] ?? null;
 }
 
-export function withDumpPath(testCase: CaseCall, path = DUMP_FILE): string {
+export function withDumpPath(testCase: CaseCall, path: string): string {
   const { flags } = testCase;
   if (!namesDumpPath(testCase)) return flags;
   // Don't requote flags with shell syntax: an earlier version recorded them with expansion.
@@ -91,9 +89,9 @@ export function withDumpPath(testCase: CaseCall, path = DUMP_FILE): string {
   return splitWords(flags).map(replace).map(shellWord).join(" ");
 }
 
-/** Builds a command that saves a case's dump to {@link DUMP_FILE}. `program` has no placeholder. */
-export function saveStateCommand(program: string, testCase: CaseCall): string {
-  const command = `${program} ${withDumpPath(testCase)}`.trimEnd();
-  if (needsDumpFlag(program, testCase)) return dumpToFileCommand(command);
-  return writesFile(program, testCase) ? command : `${command} > ${DUMP_FILE}`;
+/** Builds a command that saves a case's dump to `file`. `program` has no placeholder. */
+export function saveStateCommand(program: string, testCase: CaseCall, file: string): string {
+  const command = `${program} ${withDumpPath(testCase, file)}`.trimEnd();
+  if (needsDumpFlag(program, testCase)) return dumpToFileCommand(command, null, file);
+  return writesFile(program, testCase) ? command : `${command} > ${file}`;
 }

@@ -10,6 +10,7 @@ import {
 } from "./lab_files.ts";
 import type { Manifest } from "./manifest.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
+import { chooseFileName, type NamedFiles } from "./printed_files.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
 export interface FoundCases {
@@ -116,6 +117,11 @@ function refuseFileList(): never {
 /** Returns a shell-safe name for a copy of an input, keeping the extension for the program. */
 export function copyName({ path }: ListedFile): string {
   return `input${/(\.\w{1,16}){1,2}$/.exec(path)?.[0] ?? ""}`;
+}
+
+/** Names the copy in a printed command, which runs among the user's files. */
+export function printedCopyName(input: ListedFile, named?: NamedFiles): string {
+  return chooseFileName(`assay-${copyName(input)}`, named);
 }
 
 /** The URL from which an oracle serves an input. */

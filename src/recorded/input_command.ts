@@ -1,5 +1,6 @@
 import { fileWord, shellWord } from "../base/text/shell_word.ts";
-import { copyName } from "./input_cases.ts";
+import { printedCopyName } from "./input_cases.ts";
+import type { NamedFiles } from "./printed_files.ts";
 import type { CaseInput } from "./read_cases.ts";
 
 /** Stands for the input's path in a command. Without it, the input goes to stdin. */
@@ -37,9 +38,9 @@ export function withPath(command: string, path: string): string {
 }
 
 /** Builds a command that the user can paste to run the program on this input. */
-export function commandWithInput(command: string, input: CaseInput): string {
+export function commandWithInput(command: string, input: CaseInput, named?: NamedFiles): string {
   const { file = input.path, download } = input;
-  const copy = copyName(input);
+  const copy = printedCopyName(input, named);
   if (download)
     return `curl -fsS -o ${copy} ${shellWord(download.url)} && ${withInputFile(command, copy)}`;
   if (canSubstitutePath(command, file)) return withInputFile(command, file);

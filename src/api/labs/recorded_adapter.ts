@@ -9,6 +9,7 @@ import { recordedDigestsReport } from "../../engine/recorded_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { chooseFileName, findNamedFiles } from "../../recorded/printed_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   createAnnotator,
@@ -169,7 +170,8 @@ function recordedRun(
   runContext: RequestRunContext,
 ): RunAdapter {
   const { id, ignored } = lab;
-  const command = formatServedCommand(testCase);
+  const named = findNamedFiles([], lab.cases);
+  const command = formatServedCommand(testCase, named);
   const served = { origin: originOf(c.req.url), lab, testCase };
   const dump = async () => {
     const expected = await withLabFileProblems(id, readGoldenDump(lab, testCase));
@@ -221,9 +223,10 @@ function recordedRun(
       const asked = resolveStepRange(run, range);
       const { text } = await readTextBody(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const { actual, part } = readSubmittedPart(text, expected, asked);
+      const file = chooseFileName("digests.txt", named);
       const report = recordedDigestsReport(lab, testCase, expected, actual, part, {
-        program: `${command} --digests${partFilter(run, asked)} > digests.txt`,
-        curl: postCommand("digests.txt", caseUrl(served, "digests/verify") + partQuery(run, asked)),
+        program: `${command} --digests${partFilter(run, asked)} > ${file}`,
+        curl: postCommand(file, caseUrl(served, "digests/verify") + partQuery(run, asked)),
       });
       return { report, text: () => recordedDigestsText(report) };
     },

@@ -6,6 +6,7 @@ import { formatServedCommand } from "../../engine/check_served.ts";
 import { givenValues } from "../../engine/files/compare_options.ts";
 import { listDeclaredFields } from "../../files/formats/kaitai/layout/declared_fields.ts";
 import { inputHref, queryValue } from "../../recorded/input_cases.ts";
+import { findNamedFiles } from "../../recorded/printed_files.ts";
 import { expectationOf, type RecordedLab } from "../../recorded/recorded_lab.ts";
 import { leftOutOf } from "../../report/exam/exam_of.ts";
 import type {
@@ -42,6 +43,7 @@ export function summarizeRecordedLab(
 /** Lists the cases that have an expected dump or hash. */
 export function recordedScenarios(recorded: RecordedLab): ScenarioDocument[] {
   const { id: lab, cases } = recorded;
+  const named = findNamedFiles([], cases);
   return cases.flatMap((testCase) => {
     const { name, input } = testCase;
     const known = expectationOf(recorded, testCase);
@@ -51,7 +53,7 @@ export function recordedScenarios(recorded: RecordedLab): ScenarioDocument[] {
       id: name,
       title: name,
       parameters: {},
-      command: formatServedCommand(testCase),
+      command: formatServedCommand(testCase, named),
       ...(input && { input: inputHref(lab, input) }),
       sha256,
       size_bytes,

@@ -2,6 +2,7 @@ import { withSource } from "../../diagnose/served/lab_source.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { requiredOutput, saveStateCommand } from "../../recorded/case_output.ts";
 import { LabFileError, type ServedLab } from "../../recorded/lab_files.ts";
+import { chooseFileName, DUMP_FILE, findNamedFiles } from "../../recorded/printed_files.ts";
 import { recordedCase } from "../../recorded/recorded_lab.ts";
 import type { ServedPreview } from "../../report/exam/lab_previews.ts";
 import type { AppContext } from "../http/app_env.ts";
@@ -56,6 +57,7 @@ async function previewOf(
     const { source } = lab;
     const all = recordedScenarios(lab);
     const program = source?.lab.program ?? empty.program;
+    const file = chooseFileName(DUMP_FILE, findNamedFiles([], lab.cases));
     return {
       ...empty,
       ...(source && { replaces: source.lab.id, program }),
@@ -66,7 +68,7 @@ async function previewOf(
         const wantsHash = size_bytes === null && requiredOutput(program, testCase) !== "dump";
         const command = wantsHash
           ? `${program} ${testCase.flags}`
-          : saveStateCommand(program, testCase);
+          : saveStateCommand(program, testCase, file);
         return { id, title: "", flags: testCase.flags, sha256, command };
       }),
     };

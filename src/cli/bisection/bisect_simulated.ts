@@ -11,13 +11,14 @@ import { dumpsOfDigest } from "../../labs/digests/dumps_of_digest.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/step_summary.ts";
-import { DUMP_FILE } from "../../recorded/case_output.ts";
+import { chooseFileName, DUMP_FILE } from "../../recorded/printed_files.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
 import { hasMoved } from "../../report/diagnosis/shift_messages.ts";
 import { type DigestsReport, describeDigestShift } from "../../report/runs/digests_report.ts";
 import { stepSummaryLines } from "../../report/runs/trace_messages.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
-import { formatScenarioCommand, withProgramCommand } from "../exam/examine_scenario.ts";
+import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
+import { formatScenarioCommand } from "../exam/examine_scenario.ts";
 import type { Checker } from "../oracles/oracles.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
 import { lacksFlag } from "../program/collect_scenario.ts";
@@ -136,10 +137,12 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   private async reportOnHash(): Promise<Report> {
-    const report = await this.target.checker.verify(this.scenario, this.hash, { until: "bugs" });
+    const { checker, namedFiles } = this.target;
+    const checked = await checker.verify(this.scenario, this.hash, { until: "bugs" });
+    const report = withProgramCommand(checked, this.command, namedFiles);
     // Only the printed hash shows this failure. `assay verify` accepts a file that holds one.
-    const commands = { command: this.command, program: `${this.command} > ${DUMP_FILE}` };
-    return { ...report, reproduce: { ...report.reproduce, ...commands } };
+    const program = `${this.command} > ${chooseFileName(DUMP_FILE, namedFiles)}`;
+    return { ...report, reproduce: { ...report.reproduce, program } };
   }
 
   private async ask(output: string): Promise<Buffer> {
@@ -223,7 +226,11 @@ export class SimulatedSteps implements SteppedCase {
     const report = await checker.verify(afterStep(scenario, String(step)), dumped.stdout, {
       until: "bugs",
     });
-    return withProgramCommand(report, formatScenarioCommand(program, scenario));
+    return withProgramCommand(
+      report,
+      formatScenarioCommand(program, scenario),
+      this.target.namedFiles,
+    );
   }
 
   /**

@@ -8,7 +8,6 @@ import { failedLine } from "../../report/exam/exam_text.ts";
 import { caseLines, formatName } from "../../report/exam/summary.ts";
 import { renderBlocks } from "../../report/text_parts/block.ts";
 import { findingLine, type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
-import { visible } from "../../report/text_parts/visible.ts";
 import { matchingCases, selectCasesByPattern } from "../exam/cases.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { type FolderLock, withFolderLock } from "../lab_folder/folder_lock.ts";
@@ -186,7 +185,7 @@ function adviceOnUpdate(
   paint: Paint,
 ): string[] {
   if (first === undefined) return [];
-  const formatUpdate = (glob: string) => `  ${visible(updateCommand(call, glob))}`;
+  const formatUpdate = (glob: string) => `  ${updateCommand(call, glob)}`;
   return [
     paint("prose", `Assay kept the old recording. To replace ${formatName(first)}:`),
     formatUpdate(first),

@@ -9,7 +9,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { computeVersions, type Versions } from "../../labs/version.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
-import { programLines } from "../../report/text_parts/local_commands.ts";
+import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
 import type { Effort } from "../effort.ts";
 import type { CommandLine } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
@@ -73,7 +73,7 @@ export function examinerOf(
         dump === null || actual.size_bytes === null
           ? await exam.checker.verify(scenario, actual.sha256, { until: "bugs" })
           : await exam.checker.verify(scenario, dump, { until: "bugs" });
-      return { ...result, report: withProgramCommand(checked, result.command) };
+      return { ...result, report: withProgramCommand(checked, result.command, exam.namedFiles) };
     },
   };
 }
@@ -95,11 +95,6 @@ function noteOnStatedHash({ expected, actual }: Report, stated: string | undefin
   return `the suite file lists ${which}, but the expected hash is ${expected.sha256}`;
 }
 
-/** Replaces the report's placeholder command with the program's real one. */
-export function withProgramCommand(report: Report, command: string): Report {
-  return { ...report, reproduce: { ...report.reproduce, ...programLines(command, report.after) } };
-}
-
 export function formatScenarioCommand(program: string, scenario: Scenario): string {
   return `${program} ${scenario.flags}`;
 }
@@ -115,7 +110,10 @@ async function collectAndCompare(
 ): Promise<ComparedOutputs> {
   const { checker, digestChecker } = exam;
   const reported = (output: GivenOutput, report: Report) =>
-    withReport(output, withProgramCommand(report, formatScenarioCommand(exam.program, scenario)));
+    withReport(
+      output,
+      withProgramCommand(report, formatScenarioCommand(exam.program, scenario), exam.namedFiles),
+    );
   const known = listed ?? scenario.listed;
   // The first report contains the expected hash, so later hashes need no request.
   let first: Report | undefined;

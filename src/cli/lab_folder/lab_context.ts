@@ -6,6 +6,7 @@ import { checkLabOptions, ignoresNothing, labSettingsWith } from "../../engine/l
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
+import { findNamedFiles } from "../../recorded/printed_files.ts";
 import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
 import { type CasesOverride, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -63,11 +64,13 @@ export function dumpOptionsIn(commandLine: CommandLine): [option: string, value:
 
 /** Applies `--reference` and the comparison options to an opened lab. */
 export async function createLabContext(
-  commandLine: CommandLine,
+  parsed: CommandLine,
   folder: string,
   lab: RecordedLab,
   isAdHocCase = false,
 ): Promise<RecordedLabContext> {
+  const texts = [...parsed.namedFiles, lab.manifest?.program ?? ""];
+  const commandLine = { ...parsed, namedFiles: findNamedFiles(texts, lab.cases) };
   // `assay random` loads no cases, so use a placeholder with the lab's output settings.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
   const flagSettings = settingsOf(commandLine, { cases });

@@ -1,4 +1,4 @@
-import { shellWord } from "../../base/text/shell_word.ts";
+import { visibleWord } from "../../report/text_parts/visible.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 
 /** The user's `assay record` command, extended to replace the cases that match `globs`. */
@@ -7,7 +7,7 @@ export function updateCommand(
   ...globs: readonly string[]
 ): string {
   const updates = globs.flatMap((glob) => ["--update", glob]);
-  return [assay, "record", ...[...args, ...updates].map(shellWord)].join(" ");
+  return [assay, "record", ...[...args, ...updates].map(visibleWord)].join(" ");
 }
 
 /** Rejects `--update` without a value. Defaulting to all cases could overwrite wanted dumps. */

@@ -15,7 +15,11 @@ export function settingsOf(
   lab: Parameters<typeof readFlagSettings>[1],
 ): ProgramSettings {
   const flags = readFlagSettings((option) => commandLine.texts(option), lab);
-  return { ...flags, timeoutMilliseconds: timeoutOf(commandLine) };
+  return {
+    ...flags,
+    timeoutMilliseconds: timeoutOf(commandLine),
+    namedFiles: commandLine.namedFiles,
+  };
 }
 
 /** Returns the report fields that record how Assay was invoked, for printed commands. */

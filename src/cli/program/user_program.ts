@@ -7,7 +7,6 @@ import { badOutput } from "../../engine/verdict/outputs.ts";
 import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
 import { requireDump } from "../../engine/verdict/read_outputs.ts";
 import {
-  DUMP_FILE,
   DUMP_PLACEHOLDER,
   needsDumpFlag,
   type OutputTraits,
@@ -24,6 +23,7 @@ import {
   INPUT_PLACEHOLDER,
   takesPath,
 } from "../../recorded/input_command.ts";
+import { chooseFileName, DUMP_FILE } from "../../recorded/printed_files.ts";
 import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { isFolder } from "../files.ts";
@@ -53,6 +53,8 @@ export class UserProgram {
   readonly command: string;
   readonly collector: OutputCollector;
   readonly settings: ExecutionSettings;
+  /** The dump's file in printed commands. */
+  readonly dumpFile: string;
   private readonly environment = { ...programEnvironment() };
   /** Whether any run has created a folder at {dump}. */
   private writesFolder = false;
@@ -61,6 +63,7 @@ export class UserProgram {
     this.collector = new OutputCollector({ without: settings.without });
     this.command = command;
     this.settings = settings;
+    this.dumpFile = chooseFileName(DUMP_FILE, settings.namedFiles);
   }
 
   /** Runs a case and returns the dump: the final one, or that after a step. */
@@ -117,25 +120,30 @@ export class UserProgram {
   /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(testCase: CaseArguments, after: number | null = null): string {
     const command = joinWords(
-      this.command.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE),
-      withDumpPath({
-        ...testCase,
-        flags: joinWords(testCase.flags, this.dumpFlag(this.permitted(testCase), after)),
-      }),
+      this.command.replaceAll(DUMP_PLACEHOLDER, this.dumpFile),
+      withDumpPath(
+        {
+          ...testCase,
+          flags: joinWords(testCase.flags, this.dumpFlag(this.permitted(testCase), after)),
+        },
+        this.dumpFile,
+      ),
     );
-    return testCase.input ? commandWithInput(command, testCase.input) : command;
+    return testCase.input
+      ? commandWithInput(command, testCase.input, this.settings.namedFiles)
+      : command;
   }
 
   /**
    * A command that leaves the dump in `file`, and can be run again. It first removes a folder, whose
    * old files would otherwise become part of the new dump.
    */
-  saveCommand(testCase: CaseArguments, after: number | null = null, file = DUMP_FILE): string {
+  saveCommand(testCase: CaseArguments, after: number | null = null, file = this.dumpFile): string {
     const command = this.dumpCommand(testCase, after);
     if (!this.writesFile(testCase)) return `${command} > ${file}`;
-    const paths = [...new Set([DUMP_FILE, file])].join(" ");
+    const paths = [...new Set([this.dumpFile, file])].join(" ");
     const removal = this.writesFolder ? `rm -rf ${paths} && ` : "";
-    return `${removal}${command}${file === DUMP_FILE ? "" : ` && mv ${paths}`}`;
+    return `${removal}${command}${file === this.dumpFile ? "" : ` && mv ${paths}`}`;
   }
 
   digestsCommand(testCase: CaseArguments): string {
@@ -144,7 +152,7 @@ export class UserProgram {
 
   /** A pasteable command that runs a case with an extra flag. */
   commandWith(testCase: CaseArguments, flag: string): string {
-    return joinWords(this.command, withDumpPath(testCase), flag);
+    return joinWords(this.command, withDumpPath(testCase, this.dumpFile), flag);
   }
 
   /** Applies --without dump: a case that accepts either output then asks only for the hash. */

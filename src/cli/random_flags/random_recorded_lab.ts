@@ -2,6 +2,7 @@ import { basename, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
+import { findNamedFiles } from "../../recorded/printed_files.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
 import { interruptionFields } from "../exam/planned_runs.ts";
@@ -59,7 +60,8 @@ export async function randomRecordedLab(
   const draws = new Draws(seedOf(commandLine));
   if (commandLine.has("list")) return list(commandLine, pattern, draws);
   const programs = parsePrograms(commandLine);
-  const context = await openLabContext(folder, commandLine);
+  const namedFiles = findNamedFiles(call.args);
+  const context = await openLabContext(folder, { ...commandLine, namedFiles });
   const plan = {
     context,
     reference: context.expectedDumps.reference as UserProgram,

@@ -14,7 +14,7 @@ import { hasProtocolCause } from "../../report/diagnosis/findings.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
-import { programLines } from "../../report/text_parts/local_commands.ts";
+import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
 import {
   buildCauseFields,
   type CauseFields,
@@ -215,10 +215,9 @@ async function locateWrongField(
   // Check this first, because narrowing the diagnosis drops such causes.
   if (hasProtocolCause(report)) delete result.is_only_dump_wrong;
   result.report = {
-    ...report,
+    ...withProgramCommand(report, result.command, context.posted.namedFiles),
     ...(result.report?.progress && { progress: result.report.progress }),
     diagnosis: narrowDiagnosis(findings, results),
-    reproduce: { ...report.reproduce, ...programLines(result.command, null) },
   };
 }
 

@@ -1,13 +1,13 @@
 import {
-  DUMP_FILE,
   DUMP_PLACEHOLDER,
   needsDumpFlag,
   type OutputTraits,
   withDumpPath,
   writesFile,
 } from "../../recorded/case_output.ts";
-import { copyName } from "../../recorded/input_cases.ts";
+import { printedCopyName } from "../../recorded/input_cases.ts";
 import { withInputFile } from "../../recorded/input_command.ts";
+import { chooseFileName, DUMP_FILE } from "../../recorded/printed_files.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CaseKind, classifyRunFailure, SHELL } from "../verdict/ending.ts";
 import type { PlannedExecution } from "../verdict/execution_plan.ts";
@@ -52,12 +52,15 @@ export function dumpRequest({ program }: PostedSuite, testCase: NumberedCase): E
 
 /** Builds a command that the user can paste to repeat an execution. */
 export function formatExecutionCommand(
-  { program }: PostedSuite,
+  { program, namedFiles }: Pick<PostedSuite, "program" | "namedFiles">,
   request: Omit<ExecutionRequest, "name">,
 ): string {
+  const file = chooseFileName(DUMP_FILE, namedFiles);
   const command =
-    `${program.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE)} ${withDumpPath(request)}`.trim();
-  return request.input ? withInputFile(command, copyName(request.input)) : command;
+    `${program.replaceAll(DUMP_PLACEHOLDER, file)} ${withDumpPath(request, file)}`.trim();
+  return request.input
+    ? withInputFile(command, printedCopyName(request.input, namedFiles))
+    : command;
 }
 
 /** Converts a posted execution. The result's `stdout` may be only the start of the output. */
@@ -126,6 +129,7 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
 export function findDifferingJobRuns(
   posted: PostedSuite,
   request: ExecutionRequest,
+  command = formatExecutionCommand(posted, request),
 ): Pick<Exam, "differing_runs"> {
   const settings = [true, false, ...SWITCHES];
   const reruns = settings.map((isPerturbed, i) =>
@@ -137,7 +141,6 @@ export function findDifferingJobRuns(
   const answers = reruns.map(hashOf);
   const failed = posted.find(request.name) ?? reruns[0];
   if (answers.every((answer) => answer === hashOf(failed))) return {};
-  const command = formatExecutionCommand(posted, request);
   const [perturbed, plain] = answers;
   if (
     perturbed !== plain &&

@@ -1,6 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
+import { findNamedFiles, type NamedFiles } from "../../recorded/printed_files.ts";
 import type { CaseInput } from "../../recorded/read_cases.ts";
 import { SHELL } from "../verdict/ending.ts";
 import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
@@ -81,6 +82,8 @@ export class PostedSuite {
   readonly isJob: boolean;
   readonly isPart: boolean;
   readonly program: string;
+  /** The files that the program's command names. */
+  readonly namedFiles: NamedFiles;
   private readonly results: PostedResults;
   private readonly maxComparisons: number;
   private hungExecutions: number | undefined;
@@ -98,6 +101,7 @@ export class PostedSuite {
     this.isPending = this.isPart;
     this.isJob = results.program !== null;
     this.program = results.program ?? "PROGRAM";
+    this.namedFiles = findNamedFiles([this.program]);
     this.maxComparisons = hasSmallParts ? LIMITS.small_suite_part : LIMITS.suite_part;
   }
 

@@ -4,7 +4,14 @@ import { needsDumpFlag, requiredOutput, withOnlyOutput } from "../../recorded/ca
 import { digestText } from "../../recorded/digest_list.ts";
 import { adviceOnRules } from "../../recorded/execution_rules.ts";
 import { adviseOnGuessedFlags } from "../../recorded/guessed_flags.ts";
-import { copyName, inputHref, queryValue } from "../../recorded/input_cases.ts";
+import { inputHref, printedCopyName, queryValue } from "../../recorded/input_cases.ts";
+import {
+  chooseFileName,
+  DUMP_FILE,
+  EXPECTED_FILE,
+  findNamedFiles,
+  type NamedFiles,
+} from "../../recorded/printed_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import {
   expectationOf,
@@ -91,9 +98,8 @@ export async function verifyRecordedSuite(
   const suspect = results.find(({ result }) => mayBeUninitialised(result));
   // Skip the determinism check if fields are ignored, since runs may then differ legitimately.
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
-  const differing =
-    repeats &&
-    findDifferingJobRuns(posted, reader.stateRequest(suspect.testCase, stateOf(suspect.testCase)));
+  const repeated = repeats && reader.stateRequest(suspect.testCase, stateOf(suspect.testCase));
+  const differing = repeated && findDifferingJobRuns(posted, repeated, reader.commandOf(repeated));
   if (posted.isPending) return null;
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
@@ -118,6 +124,7 @@ export async function verifyRecordedSuite(
  * file costs a subrequest.
  */
 class CaseReader {
+  readonly namedFiles: NamedFiles;
   private readonly lab: RecordedLab;
   private readonly known: ReadonlyMap<string, Report["expected"]>;
   private readonly settings: CompareSettings;
@@ -133,6 +140,7 @@ class CaseReader {
     this.known = known;
     this.settings = settings;
     this.context = context;
+    this.namedFiles = findNamedFiles([context.posted.program], lab.cases);
   }
 
   async readAll(all: readonly SuiteCase[]): Promise<CaseOutputs[]> {
@@ -237,7 +245,7 @@ class CaseReader {
       withOnlyOutput("dump", testCase),
       expected,
       dump,
-      { name: "dump.bin" },
+      { name: chooseFileName(DUMP_FILE, this.namedFiles) },
       this.reproduce(testCase, "dump"),
       runContext,
       settings,
@@ -336,24 +344,28 @@ class CaseReader {
     return isDump && compared?.kind === "failed" ? { ...compared, isUnrelated: true } : compared;
   }
 
-  private commandOf(request: ExecutionRequest): string {
+  commandOf(request: ExecutionRequest): string {
     const { posted, origin } = this.context;
+    const { namedFiles } = this;
     const { input } = request;
     const download =
-      input && `curl -fsS -o ${copyName(input)} '${origin}${inputHref(this.lab.id, input)}' && `;
-    return `${download ?? ""}${formatExecutionCommand(posted, request)}`;
+      input &&
+      `curl -fsS -o ${printedCopyName(input, namedFiles)} '${origin}${inputHref(this.lab.id, input)}' && `;
+    return `${download ?? ""}${formatExecutionCommand({ program: posted.program, namedFiles }, request)}`;
   }
 
   private reproduce(testCase: SuiteCase, output: StateName): Report["reproduce"] {
     const request = this.stateRequest(testCase, output);
     const urlOf = (path: string): string =>
       `${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(testCase.name)}`;
+    const dump = chooseFileName(DUMP_FILE, this.namedFiles);
+    const expected = chooseFileName(EXPECTED_FILE, this.namedFiles);
     return {
-      program: `${this.commandOf(request)}${request.readsFile ? "" : " > dump.bin"}`,
-      curl: postCommand("dump.bin", urlOf("verify")),
+      program: `${this.commandOf(request)}${request.readsFile ? "" : ` > ${dump}`}`,
+      curl: postCommand(dump, urlOf("verify")),
       expected_dump: !this.hasDump(testCase)
         ? null
-        : `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
+        : `curl -sS -o ${expected} '${urlOf("expected")}&format=dump'`,
       page: null,
     };
   }

@@ -8,8 +8,7 @@ import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument, verdictsOf } from "../../report/exam/score.ts";
-import { buildDumpCommands } from "../../report/text_parts/dump_commands.ts";
-import { programLines } from "../../report/text_parts/local_commands.ts";
+import { buildDumpCommands, withProgramCommand } from "../../report/text_parts/dump_commands.ts";
 import {
   type AutoSuite,
   buildChosenSuite,
@@ -141,11 +140,12 @@ function attachReports(
 ): CaseOutputs {
   const { listed, scenario } = testCase;
   const subject = subjectOfScenario(scenario, versions);
-  const reproduce = {
-    ...buildDumpCommands(scenario, origin),
-    ...programLines(formatExecutionCommand(posted, testCase), null),
-    expected_dump: null,
-  };
+  const { reproduce: commands } = withProgramCommand(
+    { lab: scenario.lab.id, after: null, reproduce: buildDumpCommands(scenario, origin) },
+    formatExecutionCommand(posted, testCase),
+    posted.namedFiles,
+  );
+  const reproduce = { ...commands, expected_dump: null };
   const attachReport = (output: Output | undefined) =>
     output?.kind === "given"
       ? withReport(output, { ...buildHashFields(subject, listed, output.sha256), reproduce })

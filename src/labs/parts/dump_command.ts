@@ -3,7 +3,11 @@ export function dumpCommand(command: string, after: number | null): string {
   return `${command} ${after === null ? "--dump" : `--dump-after ${after}`}`;
 }
 
-/** Like {@link dumpCommand}, redirected to dump.bin, which the other suggested commands read. */
-export function dumpToFileCommand(command: string, after: number | null = null): string {
-  return `${dumpCommand(command, after)} > dump.bin`;
+/** Like {@link dumpCommand}, redirected to a file, which the other suggested commands read. */
+export function dumpToFileCommand(
+  command: string,
+  after: number | null = null,
+  file = "dump.bin",
+): string {
+  return `${dumpCommand(command, after)} > ${file}`;
 }

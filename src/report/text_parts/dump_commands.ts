@@ -1,7 +1,14 @@
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
+import {
+  chooseFileName,
+  DUMP_FILE,
+  EXPECTED_FILE,
+  type NamedFiles,
+} from "../../recorded/printed_files.ts";
 import type { Report } from "../schema.ts";
 import { postCommand } from "./curl_command.ts";
-import { parameterOptions, programLines } from "./local_commands.ts";
+import { parameterOptions } from "./local_commands.ts";
 
 /**
  * Builds the commands that recheck a built-in lab's dump. A report also stores their arguments, so
@@ -31,21 +38,11 @@ export function listFlags({ parameters }: Lab, query: Scenario["query"]): string
 }
 
 /** `file` may be `-` for stdin. */
-export function curlVerifyCommand(
-  origin: string,
-  lab: string,
-  query: Query,
-  file = "dump.bin",
-): string {
+export function curlVerifyCommand(origin: string, lab: string, query: Query, file: string): string {
   return postCommand(file, `${origin}/v1/labs/${lab}/verify?${formatQuery(query)}`);
 }
 
-export function localVerifyCommand(
-  assay: string,
-  lab: string,
-  query: Query,
-  file = "dump.bin",
-): string {
+export function localVerifyCommand(assay: string, lab: string, query: Query, file: string): string {
   return `${assay} verify ${formatOptions(lab, query)} ${file}`;
 }
 
@@ -68,23 +65,48 @@ export function buildDumpCommands(
     query,
     ...(course_command && { course_command }),
   };
-  const program = programLines(scenario.command, scenario.after);
+  return {
+    program: dumpToFileCommand(scenario.command, scenario.after),
+    command: scenario.command,
+    ...checkCommands(id, query, origin, assay),
+    page: null,
+    ...(origin === null ? { arguments: { ...parts, assay } } : { origin, arguments: parts }),
+  };
+}
+
+/** Builds the commands that check the saved dump, and that fetch the expected one. */
+function checkCommands(
+  lab: string,
+  query: Query,
+  origin: string | null,
+  assay = "assay",
+  named?: NamedFiles,
+) {
+  const dump = chooseFileName(DUMP_FILE, named);
+  const expected = chooseFileName(EXPECTED_FILE, named);
   if (origin === null) {
     return {
-      ...program,
       curl: null,
-      assay: localVerifyCommand(assay, id, query),
-      expected_dump: `${assay} expected ${formatOptions(id, query)} --format dump --output expected.bin`,
-      page: null,
-      arguments: { ...parts, assay },
+      assay: localVerifyCommand(assay, lab, query, dump),
+      expected_dump: `${assay} expected ${formatOptions(lab, query)} --format dump --output ${expected}`,
     };
   }
   return {
-    ...program,
-    curl: curlVerifyCommand(origin, id, query),
-    expected_dump: `curl -sS -o expected.bin '${origin}/v1/labs/${id}/expected?${formatQuery(query)}&format=dump'`,
-    page: null,
-    origin,
-    arguments: parts,
+    curl: curlVerifyCommand(origin, lab, query, dump),
+    expected_dump: `curl -sS -o ${expected} '${origin}/v1/labs/${lab}/expected?${formatQuery(query)}&format=dump'`,
   };
+}
+
+/** Makes a report's commands run the user's program, and leave the named files alone. */
+export function withProgramCommand<Checked extends Pick<Report, "lab" | "after" | "reproduce">>(
+  report: Checked,
+  command: string,
+  named: NamedFiles | undefined,
+): Checked {
+  const { lab, after, reproduce } = report;
+  const { arguments: parts, origin = null } = reproduce;
+  const program = dumpToFileCommand(command, after, chooseFileName(DUMP_FILE, named));
+  const collides = named?.has(DUMP_FILE) || named?.has(EXPECTED_FILE);
+  const checks = collides && parts && checkCommands(lab, parts.query, origin, parts.assay, named);
+  return { ...report, reproduce: { ...reproduce, ...checks, program, command } };
 }

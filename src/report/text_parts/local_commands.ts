@@ -1,4 +1,3 @@
-import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordingProgram } from "../../recorded/manifest.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
@@ -21,10 +20,6 @@ export function givenParameters({ parameters }: Pick<Report, "parameters">): [st
 /** Formats parameters as options: `--seed 1 --nodes 3`. */
 export function parameterOptions(parameters: readonly (readonly [string, string])[]): string {
   return parameters.map(([name, text]) => `--${parameterOption(name)} ${text}`).join(" ");
-}
-
-export function programLines(command: string, after: number | null) {
-  return { program: dumpToFileCommand(command, after), command };
 }
 
 /** The report fields that record how the program was run. */

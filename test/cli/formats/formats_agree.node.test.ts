@@ -5,10 +5,13 @@ import { expect, test } from "vitest";
 import { splitWords } from "../../../src/base/text/split_words.ts";
 import { examSchema, programsExamSchema } from "../../../src/report/exam/exam.ts";
 import { BRIEF } from "../efforts.ts";
-import { run, runCli, temporaryFolder } from "../support.ts";
+import { readFolder, run, runCli, temporaryFolder } from "../support.ts";
 import { SITUATIONS, type Situation, writeFiles } from "./situations.ts";
 
-/** Checks that every report format says what the detailed text says, and that its reruns work. */
+/**
+ * Checks that every report format says what the detailed text says, and that its commands work and
+ * leave the user's files alone.
+ */
 
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'", "#10": "\n" };
 const withoutEntities = (text: string) =>
@@ -43,6 +46,7 @@ async function report({ files, command, isRecorded }: Situation) {
   writeFiles(cwd, files);
   const assay = (words: string[]) => runCli(words, { cwd, effort: BRIEF });
   if (isRecorded) await assay(["record", "--lab", "./lab", "--program", "sh old.sh"]);
+  const before = readFolder(cwd);
   const names = ["text", "json", ...Object.keys(READERS)];
   const [name, ...words] = splitWords(command);
   const outputs = names.flatMap((format) => ["--format", format, "--output", `out/${format}`]);
@@ -53,7 +57,7 @@ async function report({ files, command, isRecorded }: Situation) {
     ? programsExamSchema.parse(json).programs.map(({ exam }) => exam)
     : [examSchema.parse(json)];
   const plain = Object.entries(READERS).map(([format, reader]) => [format, reader(read(format))]);
-  return { cwd, assay, code, exams, text: read("text"), raw: read, plain };
+  return { cwd, before, assay, code, exams, text: read("text"), raw: read, plain };
 }
 
 type Reported = Awaited<ReturnType<typeof report>>;
@@ -102,13 +106,15 @@ function rerunsIn({ text, plain }: Reported): string[][] {
     matches(output, /^ *(?:rerun:?|command:|shown by) +(\S.*(?:\n+ {10,}assay .*)?)/gm),
   );
   const lines = reruns.map((rerun) => rerun.replace(/\n\s+/, "\n"));
-  return [...new Set(lines)].filter((it) => !it.includes("PROGRAM")).map((it) => it.split("\n"));
+  return [...new Set(lines)].map((it) => it.split("\n"));
 }
+
+const hasPlaceholder = (lines: string[]) => lines.join().includes("PROGRAM");
 
 async function expectRerunsToWork(reported: Reported, { code, crash }: Situation) {
   const { cwd, assay, exams } = reported;
   const json = JSON.stringify(exams);
-  const reruns = rerunsIn(reported);
+  const reruns = rerunsIn(reported).filter((lines) => !hasPlaceholder(lines));
   if (crash) expect(reruns).not.toEqual([]);
   for (const lines of reruns) {
     const isRepeated = lines[0].startsWith("rm ");
@@ -133,6 +139,15 @@ async function expectRerunsToWork(reported: Reported, { code, crash }: Situation
   }
 }
 
+/** Also runs the commands that {@link expectRerunsToWork} leaves out. */
+async function expectFilesUnchanged(reported: Reported) {
+  const { cwd, before, assay, text } = reported;
+  for (const [line] of rerunsIn(reported).filter(hasPlaceholder))
+    await run("sh", ["-c", line], { cwd });
+  for (const args of matches(text, /^ +assay (expected .*)/gm)) await assay(splitWords(args));
+  expect(readFolder(cwd)).toMatchObject(before);
+}
+
 for (const situation of SITUATIONS) {
   const tags = situation.isSlow ? ["integration"] : [];
   test(`every format agrees with the text on ${situation.name}`, { tags }, async () => {
@@ -141,5 +156,6 @@ for (const situation of SITUATIONS) {
     expectNoContradiction(reported, situation);
     expectEssentials(reported, situation);
     await expectRerunsToWork(reported, situation);
+    await expectFilesUnchanged(reported);
   });
 }
