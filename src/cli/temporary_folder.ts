@@ -1,4 +1,4 @@
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { throwIfDiskFull } from "./program/free_space.ts";
@@ -14,5 +14,14 @@ export function makeTemporaryFolder(prefix: string, parent = tmpdir()): string {
     throw new TemporaryFolderError(
       `can't write to ${parent} (${code}); set TMPDIR to a writable folder`,
     );
+  }
+}
+
+export function removeTemporaryFolder(folder: string): void {
+  try {
+    rmSync(folder, { recursive: true, force: true });
+  } catch {
+    // A leftover must not cost the verdict. A program may have made a read-only subfolder, or its
+    // detached child may still be writing.
   }
 }

@@ -1,11 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { InterruptedError } from "../../base/run_context.ts";
 import type { ProcessEnd } from "../../engine/verdict/process_end.ts";
-import { makeTemporaryFolder } from "../temporary_folder.ts";
+import { makeTemporaryFolder, removeTemporaryFolder } from "../temporary_folder.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
 import {
   type Launch,
@@ -306,7 +305,7 @@ class Launcher {
 
   private end(error: Error): void {
     if (current === this) current = null;
-    rmSync(this.folder, { recursive: true, force: true });
+    removeTemporaryFolder(this.folder);
     // Kill all programs, since their exits would never be reported without the launcher.
     for (const program of this.programs.values()) program.launcherError = error;
     this.killAll();

@@ -1,7 +1,6 @@
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { addCleanUp } from "../clean_up.ts";
-import { makeTemporaryFolder } from "../temporary_folder.ts";
+import { makeTemporaryFolder, removeTemporaryFolder } from "../temporary_folder.ts";
 import { stopPrograms } from "./launcher.ts";
 
 /** A temporary folder for a program's files. It is created on first use, and removed even on a signal. */
@@ -30,10 +29,6 @@ export class RunFolder {
   }
 
   private removeFiles(): void {
-    try {
-      if (this.folder !== undefined) rmSync(this.folder, { recursive: true, force: true });
-    } catch {
-      // A read-only subfolder, or a detached child that still writes, must not cost the verdict.
-    }
+    if (this.folder !== undefined) removeTemporaryFolder(this.folder);
   }
 }
