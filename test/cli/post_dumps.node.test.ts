@@ -322,7 +322,7 @@ test("a program's rejection of flags is reported only once", async () => {
   const PROGRAM = script(
     folder,
     "refuses.sh",
-    `case "$*" in *--cut* | *--replica*) echo usage >&2; exit 1 ;; esac; ${mutantProgram("kv none")} "$@"`,
+    `case "$*" in *--cut* | *--replica* | *--no-such-flag*) echo usage >&2; exit 1 ;; esac; ${mutantProgram("kv none")} "$@"`,
   );
   const { code, stdout } = await job({ LAB: "kv", SUITE: "catalogue", PROGRAM });
   expect([code, stdout.match(/usage|SUITE=basic/g)]).toEqual([1, ["usage", "SUITE=basic"]]);

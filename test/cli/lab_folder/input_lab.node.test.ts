@@ -267,7 +267,7 @@ test("a known failure may name a script by its file or by its folder", async () 
 });
 
 test.each([
-  ["COPY", "COPY {input} || exit 3", "passed", "passed"],
+  ["COPY", "COPY {input} || exit 2", "passed", "passed"],
   ["COPY", "COPY && echo", "failed", "passed"],
   ["COPY", "cat", "passed", "failed"],
   ["COPY", "false", "failed", "failed"],

@@ -32,8 +32,8 @@ export const COPY = `copy=$0.$$; cat "$@" >"$copy" && ! grep -q no "$copy" && ca
 
 /** Ways for a program to exit, and whether each counts as rejecting the input. */
 export const EXIT_CASES = [
-  ...[1, 2, 128, 255].map((code) => [`exit ${code}`, true] as const),
-  ...[124, 126, 127, 139].map((code) => [`exit ${code}`, false] as const),
+  ...[1, 2].map((code) => [`exit ${code}`, true] as const),
+  ...[3, 124, 126, 127, 139, 255].map((code) => [`exit ${code}`, false] as const),
   ["kill -9 $$", false] as const,
   ["echo 'signal: killed' >&2; exit 1", false] as const,
   ["echo 'make: *** [run] Error 1' >&2; exit 2", true] as const,

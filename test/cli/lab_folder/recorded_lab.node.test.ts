@@ -385,7 +385,10 @@ describe("bisect", () => {
     expect(stderr).toContain("None of your program's digests match the recorded ones");
     const body = `case $* in *--digests) exit 3 ;; esac; ${reference} "$@"`;
     const crashed = await runCli([...options, script(folder, "crashing.sh", body)]);
-    expect(crashed.stderr).toContain("with --digests, the program exited with code 3");
+    expect(crashed).toMatchObject({
+      code: 2,
+      stdout: expect.stringContaining("with --digests, the program exited with code 3"),
+    });
   });
 
   test("says that all steps are correct, or what is missing", async () => {
