@@ -45,6 +45,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   },
   { command: "npm run suites -- catalogue src/labs/kv", isWriting: true },
   { command: "npm run suites -- auto src/labs/kv", isWriting: true },
+  { command: "npm run suites -- keep src/labs/kv", isWriting: true },
   { command: "node scripts/mutants/main.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },
   // Keep this last, because a changed lock file would make later scripts reinstall the packages.
   { command: "npm run lock", isWriting: true },
