@@ -7,6 +7,7 @@ import type { ExaminedCase } from "../exam/examine.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { caseOfFlags, folderInfoOf } from "../lab_folder/lab_context.ts";
 import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
+import { collectCase } from "../program/collect_case.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { inPhase } from "../terminal/status_line.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
@@ -22,6 +23,8 @@ import {
 /** How many failure groups are shrunk and reported for each program. All are counted. */
 const MAX_REPORTED_GROUPS = 5;
 
+const REJECTED_NOTE = "the reference rejects these flags, so the program should too";
+
 /** Builds one program's exam, with a shrunk case for each reported failure group. */
 export async function examOfRuns(
   plan: RandomPlan,
@@ -35,9 +38,9 @@ export async function examOfRuns(
   const examined = new RecordedLabProgram(context, program);
   // Check for nondeterminism before shrinking: a hash map with few elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
-  for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
-    const testCase = caseOfFlags(flagText(flags), plan.context.lab);
-    const again = await examined.examine(testCase, tally);
+  for (const group of groups.slice(0, MAX_REPORTED_GROUPS)) {
+    const testCase = caseOfFlags(flagText(group.flags), plan.context.lab);
+    const again = await examineAgain(plan, examined, program, group, tally);
     const differingRuns = await detectNondeterminism(context, program, testCase, again);
     if (!plan.isInterrupted()) differing = differingRuns;
     if (differing !== null) break;
@@ -51,8 +54,12 @@ export async function examOfRuns(
     // Skip a group that shrinks to the same flags as an earlier one.
     if (failingFlags.some((known) => known.flags === flags)) continue;
     first ??= testCase;
-    cases.push(result);
-    failingFlags.push({ flags, runs: group.runs });
+    cases.push(group.failsToReject ? { ...result, note: REJECTED_NOTE } : result);
+    failingFlags.push({
+      flags,
+      runs: group.runs,
+      ...(group.failsToReject && { is_rejected: true }),
+    });
   }
   const lab = { ...context.lab, cases: first === null ? [] : [first] };
   const differed = groups.reduce((sum, group) => sum + group.runs, 0);
@@ -87,10 +94,24 @@ async function smallestCase(
   const { lab } = plan.context;
   const flags = await inPhase("shrinking", () => smallestFlags(plan, program, group, traits));
   const testCase = caseOfFlags(flagText(flags), lab);
-  const result = await examined.examine(testCase, traits);
+  const result = await examineAgain(plan, examined, program, { ...group, flags }, traits);
   if (!plan.isInterrupted()) return { testCase, result };
   const first = caseOfFlags(flagText(group.flags), lab);
   return { testCase: first, result: examined.caseOf(first, group.outputs, traits) };
+}
+
+async function examineAgain(
+  plan: RandomPlan,
+  examined: RecordedLabProgram,
+  program: UserProgram,
+  { flags, failsToReject }: FailureGroup,
+  traits: ProgramTraits,
+): Promise<Case> {
+  const testCase = caseOfFlags(flagText(flags), plan.context.lab);
+  if (!failsToReject) return examined.examine(testCase, traits);
+  // An exam would stop at the reference's error, without running the program.
+  const { outputs } = await collectCase(program, testCase, { wantsDigests: false });
+  return examined.caseOf(testCase, outputs, traits);
 }
 
 function smallestFlags(

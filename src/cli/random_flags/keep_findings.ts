@@ -65,8 +65,8 @@ function listFindings(exams: readonly Exam[]): Record<"findings" | "skipped", st
   const findings = new Set<string>();
   const skipped = new Set<string>();
   for (const { cases, random } of exams) {
-    for (const [i, { flags }] of (random?.found ?? []).entries())
-      (cases[i]?.trouble?.kind === "oracle" ? skipped : findings).add(flags);
+    for (const [i, { flags, is_rejected }] of (random?.found ?? []).entries())
+      (is_rejected || cases[i]?.trouble?.kind === "oracle" ? skipped : findings).add(flags);
   }
   return { findings: [...findings], skipped: [...skipped] };
 }

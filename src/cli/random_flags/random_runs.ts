@@ -3,8 +3,14 @@ import type { ProgramTraits } from "../../engine/verdict/decide_case.ts";
 import { decideCase, verdictToCase } from "../../engine/verdict/decide_case.ts";
 import type { SuiteTally } from "../../engine/verdict/decide_suite.ts";
 import { createTally, decideSuite } from "../../engine/verdict/decide_suite.ts";
-import { type CaseOutputs, uncheckedOutput } from "../../engine/verdict/outputs.ts";
+import {
+  type CaseOutputs,
+  type FailedExecution,
+  uncheckedOutput,
+} from "../../engine/verdict/outputs.ts";
+import { failsOnRejectedFlags } from "../../engine/verdict/rejected_flags.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
 import type { Case, RunFailure } from "../../report/exam/exam.ts";
 import { collectAndCompare } from "../exam/exam_recorded_lab.ts";
@@ -13,6 +19,7 @@ import { expectationFrom } from "../lab_folder/expectation.ts";
 import { describeReferenceFailure, type ExpectedOutput } from "../lab_folder/expected_dumps.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { caseOfFlags, folderCase } from "../lab_folder/lab_context.ts";
+import { collectCase } from "../program/collect_case.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { countProgress, createFirstFailureLogger } from "../progress.ts";
 import { UsageError } from "../usage.ts";
@@ -27,6 +34,7 @@ export interface FailureGroup {
   readonly flags: DrawnFlags;
   /** The first run's outputs, kept because it can't be repeated after a signal. */
   readonly outputs: CaseOutputs;
+  readonly failsToReject: boolean;
   runs: number;
 }
 
@@ -184,6 +192,8 @@ function drawNewFlags(
 interface RandomRun {
   readonly outputs: CaseOutputs;
   readonly referenceFailure: RunFailure | null;
+  /** Whether the program crashed or hung where the reference rejected the flags. */
+  readonly failsToReject?: boolean;
 }
 
 /** Runs the reference and each program with one set of flags. Returns null after a signal. */
@@ -193,34 +203,60 @@ export async function collectRun(
   drawn: DrawnFlags,
 ): Promise<RandomRun[] | null> {
   const testCase = caseOfFlags(flagText(drawn), context.lab);
-  const dump = await reference.dump(testCase);
-  const referenceFailure = Buffer.isBuffer(dump) ? null : dump;
-  requireStart(reference, referenceFailure);
-  const expected: ExpectedOutput | null = Buffer.isBuffer(dump)
-    ? {
-        dump: await expectedFrom(testCase, dump, "reference"),
-        digests: await context.expectedDumps.digestsOf(testCase, dump),
-      }
-    : null;
+  const execution = await reference.executeForDump(testCase);
+  if (execution.kind === "trouble") requireStart(reference, execution.trouble);
+  const expected: ExpectedOutput | FailedExecution =
+    execution.kind === "output"
+      ? {
+          dump: await expectedFrom(testCase, execution.stdout, "reference"),
+          digests: await context.expectedDumps.digestsOf(testCase, execution.stdout),
+        }
+      : execution;
   const row = await inParallel(programs, 1, async (program) => {
-    const { outputs } = await collectAndCompare(
-      context,
-      program,
-      testCase,
-      expected && expectationFrom(expected),
-      {
-        reportsEqualDumps: false,
-      },
-    );
-    requireStart(program, decideCase(outputs).trouble);
-    return { outputs, referenceFailure };
+    const run =
+      "trouble" in expected
+        ? await collectUnchecked(program, testCase, expected)
+        : await collectChecked(context, program, testCase, expected);
+    requireStart(program, decideCase(run.outputs).trouble);
+    return run;
   });
   return isInterrupted() ? null : row;
 }
 
-/** The outputs that a report on the run shows. They are unchecked if the reference failed. */
-function reportedOutputs({ outputs, referenceFailure }: RandomRun): CaseOutputs {
-  return referenceFailure
+async function collectChecked(
+  context: RecordedLabContext,
+  program: UserProgram,
+  testCase: RecordedCase,
+  expected: ExpectedOutput,
+): Promise<RandomRun> {
+  const { outputs } = await collectAndCompare(
+    context,
+    program,
+    testCase,
+    expectationFrom(expected),
+    { reportsEqualDumps: false },
+  );
+  return { outputs, referenceFailure: null };
+}
+
+/** Runs a program on flags for which the reference has no dump, to see how it ends. */
+async function collectUnchecked(
+  program: UserProgram,
+  testCase: RecordedCase,
+  reference: FailedExecution,
+): Promise<RandomRun> {
+  const { outputs, executions } = await collectCase(program, testCase, { wantsDigests: false });
+  const execution = executions[decideCase(outputs).shownBy ?? "dump"]?.execution;
+  const failsToReject = failsOnRejectedFlags(reference, execution);
+  return { outputs, referenceFailure: reference.trouble, failsToReject };
+}
+
+/**
+ * The outputs that a report on the run shows. They are unchecked if the reference failed, unless
+ * the program is to blame.
+ */
+function reportedOutputs({ outputs, referenceFailure, failsToReject }: RandomRun): CaseOutputs {
+  return referenceFailure && !failsToReject
     ? { required: "dump", dump: uncheckedOutput(describeReferenceFailure(referenceFailure)) }
     : outputs;
 }
@@ -238,7 +274,7 @@ function failedCaseOf(
 }
 
 function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnFlags }): void {
-  const { flags } = run;
+  const { flags, failsToReject = false } = run;
   const outputs = reportedOutputs(run);
   const comparison = classifyRun(run, result.tally);
   if (comparison.kind === "agree") result.agreed++;
@@ -251,14 +287,15 @@ function tallyRun(result: ProgramRuns, run: RandomRun & { readonly flags: DrawnF
     const known = result.groups.find(
       (group) => group.signature === signature && group.place === place,
     );
-    if (known === undefined) result.groups.push({ signature, place, flags, outputs, runs: 1 });
+    if (known === undefined)
+      result.groups.push({ signature, place, flags, outputs, failsToReject, runs: 1 });
     else known.runs++;
   }
 }
 
 type ComparedRun =
   | { readonly kind: "agree" }
-  /** Both programs rejected the flags or crashed, so there was nothing to compare. */
+  /** Neither program gave a dump, and the program did no worse than the reference. */
   | { readonly kind: "both-failed"; readonly trouble: RunFailure }
   /**
    * `signature` is the same for all runs that differ in the same field, or fail in the same way.
@@ -272,10 +309,11 @@ function requireStart({ command }: UserProgram, failure: RunFailure | null): voi
 
 /** Classifies a run, giving the same signature to runs that fail in the same way. */
 export function classifyRun(
-  { outputs, referenceFailure }: RandomRun,
+  { outputs, referenceFailure, failsToReject }: RandomRun,
   traits: ProgramTraits,
 ): ComparedRun {
   const { outcome, trouble, report, shownBy } = decideCase(outputs, traits);
+  if (failsToReject) return { kind: "differ", signature: `rejected, program ${trouble?.kind}` };
   if (referenceFailure !== null) {
     return trouble === null
       ? { kind: "differ", signature: `reference ${referenceFailure.kind}` }

@@ -115,7 +115,7 @@ function describeFailure(testCase: Case): string {
 }
 
 function caseDetailBlocks({ report, trouble, note }: Case): Block[] {
-  if (trouble !== null) return [];
+  if (trouble !== null) return [block("note", prose(note))];
   const runbook = report && describeRunbook(report, chooseAdvice(report, EMPTY_SUMMARY).runbook);
   return [
     block("runbook", prose(runbook)),

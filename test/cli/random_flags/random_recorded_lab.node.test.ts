@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { examSchema } from "../../../src/report/exam/exam.ts";
+import { writeLab } from "../lab_folder/input_lab.ts";
 import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 
@@ -93,6 +94,48 @@ describe("random flags", () => {
     const { code, stdout } = await random(strict, "--", "--days", "0..200");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^FAILED {2}the program rejected its flags.*\n {2}flags {5}--days 90\n/);
+  });
+
+  /** A program that runs `action` from 3 days on. */
+  const limited = (name, action) =>
+    script(folder, name, `[ "$2" -lt 3 ] || { ${action}; }; echo ok`);
+  const ENDINGS = {
+    rejects: "exit 2",
+    errs: "echo too many >&2; exit 1",
+    segfaults: "kill -SEGV $$",
+    panics: "printf 'panic: boom\\n\\ngoroutine 1 [running]:\\n' >&2; exit 2",
+    "times out": "exit 124",
+  };
+  const compare = (expected, actual, ...more) => {
+    const plain = writeLab("", { "cases.tsv": "--days 1\tone\n" });
+    const programs = [
+      `--reference=${limited("expected.sh", ENDINGS[expected])}`,
+      `--program=${limited("actual.sh", ENDINGS[actual])}`,
+    ];
+    return runCli(["random", `--lab=${plain}`, ...programs, ...more, "--", "--days", "2..4"]);
+  };
+
+  test.each([
+    ["rejects", "errs", 0],
+    ["errs", "rejects", 0],
+    ["segfaults", "segfaults", 0],
+    ["segfaults", "rejects", 0],
+    ["errs", "segfaults", 1],
+    ["rejects", "panics", 1],
+    ["rejects", "times out", 1],
+  ])(
+    "on which the reference %s and the program %s exit with %i",
+    async (expected, actual, code) => {
+      expect((await compare(expected, actual)).code).toBe(code);
+    },
+  );
+
+  test("that the reference rejects show the program's crash, and aren't kept", async () => {
+    const { stdout, stderr } = await compare("rejects", "segfaults", "--keep");
+    expect(stdout).toMatch(/^FAILED {2}the program was killed by SIGSEGV\n {2}flags {5}--days 3\n/);
+    expect(stdout).toMatch(/^ {2}note {6}the reference rejects these flags/m);
+    expect(stdout).toMatch(/^ {2}rerun {5}sh \S+actual\.sh --days 3 /m);
+    expect(stderr).toContain("--keep skipped --days 3: the reference has no dump for it");
   });
 
   test("prove nothing if both programs refuse all of them", async () => {
