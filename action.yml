@@ -18,7 +18,7 @@ inputs:
     description: "Set to true to compare the programs with each other, without treating any as correct."
     default: "false"
   invariants:
-    description: "With cross, set to true to also fail if the dump that the programs agree on violates an invariant or is unusable."
+    description: "With cross, set to true to also fail if the dump that the programs agree on is unusable, so that its invariants can't be checked."
     default: "false"
   suite:
     description: "The suite to run: auto (the strongest; if you followed the course, use it only with cross), thorough, basic (needs only the published flags), catalogue, or published (every case, in a custom lab). Can also be a file with one scenario's flags per line."

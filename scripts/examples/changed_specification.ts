@@ -80,8 +80,7 @@ const CHANGES: readonly Change[] = [
       ),
     },
     layout: insertion("myzab/layout.ksy", NEXT_LINE, ADDED_LINE),
-    crossOutput:
-      /rust and go agree with each other, but differ from cpp at 0x19: 4 bytes were inserted/,
+    crossOutput: /rust and go agree; cpp differs at 0x19: in rust, 4 bytes .* were inserted/,
     labOutput: /nodes\[0?\]\.weight/,
     testOutput: /nodes\[0?\]\.weight/,
   },
@@ -198,8 +197,8 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
   install(forgotten, programOf(forgotten, ZAB.program));
   await Promise.all(PORTS.filter((port) => port !== forgotten).map(update));
 
-  await shell(printed("assay exam --cross"), 1, change.crossOutput);
   await shell(printed("assay export"));
+  await shell(printed("assay exam --cross"), 1, change.crossOutput);
   // Without --update, this fails unless the exported dumps and digests are the unchanged port's.
   await shell("assay record --lab myzab --program bin/cpp");
   const tests = await exportTests(shell, folder);
@@ -216,7 +215,7 @@ async function examineChange(tally: Tally, change: Change, folder: string): Prom
     await update(forgotten);
     for (const [command] of [...tests, ...routes]) await shell(command);
   });
-  await shell(printed("assay exam --cross"), 0, /cases: rust, go and cpp agree$/m);
+  await shell(printed("assay exam --cross"), 0, /cases: rust, go and cpp agree;/);
 }
 
 export async function examineChanges({ tally, ports }: DeepRun): Promise<void> {

@@ -1,7 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
 import { classifyLargeRun } from "../../engine/verdict/decide_suite.ts";
-import { enforceInvariants } from "../../engine/verdict/shared_invariants.ts";
+import { enforceKnownResults } from "../../engine/verdict/known_results.ts";
 import { describeDifferingRuns } from "../../report/exam/cross_messages.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
@@ -33,14 +33,12 @@ export async function runCrossExam<TCase extends NamedCase>(
   interruption: Interruption,
 ): Promise<number> {
   const { commandLine, suite, large } = lab;
-  const crossLab = await lab.crossLab();
-  const checker = crossLab.createInvariantChecker?.(interruption);
-  const examiner = new CrossExaminer(crossLab, commandLine, planner, interruption, checker);
+  const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...new Set([...lab.cases, ...planner.candidates, ...(large ? [large] : [])])];
   const known = readKnownFailing(commandLine.text("known-failing"), all, names);
-  // Apply --invariants outside the examiner, which treats a failure as a disagreement to explain.
-  const enforce = commandLine.has("invariants") ? enforceInvariants : (result: Case) => result;
+  // Do this outside the examiner, which treats a failure as a disagreement to explain.
+  const enforce = (result: Case) => enforceKnownResults(result, commandLine.has("invariants"));
   const check = (result: Case) => known?.check([enforce(result)])[0] ?? enforce(result);
 
   const shouldStopAfter = ([result]: ResultRow) =>

@@ -67,13 +67,12 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     commandLine: CommandLine,
     planner: Planner<TCase>,
     interruption: Interruption,
-    checkInvariants?: InvariantChecker<TCase>,
   ) {
     if (commandLine.text("reference") !== undefined) {
       throw new UsageError("--cross doesn't use a reference; pass that program with --program");
     }
     this.lab = lab;
-    this.checkInvariants = checkInvariants;
+    this.checkInvariants = lab.createInvariantChecker?.(interruption);
     this.planner = planner;
     this.needsFields = commandLine.text("known-failing") !== undefined;
     this.programs = parsePrograms(commandLine).map((named) => {

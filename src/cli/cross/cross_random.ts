@@ -1,5 +1,6 @@
 import { errorSummary } from "../../base/text/error_output.ts";
 import { plural } from "../../base/text/plural.ts";
+import { enforceKnownResults } from "../../engine/verdict/known_results.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { FailoverPlan } from "../../labs/parts/failover_plan.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -46,12 +47,9 @@ export async function crossRandomScenarios(
     planner,
     interruption,
   );
-  const schedule = {
-    jobs: parseJobs(commandLine),
-    interruption,
-    shouldStopAfter,
-    onRow: createFirstFailureLogger("random"),
-  };
+  const logFailure = createFirstFailureLogger("random");
+  const onRow = ([result]: ResultRow) => logFailure([enforceKnownResults(result as Case)]);
+  const schedule = { jobs: parseJobs(commandLine), interruption, shouldStopAfter, onRow };
   clearOutputs(commandLine);
   const plan = await examiner.open(schedule);
   for (const { name, tally } of examiner.programs)
@@ -161,7 +159,10 @@ async function shrinkAndExplain<TCase extends NamedCase>(
   simplify: Simplifier<TCase>,
   interruption: Interruption,
 ): Promise<CrossFindings & { readonly cases: Case[] }> {
-  const drawn = [...results].map(([testCase, result]) => ({ testCase, result }));
+  const drawn = [...results].map(([testCase, result]) => ({
+    testCase,
+    result: enforceKnownResults(result),
+  }));
   const shrunk = await shrinkFirstFailures(drawn, {
     flagsOf: (testCase) => examiner.lab.caseOf(testCase).flags,
     describeOrigin: (before, after) => `shrunk from ${before} to ${after || "no flags"}`,
@@ -182,9 +183,13 @@ async function findSimplerFailure<TCase extends NamedCase>(
   const groups = JSON.stringify(failure.result.cross?.groups);
   const failsAlike = (result: Case | null): result is Case =>
     result?.outcome === "failed" && JSON.stringify(result.cross?.groups) === groups;
+  const examine = async (testCase: TCase) => {
+    const result = await examiner.examine(testCase);
+    return result && enforceKnownResults(result);
+  };
   const testCase = await simplify(failure.testCase, async (simpler) =>
-    failsAlike(await examiner.examine(simpler)),
+    failsAlike(await examine(simpler)),
   );
-  const result = await examiner.examine(testCase);
+  const result = await examine(testCase);
   return failsAlike(result) ? { testCase, result } : null;
 }

@@ -9,7 +9,9 @@ import { differenceIn, fitsOnlySecond } from "../../engine/files/compare_peers.t
 import { ignoresNothing } from "../../engine/lab_settings.ts";
 import { firstDifferentStep } from "../../engine/verdict/decide_cross.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { hasGoldenDigests } from "../../recorded/recorded_lab.ts";
+import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   dumpOptionsIn,
@@ -23,7 +25,7 @@ import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from 
 
 /**
  * Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which
- * programs match them.
+ * programs match them. Only a hash in cases.tsv affects the verdict.
  */
 export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase> {
   const { lab, settings } = context;
@@ -84,15 +86,8 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     },
 
     async baselineOf({ recordedCase }, outputs) {
-      const isKnown =
-        recordedCase.expected ||
-        recordedCase.sha256 ||
-        context.expectedDumps.reference ||
-        lab.manifest?.cases.has(recordedCase.name);
       const recorded =
-        context.isAdHocCase || recordedCase.isRejected || !isKnown
-          ? null
-          : await context.expectedDumps.of(recordedCase).catch(warnOfUnusable);
+        (await readRecording(context, recordedCase)) ?? listedHashOf(context, recordedCase);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
@@ -130,6 +125,26 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
       };
     },
   };
+}
+
+async function readRecording(
+  { lab, expectedDumps, isAdHocCase }: RecordedLabContext,
+  recordedCase: RecordedCase,
+): Promise<ExpectedOutput | null> {
+  const { name, expected, sha256, isRejected } = recordedCase;
+  const isKnown = expected || sha256 || expectedDumps.reference || lab.manifest?.cases.has(name);
+  if (isAdHocCase || isRejected || !isKnown) return null;
+  return expectedDumps.of(recordedCase).catch(warnOfUnusable);
+}
+
+/** A hash in cases.tsv holds without a recording, unless the dump has fields that may differ. */
+function listedHashOf(
+  { settings }: RecordedLabContext,
+  { sha256 }: RecordedCase,
+): ExpectedOutput | null {
+  if (sha256 === undefined || !ignoresNothing(settings)) return null;
+  const dump = Buffer.from(sha256);
+  return { dump: { dump, sha256, provenance: "recorded", isHash: true }, digests: null };
 }
 
 /** The cast is safe: in a custom lab only rejections have no dump. */

@@ -38,7 +38,7 @@ export interface CrossRules<P extends PeerOutputs> extends Pick<Cross, "flags" |
   readonly needsFields?: boolean;
   /** Compares the final states; null if no difference counts. */
   compare(a: DecidedPeer<P>, b: DecidedPeer<P>): Promise<PairDifference | null>;
-  /** Finds the programs that match the lab's dump and digests. This doesn't affect the outcome. */
+  /** Finds the programs that match the lab's dump and digests, for known_results.ts. */
   baselineOf(peers: readonly DecidedPeer<P>[]): Promise<Cross["baseline"]>;
   commandOf(peer: DecidedPeer<P>): string;
   digestsCommandOf(peer: DecidedPeer<P>): string;

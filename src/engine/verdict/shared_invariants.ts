@@ -82,13 +82,3 @@ function judgeDump({ lab, steps }: Scenario, dump: Uint8Array, command: string):
 export function isCheckStopped({ cross }: Case): boolean {
   return cross?.invariants?.result === "skipped" && cross.invariants.why === "stopped";
 }
-
-/** Applies --invariants: fails a case whose dump violates an invariant or is unusable. */
-export function enforceInvariants(result: Case): Case {
-  const { cross } = result;
-  if (cross?.invariants?.result !== "broken" && cross?.invariants?.result !== "bad-dump")
-    return result;
-  const invariants = { ...cross.invariants, fails_case: true as const };
-  const { command } = invariants;
-  return { ...result, outcome: "failed", command, cross: { ...cross, invariants } };
-}

@@ -1,5 +1,5 @@
 import type { Case, Cross } from "../../report/exam/exam.ts";
-import { failedCheckOf } from "../../report/exam/invariant_messages.ts";
+import { sharedFaultOf } from "../../report/exam/shared_fault.ts";
 import type { Report } from "../../report/schema.ts";
 
 /**
@@ -105,13 +105,13 @@ class Peers {
     this.compared = programs.filter((name) => cross.groups.some((group) => group.includes(name)));
   }
 
-  /** Whether a program fails whatever the others print. A failed invariant counts against all. */
+  /** Whether a program fails whatever the others print. A shared fault counts against all. */
   failsAlone(name: string): boolean {
     const { own_failures = [] } = this.cross;
     return (
       !this.compared.includes(name) ||
       own_failures.some((failure) => failure.name === name) ||
-      failedCheckOf(this.cross) !== undefined
+      sharedFaultOf(this.cross) !== undefined
     );
   }
 

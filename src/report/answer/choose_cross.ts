@@ -1,5 +1,5 @@
 import type { Case, Exam, GroupDifference } from "../exam/exam.ts";
-import { failedCheckOf } from "../exam/invariant_messages.ts";
+import { sharedFaultOf } from "../exam/shared_fault.ts";
 import { idOfCase } from "../exam/summary.ts";
 import { EMPTY_SUMMARY, isExplained } from "../report_summary.ts";
 import type { Answer, OddAnswer } from "./answer.ts";
@@ -70,8 +70,8 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
       next,
     };
   }
-  // If only --invariants failed any cases, the shared violation replaces the failed case's report.
-  if (shared?.isWarning === false && failedCheckOf(plain.failure?.cross)) {
+  // If the programs never disagree, a shared violation replaces the failed case's report.
+  if (shared?.isWarning === false && sharedFaultOf(plain.failure?.cross)) {
     const failure = shared.example;
     return { ...answer, failure, shownCase: failure.name, isFailureShown: false };
   }

@@ -3,7 +3,7 @@ import { describeCourseDifference } from "../course/course_messages.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
 import { INDIVIDUAL_FAILURES } from "../exam/cross_messages.ts";
 import type { Exam } from "../exam/exam.ts";
-import { failedCheckOf, INVARIANT_FAILURES } from "../exam/invariant_messages.ts";
+import { sharedFaultOf } from "../exam/shared_fault.ts";
 import { formatName, isDigestsFailure, type SummarizedCase } from "../exam/summary.ts";
 import { mainCauses } from "../report_summary.ts";
 
@@ -42,12 +42,12 @@ export function classifyFailure(
       full: "A program must exit with code 0 for a valid input, and with an error for an invalid one.",
     };
   }
-  const check = failedCheckOf(testCase.cross);
-  if (check !== undefined) {
+  const fault = sharedFaultOf(testCase.cross);
+  if (fault !== undefined) {
     return {
-      id: `${lab}/${check.result === "broken" ? `invariant/${check.invariant}` : check.result}`,
-      short: `The programs agree, but ${INVARIANT_FAILURES[check.result]}`,
-      full: "With --invariants, the dump must be readable and satisfy the lab's invariants.",
+      id: `${lab}/${fault.id}`,
+      short: `The programs agree, but ${fault.clause}`,
+      full: "Their result must match a published or listed hash, and satisfy the lab's invariants. With --invariants, the dump must also be readable.",
     };
   }
   if (testCase.cross && outcome === "failed") {

@@ -2,7 +2,7 @@ import { isDepartureOf } from "../diagnosis/findings.ts";
 import { summarizeDumpCause } from "../exam/advice.ts";
 import { differInPublished } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
-import { failedCheckOf } from "../exam/invariant_messages.ts";
+import { sharedFaultOf } from "../exam/shared_fault.ts";
 import { isDigestsFailure } from "../exam/summary.ts";
 
 export function hasWrongPublishedHash(testCase: Case): boolean {
@@ -27,7 +27,7 @@ export function rankFailures(
   const criteria: ((testCase: Case) => boolean)[] = [
     ({ is_example }) => is_example === true,
     hasWrongPublishedHash,
-    ({ cross }) => failedCheckOf(cross) === undefined,
+    ({ cross }) => sharedFaultOf(cross) === undefined,
     ({ report }) => ignored_flags.some((flag) => report?.reproduce.arguments?.flags.includes(flag)),
     ({ name }) => name === conclusion?.catch_up?.case,
     ({ report }) => summarizeDumpCause(report) !== null,

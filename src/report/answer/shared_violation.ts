@@ -8,7 +8,7 @@ import { describeBrokenDump } from "./broken_invariant.ts";
 /** The finding that all programs in a cross exam agree on a dump that violates an invariant. */
 export interface SharedViolation {
   readonly example: Case;
-  /** False if the violation fails the exam. */
+  /** True if the violation is a known failure. */
   readonly isWarning: boolean;
   readonly blocks: readonly Block[];
 }
@@ -23,12 +23,11 @@ export function findSharedViolation(exam: Exam): SharedViolation | undefined {
     })
     .sort((a, b) => Number(a.isWarning) - Number(b.isWarning) || a.steps - b.steps);
   if (violations[0] === undefined) return undefined;
-  const { example, isWarning, invariant, detail, command, fails_case } = violations[0];
+  const { example, isWarning, invariant, detail, command } = violations[0];
   const dump = `In ${idOfCase(exam, example)}, every program's dump`;
   const count = `The programs share a violation in ${plural(violations.length, "case")}.`;
-  const advice = fails_case ? "" : " Pass --invariants to make this fail the exam.";
   const blocks = [
-    block("broken", prose(describeBrokenDump(dump, invariant, detail), count + advice)),
+    block("broken", prose(describeBrokenDump(dump, invariant, detail), count)),
     block("shown by", withDumpSaved(command)),
   ];
   return { example, isWarning, blocks };

@@ -11,7 +11,7 @@ import {
   INDIVIDUAL_FAILURES,
 } from "./cross_messages.ts";
 import type { Case, Cross, Exam } from "./exam.ts";
-import { describeFailedCheckCounts, failedCheckOf } from "./invariant_messages.ts";
+import { describeSharedFaultCounts, sharedFaultOf } from "./shared_fault.ts";
 
 /** Summarizes a cross exam: which programs agree, and which match the published hashes. */
 
@@ -62,7 +62,7 @@ export function describeDisagreement(exam: Exam): string[] {
       .filter(([, { length }]) => length > 0)
       .map(([words, { length }]) => `${name} ${words} in ${plural(length, "case")}`);
   });
-  counts.push(...describeFailedCheckCounts(failed));
+  counts.push(...describeSharedFaultCounts(failed));
   const missing = [...Map.groupBy(names, (name) => joinList(missedPublishedHashes(exam, name)))]
     .filter(([ids]) => ids !== "")
     .map(
@@ -213,7 +213,7 @@ function hashBlock(exam: Exam): Block {
     ...(published.length > 0 ? linesBy(describePublished) : ["No published scenario ran."]),
     ...(all.length > published.length ? linesBy(describeSpecified) : []),
   ];
-  const failsAlone = all.some((cross) => cross.own_failures ?? failedCheckOf(cross));
+  const failsAlone = all.some((cross) => cross.own_failures ?? sharedFaultOf(cross));
   const hasMismatch = all.some(({ baseline, outputs = [] }) =>
     outputs.some(({ name }) => !baseline?.agreeing.includes(name)),
   );

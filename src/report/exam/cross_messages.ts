@@ -9,8 +9,8 @@ import { formatFieldValue } from "../text_parts/format_value.ts";
 import { columnLines } from "../text_parts/labelled.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Case, Cross, GroupDifference, LogDifference } from "./exam.ts";
-import { describeFailedCheck, failedCheckOf, INVARIANT_FAILURES } from "./invariant_messages.ts";
 import { outcomeOf } from "./outcome.ts";
+import { sharedFaultOf } from "./shared_fault.ts";
 import { chooseFilesFinding, offsetInFiles } from "./verdict_text.ts";
 
 /** Describes programs or files that were compared with each other, without calling any correct. */
@@ -38,12 +38,9 @@ export const INDIVIDUAL_FAILURES = {
  */
 export function describeCross(cross: Cross): string[] {
   const overlaps = cross.also_agree.map((names) => `${joinList(names)} also agree with each other`);
-  return [
-    describeGroups(cross, describeGroupDifference),
-    ...describeFailedCheck(cross),
-    ...overlaps,
-    ...describeBaseline(cross),
-  ];
+  const fault = sharedFaultOf(cross);
+  if (fault) return [describeGroups(cross), fault.detail];
+  return [describeGroups(cross, describeGroupDifference), ...overlaps, ...describeBaseline(cross)];
 }
 
 /**
@@ -53,8 +50,8 @@ export function describeCross(cross: Cross): string[] {
 export function describeGroups(cross: Cross, describePlace = (_: GroupDifference) => ""): string {
   const { groups, differences, also_agree, failures = [], own_failures = [], must_reject } = cross;
   const [largest = [], ...others] = groups;
-  const check = failedCheckOf(cross);
-  if (check) return `${joinList(largest)} agree, but ${INVARIANT_FAILURES[check.result]}`;
+  const fault = sharedFaultOf(cross);
+  if (fault) return `${joinList(largest)} agree, but ${fault.clause}`;
   const oriented = differences.map((difference) => orientDifference(difference, cross));
   // Of two groups, start with the one that has the published hash.
   const ordered =

@@ -3,7 +3,10 @@ import * as z from "zod";
 const findingFields = {
   detail: z.string().describe("Describes the violation, or why the dump is unusable"),
   command: z.string().describe("The command that writes the dump"),
-  fails_case: z.literal(true).optional().describe("Present with --invariants"),
+  fails_case: z
+    .literal(true)
+    .optional()
+    .describe("Present if this fails the case; for `bad-dump`, only with --invariants"),
 };
 
 const excused = z

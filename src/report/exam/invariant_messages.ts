@@ -1,13 +1,8 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { Case, Cross, Exam } from "./exam.ts";
+import type { Case, Exam } from "./exam.ts";
 
 /** Describes how a cross exam's cases fared in the invariant check. */
-
-export const INVARIANT_FAILURES = {
-  broken: "their dump violates an invariant",
-  "bad-dump": "their dump can't be checked",
-};
 
 const UNCHECKED_REASONS = {
   "other-flags": "with unpublished flags",
@@ -16,25 +11,6 @@ const UNCHECKED_REASONS = {
   stopped: "after too many timeouts",
   "bad-dump": "with an unusable dump",
 };
-
-/** The check that failed a case under --invariants, although the programs agree. */
-export function failedCheckOf({ invariants: check }: Pick<Cross, "invariants"> = {}) {
-  return check !== undefined && "fails_case" in check ? check : undefined;
-}
-
-export function describeFailedCheck(cross: Cross): string[] {
-  const check = failedCheckOf(cross);
-  if (check === undefined) return [];
-  return [check.result === "broken" ? `${check.invariant}: ${check.detail}` : check.detail];
-}
-
-/** Builds a clause for each way in which --invariants failed some of the cases. */
-export function describeFailedCheckCounts(cases: readonly Case[]): string[] {
-  const checks = cases.flatMap(({ cross }) => failedCheckOf(cross) ?? []);
-  return [...Map.groupBy(checks, ({ result }) => INVARIANT_FAILURES[result])].map(
-    ([words, { length }]) => `all agree in ${plural(length, "case")}, but ${words}`,
-  );
-}
 
 /**
  * Counts the cases that were and weren't checked, and those with an excused violation. Returns no

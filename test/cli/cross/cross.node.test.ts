@@ -48,11 +48,10 @@ describe("in a built-in lab", () => {
     }
   });
 
-  test("programs that agree pass, and their changed hash is marked", async () => {
-    const { code, stdout } = await exam(NEW, NEW, NEW);
-    expect(code).toBe(0);
-    expect(stdout).toMatch(/^zab\/A +--seed 42 .* [0-9a-f]{64} +differs from the published hash$/m);
-    expect((await exam(OLD, OLD)).stdout).not.toContain("differs");
+  test("programs that agree pass only with the published hash", async () => {
+    expect((await exam(NEW, NEW, NEW)).code).toBe(1);
+    const { code, stdout } = await exam(OLD, OLD);
+    expect([code, stdout]).toEqual([0, expect.not.stringContaining("differs")]);
   });
 
   test("each value is attributed to its program, in either order", async () => {
@@ -99,13 +98,13 @@ describe("in a built-in lab", () => {
   });
 
   test.each([
-    ["zab/A", OLD, "known-failing"],
-    ["cpp:zab/A", OLD, "known-failing"],
-    ["go:zab/A", OLD, "failed"],
-    ["cpp:zab/A", NEW, "unexpectedly-passed"],
+    ["zab/A", NEW, "known-failing"],
+    ["cpp:zab/A", NEW, "known-failing"],
+    ["go:zab/A", NEW, "failed"],
+    ["cpp:zab/A", OLD, "unexpectedly-passed"],
   ])("a failure is known if the unlisted programs agree: %s", async (entry, cpp, outcome) => {
     const list = `--known-failing=${write(folder, "known.txt", entry)}`;
-    const result = await reported("exam", ...A, list, ...crossing(NEW, NEW, cpp));
+    const result = await reported("exam", ...A, list, ...crossing(OLD, OLD, cpp));
     expect(result.exam.cases[0]?.outcome).toBe(outcome);
   });
 

@@ -18,7 +18,7 @@ import {
   temporaryFolder,
   write,
 } from "../support.ts";
-import { crossing, reported } from "./support.ts";
+import { crossing, dumping, reported } from "./support.ts";
 
 const folder = temporaryFolder();
 const SCENARIOS = ["A", "B", "C"].map((id) => published(id));
@@ -38,14 +38,15 @@ const HASH_ONLY = script(folder, "hash.sh", `case "$*" in *--d*) exit 2; esac; $
 const examine = (ports: readonly string[], ...args: readonly string[]) =>
   reported("exam", ...ABC, ...crossing(...ports), ...args);
 
-test("a shared violation is one warning, for the shortest run", async () => {
-  const { code, exam, stdout } = await examine([HASH_ONLY, BROKEN]);
+test("a known violation is one warning, for the shortest run", async () => {
+  const known = `--known-failing=${write(folder, "both", "zab/A\nzab/C\n")}`;
+  const { code, exam, stdout } = await examine([HASH_ONLY, BROKEN], known);
   expect([code, exam.status]).toEqual([0, "passed"]);
   expect(stdout.split("\n").slice(0, 3)).toEqual([
     expect.stringMatching(
       /^broken +In C, every program's dump violates the last-zxid-ends-history /,
     ),
-    "          The programs share a violation in 2 cases. Pass --invariants to make this fail the exam.",
+    "          The programs share a violation in 2 cases.",
     `shown by  N=1 ${BROKEN} ${published("C").flags} --dump > dump.bin`,
   ]);
   const github = renderGithub([chooseAnswer(exam)]);
@@ -53,8 +54,8 @@ test("a shared violation is one warning, for the shortest run", async () => {
   for (const text of [stdout, github]) expect(isOldReport(write(folder, "old", text))).toBe(true);
 });
 
-test("--invariants fails only the cases with a violation", async () => {
-  const { code, exam } = await examine([BROKEN, BROKEN], "--invariants");
+test("a shared violation fails only its own cases", async () => {
+  const { code, exam } = await examine([BROKEN, BROKEN]);
   expect([code, exam.status]).toEqual([1, "failed"]);
   const answer = chooseAnswer(exam);
   const id = "zab/invariant/last-zxid-ends-history";
@@ -72,7 +73,7 @@ test("correct programs pass --invariants, and the next step keeps the flag", asy
 });
 
 test("a disagreement is shown before a shared violation", async () => {
-  const { exam, stdout } = await examine([BROKEN, zab("other", { A: wrongZxid })], "--invariants");
+  const { exam, stdout } = await examine([BROKEN, zab("other", { A: wrongZxid })]);
   expect(chooseAnswer(exam)).toMatchObject({
     shownCase: "zab/C",
     cross: { shared: { example: { name: "zab/A" } } },
@@ -83,21 +84,21 @@ test("a disagreement is shown before a shared violation", async () => {
 });
 
 test("an unusable dump is unchecked, and fails only with --invariants", async () => {
-  const cut = zab("cut", { B: (dump) => dump.slice(0, -1) });
-  const { code, stdout } = await examine([cut, cut]);
+  const flags = "--seed 3 --nodes 1 --rounds 5 --proposals 0";
+  const cut = dumping(folder, "cut.sh", "printf ZAB");
+  const args = ["--lab=zab", `--suite=${write(folder, "one.tsv", flags)}`, ...crossing(cut, cut)];
+  const { code, stdout } = await reported("exam", ...args);
   expect(code).toBe(0);
-  expect(stdout).toContain("invariants checked in 2 cases; not checked: 1 with an unusable dump\n");
-  const strict = await examine([cut, cut], "--invariants");
+  expect(stdout).toContain("invariants checked in 0 cases; not checked: 1 with an unusable dump\n");
+  const strict = await reported("exam", ...args, "--invariants");
   expect(strict).toMatchObject({ code: 1, exam: { totals: { failed: 1 } } });
-  expect(strict.stdout).toContain(
-    `rerun     N=0 ${cut} ${published("B").flags} --dump > dump.bin\n`,
-  );
+  expect(strict.stdout).toContain(`rerun     N=0 ${cut} ${flags} --dump > dump.bin\n`);
 });
 
 test("a case that compares only hashes is checked, and its command shows the violation", async () => {
   const port = mutantProgram("raft vote-ignores-voted-for");
   const args = ["--lab=raft", "--suite=auto", "--scenario=S014", "--without=digests,outage"];
-  const { code, exam } = await reported("exam", ...args, ...crossing(port, port), "--invariants");
+  const { code, exam } = await reported("exam", ...args, ...crossing(port, port));
   expect([code, exam.compared?.dump]).toEqual([1, 0]);
   const [{ command, cross }] = exam.cases;
   const [{ invariant }] = findDumpViolations(raft, execSync(command));
@@ -109,7 +110,7 @@ test.each([
   ["zab/A\nrust:zab/C\n", 1],
 ])("a known violation must be listed for every program: %j", async (list, code) => {
   const known = `--known-failing=${write(folder, "known", list)}`;
-  expect(await examine([BROKEN, BROKEN], "--invariants", known)).toMatchObject({ code });
+  expect(await examine([BROKEN, BROKEN], known)).toMatchObject({ code });
 });
 
 test("a report without the check doesn't mention it", async () => {

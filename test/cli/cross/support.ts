@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Case, examSchema } from "../../../src/report/exam/exam.ts";
-import { runCli, temporaryFolder } from "../support.ts";
+import { runCli, script, temporaryFolder } from "../support.ts";
 
 /** Runs a command, and returns both its text output and its JSON report. */
 export async function reported(command: string, ...args: readonly string[]) {
@@ -23,3 +23,12 @@ export const crossing = (...commands: readonly string[]) => [
   `--names=${["rust", "go", "cpp"].slice(0, commands.length)}`,
   ...commands.map((command, i) => `--program=N=${i} ${command}`),
 ];
+
+/** A program whose dump, whatever its flags, is what the shell command `dump` prints. */
+export const dumping = (folder: string, name: string, dump: string) =>
+  script(
+    folder,
+    name,
+    `dump() { ${dump}; }
+case "$*" in *--dump) dump ;; *--d* | *--events*) exit 2 ;; *) dump | sha256sum | head -c 64; esac`,
+  );

@@ -132,11 +132,11 @@ test.each([
   expect(answer).toContain(advice);
 });
 
-test("ports that share a wrong hash pass, and the suggested exam reports its byte", async () => {
+test("ports that share a wrong hash fail, and the suggested exam reports its byte", async () => {
   const cwd = await servePrograms({ a: port({ D: idle }), b: port({ D: idle }) });
   const run = (line: string) => runCli(line.split(" "), { cwd });
   const cross = await run("exam --lab zab --cross --program ./a --program ./b");
-  expect(cross.code).toBe(0);
+  expect(cross.code).toBe(1);
   const alone = await run(/^next .*\n +assay (.*)/m.exec(cross.stdout)[1]);
   expect(alone).toMatchObject({ code: 1, stdout: expect.stringContaining("(byte 25)") });
 });

@@ -1,6 +1,8 @@
 import { hash } from "node:crypto";
-import { dirname } from "node:path";
+import { rmSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { goldenFile } from "../../../src/recorded/recorded_lab.ts";
 import { programsExamSchema } from "../../../src/report/exam/exam.ts";
 import { renderProgramsText } from "../../../src/report/formats/programs_text.ts";
 import { BIN_COMMAND, run, runCli, script, temporaryFolder, write } from "../support.ts";
@@ -107,13 +109,34 @@ describe("--cross", () => {
     expect((await exam(createLab(), [wrong, other], "--cross")).stdout).toContain(DOUBT);
   });
 
-  test("passes programs that agree on a wrong hash, but says so", async () => {
-    const { code, stdout } = await exam(
-      createLab(),
-      [wrong, writing("copy.sh", "damp")],
-      "--cross",
+  const copy = writing("copy.sh", "damp");
+
+  test.each([
+    ["the whole table", []],
+    ["flags that the table lists", ["--", "-n", "1"]],
+  ])("fails programs that agree on a wrong hash, in %s", async (_, more) => {
+    const { code, stdout } = await exam(createLab(), [wrong, copy], "--cross", ...more);
+    expect(code).toBe(1);
+    expect(stdout).toContain(
+      `they give ${sha256("damp-1")}, but cases.tsv lists ${sha256("dump-1")}`,
     );
-    expect([code, stdout]).toEqual([0, expect.stringContaining("differs from the listed hash")]);
+  });
+
+  test.each([
+    ["a listed hash", TABLE, [], 1],
+    ["a listed hash, but only in ignored bytes", TABLE, ["--ignore=1..2"], 0],
+    ["only a recording", { "cases.tsv": "-n 1\tone\n" }, [], 0],
+  ])("decides programs that together contradict %s", async (_, files, more, expected) => {
+    const lab = writeLab("", files);
+    await runCli(["record", `--lab=${lab}`, `--program=${right}`]);
+    expect((await exam(lab, [wrong, copy], "--cross", ...more)).code).toBe(expected);
+  });
+
+  test("uses a listed hash even if its recording is lost", async () => {
+    const lab = createLab();
+    await runCli(["record", `--lab=${lab}`, `--program=${right}`]);
+    for (const name of ["one", "two"]) rmSync(join(lab, goldenFile(name)));
+    expect((await exam(lab, [wrong, copy], "--cross")).code).toBe(1);
   });
 
   test.each([

@@ -312,17 +312,18 @@ describe.concurrent("scripts/action.sh", () => {
 
   test("compares programs with each other", { tags: "deep" }, async () => {
     const acted = await act({
-      programs: `${WRONG}\nenv ${WRONG}`,
+      programs: `${RIGHT}\nenv ${RIGHT}`,
       names: "rust,go",
       cross: "true",
+      invariants: "true",
     });
     expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
-    expect(acted.summary).toContain("differs from the published hash");
+    expect(acted.summary).toContain("rust and go agree");
   });
 
-  test("fails programs that share a violation, if asked to", async () => {
+  test("fails programs that share a violation", async () => {
     const inputs = { programs: `${WRONG}\nenv ${WRONG}`, scenario: "A", cross: "true" };
-    expect(await act({ ...inputs, invariants: "true" })).toMatchObject({ code: 1 });
+    expect(await act(inputs)).toMatchObject({ code: 1 });
   });
 
   test("examines programs that only write dumps, on a lab in the repository", {

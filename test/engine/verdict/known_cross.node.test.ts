@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { KnownFailing } from "../../../src/cli/exam/known_failing.ts";
 import { UNKNOWN_TRAITS } from "../../../src/engine/verdict/decide_case.ts";
 import { decideCross } from "../../../src/engine/verdict/decide_cross.ts";
-import { enforceInvariants } from "../../../src/engine/verdict/shared_invariants.ts";
+import { enforceKnownResults } from "../../../src/engine/verdict/known_results.ts";
 import { CRASHED, REJECTED, UNCOMPARED } from "./outputs.ts";
 
 /**
@@ -231,6 +231,6 @@ test.each([
 ])("a broken invariant counts against every program: %j gives %s", async (list, outcome) => {
   const agreed = await decide({ a: "111", b: "111" });
   const cross = { ...agreed.cross, invariants: { result: "broken" } };
-  const result = enforceInvariants({ ...agreed, cross });
+  const result = enforceKnownResults({ ...agreed, cross });
   expect(applyList(list, ["a", "b"], result)).toMatchObject({ outcome, correction: null });
 });

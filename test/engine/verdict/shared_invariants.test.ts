@@ -4,9 +4,9 @@ import { sha256Hex } from "../../../src/base/sha256.ts";
 import { findDumpViolations } from "../../../src/diagnose/check/violations.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { UNKNOWN_TRAITS } from "../../../src/engine/verdict/decide_case.ts";
+import { enforceKnownResults } from "../../../src/engine/verdict/known_results.ts";
 import type { Execution } from "../../../src/engine/verdict/outputs.ts";
 import {
-  enforceInvariants,
   isCheckStopped,
   type PeerDumpSource,
   SharedInvariants,
@@ -65,7 +65,7 @@ async function check(
     differences: [],
     also_agree: [],
     outputs: [{ name: "a", command: "a", sha256, digests_command: null }],
-    baseline: { provenance: "published", sha256: await sha256Hex(OWN), agreeing: [] },
+    baseline: { provenance: "computed", sha256: await sha256Hex(OWN), agreeing: [] },
   });
   const execute = vi.fn(async () => execution);
   const a: PeerDumpSource = {
@@ -106,11 +106,14 @@ test.each<[string, Setup, object, runs: number, enforced: string]>([
   ["no --dump", { dump: "missing" }, { why: "no-dump" }, 0, "passed"],
   ["an interruption", { execution: null }, { why: "stopped" }, 1, "passed"],
 ])(
-  "only --invariants can change the outcome after %s",
+  "a violation fails the case, and with --invariants an unusable dump too: %s",
   async (_, setup, verdict, runs, enforced) => {
     const checked = await check(setup);
     expect(checked).toMatchObject({ result: { outcome: "passed" }, verdict, runs });
-    const { outcome, cross } = enforceInvariants(checked.result);
+    expect(enforceKnownResults(checked.result).outcome).toBe(
+      verdict === VIOLATED ? "failed" : "passed",
+    );
+    const { outcome, cross } = enforceKnownResults(checked.result, true);
     expect([outcome, cross.invariants.fails_case ?? false]).toEqual([
       enforced,
       enforced === "failed",
@@ -122,7 +125,7 @@ test.each<[string, Setup, object, runs: number, enforced: string]>([
 test("a failed case isn't checked", async () => {
   const checked = await check({ outcome: "failed" });
   expect(checked).toMatchObject({ verdict: undefined, runs: 0 });
-  expect(enforceInvariants(checked.result)).toBe(checked.result);
+  expect(enforceKnownResults(checked.result, true)).toBe(checked.result);
   expect(isCheckStopped(checked.result)).toBe(false);
 });
 
@@ -136,7 +139,7 @@ test.each([
   expect(findDumpViolations(zab, state)).toContainEqual(expect.objectContaining({ invariant }));
   const { result, verdict } = await check({ state });
   expect(verdict).toEqual({ ...HELD, excused: expect.arrayContaining([invariant]) });
-  expect(enforceInvariants(result).outcome).toBe("passed");
+  expect(enforceKnownResults(result, true).outcome).toBe("passed");
 });
 
 test("the coverage counts the cases with an excused violation, if there are any", async () => {
