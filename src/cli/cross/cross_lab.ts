@@ -111,7 +111,7 @@ export interface CrossFindings
   extends Pick<Exam, "auto" | "untested_heal" | "untested_partition" | "shared_property"> {
   readonly cross: Pick<
     NonNullable<Exam["cross"]>,
-    "splits" | "logs" | "lacks_events" | "odd" | "wrong_ports"
+    "splits" | "logs" | "lacks_events" | "odd" | "wrong_ports" | "flag_without_effect"
   >;
   readonly notes: readonly string[];
 }

@@ -13,6 +13,7 @@ import type { HashedScenario } from "../../engine/verdict/ignored_flags.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "../../engine/verdict/ignored_flags.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import { givenOutput } from "../../engine/verdict/outputs.ts";
+import { findFlagWithoutEffect } from "../../engine/verdict/unvaried_output.ts";
 import { findWrongPorts } from "../../engine/wrong_ports.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
@@ -35,8 +36,8 @@ import { examineOddPrograms } from "./odd_programs.ts";
 import { searchSplits } from "./split_search.ts";
 
 /**
- * Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only
- * lists the programs that match it.
+ * Adapts a built-in lab to --cross. Only published hashes affect the verdict; the report also lists
+ * the programs that match the simulation.
  */
 export async function simulatedCrossLab(
   lab: Lab,
@@ -110,8 +111,13 @@ export async function simulatedCrossLab(
     async conclude(runner, results, shrunk, pairs, interruption) {
       const splits = await searchSplits(runner, pairs, commandLine, interruption);
       const odd = await examineOddPrograms(lab, commandLine, runner, results, shrunk, interruption);
+      const flag_without_effect = findFlagWithoutEffect(lab, [...results]);
       return {
-        cross: { ...(splits.length > 0 && { splits }), ...(odd.length > 0 && { odd }) },
+        cross: {
+          ...(splits.length > 0 && { splits }),
+          ...(odd.length > 0 && { odd }),
+          ...(flag_without_effect && { flag_without_effect }),
+        },
         ...(auto && {
           auto: describeChoice(auto, [...results.keys()], runner.capabilities, settings.without),
         }),

@@ -38,12 +38,17 @@ import { otherRunBlock, patternBlocks, renderFindings, withShownNote } from "./f
 
 /** Renders a cross exam's lead and example run. --details adds the findings for all pairs. */
 
+const LOST_FLAGS = `The flags don't seem to reach the programs. A wrapper script must pass them on with "$@".`;
+
 export function renderCrossFindings(
   answer: Answer,
   cross: CrossAnswer,
   renderOptions: RenderOptions,
 ): string[][] {
   const { exam, failure, trouble } = answer;
+  // Omit the counts, which would only say that the programs agree.
+  if (answer.failures.some(({ kind }) => kind === "same-output"))
+    return [renderBlocks([block("flags", prose(LOST_FLAGS))], renderOptions)];
   const counts = [groupBlock(exam), ...baselineBlocks(exam)];
   const legend = renderBlocks([legendBlock(exam.cross?.programs ?? [])], renderOptions);
   const shared = renderBlocks(cross.shared?.blocks ?? [], renderOptions);

@@ -94,6 +94,7 @@ const FAILURE_HEADINGS: Readonly<Record<ExamFailure["kind"], string>> = {
   "stale-entry": "the known-failing list has stale entries",
   "empty-exam": "no case was examined",
   "missing-inputs": "the lab lacks inputs",
+  "same-output": "every case gave the same output",
   unfinished: "the exam is unfinished",
   "random-runs": "random runs differed",
 };

@@ -1,5 +1,5 @@
 import { joinList } from "../../base/text/lists.ts";
-import { plural } from "../../base/text/plural.ts";
+import { allOf, plural } from "../../base/text/plural.ts";
 import type { Exam } from "./exam.ts";
 import { formatName } from "./summary.ts";
 
@@ -12,7 +12,13 @@ export type ExamStatus = NonNullable<Exam["status"]>;
 
 /** A failure of the exam as a whole, rather than of one case. */
 export interface ExamFailure {
-  readonly kind: "stale-entry" | "empty-exam" | "missing-inputs" | "unfinished" | "random-runs";
+  readonly kind:
+    | "stale-entry"
+    | "empty-exam"
+    | "missing-inputs"
+    | "same-output"
+    | "unfinished"
+    | "random-runs";
   readonly name: string;
   readonly message: string;
   readonly isInterruption?: true;
@@ -48,7 +54,7 @@ export function listExamFailures(exam: Exam): ExamFailure[] {
 }
 
 function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
-  const { interrupted, not_run, totals, random } = exam;
+  const { interrupted, not_run, totals, random, cross } = exam;
   if (interrupted !== undefined) {
     const message = describeInterruption(interrupted.running);
     return { kind: "unfinished", message, isInterruption: true };
@@ -57,7 +63,10 @@ function findMissingVerdict(exam: Exam): Omit<ExamFailure, "name"> | null {
   if (countBadCases(exam) > 0) return null;
   if (not_run > 0) return { kind: "unfinished", message: `${plural(not_run, "case")} did not run` };
   const compared = random ? random.agreed + random.differed : totals.passed + totals.known_failing;
-  return compared > 0 ? null : { kind: "empty-exam", message: "no case was examined" };
+  if (compared === 0) return { kind: "empty-exam", message: "no case was examined" };
+  if (cross?.flag_without_effect === undefined) return null;
+  const seen = `every program gave the same output in ${allOf(compared, "cases")}, although ${cross.flag_without_effect} varies`;
+  return { kind: "same-output", message: `${seen}. Do the flags reach the programs?` };
 }
 
 function findMissingInputs({ missing_inputs }: Exam): Omit<ExamFailure, "name"> | null {

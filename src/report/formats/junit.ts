@@ -68,7 +68,9 @@ function testOfNotRun(count: number): Test {
 }
 
 function testOfFailure({ kind, name, message }: ExamFailure): Test {
-  const element = kind === "unfinished" || kind === "missing-inputs" ? "error" : "failure";
+  const element = ["unfinished", "missing-inputs", "same-output"].includes(kind)
+    ? "error"
+    : "failure";
   return { name, result: { element, message, type: kind, body: message } };
 }
 
