@@ -211,6 +211,7 @@ describe("an MCP client", () => {
       { lab: "zab", scenario: "A", dump_hex: "00", sha256: "0".repeat(64) },
       /can't combine sha256 and dump_hex/,
     ],
+    ["no scenario", "verify", { lab: "zab", sha256: "0".repeat(64) }, /missing scenario/],
     ["half a byte", "verify", { lab: "zab", scenario: "A", dump_hex: "0" }, /dump_hex/],
     ["invalid base64", "verify", { lab: "zab", scenario: "A", dump_base64: "*" }, /not base64/],
     [

@@ -26,18 +26,26 @@ async function ask(path: string, body?: Uint8Array | string) {
 const [{ id, scenario, before, after }] = CHANGED_CASES;
 
 test.for([
-  ["the new dump", after, 200],
-  ["the new hash", sha256Of(after), 200],
-  ["the old dump", before, 422],
-  ["the old hash", sha256Of(before), 422],
-  ["the old dump as base64", btoa(String.fromCharCode(...before)), 422],
-  ["a wrong new dump", after.with(20, 99), 422],
-] as const)("%s is recognised in the served lab", async ([, body, status]) => {
-  expect(await ask("verify?fail=1", body)).toMatchObject({ status, lab: "myzab", scenario: id });
+  ["the old dump", before],
+  ["the old hash", sha256Of(before)],
+  ["the old dump as base64", btoa(String.fromCharCode(...before))],
+  ["a wrong new dump", after.with(20, 99)],
+] as const)("%s is recognised in the served lab", async ([, body]) => {
+  expect(await ask("verify", body)).toMatchObject({ status: 422, lab: "myzab", scenario: id });
+});
+
+test.for([
+  ["dump", after],
+  ["hash", sha256Of(after)],
+] as const)("the new %s doesn't pass until its case is specified", async ([, body]) => {
+  const confirming = `labs/myzab/verify?scenario=${id}`;
+  const detail = expect.stringContaining(confirming);
+  expect(await ask("verify", body)).toMatchObject({ status: 400, detail });
+  expect(await ask(confirming, body)).toMatchObject({ status: 200, verdict: "match" });
 });
 
 test("a match says that its case was inferred", async () => {
-  expect(renderText(await ask("verify", after))).toContain(RECOGNISED_SCENARIO);
+  expect(renderText(await ask("verify?fail=0", after))).toContain(RECOGNISED_SCENARIO);
 });
 
 test("an old scenario that the served lab lacks gets no verdict", async () => {
@@ -48,7 +56,7 @@ test("an old scenario that the served lab lacks gets no verdict", async () => {
 });
 
 test("other labs are still recognised, and the built-in ZAB is still available by its id", async () => {
-  expect(await ask("verify", kv.scenarios[0].sha256)).toMatchObject({
+  expect(await ask("verify?fail=0", kv.scenarios[0].sha256)).toMatchObject({
     lab: "kv",
     verdict: "match",
   });

@@ -120,19 +120,20 @@ const DUMP_FORMS: Record<string, (dump: Bytes, sha256: string) => Sent> = {
 const zab = () => dumpOf("zab", "scenario=D");
 const orchard = async () => new Uint8Array(orchardDump(7, 40, 12));
 const ZAB = "/v1/labs/zab/verify?scenario=D";
+const INFERRED = "/v1/verify?fail=0";
 
 describe.each([
   ["zab", ZAB, zab],
-  ["zab", "/v1/verify", zab],
+  ["zab", INFERRED, zab],
   ["orchard", "/v1/labs/orchard/verify?scenario=spring", orchard],
-  ["orchard", "/v1/verify", orchard],
+  ["orchard", INFERRED, orchard],
 ])("a dump of %s at %s", (lab, path, expectedDump) => {
   // Without a scenario in the URL, the oracle can't tell which orchard case a wrong dump is from.
-  const isRecognised = lab === "zab" || path !== "/v1/verify";
+  const isRecognised = lab === "zab" || path !== INFERRED;
   const verdicts = isRecognised ? ["match", "trailing-bytes"] : ["match"];
   test.each(verdicts)(
     "gets the same report in every form: %s",
-    quickIf(path !== "/v1/verify"),
+    quickIf(path !== INFERRED),
     async (verdict) => {
       const correct = await expectedDump();
       const dump = verdict === "match" ? correct : Uint8Array.of(...correct, 10);
@@ -141,14 +142,13 @@ describe.each([
       for (const [name, send] of Object.entries(DUMP_FORMS)) {
         expect(await reportOf(path, send(dump, await sha256Hex(dump))), name).toEqual(raw);
       }
-      const textPath = `${path}${path.includes("?") ? "&" : "?"}format=text`;
-      expect(raw.answer).toBe(await (await post(textPath, { body: dump })).text());
+      expect(raw.answer).toBe(await (await post(`${path}&format=text`, { body: dump })).text());
     },
   );
 
   test(
     "may be replaced by its hash, except where the request declares a dump",
-    quickIf(path !== "/v1/verify"),
+    quickIf(path !== INFERRED),
     async () => {
       const sha256 = await sha256Hex(await expectedDump());
       const line = `${sha256}  dump.bin\n`;
@@ -193,17 +193,13 @@ describe.each([
     ["dump is not base64", () => json({ dump: "a-b_" })],
     ["sha256 is missing", () => json({ dump: null })],
     ["dump is [1]", () => json({ dump: [1] })],
-  ])(
-    "is rejected in an invalid request: %s",
-    quickIf(path !== "/v1/verify"),
-    async (words, send) => {
-      const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
-      expect(problem).toMatchObject({
-        code: "invalid-body",
-        detail: expect.stringContaining(words),
-      });
-    },
-  );
+  ])("is rejected in an invalid request: %s", quickIf(path !== INFERRED), async (words, send) => {
+    const problem = await (await post(path, send(await expectedDump()))).json<ProblemBody>();
+    expect(problem).toMatchObject({
+      code: "invalid-body",
+      detail: expect.stringContaining(words),
+    });
+  });
 
   test.each([
     ["hash", `hash=${OTHER}`],
@@ -257,7 +253,7 @@ test.each(Object.entries(ODD))(
       expect(await reportOf(oddCase(name), sent)).toMatchObject(expected);
     }
     const unnamed = name === "checksum" ? form([HASH_FILE, dump]) : urlEncoded(dump);
-    expect(await reportOf("/v1/verify", unnamed)).toMatchObject(expected);
+    expect(await reportOf(INFERRED, unnamed)).toMatchObject(expected);
   },
 );
 

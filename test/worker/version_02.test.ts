@@ -131,7 +131,7 @@ function diffForm(): FormData {
 
 test.each([
   ["/v1/diff?fail=0", () => ({ method: "POST", body: diffForm() })],
-  ["/v1/verify", () => ({ method: "POST", body: simulate(published(LABS[0], "A")) })],
+  ["/v1/verify?fail=0", () => ({ method: "POST", body: simulate(published(LABS[0], "A")) })],
   ["/v1/labs/zab/expected?scenario=A", () => ({})],
   ["/v1/labs/zab/suites/published", () => ({})],
 ])("%s loses no field under /0.2", async (path, init) => {

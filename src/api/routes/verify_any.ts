@@ -4,12 +4,13 @@ import { describeFileName } from "../../base/text/sent_instead.ts";
 import type { Recognition } from "../../diagnose/recognition/recognise.ts";
 import { verify as verifyDump } from "../../engine/verify.ts";
 import { instantiateScenario } from "../../labs/define.ts";
-import { withGuess } from "../../report/guessed_report.ts";
+import { refuseInferredMatch, withGuess } from "../../report/guessed_report.ts";
 import {
   describeAmbiguousScenario,
   describeShownParameters,
   guessOf,
 } from "../../report/runs/scenario_messages.ts";
+import type { Report } from "../../report/schema.ts";
 import { extractPostedHash, readPostedSubmission } from "../bodies/submission_body.ts";
 import { getExpectedDump } from "../capacity/expected_store.ts";
 import { originOf } from "../http/origin.ts";
@@ -27,8 +28,8 @@ export const verifyAny = defineEndpoint({
   summary: "Check a dump or a hash without specifying the scenario",
   description:
     "Detects the lab from the dump's first bytes and the scenario from its contents, and reports both. The " +
-    "hash of a correct dump is also enough, if its scenario is listed. Custom labs are tried first. A wrong dump can " +
-    "be mistaken for a different scenario, so in CI, use `POST /v1/labs/{lab}/verify` and specify the scenario.",
+    "hash of a correct dump is also enough, if its scenario is listed. Custom labs are tried first. A dump that fits " +
+    "the inferred scenario gets status 400 and the command that confirms it, or the report if you set `fail=0`.",
   query: REPORT_QUERY,
   takes: "nothing",
   ...describeSubmissionBody(LIMITS.kept_submission_bytes),
@@ -37,17 +38,15 @@ export const verifyAny = defineEndpoint({
     const origin = originOf(c.req.url);
     const posted = await readPostedSubmission(c.req.raw, bodyType, runContext);
     const served = await servedLabs(c);
+    const respond = (report: Report, command: string) => {
+      if (query.fail !== false) refuseInferredMatch(report, String(report.reproduce.curl));
+      return reportResponse(report, query, [`${report.lab}/${report.scenario}`, command]);
+    };
     const verifyInCustomLabs = async (submission: Uint8Array | string) => {
       if (served.length === 0) return null;
       const { verifyInServedLabs } = await import("./verify_served.ts");
       const labReport = await verifyInServedLabs(c, registry, served, submission, runContext);
-      return (
-        labReport &&
-        reportResponse(labReport, query, [
-          `${labReport.lab}/${labReport.scenario}`,
-          labReport.reproduce.program,
-        ])
-      );
+      return labReport && respond(labReport, labReport.reproduce.program);
     };
     let actual: Uint8Array | string;
     if (typeof posted === "string") actual = posted;
@@ -68,7 +67,7 @@ export const verifyAny = defineEndpoint({
       typeof actual === "string"
         ? await recogniseHash(actual, registry)
         : await recogniseDump(actual, registry, runContext);
-    const { lab, scenario, guess } = requireRecognised(
+    const { scenario, guess } = requireRecognised(
       recognition,
       typeof actual === "string" ? null : actual,
     );
@@ -79,8 +78,7 @@ export const verifyAny = defineEndpoint({
       runContext,
       origin,
     });
-    const name = `${lab.id}/${report.scenario}`;
-    return reportResponse(withGuess(report, guess), query, [name, scenario.command]);
+    return respond(withGuess(report, guess), scenario.command);
   },
 });
 
@@ -88,7 +86,6 @@ export const verifyAny = defineEndpoint({
 function requireRecognised(recognition: Recognition | null, dump: Uint8Array | null) {
   if (recognition !== null && recognition.scenario !== null) {
     return {
-      lab: recognition.lab,
       scenario: instantiateScenario(recognition.lab, recognition.scenario),
       guess: guessOf(recognition),
     };

@@ -87,7 +87,7 @@ const VERIFY: CommandHelp = {
   usage: ["(FILE | - | --sha256 HEX) [--lab LAB] [--scenario ID | parameters] [options]"],
   paragraphs: [
     "Checks a dump, or just its hash, and reports the first wrong field and the likely cause. `FILE` can contain either the dump or the hash. Use `-` to read from stdin.",
-    "If you omit the lab and the scenario, Assay infers them from the dump. If it can't, there is no verdict until you specify the scenario. Always specify both in scripts, because a dump that is wrong for one scenario may be correct for another.",
+    "If you omit the lab and the scenario, Assay infers them from the dump. Only a scenario that you specify can pass: if the dump fits an inferred one, Assay prints the command that confirms it, and exits with 2.",
   ],
   options: {
     Options: [

@@ -10,7 +10,6 @@ import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 import { type Exam, examSchema } from "../../../src/report/exam/exam.ts";
 import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
-import { RECOGNISED_SCENARIO } from "../../../src/report/sentence.ts";
 import { testRows } from "../../support/deep.ts";
 import {
   BIN_COMMAND,
@@ -192,8 +191,20 @@ describe("assay verify", () => {
     expect(ended).toEqual({ code, stdout: expect.stringMatching(stdout), stderr: "" });
   });
 
+  test.each([DUMP, `--sha256 ${HASH_OF_A}`])(
+    "an inferred scenario doesn't pass: %s",
+    async (input) => {
+      const report = write(folder, "earlier.xml", "an earlier pass");
+      const ended = await runCli(
+        words(`verify ${input} --format text --format junit --output ${report}`),
+      );
+      expect([ended.code, ended.stdout, readFileSync(report, "utf8")]).toEqual([2, "", ""]);
+      expect(ended.stderr).toContain(`with: assay verify --lab zab --scenario A ${input}\n`);
+    },
+  );
+
   testRows(2, [
-    [`--sha256 ${HASH_OF_A}`, 0, "zab scenario A (", "MATCH  zab scenario A: "],
+    [`${DUMP} --scenario A`, 0, "zab\n", "MATCH  zab scenario A: "],
     [WRONG_DUMP, 1, "zab scenario A (", "MISMATCH  zab scenario A: "],
     [`${WRONG_DUMP} --lab zab`, 1, "zab scenario A (", "MISMATCH  zab scenario A: "],
     [`${WRONG_DUMP} --scenario B`, 1, "zab\n", "MISMATCH  zab scenario B: "],
@@ -201,7 +212,6 @@ describe("assay verify", () => {
     const ended = await runCli(words(`verify ${line}`));
     expect(ended).toMatchObject({ code, stdout: expect.stringContaining(stdout) });
     expect(ended.stderr).toContain(` against ${taken}`);
-    expect(ended.stdout.split("\n")[0].endsWith(RECOGNISED_SCENARIO)).toBe(code === 0);
   });
 
   test("takes kv's published flags, --scenario included", async () => {
