@@ -7,6 +7,7 @@ import { commonHeaders } from "./http/common_headers.ts";
 import { allowOrigin, type PathAccess, preflight } from "./http/cors.ts";
 import { errorResponse, methodNotAllowed, notFound } from "./http/error_handlers.ts";
 import { CACHE_FOREVER } from "./http/headers.ts";
+import { requireLocalHost } from "./http/local_hosts.ts";
 import { requireUrl } from "./http/origin.ts";
 import { MANUAL_FOLDERS, manualFile, PAGE_FILES, pageFile } from "./http/page.ts";
 import { rateLimit } from "./http/rate_limit.ts";
@@ -32,6 +33,7 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
     c.set("api", app.fetch);
     return next();
   });
+  app.use(requireLocalHost);
 
   const cache = responseCache();
   for (const endpoint of ENDPOINTS) {

@@ -9,6 +9,8 @@ export type Bindings = Partial<Env> & {
   readonly DRAIN_BODIES?: boolean;
   /** Set by the local server. On Cloudflare, the clock stands still while a Worker computes. */
   readonly HAS_RUNNING_CLOCK?: boolean;
+  /** Set by the local server, unless the user chose its address. See local_hosts.ts. */
+  readonly LOCAL_HOSTS_ONLY?: boolean;
 };
 
 export type Api = (request: Request, env: Bindings) => Response | Promise<Response>;
@@ -23,6 +25,8 @@ interface Variables {
    * URL, Accept header and body (`dump`).
    */
   cacheable?: { readonly response: Response; readonly dump: Uint8Array | null };
+  /** Set once a request has looked up custom labs. Even an error may then contain their names. */
+  hasSeenCustomLabs?: true;
   /** The lab that the request is for, once it is known that the oracle has it. */
   labId?: string;
   /** How many times the request yielded to others (base/work.ts). */

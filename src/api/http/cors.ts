@@ -1,6 +1,6 @@
 import { cors } from "hono/cors";
 import type { AppContext, Middleware } from "./app_env.ts";
-import { isOwnOrigin } from "./origin.ts";
+import { isLocalOrigin, isOwnOrigin } from "./origin.ts";
 
 export interface PathAccess {
   readonly methods: readonly string[];
@@ -9,8 +9,8 @@ export interface PathAccess {
 }
 
 /**
- * Any origin may read responses to GET and its POST variant. For other POSTs, see
- * `allowsLocalOrigins`.
+ * Any origin may read responses to GET and its POST variant, unless they may contain something from
+ * a custom lab. For other POSTs, see `allowsLocalOrigins`.
  */
 const ORIGIN = "*";
 const EXPOSED = ["ETag", "Repr-Digest", "Assay-Provenance", "Assay-Expected", "Assay-Ignored"];
@@ -76,9 +76,15 @@ export function isGetOrHead({ req }: AppContext): boolean {
 }
 
 export function setCorsHeaders(c: AppContext, { headers }: Response): void {
-  const allowedOrigin = isGetOrHead(c) ? ORIGIN : c.get("allowedOrigin");
+  let allowedOrigin = isGetOrHead(c) ? ORIGIN : c.get("allowedOrigin");
   if (allowedOrigin === undefined) return;
+  const isPrivate = allowedOrigin === ORIGIN && c.get("hasSeenCustomLabs");
+  if (isPrivate || allowedOrigin !== ORIGIN) headers.append("Vary", "Origin");
+  if (isPrivate) {
+    // The oracle's own pages need no CORS header.
+    allowedOrigin = c.req.header("Origin") ?? "";
+    if (!isLocalOrigin(allowedOrigin)) return;
+  }
   headers.set("Access-Control-Allow-Origin", allowedOrigin);
   headers.set("access-control-expose-headers", EXPOSED_TEXT);
-  if (allowedOrigin !== ORIGIN) headers.append("Vary", "Origin");
 }

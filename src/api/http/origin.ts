@@ -46,10 +46,14 @@ function invalidHost(): Problem {
 
 const LOCAL_NAMES = ["localhost", "127.0.0.1", "[::1]"];
 
+/** Whether a page comes from the user's machine. */
+export function isLocalOrigin(origin: string): boolean {
+  return URL.canParse(origin) && LOCAL_NAMES.includes(new URL(origin).hostname);
+}
+
 /** Whether a page comes from the oracle itself or from the user's machine. */
 export function isOwnOrigin(origin: string, url: string): boolean {
-  if (origin === originOf(url)) return true;
-  return URL.canParse(origin) && LOCAL_NAMES.includes(new URL(origin).hostname);
+  return origin === originOf(url) || isLocalOrigin(origin);
 }
 
 /**
@@ -57,7 +61,7 @@ export function isOwnOrigin(origin: string, url: string): boolean {
  * Origin check (https://modelcontextprotocol.io/specification/2026-07-28/basic/transports).
  *
  * This doesn't stop DNS rebinding: `url` is built from Host, which then names the same site as
- * Origin. A tunnel sends the same headers, so such requests are allowed. MCP's tools only read.
+ * Origin. local_hosts.ts does, for a local server with custom labs.
  */
 export function requireOwnOrigin(origin: string | undefined, url: string): void {
   if (origin === undefined || isOwnOrigin(origin, url)) return;

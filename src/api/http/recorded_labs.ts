@@ -12,10 +12,15 @@ import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { deploymentOf } from "./conditional.ts";
 
-/** Lists the custom labs that this oracle serves. */
+/**
+ * Lists the custom labs that this oracle serves. Every use of a custom lab starts here, so this is
+ * where a response becomes unreadable for other sites.
+ */
 export async function servedLabs(c: AppContext): Promise<readonly ServedLab[]> {
   const index = await asset(c, LAB_INDEX);
-  return index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
+  const labs = index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
+  if (labs.length > 0) c.set("hasSeenCustomLabs", true);
+  return labs;
 }
 
 /**

@@ -190,7 +190,7 @@ const SERVE: CommandHelp = {
     Options: [
       [
         "--host IP",
-        "Listen on this address instead of 127.0.0.1, and log each request. With 0.0.0.0, other machines can connect, without a login.",
+        "Listen on this address instead of 127.0.0.1, log each request, and serve custom labs under any host name. With 0.0.0.0, other machines can connect, without a login.",
       ],
       ["--port N", `The port to listen on (default: ${DEFAULT_PORT}). Use 0 to pick a free port.`],
       [

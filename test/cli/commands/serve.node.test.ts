@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { integrationRows } from "../../support/deep.ts";
 import { orchardDump, writeOrchard } from "../../support/orchard.ts";
-import { eventually, ROOT, temporaryFolder } from "../support.ts";
+import { eventually, ROOT, run, temporaryFolder } from "../support.ts";
 
 integrationRows(1, ["SIGTERM", "SIGKILL"])(
   "the oracle starts from any folder, and ends on %s",
@@ -40,6 +40,8 @@ integrationRows(1, ["SIGTERM", "SIGKILL"])(
     expect(await page.text()).toContain("<!doctype html>");
     const right = `${url}/v1/labs/orchard/expected?scenario=spring&format=dump`;
     expect(Buffer.from(await (await fetch(right)).arrayBuffer())).toEqual(orchardDump(7, 40, 12));
+    const refused = await run("curl", ["-s", "--noproxy", "*", "-H", "Host: other.test", right]);
+    expect(refused.stdout).toContain("--host");
     for (const path of [
       "/openapi.json",
       "/v1/labs/zab/trace/schema",
