@@ -60,8 +60,10 @@ export async function builtDocument(c: AppContext, path: string, type: string): 
 
 async function asset(c: AppContext, path: string, headers: Headers): Promise<Response | null> {
   const { ASSETS: assets } = bindingsOf(c);
-  if (assets === undefined) return null;
+  const url = new URL(path, c.req.url);
+  // A decoded path such as /docs/..\labs would leave its folder, and reach a custom lab's files.
+  if (assets === undefined || url.pathname !== path) return null;
   // Use GET even for HEAD, since some callers read the file. Hono drops the final body.
-  const assetResponse = await assets.fetch(new Request(new URL(path, c.req.url), { headers }));
+  const assetResponse = await assets.fetch(new Request(url, { headers }));
   return assetResponse.status === 404 ? null : assetResponse;
 }
