@@ -155,9 +155,9 @@ test("a known failure may name its program", async () => {
 });
 
 test.each([
-  [["./a", "./b", " ./a"], [], "--program  ./a was passed twice; each program must be different"],
+  [["./a", "./b", " ./a"], [], "--program ./a was passed twice; each program must be different"],
   [["./a", "./b", ""], [], "missing --program; expected the command"],
-  [["", "./b"], [], "--program number 1 is empty; expected a command"],
+  [["", "./b"], [], "--program number 1 is empty or a comment; expected a command"],
   [["./a", "./b"], ["--names", "a"], "--names has 1 name for 2 programs; pass one per program"],
   [["./a", "./b"], ["--names", "a,a"], 'duplicate name "a" in --names'],
   [["./a", "./b"], ["--names", "a,b:c"], 'invalid name "b:c" in --names; use up to 40 letters'],

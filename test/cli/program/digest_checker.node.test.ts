@@ -117,7 +117,8 @@ describe("a program with the correct hash", () => {
 
   test.each([
     ["refuses --digests", "echo no >&2; exit 2", "passed"],
-    ["ends --digests with an error", "exit 3", "passed"],
+    ["says that it lacks --digests", "echo not supported >&2; exit 3", "passed"],
+    ["ends --digests with another error", "exit 3", "trouble"],
     ["prints something else only for --digests", "echo x", "trouble"],
   ])("has no digests compared if it %s", async (name, answer, outcome) => {
     const exam = programOf(`${name}.sh`.replaceAll(" ", "-"), answer);
