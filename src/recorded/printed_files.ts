@@ -40,3 +40,9 @@ export function findNamedFiles(
 export function chooseFileName(name: string, named?: NamedFiles): string {
   return named?.has(name.toLowerCase()) ? chooseFileName(`assay-${name}`, named) : name;
 }
+
+/** The report field from which renderers learn the name of the dump's file. */
+export function dumpFileField(named: NamedFiles): { dump_file?: string } {
+  const dump_file = chooseFileName(DUMP_FILE, named);
+  return dump_file === DUMP_FILE ? {} : { dump_file };
+}

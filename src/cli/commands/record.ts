@@ -121,7 +121,7 @@ async function recordIn(
   warnOfOrphanDumps("record", folder, lab);
   writeOutputs(commandLine, exam, (paint, isDetailed) =>
     renderRecordingText(
-      recorded,
+      recorded.map((row) => ({ ...row, result: { ...row.result, dump_file: program.dumpFile } })),
       [
         ...renderBlocks(remarkBlocks(exam), { paint }),
         ...(lab.leftOut > 0 ? [`${plural(lab.leftOut, "case")} left out.`] : []),

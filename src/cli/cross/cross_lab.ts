@@ -6,6 +6,7 @@ import type { DecidedPeer, PeerOutputs } from "../../engine/verdict/decide_cross
 import type { SuiteTally, SuiteVerdict } from "../../engine/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
 import type { Versions } from "../../labs/version.ts";
+import { chooseFileName } from "../../recorded/printed_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../report/exam/exam.ts";
 import type { AbsentCases } from "../../report/exam/exam_of.ts";
@@ -123,8 +124,11 @@ export interface ProgramRun extends Collected, PeerOutputs {
 export type ProgramOutput = DecidedPeer<ProgramRun>;
 
 /** The file name for a program's dump in printed commands. */
-export function dumpFileOf({ name }: ProgramOutput): string {
-  return `${name.replaceAll("/", "_")}.bin`;
+export function dumpFileOf({ name, program }: ProgramOutput): string {
+  const { namedFiles } = program.settings;
+  const file = chooseFileName(`${name.replaceAll("/", "_")}.bin`, namedFiles);
+  // The next program may write to {dump} before this file is read.
+  return file === program.dumpFile ? chooseFileName(`assay-${file}`, namedFiles) : file;
 }
 
 export function saveDumpsCommand(

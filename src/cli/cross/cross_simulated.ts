@@ -128,7 +128,12 @@ export async function simulatedCrossLab(
     async findWrongPorts(names, results, interruption) {
       const outcomes = [...results].map(([{ scenario }, result]) => ({ scenario, result }));
       const { runContext } = interruption;
-      const find = () => findWrongPorts(names, outcomes, { ...context, runContext });
+      const find = () =>
+        findWrongPorts(names, outcomes, {
+          ...context,
+          runContext,
+          namedFiles: commandLine.namedFiles,
+        });
       return (await interruption.unlessInterrupted(find)) ?? [];
     },
 

@@ -2,6 +2,7 @@ import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
 import type { FlagSettings } from "../../engine/verdict/capabilities.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
+import { dumpFileField } from "../../recorded/printed_files.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { UsageError } from "../usage.ts";
@@ -25,11 +26,12 @@ export function settingsOf(
 /** Returns the report fields that record how Assay was invoked, for printed commands. */
 export function invocationFields(
   commandLine: CommandLine,
-): Pick<Exam, "assay" | "timeout_seconds"> {
+): Pick<Exam, "assay" | "timeout_seconds" | "dump_file"> {
   const isGiven = commandLine.text("timeout") !== undefined;
   return {
     assay: commandLine.assay,
     ...(isGiven && { timeout_seconds: timeoutOf(commandLine) / 1000 }),
+    ...dumpFileField(commandLine.namedFiles),
   };
 }
 

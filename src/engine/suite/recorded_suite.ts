@@ -8,6 +8,7 @@ import { inputHref, printedCopyName, queryValue } from "../../recorded/input_cas
 import {
   chooseFileName,
   DUMP_FILE,
+  dumpFileField,
   EXPECTED_FILE,
   findNamedFiles,
   type NamedFiles,
@@ -115,6 +116,7 @@ export async function verifyRecordedSuite(
     ...(notes.length > 0 && { notes }),
     ...leftOutOf(lab),
     ...differing,
+    ...dumpFileField(reader.namedFiles),
     folder,
   });
 }

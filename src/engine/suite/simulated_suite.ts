@@ -3,6 +3,7 @@ import { scoreVerdicts } from "../../diagnose/check/check_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { computeVersions, ENGINE_VERSION, suiteSha256, type Versions } from "../../labs/version.ts";
+import { dumpFileField } from "../../recorded/printed_files.ts";
 import { buildHashFields, subjectOfScenario } from "../../report/common_fields.ts";
 import { concludedCases } from "../../report/exam/conclusion.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -116,6 +117,7 @@ async function decideScenarios(
   });
   const cases = results.map(({ result }) => result);
   const exam = buildExam({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
+    ...dumpFileField(posted.namedFiles),
     ...summarizeTally(tally, lab.large !== undefined),
     ...summarizeCaseOutcomes(
       lab,

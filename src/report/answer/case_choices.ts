@@ -5,6 +5,7 @@ import { isOneComparison, isSingleReport } from "../exam/exam_of.ts";
 import { buildCaseCommand } from "../exam/programs_exam.ts";
 import type { SummarizedCase } from "../exam/summary.ts";
 import { BISECTION } from "../text_parts/local_commands.ts";
+import { dumpFileIn } from "../text_parts/runnable_command.ts";
 
 /**
  * `diff`, `verify`, `bisect` and a custom lab's `random` are stored as exams, but their text isn't
@@ -21,8 +22,9 @@ export function advisesLikeExam(exam: Exam): boolean {
   return exam.files === undefined && exam.random === undefined && bisectionTextOf(exam) === null;
 }
 
-/** Chooses a case's title and rerun command. */
-export function withCaseChoices(testCase: Case, exam: Exam): SummarizedCase {
+/** Chooses a case's title, rerun command and dump file. */
+export function withCaseChoices(plain: Case, exam: Exam): SummarizedCase {
+  const testCase = { ...plain, dump_file: dumpFileIn(exam) };
   const { files, random } = exam;
   const { report } = testCase;
   if (files !== undefined) {

@@ -30,7 +30,7 @@ import {
   withTone,
 } from "../text_parts/block.ts";
 import { findingLine, indented } from "../text_parts/labelled.ts";
-import { withDumpHashed } from "../text_parts/runnable_command.ts";
+import { dumpFileIn, withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import type { Answer, CrossAnswer, OddAnswer } from "./answer.ts";
 import { renderCase, renderTitledCase } from "./case_text.ts";
@@ -95,7 +95,10 @@ function programFaultBlocks(exam: Exam): Block[] {
   return [
     ...(exam.cross?.differing_runs ?? []).flatMap((runs) => [
       causeLineBlock(describeDifferingRuns(runs)),
-      block("run twice", runs.may_share_file ? null : withDumpHashed(runs.command)),
+      block(
+        "run twice",
+        runs.may_share_file ? null : withDumpHashed(runs.command, dumpFileIn(exam)),
+      ),
     ]),
     block("flags", prose(...describeIgnoringPorts(exam))),
   ];

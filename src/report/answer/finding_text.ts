@@ -26,7 +26,7 @@ import {
   withTone,
 } from "../text_parts/block.ts";
 import { indented } from "../text_parts/labelled.ts";
-import { withDumpHashed, withDumpSaved } from "../text_parts/runnable_command.ts";
+import { dumpFileIn, withDumpHashed, withDumpSaved } from "../text_parts/runnable_command.ts";
 import type { Answer } from "./answer.ts";
 import { renderTitledCase } from "./case_text.ts";
 import { hasPart, type LeadPart } from "./leads.ts";
@@ -141,7 +141,7 @@ function observationBlocks({ exam, lead, failure, hasCaseCause }: Answer): Block
     causes.length > 0
       ? withTone("finding", block("wrong", prose(message)))
       : causeLineBlock(message),
-    block("run twice", may_share_file ? null : withDumpHashed(command)),
+    block("run twice", may_share_file ? null : withDumpHashed(command, dumpFileIn(exam))),
   ];
 }
 
@@ -173,13 +173,20 @@ function shownCauseBlocks(
  * Reports a broken invariant, which moves to --details if the cause's `harm` line already covers
  * it. If the invariant is the lead and its run isn't shown, adds that run's command.
  */
-function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readonly Block[]): Block {
+function brokenBlock(
+  { exam, leadKind, lead, broken, failure }: Answer,
+  causes: readonly Block[],
+): Block {
   const hasHarm = causes.some(({ label, lines }) => label === "harm" && lines.length > 0);
   const isShown = broken?.case === failure?.name || broken?.command === lead.divergence?.command;
   const command = leadKind === "invariant" && !isShown ? broken?.command : null;
   const isRedundant = hasHarm && lead.causes[0]?.harm?.invariant === broken?.invariant;
   return {
-    ...block("broken", prose(broken?.sentence), command && withDumpSaved(command)),
+    ...block(
+      "broken",
+      prose(broken?.sentence),
+      command && withDumpSaved(command, dumpFileIn(exam)),
+    ),
     isDetail: isRedundant,
   };
 }
@@ -187,7 +194,7 @@ function brokenBlock({ leadKind, lead, broken, failure }: Answer, causes: readon
 /** Describes the first divergence, the command that shows it, and where to look for the bug. */
 function divergenceBlocks(
   summary: ReportSummary,
-  { failure }: Answer,
+  { exam, failure }: Answer,
   hasCommands = true,
 ): Block[] {
   const { divergence } = summary;
@@ -197,7 +204,7 @@ function divergenceBlocks(
     isRerun ||
     (divergence?.case === failure?.name && isExplained(summary));
   const command = hasCommands && !isRedundant ? divergence?.command : undefined;
-  const shownBy = block("shown by", command && withDumpSaved(command));
+  const shownBy = block("shown by", command && withDumpSaved(command, dumpFileIn(exam)));
   return [wrongBlock(summary), shownBy, ...leadBlocks(summary)];
 }
 

@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import { idOfCase } from "../exam/summary.ts";
 import { type Block, block, prose } from "../text_parts/block.ts";
-import { withDumpSaved } from "../text_parts/runnable_command.ts";
+import { dumpFileIn, withDumpSaved } from "../text_parts/runnable_command.ts";
 import { describeBrokenDump } from "./broken_invariant.ts";
 
 /** The finding that all programs in a cross exam agree on a dump that violates an invariant. */
@@ -28,7 +28,7 @@ export function findSharedViolation(exam: Exam): SharedViolation | undefined {
   const count = `The programs share a violation in ${plural(violations.length, "case")}.`;
   const blocks = [
     block("broken", prose(describeBrokenDump(dump, invariant, detail), count)),
-    block("shown by", withDumpSaved(command)),
+    block("shown by", withDumpSaved(command, dumpFileIn(exam))),
   ];
   return { example, isWarning, blocks };
 }

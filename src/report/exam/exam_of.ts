@@ -3,7 +3,10 @@ import type { Case, Exam, Outcome } from "./exam.ts";
 import { decideExamStatus } from "./exam_status.ts";
 
 export function buildExam(
-  facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay" | "timeout_seconds">,
+  facts: Pick<
+    Exam,
+    "program" | "lab" | "suite" | "versions" | "assay" | "timeout_seconds" | "dump_file"
+  >,
   cases: readonly Case[],
   staleEntries: readonly string[] = [],
   more: Partial<Omit<Exam, keyof typeof facts | "cases" | "totals" | "stale_entries">> = {},

@@ -4,7 +4,7 @@ import { chooseAdvice } from "../dump/dump_advice.ts";
 import { EMPTY_SUMMARY } from "../report_summary.ts";
 import { type Block, block, prose, renderBlocks } from "../text_parts/block.ts";
 import { indented, type Paint, paragraphs, UNPAINTED } from "../text_parts/labelled.ts";
-import { withDumpHashed } from "../text_parts/runnable_command.ts";
+import { dumpFileIn, withDumpHashed } from "../text_parts/runnable_command.ts";
 import { visible } from "../text_parts/visible.ts";
 import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
@@ -78,7 +78,7 @@ function failureParagraphs(
   const title = (sentence: string) => paint("verdict", failedLine(prefix + sentence, paint));
   const render = (...blocks: readonly Block[]) => indented(renderBlocks(blocks, { paint }));
   if (differing !== undefined) {
-    const rerun = block("rerun", "twice:", withDumpHashed(differing.command));
+    const rerun = block("rerun", "twice:", withDumpHashed(differing.command, dumpFileIn(exam)));
     return [[title(visible(differing.message)), ...render(rerun)]];
   }
   return exam.cases.map((testCase, i) => {

@@ -393,4 +393,97 @@ const BUILT_IN_LABS: Situation[] = [
   }),
 ];
 
-export const SITUATIONS = [...TWO_FILES, ...MORE_FILES, ...CUSTOM_LABS, ...BUILT_IN_LABS];
+/** A situation in which the user's files have the names that printed commands would use. */
+function collision(
+  name: string,
+  files: Situation["files"],
+  command: string,
+  rest: Partial<Situation> = {},
+): Situation {
+  return { name, files, command, code: 1, essentials: [], ...rest };
+}
+
+const [OLD, WRONG] = [counter(), counter(LATE)];
+const CRASHING = counter(`[ "$t" -lt 4 ] || ${CRASH("port")}`);
+const NAMED = "--lab ./lab --reference 'sh dump.bin' --program 'sh ./expected.bin'";
+const CROSS = "exam --lab ./lab --cross --program 'sh rust.bin' --program 'sh go.bin'";
+const INPUTS = {
+  "lab.yaml": 'assay: 1\ninput: "*.txt"\nexpected: "*.bin"\nskip: ["assay-*"]\n',
+  ...{ "input.txt": "1\n", "input.bin": "1\n", "dump.txt": "2\n", "dump.bin": "2\n" },
+  ...{ "my case.txt": "3\n", "my case.bin": "4\n" },
+};
+const IS_SLOW = { isSlow: true } as const;
+
+const COLLISIONS: Situation[] = [
+  collision(
+    "programs named like the dumps",
+    { ...CASES, "dump.bin": OLD, "expected.bin": WRONG },
+    `exam ${NAMED}`,
+  ),
+  collision(
+    "a crash beside a reference named like the dump",
+    { ...CASES, "dump.bin": OLD, "expected.bin": CRASHING },
+    `exam ${NAMED}`,
+    { code: 2, crash: "port crashed", ...IS_SLOW },
+  ),
+  collision(
+    "a bisection of programs named like the dumps",
+    { ...CASES, "dump.bin": OLD, "expected.bin": WRONG },
+    `bisect ${NAMED} --scenario long --steps 9`,
+    IS_SLOW,
+  ),
+  collision(
+    "ports named like their dumps",
+    { ...CASES, "rust.bin": OLD, "go.bin": WRONG },
+    CROSS,
+    IS_SLOW,
+  ),
+  collision(
+    "ports that write folders, and flags that name the dump",
+    {
+      "lab/cases.tsv": "--steps 2 --map=dump.bin\tshort\n",
+      ...{ "rust.bin": saver(1), "go.bin": saver(2), "dump.bin": "a map" },
+    },
+    CROSS.replaceAll(".bin", ".bin {dump}"),
+    IS_SLOW,
+  ),
+  collision(
+    "inputs named like the copy and the dump",
+    INPUTS,
+    `exam --lab . --program "sh -c 'cat {input}'"`,
+  ),
+  collision(
+    "a submitted dump named like the expected one",
+    { ...custom("", ""), "expected.bin": '{"level": 4}\n' },
+    "verify --lab ./lab --scenario short expected.bin",
+    { isRecorded: true, ...IS_SLOW },
+  ),
+  {
+    name: "a built-in lab's program named like the dumps",
+    get files() {
+      const port = `exec ${mutantProgram("zab counter-from-zero")} "$@"`;
+      return { "dump.bin": '. "./$1"', "expected.bin": `shift; ${port}` };
+    },
+    command: "exam --lab zab --scenario A --program 'sh dump.bin expected.bin'",
+    code: 1,
+    essentials: ["zab/A"],
+    isSlow: true,
+  },
+  {
+    name: "a command with a line break and a joiner",
+    files: { ...CASES, "old.sh": OLD, "po\u200drt.sh": WRONG },
+    isRecorded: true,
+    command: "exam --lab ./lab --program 'cd .\nsh po\u200drt.sh'",
+    code: 1,
+    essentials: ["lab/long"],
+    isSlow: true,
+  },
+];
+
+export const SITUATIONS = [
+  ...TWO_FILES,
+  ...MORE_FILES,
+  ...CUSTOM_LABS,
+  ...BUILT_IN_LABS,
+  ...COLLISIONS,
+];
