@@ -20,11 +20,11 @@ const EXAM: CommandHelp = {
       ["--program CMD", "The shell command that runs your program. Repeat it to test several."],
       [
         "--cross",
-        "Compare the programs with each other, without treating any as correct. Exits with 0 if they all run and agree.",
+        "Compare the programs with each other, without treating any as correct. They must also match any published hash or hash in cases.tsv, and satisfy the lab's invariants.",
       ],
       [
         "--invariants",
-        "With `--cross` in a built-in lab, also fail a case if the dump that the programs agree on violates an invariant or is unusable. One program must support `--dump`.",
+        "With `--cross` in a built-in lab, also fail a case if the dump that the programs agree on is unusable, so that its invariants can't be checked. One program must support `--dump`.",
       ],
       SHARED.names,
       [
