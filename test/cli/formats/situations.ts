@@ -458,6 +458,12 @@ const COLLISIONS: Situation[] = [
     "verify --lab ./lab --scenario short expected.bin",
     { isRecorded: true, ...IS_SLOW },
   ),
+  collision(
+    "a built-in lab's dump named like the expected one",
+    { "expected.bin": flip(29)(DUMP_OF_A, published("A")) },
+    "verify --lab zab --scenario A --no-cause expected.bin",
+    IS_SLOW,
+  ),
   {
     name: "a built-in lab's program named like the dumps",
     get files() {
