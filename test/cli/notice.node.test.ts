@@ -54,7 +54,11 @@ test("control characters are escaped in an endpoint's response", async () => {
 });
 
 test("control characters are escaped in a program's standard error, except newlines and tabs", async () => {
-  const failing = script(folder, "fails.sh", `printf 'one\\n\\ttwo\\033[31m\\033]0;x\\n' >&2; exit 3`);
+  const failing = script(
+    folder,
+    "fails.sh",
+    `printf 'one\\n\\ttwo\\033[31m\\033]0;x\\n' >&2; exit 3`,
+  );
   const all = await printed(...["events", "--lab", "zab", "--scenario", "A", "--program", failing]);
   expect(all).toMatch(/exited with code 3.*\none\n\ttwo\\x1b\]0;x\n$/);
 });

@@ -6,13 +6,13 @@ import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { assumedCapabilities } from "../../engine/verdict/capabilities.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { LAB_ID, OFFSET_TABLE } from "../../recorded/lab_files.ts";
+import { LAB_ID, OFFSET_TABLE, readLabText } from "../../recorded/lab_files.ts";
 import { type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
 import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
 import { type ExportedLab, exportLab, takesConfig } from "../export/exported_lab.ts";
 import { LANGUAGES } from "../export/languages.ts";
 import { type NewFiles, writeNewFiles } from "../export/new_files.ts";
-import { hasDigests, offsetTable } from "../export/offset_table.ts";
+import { hasDigests, isForeignTable, offsetTable } from "../export/offset_table.ts";
 import { testFile } from "../export/test_file.ts";
 import type { TestLanguage } from "../export/test_language.ts";
 import { ONLY_DUMPS } from "../export/test_messages.ts";
@@ -52,7 +52,9 @@ export async function run(call: Invocation): Promise<number> {
   const text = renderForStdout(commandLine, (paint) => paragraphs([render(paint)]));
   const renewed: NewFiles = new Map();
   if (languages.length > 0 || existing !== null) {
-    renewed.set(table, await withLabFileErrors(labFolder, offsetTable(recorded)));
+    const isForeign = isForeignTable((await readLabText(recorded.files, OFFSET_TABLE)) ?? "");
+    const content = await withLabFileErrors(labFolder, offsetTable(recorded));
+    (isForeign ? all : renewed).set(table, content);
   }
   for (const [path, content] of files) all.set(join(labFolder, path), content);
   writeNewFiles(all, renewed);

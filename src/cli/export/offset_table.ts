@@ -108,7 +108,7 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
 /** Regenerates a lab's table, if it has one, after a recording. Returns whether it changed. */
 export async function renewOffsetTable(folder: string, golden: GoldenFolder): Promise<boolean> {
   const before = await readLabText(golden.lab.files, OFFSET_TABLE);
-  if (before === null) return false;
+  if (before === null || isForeignTable(before)) return false;
   const table = await offsetTable(await openLabFolder(folder)).catch((error) => {
     if (!(error instanceof LabFileError)) throw error;
     notice(`assay record: the exported tests of ${folder} will fail: ${error.message}`);
@@ -117,6 +117,14 @@ export async function renewOffsetTable(folder: string, golden: GoldenFolder): Pr
   });
   if (table !== before) golden.write(OFFSET_TABLE, table);
   return table !== before;
+}
+
+/**
+ * Whether the text at the table's path is the user's own. Every version's table has a heading like
+ * {@link HEADING}, or only an error, even if it is truncated or has conflict markers.
+ */
+export function isForeignTable(text: string): boolean {
+  return !/assay export --test|^(# .*\s*)?$|^<{7} /.test(text);
 }
 
 export async function hasDigests({ files, cases }: RecordedLab): Promise<boolean> {

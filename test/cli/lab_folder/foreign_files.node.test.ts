@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readFolder, runCli } from "../support.ts";
+import { readFolder, runCli, write } from "../support.ts";
 import { type Files, writeLab } from "./input_lab.ts";
 
 /** Tests a first recording in a folder whose golden/ already has files with the case's name. */
@@ -48,4 +48,20 @@ test.each<[keyof typeof KINDS, Files, string[]]>([
   const [clean, used] = [labOf(kind, {}, []), labOf(kind, golden, words)];
   expect([(await clean.record()).code, (await used.record()).code]).toEqual([0, 0]);
   expect(readFolder(used.lab)).toEqual(readFolder(clean.lab));
+});
+
+test.each([
+  ["topic\t7\n", true],
+  ["# topics\ntopic\t7\n", true],
+  ["# For the tests of assay export --test. Generated: don't edit.\n", false],
+  ["# a: not recorded yet\n", false],
+  ["", false],
+])("record and export keep an offsets.tsv with %j: %s", async (table, isKept) => {
+  const { lab, record } = labOf("text", {}, []);
+  await record();
+  for (const run of [record, () => runCli(["export", "--lab", lab])]) {
+    write(lab, "golden/offsets.tsv", table);
+    await run();
+    expect(readFolder(lab)["golden/offsets.tsv"] === table).toBe(isKept);
+  }
 });
