@@ -163,7 +163,8 @@ function oracleRoutes(origin: string, folder: string): Route[] {
     [printed("LAB="), 1],
     post(target.replace("scenario=A", `scenario=${changed.id}`)),
     post(target.replace("scenario=A", parameters)),
-    post("verify?"),
+    // An inferred scenario never passes, so read the verdict from the report.
+    [`${post("verify?fail=0&")[0]} > report.txt; cat report.txt; grep -q ^MATCH report.txt`, 1],
   ];
   return routes.map(([command, code]) => [`export ORACLE=${origin}; ${command}`, code]);
 }
