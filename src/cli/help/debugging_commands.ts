@@ -18,7 +18,10 @@ const RANDOM: CommandHelp = {
         "The shell command that runs your program. With `--cross` or a custom lab, repeat it to test several.",
       ],
       ["--count N", "The number of scenarios (default: 1000)."],
-      ["--seed S", "The random seed (default: 1). Its scenarios may change between versions."],
+      [
+        "--seed S",
+        "The random seed (default: 1). Within one version, it always gives the same scenarios.",
+      ],
       [
         "--failovers",
         "Make every scenario a long series of outages, so that the leader keeps changing. Needs a built-in lab with elections, and a program that supports `--outage`.",
