@@ -37,7 +37,7 @@ test("an exam of a newly registered lab runs its first suite, and diagnoses a wr
   const folder = temporaryFolder();
   const wrong = await runCli("mutant ring value-kept --seed 1 --stations 3 --ticks 40".split(" "));
   write(folder, "hash", wrong.stdout);
-  const program = `cat ${folder}/hash #`;
+  const program = `cat ${folder}/hash; :`;
   const { code, stdout } = await runCli([
     "exam",
     "--lab",

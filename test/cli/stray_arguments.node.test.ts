@@ -51,7 +51,7 @@ test.each([
 
 test.each(["0".repeat(64), "paxos"])("an existing file named %s is read", async (name) => {
   write(cwd, name, simulate(published("A")));
-  expect((await assay(`verify ${name}`)).code).toBe(0);
+  expect((await assay(`verify --lab zab --scenario A ${name}`)).code).toBe(0);
 });
 
 test("every built-in suite and its scenarios are recognised", () => {
