@@ -9,7 +9,7 @@ import {
   printedHashOf,
 } from "./case_output.ts";
 import type { ExecutionRules, Manifest, ManifestCase } from "./manifest.ts";
-import { recordingProgram } from "./manifest.ts";
+import { recordingProgram } from "./manifest_program.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
 /**

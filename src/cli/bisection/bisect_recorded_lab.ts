@@ -8,7 +8,7 @@ import {
   compareDigests,
   describeStepMismatch,
 } from "../../recorded/digest_list.ts";
-import { recordingProgram } from "../../recorded/manifest.ts";
+import { recordingProgram } from "../../recorded/manifest_program.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";

@@ -7,7 +7,8 @@ import type { Lab } from "../../labs/lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { digestText } from "../../recorded/digest_list.ts";
 import { CONFIG_FILE, LAYOUT_FILE } from "../../recorded/lab_files.ts";
-import { exportedBy, MANIFEST, type ManifestCase, manifestText } from "../../recorded/manifest.ts";
+import { MANIFEST, type ManifestCase, manifestText } from "../../recorded/manifest.ts";
+import { exportedBy } from "../../recorded/manifest_program.ts";
 import {
   CASES_FILE,
   digestsSha256,

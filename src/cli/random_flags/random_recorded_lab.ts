@@ -1,7 +1,7 @@
 import { basename, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
-import { recordingProgram } from "../../recorded/manifest.ts";
+import { recordingProgram } from "../../recorded/manifest_program.ts";
 import { findNamedFiles } from "../../recorded/printed_files.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";

@@ -1,4 +1,4 @@
-import { recordingProgram } from "../../recorded/manifest.ts";
+import { recordingProgram } from "../../recorded/manifest_program.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
 import { visibleCommand, visibleWord } from "./visible.ts";
