@@ -105,6 +105,7 @@ SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^WARNING: DATA RACE"
 PANIC_LINES="^panic: 
 ^goroutine [0-9]+ (gp=.*)?[[]
+^thread '.*' ([(][0-9]+[)] )?panicked at 
 thread '.{0,99}' ([(][0-9]+[)] )?panicked at "
 EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )

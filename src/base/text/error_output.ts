@@ -19,7 +19,8 @@ export const CRASH_LINES = {
   panic: [
     "^panic: ",
     "^goroutine [0-9]+ (gp=.*)?[[]",
-    // Older Rust continues an unfinished line, such as a progress counter.
+    "^thread '.*' ([(][0-9]+[)] )?panicked at ",
+    // Older Rust continues an unfinished line. The bound keeps the search linear.
     "thread '.{0,99}' ([(][0-9]+[)] )?panicked at ",
   ],
   exception: [
@@ -75,7 +76,7 @@ export function crashIn(stderr: string): CrashKind | null {
 
 /** Matches the line in which a runtime gives the reason for a crash, before the stack trace. */
 const CRASH_REASON =
-  /^(panic: |fatal error: |Exception in thread |SUMMARY: )|thread '.{0,99}' (\(\d+\) )?panicked at /m;
+  /^(panic: |fatal error: |Exception in thread |SUMMARY: )|(^thread '.*|thread '.{0,99})' (\(\d+\) )?panicked at /m;
 /** Matches Go's reason where it continues an unfinished line. */
 const LATE_REASON = /panic: |fatal error: /;
 /** Matches an exception's message, if it is on a separate line from the announcement. */

@@ -38,6 +38,7 @@ test.each([
   [1, `${GO_PANIC}exit status 2`, undefined, "crashed"],
   [2, "fatal error: stack overflow\n\ngoroutine 1 gp=0xc0 m=0 [running]:", undefined, "crashed"],
   [101, RUST_PANIC, undefined, "crashed"],
+  [1, RUST_PANIC.replace("main", "worker".repeat(20)), undefined, "crashed"],
   [101, RUST_PANIC, [101], "rejected"],
   [134, "", [134], "rejected"],
   [1, "", [101], "crashed"],
