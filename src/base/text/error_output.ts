@@ -28,7 +28,7 @@ export const CRASH_LINES = {
     "^(Traceback [(]most recent call last[)]|stack traceback):",
     // The JVM, .NET and OCaml.
     "^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )",
-    // Python and the JVM after an unfinished line. A message that quotes them doesn't match.
+    // Python and the JVM after an unfinished line. A message that repeats them may match too.
     "Traceback [(]most recent call last[)]:$",
     "Exception in thread .main. [a-z]+[.]",
     // C++.

@@ -172,8 +172,8 @@ export function isDumpDue({ required }: PlannedCase, hash: Output | undefined): 
 }
 
 /**
- * Whether the response to a request for an output, such as a panic or usage text, might be how the program
- * treats any unknown flag.
+ * Whether the program's response, such as a panic or usage text, might be how it treats any unknown
+ * flag.
  */
 export function isDoubtful(
   testCase: PlannedCase,

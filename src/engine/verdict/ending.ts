@@ -109,7 +109,7 @@ export function isErrorExit(outer: ProcessEnd, stderr: string): boolean {
   return hasErrorCode(unwrapEnd(outer, stderr)) && crashIn(stderr) === null;
 }
 
-/** Whether the exit code is the program's own, and not one by which a shell or system reports. */
+/** Whether the exit code is an error that doesn't stand for a signal, timeout or failed start. */
 function hasErrorCode({ code }: ProcessEnd): boolean {
   if (code === null || [0, SHELL.timedOut, ...NOT_STARTED].includes(code)) return false;
   const isSignal = code < 0 || (code > SHELL.signal && code <= SHELL.signal + MAX_SIGNAL);
