@@ -7,6 +7,7 @@ import type { ComparedFiles, InputFile, InputLayout } from "../../engine/protoco
 import { sidesAround } from "../../engine/sides.ts";
 import { exampleFiles } from "../../model/example_files.ts";
 import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
+import { filesOfRoots, type Root } from "../../model/roots.ts";
 import "../../style/compare.css";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DropOverlay, droppedFilePath, FileButton, FilesButton, useDrop } from "../parts/drop.tsx";
@@ -71,7 +72,7 @@ export function CompareView(view: ViewProps) {
       setError((error as Error).message);
     }
   }, []);
-  const isOver = useDrop(take);
+  const isOver = useDrop(useCallback((roots: readonly Root[]) => take(filesOfRoots(roots)), []));
   const hasMany = folders !== null || peers !== null;
   const isEmpty = a === null && b === null && set.layouts.length === 0 && !hasMany;
   // The paste fields stay visible, so that the user can go on typing.

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { LIMITS } from "../../../base/limits.ts";
 import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
 import type { RunLogFile } from "../../engine/protocol.ts";
+import { looseRoot, type Root } from "../../model/roots.ts";
 import { detectRunLog } from "../../model/run_log.ts";
 
 /** A submitted file: a dump, digests, an event log or a hash, or else why it was rejected. */
@@ -43,12 +44,12 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
  * Accepts files dropped anywhere on the page, and returns whether files are being dragged over it.
  * Pass null if another component handles drops.
  */
-export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boolean {
+export function useDrop(onRoots: ((roots: readonly Root[]) => void) | null): boolean {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
-    if (onFiles === null) return;
+    if (onRoots === null) return;
     const buffered = takeEarlyFiles();
-    if (buffered.length > 0) onFiles(buffered);
+    if (buffered.length > 0) onRoots(buffered.map(looseRoot));
     const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") ?? false;
     const over = (event: DragEvent) => {
       if (!hasFiles(event)) return;
@@ -62,8 +63,8 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
       if (!hasFiles(event)) return;
       event.preventDefault();
       setOver(false);
-      const files = await filesIn(event.dataTransfer);
-      if (files.length > 0) onFiles(files);
+      const roots = await listRoots(event.dataTransfer);
+      if (roots.length > 0) onRoots(roots);
     };
     const listening = new AbortController();
     addEventListener("dragover", over, { signal: listening.signal });
@@ -73,7 +74,7 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
       resumeBuffering();
       listening.abort();
     };
-  }, [onFiles]);
+  }, [onRoots]);
   return isOver;
 }
 
@@ -85,28 +86,49 @@ export function droppedFilePath(file: File): string {
   return paths.get(file) ?? (file.webkitRelativePath || file.name);
 }
 
-/** Lists the dropped files, including those inside dropped folders. */
-async function filesIn(data: DataTransfer | null): Promise<File[]> {
-  const droppedFiles = [...(data?.files ?? [])];
+async function listRoots(data: DataTransfer | null): Promise<Root[]> {
   // Get the entries before any await: the browser empties `data` when the drop event ends.
-  const entries = [...(data?.items ?? [])].map((item) => item.webkitGetAsEntry());
-  if (!entries.some((entry) => entry?.isDirectory)) return droppedFiles;
-  return (await Promise.all(entries.filter((entry) => entry !== null).map(filesOf))).flat();
+  const items = [...(data?.items ?? [])].map((item) => ({
+    entry: item.webkitGetAsEntry(),
+    file: item.getAsFile(),
+  }));
+  const roots = items.flatMap(({ entry, file }): (Root | Promise<Root>)[] => {
+    if (entry?.isDirectory) return [listFolder(entry as FileSystemDirectoryEntry)];
+    return file === null ? [] : [looseRoot(file)];
+  });
+  return Promise.all(roots);
 }
 
-async function filesOf(entry: FileSystemEntry): Promise<File[]> {
-  if (entry.isFile) {
-    const file = await new Promise<File>((...done) => (entry as FileSystemFileEntry).file(...done));
-    paths.set(file, entry.fullPath.replace(/^\//, ""));
-    return [file];
-  }
-  const reader = (entry as FileSystemDirectoryEntry).createReader();
-  const files: File[] = [];
+async function listFolder(root: FileSystemDirectoryEntry): Promise<Root> {
+  const files: Root["files"][number][] = [];
+  const emptyFolders: string[] = [];
+  const visit = async (entry: FileSystemEntry): Promise<void> => {
+    const path = entry.fullPath.slice(root.fullPath.length + 1);
+    if (entry.isFile) {
+      const file = await new Promise<File>((...done) =>
+        (entry as FileSystemFileEntry).file(...done),
+      );
+      paths.set(file, `${root.name}/${path}`);
+      files.push({ path, file });
+      return;
+    }
+    const children = await childrenOf(entry as FileSystemDirectoryEntry);
+    if (children.length === 0 && entry !== root) emptyFolders.push(path);
+    await Promise.all(children.map(visit));
+  };
+  await visit(root);
+  files.sort((a, b) => (a.path < b.path ? -1 : 1));
+  return { name: root.name, isFolder: true, files, emptyFolders };
+}
+
+async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
+  const reader = folder.createReader();
+  const children: FileSystemEntry[] = [];
   for (;;) {
     // readEntries returns one batch per call, then an empty batch at the end.
-    const some = await new Promise<FileSystemEntry[]>((...done) => reader.readEntries(...done));
-    if (some.length === 0) return files;
-    files.push(...(await Promise.all(some.map(filesOf))).flat());
+    const batch = await new Promise<FileSystemEntry[]>((...done) => reader.readEntries(...done));
+    if (batch.length === 0) return children;
+    children.push(...batch);
   }
 }
 

@@ -1,0 +1,17 @@
+/** One of the files or folders that the user dropped or chose. */
+export interface Root {
+  readonly name: string;
+  readonly isFolder: boolean;
+  /** A folder's files at any depth, with paths relative to it, or else the file under its name. */
+  readonly files: readonly { readonly path: string; readonly file: File }[];
+  /** The paths of the subfolders that contain nothing. */
+  readonly emptyFolders: readonly string[];
+}
+
+export function looseRoot(file: File): Root {
+  return { name: file.name, isFolder: false, files: [{ path: file.name, file }], emptyFolders: [] };
+}
+
+export function filesOfRoots(roots: readonly Root[]): File[] {
+  return roots.flatMap(({ files }) => files.map(({ file }) => file));
+}
