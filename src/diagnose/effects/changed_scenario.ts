@@ -30,6 +30,9 @@ interface NamedChange extends Pick<ChangedScenario, "name" | "title" | "explanat
   readonly parts: readonly InjectedChange[];
 }
 
+/** A mutation's id follows the simulation's code, so an old link may name one that is gone. */
+const MUTATION_ID = /^\w+\.[\w.]+:[a-z-]+:[0-9a-z]{7}(-\d+)?$/;
+
 /**
  * Simulates a wrong program, given by its name. Returns one scenario for each variant. A name is
  * one of:
@@ -56,7 +59,9 @@ export async function changedScenarios(
       ...rest.map((otherChange) => applyChange(runs, scenario, otherChange)),
     ];
   }
-  const detail = `unknown bug ${JSON.stringify(name)}; expected a known bug or mutation of ${scenario.lab.id}`;
+  const detail = MUTATION_ID.test(name)
+    ? `the mutation ${name} no longer exists in Assay's simulation of ${scenario.lab.id}. To find the cause again, verify your dump`
+    : `unknown bug ${JSON.stringify(name)}; expected a known bug or mutation of ${scenario.lab.id}`;
   throw new Problem("invalid-parameters", [{ parameter: "bug", detail }]);
 }
 

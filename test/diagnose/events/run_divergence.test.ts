@@ -68,6 +68,15 @@ test("a mutation can be run by its id, and an unknown bug is rejected", async ()
   }
 });
 
+test.each(["node.Node.removed:statement-left-out:0a1b2c3", "rules.REMOVED:boolean:0a1b2c3-2"])(
+  "the mutation %s is reported as gone",
+  async (name) => {
+    await expect(changedScenarios(scenarioById(findLab("zab"), "A"), name)).rejects.toThrow(
+      `the mutation ${name} no longer exists in Assay's simulation of zab`,
+    );
+  },
+);
+
 test("two bugs together, a misreading and another scenario can be run by name", async () => {
   const scenario = scenarioById(findLab("zab"), "E");
   const run = async (name: string) => (await changedScenarios(scenario, name))[0];
