@@ -22,11 +22,13 @@ export function encodeWithTable(bytes: Uint8Array, table: readonly string[]): st
   return DECODER.decode(codes.subarray(0, size));
 }
 
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+export const HEX_OF_BYTE = Array.from({ length: 256 }, (_, byte) =>
+  byte.toString(16).padStart(2, "0"),
+);
 
 /** Encodes bytes as lower-case hex digits without separators. */
 export function hex(bytes: Uint8Array): string {
-  return encodeWithTable(bytes, HEX);
+  return encodeWithTable(bytes, HEX_OF_BYTE);
 }
 
 export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {

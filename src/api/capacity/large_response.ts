@@ -1,5 +1,6 @@
 /** Sends large response bodies in chunks, and accounts for their memory while the client reads. */
 import { release, releaseLarge } from "../../base/memory.ts";
+import { coalesceChunks } from "../../base/text/coalesce_chunks.ts";
 import { LARGE_BODY, largeBodyOf } from "../http/respond.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
@@ -53,7 +54,7 @@ export function streamLazily(
   let [text, size, longest] = ["", 0, 0];
   // Don't yield in this pass. The request may hold HEAVY_LOCK, so other heavy requests would have
   // to wait while it queues for each turn.
-  for (const chunk of generate(source)) {
+  for (const chunk of coalesceChunks(generate(source))) {
     const bytes = ENCODER.encode(chunk);
     size += bytes.length;
     longest = Math.max(longest, bytes.length);
@@ -63,7 +64,7 @@ export function streamLazily(
   if (size <= LARGE_BODY) return text;
   const heldBytes = source.buffer.byteLength + COPIES_PER_CHUNK * longest;
   if (heldBytes >= size) return [...generate(source)].join("");
-  const chunks = generate(source)[Symbol.iterator]();
+  const chunks = coalesceChunks(generate(source));
   const next = (): Uint8Array | null => {
     const { done, value } = chunks.next();
     return done ? null : ENCODER.encode(value);

@@ -2,7 +2,6 @@ import { IntList } from "../../base/int_list.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import type { EventRecord } from "./event_lines.ts";
-import { JsonLineWriter } from "./json_line_writer.ts";
 
 const ENCODER = new TextEncoder();
 
@@ -18,7 +17,6 @@ export class BufferedEvents {
   private readonly steps: number[] = [];
   /** The steps in which each timer expires, keyed by timer and node. */
   private readonly timers = new Map<string, number[]>();
-  private readonly compared = new JsonLineWriter();
 
   get count(): number {
     return this.steps.length;
@@ -53,11 +51,9 @@ export class BufferedEvents {
   isAt(index: number, event: EventRecord): boolean {
     const start = index === 0 ? 0 : this.ends.at(index - 1);
     const length = this.ends.at(index) - start;
-    this.compared.clear();
-    this.compared.write(event);
-    const line = this.compared.bytes;
-    if (line.length !== length + "\n".length) return false;
-    for (let i = 0; i < length; i++) if (line[i] !== this.bytes[start + i]) return false;
+    const line = JSON.stringify(event);
+    if (line.length !== length) return false;
+    for (let i = 0; i < length; i++) if (line.charCodeAt(i) !== this.bytes[start + i]) return false;
     return true;
   }
 

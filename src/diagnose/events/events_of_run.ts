@@ -1,12 +1,14 @@
+import { concatenated } from "../../base/bytes.ts";
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { releaseLarge } from "../../base/memory.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../labs/lab.ts";
-import { eventLine, eventRecord, type LoggedEvent } from "./event_lines.ts";
-import { JsonLineWriter } from "./json_line_writer.ts";
+import { eventLine, type LoggedEvent } from "./event_lines.ts";
 
 /** The steps `from` .. `until` - 1. */
 export interface EventRange {
@@ -92,23 +94,32 @@ export async function eventsSha256(
   run: Run,
   runContext: RunContext | undefined,
 ): Promise<string | null> {
-  const log = new JsonLineWriter();
-  try {
-    const isComplete = await runInSlices(writeEvents(lab, run, log), runContext);
-    return isComplete ? await sha256Hex(log.bytes) : null;
-  } finally {
-    log.release();
-  }
+  const log = await runInSlices(writeEventLog(lab, run), runContext);
+  if (log === null) return null;
+  const hash = await sha256Hex(log);
+  releaseLarge(log);
+  return hash;
 }
 
-function* writeEvents(lab: Lab, run: Run, log: JsonLineWriter): Work<boolean> {
-  observeAll(run, (event) => log.write(eventRecord(lab, event)));
+/** Keeps the log as bytes, which can be freed immediately, unlike strings. */
+function* writeEventLog(lab: Lab, run: Run): Work<Uint8Array | null> {
+  const chunks: Uint8Array[] = [];
+  let [text, count] = ["", 0];
+  observeAll(run, (event) => {
+    text += eventLine(lab, event);
+    count++;
+  });
   const counter = new YieldCounter();
   while (run.step_index < run.steps) {
-    const before = log.lines;
+    const before = count;
     run.step();
-    if (log.lines > LIMITS.verified_events) return false;
-    if (counter.shouldYieldAfter((log.lines - before) * UNITS_PER_EVENT + 1)) yield;
+    if (count > LIMITS.verified_events) return null;
+    if (!counter.shouldYieldAfter((count - before) * UNITS_PER_EVENT + 1)) continue;
+    chunks.push(utf8Bytes(text));
+    text = "";
+    yield;
   }
-  return true;
+  const log = concatenated([...chunks, utf8Bytes(text)]);
+  releaseLarge(...chunks);
+  return log;
 }

@@ -1,62 +1,39 @@
-import { hexOffset } from "../../base/hex.ts";
-import { TextBuffer } from "../../base/text_buffer.ts";
+import { HEX_OF_BYTE, hexOffset } from "../../base/hex.ts";
 import type { FieldMap, Leaf } from "./field_map.ts";
 import { decodeValue, isTextType } from "./value.ts";
 
 const LINE_BYTES = 8;
-const CHUNK_BYTES = 1 << 16;
 
 /**
  * Prints a valid dump as the runbook does: one line per field with its offset, bytes, path and
- * value. Long fields continue on further lines. Yields chunks of whole lines.
+ * value. Long fields continue on further lines.
  */
 export function* annotate(map: FieldMap, dump: Uint8Array): Generator<string> {
-  const lines = new FieldLines(dump);
   const cursor = map.cursor(dump);
   while (cursor.next()) {
     const end = cursor.offset + cursor.size;
     const value = valueText(cursor.leaf as Leaf, dump.subarray(cursor.offset, end));
-    lines.add(cursor.offset, end, cursor.path(), " = ", value);
-    if (lines.text.length >= CHUNK_BYTES) yield lines.text.take();
+    yield* fieldLines(dump, cursor.offset, end, `${cursor.path()} = ${value}`);
   }
-  yield lines.text.take();
 }
 
-export class FieldLines {
-  readonly text = new TextBuffer();
-  private readonly dump: Uint8Array;
-  private readonly width: number;
-
-  constructor(dump: Uint8Array) {
-    this.dump = dump;
-    this.width = hexOffset(dump.length).length;
-  }
-
-  /** Adds the lines for the bytes [start, end). `words` follow the bytes on the first line. */
-  add(start: number, end: number, ...words: readonly string[]): void {
-    const { text } = this;
-    const column = text.length + this.width + 3 * LINE_BYTES + 3;
-    const first = Math.min(end, start + LINE_BYTES);
-    this.addRow(start, first);
-    text.addSpaces(column - text.length);
-    for (const word of words) text.add(word);
-    text.trimEnd();
-    text.add("\n");
-    for (let at = first; at < end; at += LINE_BYTES) {
-      this.addRow(at, Math.min(end, at + LINE_BYTES));
-      text.add("\n");
+/** The lines for the bytes [start, end). `label` follows the bytes on the first line. */
+export function* fieldLines(
+  dump: Uint8Array,
+  start: number,
+  end: number,
+  label: string,
+): Generator<string> {
+  const width = hexOffset(dump.length).length + 1;
+  const rowAt = (at: number): string => {
+    let row = hexOffset(at).padEnd(width);
+    for (let i = at; i < Math.min(end, at + LINE_BYTES); i++) {
+      row += ` ${HEX_OF_BYTE[dump[i] as number]}`;
     }
-  }
-
-  private addRow(start: number, end: number): void {
-    const { text } = this;
-    const bytesAt = text.length + this.width + 1;
-    text.add("0x");
-    text.addHex(start);
-    if (start >= end) return;
-    text.addSpaces(bytesAt - text.length);
-    text.addBytes(this.dump, start, end);
-  }
+    return row;
+  };
+  yield `${`${rowAt(start).padEnd(width + 3 * LINE_BYTES)}  ${label}`.trimEnd()}\n`;
+  for (let at = start + LINE_BYTES; at < end; at += LINE_BYTES) yield `${rowAt(at)}\n`;
 }
 
 function valueText(leaf: Leaf, bytes: Uint8Array): string {

@@ -2,7 +2,7 @@ import { hex, hexOffset } from "../../base/hex.ts";
 import { isText } from "../../base/pasted/contents.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { FieldLines } from "../../dumps/layout/annotate.ts";
+import { fieldLines } from "../../dumps/layout/annotate.ts";
 import { wrappedContentKind } from "../../files/diff/binary/inner_names.ts";
 import type { OpenedFile } from "../../files/diff/binary/opened_file.ts";
 import type { BinaryTree } from "../../files/formats/binary/binary_tree.ts";
@@ -116,21 +116,16 @@ function describeRow({ path, kind, value, style, start }: Row): string {
   return visible(`${name || "the file"} = ${value}${style ? ` (${style})` : ""}`);
 }
 
-const CHUNK_CHARACTERS = 1 << 16;
-
 /**
  * A line for each value with its offset, bytes, path and value. Offsets in a packed file count its
  * unpacked bytes.
  */
 export function* valuesAsText(file: OpenedFile): Generator<string> {
-  let [listed, lines] = [file, new FieldLines(file.bytes)];
   for (const row of rowsOf(file)) {
-    if (row.file !== listed || lines.text.length > CHUNK_CHARACTERS) yield lines.text.take();
-    if (row.file !== listed) [listed, lines] = [row.file, new FieldLines(row.file.bytes)];
     // Only values get a hex column; the other rows already show their bytes.
-    lines.add(row.start, row.kind === "value" ? row.end : row.start, describeRow(row));
+    const end = row.kind === "value" ? row.end : row.start;
+    yield* fieldLines(row.file.bytes, row.start, end, describeRow(row));
   }
-  yield lines.text.take();
 }
 
 /**
@@ -138,7 +133,7 @@ export function* valuesAsText(file: OpenedFile): Generator<string> {
  * affect no value.
  */
 export function* valuesByName(file: OpenedFile, sha256: string): Generator<string> {
-  yield* joinInChunks(rowsOf(file), (row) => `${describeRow(row)}\n`);
+  for (const row of rowsOf(file)) yield `${describeRow(row)}\n`;
   yield `SHA-256 of the file: ${sha256}\n`;
 }
 
@@ -146,7 +141,7 @@ export function* valuesByName(file: OpenedFile, sha256: string): Generator<strin
 export function* valuesAsJson(file: OpenedFile): Generator<string> {
   yield `{"format":${JSON.stringify(file.read?.format ?? null)},"fields":[`;
   let separator = "";
-  yield* joinInChunks(rowsOf(file), ({ inside, start, end, path, kind, value, style }) => {
+  for (const { inside, start, end, path, kind, value, style } of rowsOf(file)) {
     const field = {
       offset: start,
       size_bytes: end - start,
@@ -154,10 +149,9 @@ export function* valuesAsJson(file: OpenedFile): Generator<string> {
       type: kind,
       value,
     };
-    const text = `${separator}\n${JSON.stringify({ ...field, style, inside: inside ? pathText(inside) : undefined })}`;
+    yield `${separator}\n${JSON.stringify({ ...field, style, inside: inside ? pathText(inside) : undefined })}`;
     separator = ",";
-    return text;
-  });
+  }
   yield `\n],"fault":${JSON.stringify(listParseErrors(file)[0] ?? null)}}\n`;
 }
 
@@ -171,15 +165,4 @@ export function listParseErrors(file: OpenedFile): string[] {
   for (const row of hasParseError(file) ? rowsOf(file) : [])
     if (row.kind === "fault") parseErrors.push(describeRow(row));
   return parseErrors;
-}
-
-function* joinInChunks(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {
-  let text = "";
-  for (const row of rows) {
-    text += textOf(row);
-    if (text.length < CHUNK_CHARACTERS) continue;
-    yield text;
-    text = "";
-  }
-  yield text;
 }

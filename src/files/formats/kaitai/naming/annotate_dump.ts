@@ -1,13 +1,12 @@
 import { hex, hexOffset } from "../../../../base/hex.ts";
-import { TextBuffer } from "../../../../base/text_buffer.ts";
-import { FieldLines } from "../../../../dumps/layout/annotate.ts";
+import { fieldLines } from "../../../../dumps/layout/annotate.ts";
 import { EnumValue } from "../expressions/layout_value.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import { type DumpParseResult, listFields } from "../walk/list_fields.ts";
 import type { ParsedField } from "../walk/parsed_field.ts";
 import { DumpWalk } from "../walk/walk_dump.ts";
 import { formatLayoutValue, formatParsedField, jsonOf } from "./format_value.ts";
-import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
+import { hidesBytes, UnusedBits } from "./hidden_bytes.ts";
 import { NamedBytes } from "./named_bytes.ts";
 
 /** A dump as text: a line for each field with its offset, bytes, path and value. */
@@ -16,21 +15,15 @@ export function* annotateAsText(
   dump: Uint8Array,
   parsed: DumpParseResult,
 ): Generator<string> {
-  const lines = new FieldLines(dump);
-  const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
-    lines.add(start, end, `@${hexOffset(start)}`);
-  });
-  yield* listFields(
-    walkFor(layout, dump).withValues(),
-    parsed,
-    lines.text,
-    (parsedField, ...path) => {
-      unnamed.name(parsedField.start, parsedField.end);
-      lines.add(parsedField.start, parsedField.end, ...path, " = ", formatValue(parsedField));
-    },
+  const unnamed = new UnnamedBytes(layout, dump, (start, end) =>
+    fieldLines(dump, start, end, `@${hexOffset(start)}`),
   );
-  unnamed.end();
-  yield lines.text.take();
+  yield* listFields(walkFor(layout, dump).withValues(), parsed, function* (parsedField, path) {
+    const { start, end } = parsedField;
+    yield* unnamed.name(start, end);
+    yield* fieldLines(dump, start, end, `${path} = ${formatValue(parsedField)}`);
+  });
+  yield* unnamed.end();
 }
 
 /** Long byte fields are split into lines of this size, so a diff marks only the changed line. */
@@ -45,34 +38,28 @@ export function* listNamesAndValues(
   dump: Uint8Array,
   parsed: DumpParseResult,
 ): Generator<string> {
-  const text = new TextBuffer();
-  const add = (...words: readonly string[]): void => {
-    for (const word of words) text.add(word);
-    text.trimEnd();
-    text.add("\n");
-  };
-  const addParts = (start: number, end: number, name: (offset: number) => string): void => {
+  function* parts(start: number, end: number, name: (offset: number) => string): Generator<string> {
     for (let at = start; at < end; at += PART_BYTES) {
-      add(name(at), " = ", hex(dump.subarray(at, Math.min(end, at + PART_BYTES))));
+      yield `${name(at)} = ${hex(dump.subarray(at, Math.min(end, at + PART_BYTES)))}\n`;
     }
-  };
-  const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
-    addParts(start, end, (at) => `@${hexOffset(at)}`);
-  });
-  const unused = new UnusedBitLines(dump, (path, bits) => add(path, " = ", bits));
-  yield* listFields(walkFor(layout, dump).withValues(), parsed, text, (parsedField, ...path) => {
+  }
+  const unnamed = new UnnamedBytes(layout, dump, (start, end) =>
+    parts(start, end, (at) => `@${hexOffset(at)}`),
+  );
+  const unused = new UnusedBits(dump);
+  yield* listFields(walkFor(layout, dump).withValues(), parsed, function* (parsedField, path) {
     const { start, end, type } = parsedField;
-    unused.take(parsedField);
-    unnamed.name(start, end);
+    yield* unused.take(parsedField);
+    yield* unnamed.name(start, end);
     if (type.kind !== "bytes" || end - start <= PART_BYTES) {
       const bytes = hidesBytes(parsedField, dump) ? ` [${hex(dump.subarray(start, end))}]` : "";
-      add(...path, " = ", formatValue(parsedField), bytes);
-    } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
+      const line = `${path} = ${formatValue(parsedField)}${bytes}`;
+      yield `${line.trimEnd()}\n`;
+    } else yield* parts(start, end, (at) => `${path}[${hexOffset(at - start)}]`);
   });
-  unused.end();
-  if (parsed.parseError !== null) add("The layout reads no further: ", parsed.parseError);
-  unnamed.end();
-  yield text.take();
+  yield* unused.end();
+  if (parsed.parseError !== null) yield `The layout reads no further: ${parsed.parseError}\n`;
+  yield* unnamed.end();
 }
 
 function walkFor(layout: LayoutFile, dump: Uint8Array): DumpWalk {
@@ -99,27 +86,27 @@ export function* annotateAsJson(
   dump: Uint8Array,
   parsed: DumpParseResult,
 ): Generator<string> {
-  const text = new TextBuffer();
   let separator = "\n";
-  text.add('{"fields":[');
+  yield '{"fields":[';
   // JSON is for programs, so single-value structures aren't collapsed.
-  yield* listFields(walkFor(layout, dump), parsed, text, (parsedField, ...path) => {
+  yield* listFields(walkFor(layout, dump), parsed, function* (parsedField, path) {
     const value = parsedField.value();
     const name = value instanceof EnumValue ? `,"name":${JSON.stringify(value.name)}` : "";
     const members = [
       `"offset":${parsedField.start}`,
       `"size_bytes":${parsedField.end - parsedField.start}`,
-      `"field":${JSON.stringify(path.join(""))}`,
+      `"field":${JSON.stringify(path)}`,
       `"type":${JSON.stringify(parsedField.type.label)}`,
       `"value":${jsonOf(value)}${name}`,
     ];
-    text.add(`${separator}{${members.join(",")}}`);
+    yield `${separator}{${members.join(",")}}`;
     separator = ",\n";
   });
-  text.add(`\n],"fault":${JSON.stringify(parsed.parseError)},`);
-  text.add(`"breaches":${JSON.stringify(parsed.violations)}}\n`);
-  yield text.take();
+  yield `\n],"fault":${JSON.stringify(parsed.parseError)},`;
+  yield `"breaches":${JSON.stringify(parsed.violations)}}\n`;
 }
+
+type ListRange = (start: number, end: number) => Iterable<string>;
 
 /**
  * Lists the bytes that belong to no field: in place, or after all fields if instances may still
@@ -127,32 +114,29 @@ export function* annotateAsJson(
  */
 class UnnamedBytes {
   private readonly size: number;
-  private readonly list: (start: number, end: number) => void;
+  private readonly list: ListRange;
   /** The bytes that fields cover; null if no instance has a `pos`. */
   private readonly named: NamedBytes | null;
   /** The end of the last field. */
   private done = 0;
 
-  constructor(
-    { hasPlaced }: LayoutFile,
-    { length }: Uint8Array,
-    list: (start: number, end: number) => void,
-  ) {
+  constructor({ hasPlaced }: LayoutFile, { length }: Uint8Array, list: ListRange) {
     this.named = hasPlaced ? new NamedBytes(length) : null;
     this.size = length;
     this.list = list;
   }
 
   /** Records a field's range, and lists any unnamed bytes before it. */
-  name(start: number, end: number): void {
-    if (this.named === null && this.done < start) this.list(this.done, start);
+  name(start: number, end: number): Iterable<string> {
+    const { done } = this;
     this.named?.add(start, end);
-    this.done = Math.max(this.done, end);
+    this.done = Math.max(done, end);
+    return this.named === null && done < start ? this.list(done, start) : [];
   }
 
   /** Lists the remaining unnamed bytes. */
-  end(): void {
-    this.name(this.size, this.size);
-    for (const [start, end] of this.named?.gaps() ?? []) this.list(start, end);
+  *end(): Generator<string> {
+    yield* this.name(this.size, this.size);
+    for (const [start, end] of this.named?.gaps() ?? []) yield* this.list(start, end);
   }
 }

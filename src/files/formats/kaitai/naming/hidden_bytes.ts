@@ -40,35 +40,34 @@ function isUsualEnd(
 }
 
 /** Lists the bits between a bit field and the next whole byte, unless they are all 0. */
-export class UnusedBitLines {
+export class UnusedBits {
   private readonly dump: Uint8Array;
-  private readonly list: (path: string, bits: string) => void;
   /** The last field, if it ends inside a byte. */
   private last: { path: string; endBit: number; isLittleEndian: boolean } | null = null;
 
-  constructor(dump: Uint8Array, list: (path: string, bits: string) => void) {
+  constructor(dump: Uint8Array) {
     this.dump = dump;
-    this.list = list;
   }
 
-  /** Records the next field, and lists any unused bits before it. */
-  take(parsedField: ParsedField): void {
+  /** Records the next field, and returns the line for any unused bits before it. */
+  take(parsedField: ParsedField): string[] {
     const { type, firstBit } = parsedField;
-    if (type.kind !== "bits" || firstBit !== this.last?.endBit) this.end();
-    if (type.kind !== "bits") return;
+    if (type.kind !== "bits") return this.end();
+    const lines = firstBit === this.last?.endBit ? [] : this.end();
     const [endBit, { isLittleEndian }] = [firstBit + type.bits, type];
     this.last = endBit % 8 === 0 ? null : { path: parsedField.path(), endBit, isLittleEndian };
+    return lines;
   }
 
-  /** Lists the unused bits after the last field. */
-  end(): void {
-    if (this.last === null) return;
+  /** Returns the line for any unused bits after the last field. */
+  end(): string[] {
+    if (this.last === null) return [];
     const { path, endBit, isLittleEndian } = this.last;
     this.last = null;
     const [byte, used] = [this.dump[Math.floor(endBit / 8)] as number, endBit % 8];
     const bits = isLittleEndian ? byte >> used : byte & (0xff >> used);
-    if (bits === 0) return;
+    if (bits === 0) return [];
     const name = path.replace(/(\w+)(\[\d+\])?$/, "unused_bits_after_$1");
-    this.list(name, `0b${bits.toString(2).padStart(8 - used, "0")}`);
+    return [`${name} = 0b${bits.toString(2).padStart(8 - used, "0")}\n`];
   }
 }

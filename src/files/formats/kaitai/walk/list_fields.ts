@@ -1,4 +1,3 @@
-import type { TextBuffer } from "../../../../base/text_buffer.ts";
 import { DumpParseError } from "../expressions/dump_expressions.ts";
 import { type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
@@ -19,23 +18,11 @@ export interface DumpParseResult {
   unreadable?: readonly string[];
 }
 
-/**
- * Writes one field. The path comes in segments, because joining them for millions of fields is
- * slow.
- */
-type WriteField = (parsedField: ParsedField, ...path: readonly string[]) => void;
-
-const CHUNK_BYTES = 1 << 16;
-
-/**
- * Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete
- * when the generator ends.
- */
+/** Yields the lines of each field of a walk. `parsed` is complete when the generator ends. */
 export function* listFields(
   walk: DumpWalk,
   parsed: DumpParseResult,
-  text: TextBuffer,
-  write: WriteField,
+  linesOf: (parsedField: ParsedField, path: string) => Iterable<string>,
 ): Generator<string> {
   let holder: ParsedStruct | null = null;
   let prefix = "";
@@ -47,10 +34,9 @@ export function* listFields(
         holder = parsedField.holder as ParsedStruct;
         prefix = pathIn(holder, "", -1);
       }
-      if (parsedField.index < 0) write(parsedField, prefix, id);
-      else write(parsedField, prefix, id, `[${parsedField.index}]`);
+      const index = parsedField.index < 0 ? "" : `[${parsedField.index}]`;
+      yield* linesOf(parsedField, prefix + id + index);
       parsed.end = Math.max(parsed.end, parsedField.end);
-      if (text.length >= CHUNK_BYTES) yield text.take();
     }
   } catch (error) {
     if (!(error instanceof DumpParseError)) throw error;
