@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import * as z from "zod";
-import { LEGACY_ANCHORS } from "../scripts/docs/route_anchors.ts";
 import { listFields } from "../scripts/docs/route_fields.ts";
 import { routeReference } from "../scripts/docs/route_reference.ts";
 import { DECLARED_ENDPOINTS } from "../src/api/routes/index.ts";
@@ -56,13 +55,9 @@ test.each(LABS)("each parameter of $id is listed once", ({ id, parameters }) => 
   expect(tables.flatMap(rowNames).toSorted()).toEqual(Object.keys(parameters).toSorted());
 });
 
-test("anchors are unique, and include every legacy anchor", () => {
-  const anchors = [...PAGE.matchAll(/^#+ (.*)|<a id="(.*)">/gm)].map(
-    ([, title = "", id]) => id ?? anchorOfHeading(title),
-  );
+test("anchors are unique", () => {
+  const anchors = [...PAGE.matchAll(/^#+ (.*)/gm)].map(([, title = ""]) => anchorOfHeading(title));
   expect(anchors).toEqual([...new Set(anchors)]);
-  expect(anchors).toEqual(expect.arrayContaining(Object.values(LEGACY_ANCHORS)));
-  expect(PAGE).toContain('<a id="one-lab"></a>\n\n## `GET /v1/labs/{lab}`\n');
 });
 
 test("every body field has a type and a description", () => {

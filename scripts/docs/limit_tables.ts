@@ -71,9 +71,6 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   },
 };
 
-/** Keeps links to retitled sections working. */
-const OLD_ANCHORS: Readonly<Record<string, string>> = { Responses: "answers" };
-
 export function limitTables(): string {
   const sections = Object.entries(SECTIONS).map(([title, descriptions]) => {
     const rows = Object.entries(descriptions).map(([name, what]) => [
@@ -81,8 +78,7 @@ export function limitTables(): string {
       valueText(name as keyof typeof LIMITS),
       what,
     ]);
-    const anchor = title in OLD_ANCHORS ? `<a id="${OLD_ANCHORS[title]}"></a>\n\n` : "";
-    return `${anchor}## ${title}\n\n${table(["limit", "value", "applies to"], rows)}`;
+    return `## ${title}\n\n${table(["limit", "value", "applies to"], rows)}`;
   });
   return sections.join("\n\n");
 }

@@ -7,7 +7,6 @@ import { LABS } from "../../src/labs/index.ts";
 import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
 import { sizeText } from "./limit_tables.ts";
 import { code, table } from "./reference.ts";
-import { LEGACY_ANCHORS } from "./route_anchors.ts";
 import {
   buildFieldCells,
   formatRow,
@@ -73,10 +72,8 @@ function routeSection(endpoint: Endpoint, shared: RouteRows): string {
     rows[kind].filter((row) => !isOwn(kind, row)).map(({ name }) => linkTo(SHARED, code(name)));
   const formats = formatsOf(endpoint);
   const types = Object.keys(endpoint.responses[200]?.content ?? {});
-  const legacyAnchor = LEGACY_ANCHORS[endpoint.operationId];
   const example = EXAMPLES[endpoint.operationId];
   return paragraphs(
-    legacyAnchor === undefined ? "" : renderAnchor(legacyAnchor),
     `## ${code(routeOf(endpoint))}`,
     STATES_PURPOSE.test(endpoint.description) ? "" : sentence(endpoint.summary),
     endpoint.description,
@@ -145,7 +142,6 @@ function scenarioSection(endpoint: Endpoint): string {
     "A scenario is one run of a lab's simulation. Specify it in the query string, either by id or with the lab's parameters.",
     rowTable("parameter", scenarioRows()),
     ...labParameterSections(),
-    renderAnchor("a-scenario-as-the-body"),
     "### Send a scenario in the request body",
     `Every GET route that takes a scenario also accepts POST. ${post.description}`,
     bodyOf(post),
@@ -161,11 +157,7 @@ function labParameterSections(): string[] {
       .join(", "),
   );
   return [...byLabs].map(([labs, own]) =>
-    paragraphs(
-      renderAnchor(anchorOfHeading(`Parameters of ${labs}`)),
-      `### Parameters for ${labs}`,
-      rowTable("parameter", own),
-    ),
+    paragraphs(`### Parameters for ${labs}`, rowTable("parameter", own)),
   );
 }
 
@@ -188,10 +180,6 @@ function distinct(rows: readonly Row[]): Row[] {
 
 function routeOf({ method, path }: Endpoint): string {
   return `${method} ${path.replace(/:(\w+)/g, "{$1}")}`;
-}
-
-function renderAnchor(id: string): string {
-  return `<a id="${id}"></a>`;
 }
 
 function linkTo(heading: string, text = heading): string {

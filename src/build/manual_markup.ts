@@ -21,8 +21,8 @@ const CURL_COMMAND = /\b(curl(?: -f?sS)?(?: --fail-with-body)?)( (?:\\\n|.)*)/g;
 /** A relative link. Code is matched too, so that it can be skipped. */
 const CODE_OR_LINK =
   /^```[\s\S]*?^```$|`[^`\n]*`|\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:)([^)#\s]+)(#[^)]*)?\)/gm;
-/** Paragraphs that contain only anchors, and the opening tag of the heading below them, if any. */
-const OLD_ANCHORS = /((?:<p>(?:<a id="[^"]+"><\/a>\s*)+<\/p>\s*)+)(<h\d[^>]*>|)/g;
+/** A paragraph that contains only an anchor, and the opening tag of the heading below it. */
+const ANCHOR_ABOVE_HEADING = /<p>(<a id="[^"]+"><\/a>)<\/p>\s*(<h\d[^>]*>)/g;
 /** The start of a table with at least five columns. */
 const WIDE_TABLE = /<table(?=>\s*<thead>\s*<tr>(?:\s*<t[hd].*){5})/g;
 
@@ -104,11 +104,8 @@ export function renderPage(file: string, targets: LinkTargets): RenderedPage {
     .replaceAll("<th></th>", "<td></td>")
     // Make wide tables focusable, because they scroll on a narrow screen.
     .replaceAll(WIDE_TABLE, '<table class="wide" tabindex="0"')
-    // Move old anchors into the heading, where they take no space and scroll to the same place.
-    .replaceAll(
-      OLD_ANCHORS,
-      (_, anchors: string, heading: string) => heading + anchors.replace(/<\/?p>|\n/g, ""),
-    )
+    // Move anchors into the heading, where they take no space and scroll to the same place.
+    .replaceAll(ANCHOR_ABOVE_HEADING, "$2$1")
     .replaceAll(SOME_ORACLE, '<span class="oracle">$&</span>');
   return {
     text: resolveTextLinks(text, folder, targets),

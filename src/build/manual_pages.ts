@@ -35,7 +35,7 @@ export async function manualFiles(
   ]);
   const textAddresses = new Map([
     ...sections.flatMap(({ pages }) =>
-      pages.map(({ file, stems }) => [file, `${stems[0]}.txt`] as const),
+      pages.map(({ file, stem }) => [file, `${stem}.txt`] as const),
     ),
     ...attached,
   ]);
@@ -72,11 +72,9 @@ export async function manualFiles(
     for (const page of section.pages) {
       const contents = contentsOf(section.pages, page);
       const document = documentOf(page, { head, tabs, searchBox, contents });
-      for (const stem of page.stems) {
-        files.set(`${stem}.html`, document);
-        // Serve Markdown as `.txt`, because some browsers download `.md` files.
-        files.set(`${stem}.txt`, page.text);
-      }
+      files.set(`${page.stem}.html`, document);
+      // Serve Markdown as `.txt`, because some browsers download `.md` files.
+      files.set(`${page.stem}.txt`, page.text);
     }
   }
   return files;

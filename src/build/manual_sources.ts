@@ -14,8 +14,8 @@ export interface Page {
   /** The path in the repository. */
   readonly file: string;
   readonly address: string;
-  /** The paths of the served copies, without `.html` or `.txt`. */
-  readonly stems: readonly string[];
+  /** The path of the served files, without `.html` or `.txt`. */
+  readonly stem: string;
 }
 
 /** A section of the manual. Its first page is its index. */
@@ -25,13 +25,10 @@ export interface Section {
   readonly pages: readonly Page[];
 }
 
-/** Former URLs that must keep working, by file. */
-const ALIASES: Readonly<Record<string, string>> = { "docs/api.md": specificationOf("api") };
-
 const CONTRACT: Page = {
   file: "conformance/README.md",
   address: specificationOf("contract"),
-  stems: [specificationOf("contract")],
+  stem: specificationOf("contract"),
 };
 
 export function manualSections(): Section[] {
@@ -83,8 +80,7 @@ function sectionOf(title: string, folder: string, address: string, ...more: Page
     .sort((a, b) => rankOf(a) - rankOf(b));
   const pages = [entry, ...others].map((file) => {
     const stem = `${address}/${basename(file, ".md")}`;
-    const stems = [stem, ALIASES[file] ?? []].flat();
-    return { file, address: file === entry ? address : stem, stems };
+    return { file, address: file === entry ? address : stem, stem };
   });
   return { title, address, pages: [...pages, ...more] };
 }

@@ -63,7 +63,7 @@ async function findDeadLinks(urls: Iterable<string>): Promise<string[]> {
 }
 
 test("every link in the served Markdown works", async () => {
-  const stems = manualSections().flatMap(({ pages }) => pages.flatMap((page) => page.stems));
+  const stems = manualSections().flatMap(({ pages }) => pages.map((page) => page.stem));
   const urls = new Set<string>();
   for (const stem of stems) {
     const address = `${ORACLE}${stem}.txt`;
@@ -114,16 +114,10 @@ test.each([
   },
 );
 
-test.each([
-  ["commands", "command-line"],
-  ["asking-an-oracle", "using-a-remote-oracle"],
-])("the old anchor #%s scrolls to #%s, and adds no paragraph", async (oldId, id) => {
-  const page = await openUrl(`${ORACLE}/docs/reference/commands#${oldId}`);
-  await expect
-    .poll(async () => Math.abs((await page.locator(`#${id}`).boundingBox())?.y ?? 100))
-    .toBeLessThan(16);
-  expect(await page.locator(`#${id} > #${oldId}`).count()).toBe(1);
-  expect(await page.title()).toBe("Command line - Assay");
+test("a runbook's short anchor scrolls to its heading, and adds no paragraph", async () => {
+  const page = await openUrl(`${ORACLE}/docs/reference/runbooks#kv`);
+  const heading = page.locator("h2:has(> #kv)");
+  await expect.poll(async () => Math.abs((await heading.boundingBox())?.y ?? 100)).toBeLessThan(16);
 });
 
 test.each([
@@ -133,8 +127,6 @@ test.each([
   ["/docs/course.md", "/docs/course.txt"],
   ["/specification/", "/specification"],
   ["/specification/README", "/specification"],
-  ["/specification/api", "/docs/api"],
-  ["/specification/api.txt", "/docs/api.txt"],
 ])("%s is the same as %s", async (alias, path) => {
   const [expected, actual] = await Promise.all([fetch(ORACLE + path), fetch(ORACLE + alias)]);
   expect(actual.status).toBe(200);
