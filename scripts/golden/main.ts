@@ -1,5 +1,5 @@
 /**
- * `npm run golden` regenerates the expected reports in fixtures/<lab>/<case>/ (all as text, some
+ * `node scripts/golden/main.ts` regenerates the expected reports in fixtures/<lab>/<case>/ (all as text, some
  * also as JSON), and re-exports the ports' tests and their data. If a verdict would change, it
  * writes nothing. A changed report means a changed API response, which needs a new version in
  * package.json. `-- --keep LAB` leaves that lab's reports alone.

@@ -27,7 +27,7 @@ function rowsOf(lab: string, kind: string): string[][] {
   return rows.filter(([first]) => first === kind).map((row) => row.slice(1));
 }
 
-test("the ports' tests are the exported ones (npm run golden)", async () => {
+test("the ports' tests are the exported ones (npm run generate)", async () => {
   const stale = [...(await portTestFiles())].filter(
     ([path, content]) => !readFileSync(path).equals(Buffer.from(content)),
   );
