@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
  * The maximum compressed size of the code loaded at startup, and of each lazy module. Loading code
  * costs CPU time, which is limited.
  */
-export const MAX_KIB = 128;
+export const MAX_KIB = 160;
 /**
  * The maximum compressed size of all modules together. It leaves a margin, because Cloudflare
  * allows at least 3 MB on every plan

@@ -1,4 +1,8 @@
-import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
+import {
+  Client,
+  type ClientOptions,
+  StreamableHTTPClientTransport,
+} from "@modelcontextprotocol/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
@@ -10,8 +14,8 @@ import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
 const MCP = "https://oracle.test/mcp";
 
-async function connected(): Promise<Client> {
-  const client = new Client({ name: "test", version: "1" });
+async function connected(options: ClientOptions = {}): Promise<Client> {
+  const client = new Client({ name: "test", version: "1" }, options);
   const transport = new StreamableHTTPClientTransport(new URL(MCP), {
     fetch: (url, init) => call(new URL(url).pathname, init as RequestInit),
   });
@@ -52,6 +56,15 @@ describe("an MCP client", () => {
       expect(inputSchema).toMatchObject({ type: "object", additionalProperties: false });
       expect(annotations?.readOnlyHint).toBe(true);
     }
+  });
+
+  test("gets a type with every enum, which some model providers require", async () => {
+    const enums: unknown[] = [];
+    JSON.stringify(await client.listTools(), (_, value) => {
+      if (value?.enum !== undefined) enums.push(value.type);
+      return value;
+    });
+    expect(new Set(enums)).toEqual(new Set(["string"]));
   });
 
   test("can list the labs, and describe one", async () => {
@@ -203,7 +216,22 @@ describe("an MCP client", () => {
       /seed can't be combined/,
     ],
     ["a parameter out of bounds", "trace", { lab: "zab", parameters: { nodes: 99 } }, /nodes is/],
-    ["an unknown member", "expected", { lab: "zab", scenario: "A", format: "svg" }, /format/],
+    ["an unknown argument", "expected", { lab: "zab", format: "svg" }, /format.*"after","as"/],
+    ["a wrong choice", "expected", { lab: "zab", as: "svg" }, /"as".*"hash","annotated"/],
+    ["a wrong type", "trace", { lab: "zab", until: "9" }, /until.*"integer"/],
+    ["a missing argument", "explain", { lab: "zab" }, /required.*observations/],
+    [
+      "an unknown field of an observation",
+      "explain",
+      { lab: "zab", observations: [{ hash: "" }] },
+      /observations\/0\/hash.*"sha256"/,
+    ],
+    [
+      "only the first of many wrong entries",
+      "explain",
+      { lab: "zab", observations: [{ digests: Array(1000).fill("0") }] },
+      /^.{0,400}digests\/0: .{0,100}$/,
+    ],
     ["no submission", "verify", { lab: "zab", scenario: "A" }, /missing output; pass exactly/],
     [
       "two submissions",
@@ -254,7 +282,7 @@ test.each(["18446744073709551615", "9007199254740993", "9007199254740992"])(
   },
 );
 
-test("a batch is answered in order, and its numbers stay exact", async () => {
+test("each request in a batch is answered, and its numbers stay exact", async () => {
   const seeds = ["9007199254740993", "7"];
   const calls = seeds.map((seed, id) => {
     const given = `{"lab": "zab", "parameters": {"seed": ${seed}, "nodes": 3, "rounds": 90, "proposals": 5}}`;
@@ -262,12 +290,34 @@ test("a batch is answered in order, and its numbers stay exact", async () => {
   });
   const events = await (await post("/mcp", `[${calls}]`, JSON_RPC)).text();
   const answers = [...events.matchAll(/^data: (.*)$/gm)].map(([, data = ""]) => JSON.parse(data));
+  answers.sort((a, b) => a.id - b.id);
   expect(answers.map(({ id }) => id)).toEqual([0, 1]);
   for (const [id, seed] of seeds.entries()) {
     const single = await call(`/v1/labs/zab/expected?seed=${seed}&nodes=3&rounds=90&proposals=5`);
     expect(answers[id].result.content[0].text).toBe(await single.text());
   }
 });
+
+test("a batch that cancels its own request still gets a response", async () => {
+  const request = rpc("tools/call", { name: "list_labs" });
+  const cancel = { jsonrpc: "2.0", method: "notifications/cancelled", params: { requestId: 1 } };
+  const response = await post("/mcp", `[${request},${JSON.stringify(cancel)}]`, JSON_RPC);
+  expect(await response.text()).toContain('"result"');
+});
+
+test.each(["2024-10-07", "2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25", "2026-07-28"])(
+  "a client of revision %s can call a tool",
+  async (revision) => {
+    const client = await connected({
+      supportedProtocolVersions: [revision],
+      versionNegotiation: { mode: revision < "2026" ? "legacy" : "auto" },
+    });
+    expect(client.getNegotiatedProtocolVersion()).toBe(revision);
+    const { content } = await client.callTool({ name: "list_labs", arguments: { lab: "kv" } });
+    expect(content).toEqual([{ type: "text", text: await (await call("/v1/labs/kv")).text() }]);
+    await client.close();
+  },
+);
 
 describe("an invalid MCP request", () => {
   const refusal = async (body: string, headers: Record<string, string> = JSON_RPC) => {

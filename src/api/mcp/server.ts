@@ -1,32 +1,23 @@
+import {
+  type CallToolResult,
+  createMcpHandler,
+  ProtocolError,
+  ProtocolErrorCode,
+  Server,
+} from "@modelcontextprotocol/server";
+import { CfWorkerJsonSchemaValidator } from "@modelcontextprotocol/server/validators/cf-worker";
+import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { isObject } from "../../base/text/input_text.ts";
 import { describeUnknownLab, type LabIds } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
-import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
-import { type ApiRequest, type Tool, toolsOf } from "./tools.ts";
-import {
-  handleRpcBody,
-  LEGACY_REVISIONS,
-  META_PREFIX,
-  MODERN_REVISION,
-  type RpcBody,
-  RpcError,
-  type RpcRequest,
-} from "./transport.ts";
-
-/**
- * Implements the Model Context Protocol for a tools-only server. The official SDK would make the
- * Worker much larger, so new revisions must be added here.
- */
-
-type CallApi = (request: ApiRequest) => Promise<Response>;
+import { type ApiRequest, type Arguments, type Tool, toolsOf } from "./tools.ts";
 
 /** The oracle that serves the tools. */
 export interface McpOracle {
   readonly labs: readonly LabIds[];
   readonly instructions: string;
-  readonly callApi: CallApi;
+  readonly callApi: (request: ApiRequest) => Promise<Response>;
 }
 
 /** `labs` are the built-in labs' ids. */
@@ -40,84 +31,65 @@ export function buildInstructions(origin: string, labs: readonly string[]): stri
 }
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
-const CAPABILITIES = { tools: { listChanged: false } };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
-/** Disables client caching, because the served labs may change at any time. */
-const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
 
-type ToolResult = { content: { type: "text"; text: string }[]; isError?: true };
-
-/** Handles an MCP request whose body has already been read and parsed. */
-export function handleMcp(
-  { headers }: Request,
-  body: RpcBody,
-  oracle: McpOracle,
-): Promise<Response> {
-  return handleRpcBody(headers, body, async (request) => {
-    const result = await resultOf(request, oracle);
-    if (!request.isModern) return result;
-    return { ...result, resultType: "complete", _meta: { [`${META_PREFIX}serverInfo`]: SERVER } };
-  });
+/** Handles a Model Context Protocol request, in any revision, whose body is already parsed. */
+export async function handleMcp(request: Request, parsedBody: unknown, oracle: McpOracle) {
+  const handler = createMcpHandler(() => serverOf(oracle), { keepAliveMs: 0, maxSubscriptions: 0 });
+  const response = await handler.fetch(request, { parsedBody });
+  // Buffer the body. Streaming it fails in workerd, as I/O on behalf of a different request.
+  return new Response(response.body && (await response.arrayBuffer()), response);
 }
 
-async function resultOf(
-  { method, params, isModern }: RpcRequest,
-  { labs, instructions, callApi }: McpOracle,
-): Promise<object> {
-  const serverDescription = { capabilities: CAPABILITIES, instructions };
-  const tools = toolsOf(labs.map(({ id }) => id));
-  if (method === "tools/list") {
-    const listed = tools.map(({ name, title, description, input }) => {
+/** Uses the low-level server, because McpServer would not list the valid tools and labs. */
+function serverOf(oracle: McpOracle): Server {
+  const tools = toolsOf(oracle.labs.map(({ id }) => id));
+  const capabilities = { tools: { listChanged: false } };
+  const server = new Server(SERVER, { capabilities, instructions: oracle.instructions });
+  // A request that its own batch cancels would get no response, so the body would never end.
+  server.removeNotificationHandler("notifications/cancelled");
+  server.setRequestHandler("tools/list", () => ({
+    tools: tools.map(({ name, title, description, input }) => {
       return { name, title, description, inputSchema: input, annotations: ANNOTATIONS };
-    });
-    return { tools: listed, ...(isModern && NO_CACHE) };
-  }
-  if (method === "tools/call") {
-    const { name, arguments: args = {} } = params;
-    const tool = tools.find((candidate) => candidate.name === name);
-    if (tool !== undefined && isObject(args)) return callTool(tool, args, labs, callApi);
-    const names = tools.map((candidate) => candidate.name).join(", ");
-    throw new RpcError("params", `name must be one of ${names}, and arguments must be an object`);
-  }
-  if (!isModern && method === "ping") return {};
-  if (!isModern && method === "initialize") {
-    const protocolVersion =
-      LEGACY_REVISIONS.find((revision) => revision === params["protocolVersion"]) ??
-      LEGACY_REVISIONS[0];
-    return { protocolVersion, serverInfo: SERVER, ...serverDescription };
-  }
-  if (isModern && method === "server/discover") {
-    return { supportedVersions: [MODERN_REVISION], ...serverDescription, ...NO_CACHE };
-  }
-  // Reject subscriptions: this server has nothing to subscribe to.
-  if (isModern && method === "subscriptions/listen") {
-    throw new RpcError("limit", "Subscription limit reached");
-  }
-  throw new RpcError("method", "Method not found");
+    }),
+  }));
+  server.setRequestHandler("tools/call", ({ params }) => {
+    const tool = tools.find(({ name }) => name === params.name);
+    if (tool !== undefined) return callTool(tool, params.arguments ?? {}, oracle);
+    const names = tools.map(({ name }) => name).join(", ");
+    throw new ProtocolError(ProtocolErrorCode.InvalidParams, `name must be one of ${names}`);
+  });
+  return server;
 }
 
-async function callTool(
-  tool: Tool,
-  args: Arguments,
-  labs: readonly LabIds[],
-  callApi: CallApi,
-): Promise<ToolResult> {
+async function callTool(tool: Tool, args: Arguments, { labs, callApi }: McpOracle) {
   const lab = tool.input.properties?.["lab"] && args["lab"];
   if (typeof lab === "string" && !labs.some(({ id }) => id === lab))
     return failure(describeUnknownLab(labs, lab));
+  const checked = new CfWorkerJsonSchemaValidator().getValidator(withNamesListed(tool.input))(args);
+  if (!checked.valid) return failure(checked.errorMessage);
   try {
-    checkArgument(tool.input, args);
     const response = await callApi(tool.toRequest(args));
     const text = await textOf(response);
     if (text === null) {
       const { ifTooLarge = "use a smaller scenario" } = tool;
       return failure(`the response exceeds ${LIMITS.mcp_answer_bytes} bytes; ${ifTooLarge}`);
     }
-    return response.ok ? { content: [{ type: "text", text }] } : failure(text);
+    return response.ok ? { content: [{ type: "text" as const, text }] } : failure(text);
   } catch (error) {
-    if (error instanceof ArgumentError) return failure(error.message);
-    throw error;
+    if (error instanceof Problem) return failure(error.message);
+    console.error(error);
+    throw new ProtocolError(ProtocolErrorCode.InternalError, "the oracle had an internal error");
   }
+}
+
+/** Restates `additionalProperties: false` as an enum of names, so that its error lists them. */
+function withNamesListed(schema: Tool["input"]): object {
+  return JSON.parse(JSON.stringify(schema), (_, value) => {
+    if (value?.additionalProperties !== false) return value;
+    const propertyNames = { enum: Object.keys(value.properties) };
+    return { ...value, additionalProperties: true, propertyNames };
+  });
 }
 
 /** Reads the body as text; null if it exceeds LIMITS.mcp_answer_bytes. */
@@ -134,6 +106,6 @@ async function textOf(response: Response): Promise<string | null> {
   return text + decoder.decode();
 }
 
-function failure(text: string): ToolResult {
+function failure(text: string): CallToolResult {
   return { content: [{ type: "text", text }], isError: true };
 }

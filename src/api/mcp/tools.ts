@@ -1,14 +1,17 @@
+import type { JSONObject, Tool as ListedTool } from "@modelcontextprotocol/server";
 import { bytesOfBase64 } from "../../base/base64.ts";
-import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { Problem } from "../../base/errors.ts";
+import { SENT_SHA256 } from "../../base/hash_text.ts";
 import { bytesOfHex } from "../../base/hex.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
   describeOption,
 } from "../../engine/files/compare_options.ts";
-import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.ts";
 
 /** The tools for coding agents. Each calls an API endpoint, and inherits its limits and errors. */
+
+export type Arguments = Readonly<Record<string, unknown>>;
 
 /** A request to the API: a GET, or a POST if it has a body. */
 export interface ApiRequest {
@@ -22,25 +25,22 @@ export interface Tool {
   readonly name: string;
   readonly title: string;
   readonly description: string;
-  readonly input: ArgumentSchema;
+  readonly input: ListedTool["inputSchema"];
   /** How to get a shorter response, if a smaller scenario isn't the only way. */
   readonly ifTooLarge?: string;
-  /**
-   * Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments
-   * contradict each other.
-   */
+  /** Translates a tool call. Throws a Problem if the arguments contradict each other. */
   toRequest(args: Arguments): ApiRequest;
 }
 
-const INTEGER = { type: "integer" } as const;
-const NULL = { type: "null" } as const;
-const SHA256 = { type: "string", pattern: SHA256_DIGITS.source } as const;
+const INTEGER = { type: "integer" };
+const NULL = { type: "null" };
+const SHA256 = { type: "string", pattern: SENT_SHA256.source };
 
 /** A list of numbers or tuples, as in the `parameters` of a JSON response. */
 const NUMBER_LIST = {
   type: "array",
   items: { anyOf: [INTEGER, { type: "array", items: INTEGER }] },
-} as const;
+};
 
 const SCENARIO = {
   scenario: {
@@ -53,17 +53,17 @@ const SCENARIO = {
     description:
       "The lab's parameters, keyed by name, as the tools return them. Pass 64-bit numbers as strings. Call list_labs with `lab` to see what is available. If you also set `scenario`, pass only parameters that select a state within its run, such as replica and stop",
   },
-} as const;
+};
 
 const AFTER = {
   type: "integer",
   minimum: 0,
   description:
     "Use the state after this tick or operation, counting from 0, instead of the final state",
-} as const;
+};
 
 export function toolsOf(labs: readonly string[]): readonly Tool[] {
-  const lab = { type: "string", enum: [...labs], description: "The lab" } as const;
+  const lab = { type: "string", enum: [...labs], description: "The lab" };
   return [
     {
       name: "list_labs",
@@ -83,7 +83,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           lab,
           ...SCENARIO,
           after: AFTER,
-          as: { enum: ["hash", "annotated"], description: "Default: hash" },
+          as: { type: "string", enum: ["hash", "annotated"], description: "Default: hash" },
         },
         ["lab"],
       ),
@@ -222,13 +222,13 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
   ];
 }
 
-const FORMAT = { enum: ["text", "json"], description: "Default: text" } as const;
+const FORMAT = { type: "string", enum: ["text", "json"], description: "Default: text" };
 const DETAILS = {
   type: "boolean",
   description: "Include all findings in the text report",
-} as const;
+};
 
-function objectOf(properties: Record<string, ArgumentSchema>, required: string[]): ArgumentSchema {
+function objectOf(properties: JSONObject, required: string[]): Tool["input"] {
   return { type: "object", properties, required, additionalProperties: false };
 }
 
@@ -261,7 +261,7 @@ function verifyRequest(args: Arguments): ApiRequest {
   const [name] = sent;
   if (name === undefined || sent.length > 1) {
     const what = sent.length === 0 ? "missing output" : `can't combine ${sent.join(" and ")}`;
-    throw new ArgumentError(`${what}; pass exactly one of ${SUBMISSIONS.join(", ")}`);
+    throw invalidArguments(`${what}; pass exactly one of ${SUBMISSIONS.join(", ")}`);
   }
   const submission = String(args[name]);
   // A mismatch is a result, so it must not become a tool error.
@@ -269,7 +269,7 @@ function verifyRequest(args: Arguments): ApiRequest {
   const options = ["format", "details", "fail"];
   if (name === "digests" || name === "events") {
     if (args["after"] !== undefined) {
-      throw new ArgumentError(
+      throw invalidArguments(
         `after can't be combined with ${name}, which cover every step; omit after`,
       );
     }
@@ -285,7 +285,7 @@ function verifyRequest(args: Arguments): ApiRequest {
   return { path, type: "application/octet-stream", body };
 }
 
-function argumentOf(option: CompareOption): ArgumentSchema {
+function argumentOf(option: CompareOption): JSONObject {
   const description = describeOption(option);
   switch (option.kind) {
     case "flag":
@@ -315,10 +315,14 @@ function diffRequest(args: Arguments): ApiRequest {
   return { path: `/v1/diff?format=${args["format"] ?? "text"}&fail=0`, body };
 }
 
+function invalidArguments(detail: string): Problem {
+  return new Problem("invalid-parameters", [{ detail }]);
+}
+
 function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> {
   const bytes = bytesOfBase64(content);
   if (bytes !== null) return bytes;
-  throw new ArgumentError(
+  throw invalidArguments(
     `${argument} is not base64; use the standard alphabet (RFC 4648, section 4)`,
   );
 }

@@ -1,5 +1,4 @@
 import { LIMITS } from "../../base/limits.ts";
-import { isObject } from "../../base/text/input_text.ts";
 import { parseJson } from "../bodies/json_body.ts";
 import { anything, type BodyShape, listOf, recordOf } from "../bodies/json_shape.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
@@ -54,7 +53,7 @@ export const mcp = defineEndpoint({
     requireOwnOrigin(c.req.header("Origin"), c.req.url);
     const origin = originOf(c.req.url);
     const { text } = await readTextBody(c.req.raw, LIMITS.mcp_body_bytes, runContext);
-    const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
+    const messages = parseJson(text, BODY, EXPECTED);
     // Count each message toward the rate limit. The first was counted with the request.
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await enforceRateLimit(c);
     // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
@@ -76,7 +75,7 @@ export const mcp = defineEndpoint({
         c.env,
       );
     };
-    return handleMcp(c.req.raw, messages, { labs, instructions, callApi });
+    return handleMcp(c.req.raw, parseWithExactIntegers(text), { labs, instructions, callApi });
   },
 });
 
@@ -87,21 +86,11 @@ const parse = JSON.parse as (
 ) => unknown;
 
 /**
- * Replaces integers beyond 2^53 - 1 in tool arguments with their source text, because JSON.parse
- * rounds them. Lab parameters accept numbers of any size as strings.
+ * Replaces integers beyond 2^53 - 1 with their source text, because JSON.parse rounds them. Lab
+ * parameters accept numbers of any size as strings.
  */
-function withExactIntegers(body: Message | Message[], text: string): Message | Message[] {
-  const exact = parse(text, (_, value, { source }) =>
+function parseWithExactIntegers(text: string): unknown {
+  return parse(text, (_, value, { source }) =>
     Number.isInteger(value) && !Number.isSafeInteger(value) ? source : value,
   );
-  return Array.isArray(body)
-    ? body.map((message, at) => withArgumentsOf((exact as Message[])[at] as Message, message))
-    : withArgumentsOf(exact as Message, body);
-}
-
-function withArgumentsOf({ params }: Message, message: Message): Message {
-  const rawParams = message["params"];
-  if (!isObject(params) || !isObject(rawParams) || !Object.hasOwn(params, "arguments"))
-    return message;
-  return { ...message, params: { ...rawParams, arguments: params["arguments"] } };
 }
