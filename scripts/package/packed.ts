@@ -13,6 +13,7 @@ import {
 import { dirname, join } from "node:path";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { NPMRC } from "../support/locked_packages.js";
 import { describePackagedLabs } from "./packaged_labs.ts";
 
 const QUIET = ["--silent", "--no-audit", "--no-fund"];
@@ -84,6 +85,7 @@ export function installNode(version: number | string, base: string, env = proces
   // allowed.
   const allowed = JSON.stringify({ allowScripts: { node: true } });
   writeFileSync(join(folder, "package.json"), allowed);
+  writeFileSync(join(folder, ".npmrc"), NPMRC);
   execFileSync("npm", ["install", ...QUIET, "--prefix", folder, `node@${version}`], {
     env,
     stdio: ["ignore", "ignore", "inherit"],

@@ -73,6 +73,9 @@ function detectLibc() {
   return "glibcVersionRuntime" in header ? "glibc" : "musl";
 }
 
+/** The setting in the repository's .npmrc, which npm doesn't read when it installs elsewhere. */
+export const NPMRC = "allow-scripts=\n";
+
 /**
  * Installs some of the repository's packages and their dependencies in a folder of their own,
  * unless they are already there. Exits with 2 if npm fails.
@@ -87,6 +90,7 @@ export function installSubset({ root, folder, names, title, runsScripts = false 
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
   writeFileSync(join(folder, "package-lock.json"), JSON.stringify({ ...lock, packages }));
+  writeFileSync(join(folder, ".npmrc"), NPMRC);
   if (findMissingPackages(folder).length === 0) return;
 
   console.log(`installing ${title} (npm ci) ...`);
