@@ -134,3 +134,26 @@ test("nightly.yml examines the ports on Windows, with a package from Ubuntu", ()
 test("git converts no line ends, which would break the scripts in a clone made on Windows", () => {
   expect(readFileSync(".gitattributes", "utf8")).toMatch(/^\* -text\n/);
 });
+
+test.each([
+  ["ON", "ON"],
+  ["", "OFF"],
+])(
+  "with STRICT_WARNINGS=%j, every C++ build passes %s",
+  { tags: "integration" },
+  (STRICT_WARNINGS, value) => {
+    const script = `const { PORTS } = await import("./scripts/exam/ports.ts");
+    const { quick, checked, release } = PORTS.find(({ name }) => name === "cpp");
+    console.log(quick.command, checked.command, release.command);`;
+    const { stdout } = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
+      env: { ...process.env, STRICT_WARNINGS },
+      encoding: "utf8",
+    });
+    expect(stdout.match(/(?<=-DSTRICT_WARNINGS=)\w+/g)).toEqual([value, value, value]);
+  },
+);
+
+test("CI treats the C++ compiler's warnings as errors", () => {
+  expect(readFileSync(".ci/run", "utf8")).toMatch(/^export STRICT_WARNINGS=ON$/m);
+  for (const name of ["ci", "nightly"]) expect(readWorkflow(name).env.STRICT_WARNINGS).toBe("ON");
+});

@@ -10,6 +10,9 @@ on:
 permissions:
   contents: read
 
+env:
+  STRICT_WARNINGS: "ON"
+
 jobs:
   verify:
     runs-on: ubuntu-latest

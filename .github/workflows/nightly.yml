@@ -10,6 +10,9 @@ on:
 permissions:
   contents: read
 
+env:
+  STRICT_WARNINGS: "ON"
+
 jobs:
   gate:
     uses: ./.github/workflows/gate.yml
@@ -147,7 +150,7 @@ jobs:
       - name: Build the C++ port with MinGW
         working-directory: conformance/ports/cpp
         run: |
-          cmake -S . -B build -G Ninja -DCMAKE_CXX_COMPILER=g++ -DCMAKE_EXE_LINKER_FLAGS=-static
+          cmake -S . -B build -G Ninja -DSTRICT_WARNINGS=ON -DCMAKE_CXX_COMPILER=g++ -DCMAKE_EXE_LINKER_FLAGS=-static
           cmake --build build --target programs
       - name: Examine both ports
         run: |
