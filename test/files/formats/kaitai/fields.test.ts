@@ -44,6 +44,15 @@ const READ: readonly [string, string, string, readonly string[]][] = [
     ].concat(['13..17 g "Ā"', '17..19 h "é"']),
   ],
   [
+    "keeps an included terminator that equals the padding",
+    `seq:
+  - {id: a, type: str, size: 4, terminator: 0x2e, include: true, pad-right: 0x2e}
+  - {id: b, type: str, size: 4, terminator: 0x2e, pad-right: 0x2e}
+  - {id: c, type: str, size: 4, terminator: 0x2e, include: true, pad-right: 0x20}`,
+    "612e2e2e 622e2e2e 63202020",
+    ['0..4 a "a."', '4..8 b "b"', '8..12 c "c"'],
+  ],
+  [
     "reads lists with a count, up to a value, and to the end",
     `seq:
   - {id: a, type: u1, repeat: expr, repeat-expr: 2}
@@ -193,6 +202,10 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     [
       "seq:\n  - {id: a, size: 1, process: zlib}",
       "t.ksy:2: a has process, which isn't supported; remove it",
+    ],
+    [
+      "seq:\n  - {id: a, size: 1, process: zlib, type: u1}",
+      "t.ksy:2: a has process, which isn't supported; remove process and type",
     ],
     ["seq:\n  - {id: a}", "t.ksy:2: a needs a type, size, size-eos or terminator"],
     ["seq:\n  - {id: a, type: str, size: 1}", "t.ksy:2: a has no encoding"],

@@ -31,7 +31,8 @@ export function measure(
   let end = next;
   if (extent.pad !== null) while (end > at && dump[end - 1] === extent.pad) end--;
   if (terminator !== null) {
-    const terminatorAt = findTerminator(dump, at, end, terminator);
+    // Search the padding too, because the terminator may be the same byte.
+    const terminatorAt = findTerminator(dump, at, next, terminator);
     if (terminatorAt >= 0) end = include ? terminatorAt + terminator.length : terminatorAt;
   }
   return { start: at, end, next };

@@ -58,7 +58,11 @@ export function readField(
   checkFieldKeys(id, members, isInstance, defaults.warn);
   const process = members.get("process");
   if (process !== undefined) {
-    refuse(process, `${id} has process, which isn't supported; remove it to compare the raw bytes`);
+    const keys = members.has("type") ? "process and type" : "it";
+    refuse(
+      process,
+      `${id} has process, which isn't supported; remove ${keys} to compare the raw bytes`,
+    );
   }
   const text = (key: string): string | null => {
     const node = members.get(key);
