@@ -116,6 +116,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
     name: "pem",
     // A line that begins with "-----BEGIN " but not "-----BEGIN PGP", with only text before it.
     magic: /^((0[9ad]|[^01].)*0a|efbbbf)?(2d){5}424547494e20(?!504750)/,
+    extensions: /\.pem$/i,
     isText: true,
     isWrapper: true,
     load: () => import("./binary/pem.ts").then(({ PEM }) => PEM),

@@ -43,9 +43,10 @@ const UNPACKED: NodeType = { shape: "list", style: "an unpacked list", isImplici
 
 /**
  * A record's role. An "element" belongs to a list. An "explicit" record is one of several for the
- * same field, so even a zero has an effect.
+ * same field, so even a zero has an effect. A "part" is one of several that parsers merge into one
+ * message.
  */
-type Role = "member" | "element" | "explicit";
+type Role = "member" | "element" | "explicit" | "part";
 
 class Reader {
   private readonly wire: Wire;
@@ -75,8 +76,9 @@ class Reader {
       this.out.member(resolution === "overwritten" ? `overwritten-${field.name}` : field.name);
       if (field.isRepeated) this.readList(message, member);
       else {
+        const record = this.wire.recordAt(starts[0] as number) as WireRecord;
         const role = isMerged || resolution !== null ? "explicit" : "member";
-        this.readRecord(field, this.wire.recordAt(starts[0] as number) as WireRecord, role);
+        this.readRecord(field, record, resolution === "merged" ? "part" : role);
       }
     }
     return parseError;
@@ -169,8 +171,10 @@ class Reader {
       this.readRecord({ name: field.name, kind: PROTO_TYPES.string }, record, role);
       return;
     }
-    out.open(this.typeOf(field, record, from === until && role === "member"), start);
-    const error = this.readFields(message, record, role === "explicit");
+    const type = this.typeOf(field, record, from === until && role === "member");
+    // Against a whole message, a part would seem to lack the fields of the other parts.
+    out.open(role === "part" ? { ...type, variant: "one of several parts:" } : type, start);
+    const error = this.readFields(message, record, role === "explicit" || role === "part");
     if (error !== null) {
       if (!field.isGuessed) throw errorOf(error);
       const rest = wire.bytes.subarray(error.offset, until);

@@ -102,3 +102,11 @@ test.each([undefined, "pem"])(
     expect(await verdictOn(...files, { as, ignore: ["text encoding"] })).toBe("match");
   },
 );
+
+test("a .pem file is PEM after a long description, but not without a block", async () => {
+  const described = `${"Subject: example\n".repeat(100)}${key("01")}`;
+  const options = { ending: ".pem", ignore: ["text_before"] };
+  expect(await verdictOn(...files(key("01"), described), options)).toBe("match");
+  const plain = await reportOn(...files("one\n", "two\n"), { ending: ".pem" });
+  expect(plain.first_divergence.field).toBe("line 1");
+});

@@ -9,6 +9,7 @@ import {
   expectEveryByteToCount,
   readAs,
   reportOn,
+  sentencesOn,
   verdictOn,
 } from "../../../support/binary.ts";
 
@@ -141,6 +142,17 @@ test.each([
   ],
 ])("%s changes more than the encoding", async (_, fileA, fileB) => {
   expect(await verdictOn(fileA, fileB, { ...ORDER, ignore: FORMS })).not.toBe("match");
+});
+
+test("a message that is written in two parts isn't said to lack the second part's field", async () => {
+  const parts = "4203 0a0161 4202 1002";
+  expect(await sentencesOn("4205 0a0161 1002", parts, ORDER)).toEqual([
+    'item is one of several parts: {name: "a"}, expected {name: "a", change: 1}',
+    expect.stringContaining("item (2nd) is there"),
+  ]);
+  expect(await sentencesOn(parts, "4203 0a0161 4202 1004", ORDER)).toEqual([
+    "item (2nd).change is 2, expected 1",
+  ]);
 });
 
 test.each([
