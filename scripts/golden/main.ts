@@ -1,8 +1,8 @@
 /**
- * `node scripts/golden/main.ts` regenerates the expected reports in fixtures/<lab>/<case>/ (all as text, some
- * also as JSON), and re-exports the ports' tests and their data. If a verdict would change, it
- * writes nothing. A changed report means a changed API response, which needs a new version in
- * package.json. `-- --keep LAB` leaves that lab's reports alone.
+ * `node scripts/golden/main.ts` regenerates the expected reports in fixtures/<lab>/<case>/ (all as
+ * text, some also as JSON), and re-exports the ports' tests and their data. If a verdict would
+ * change, it writes nothing. A changed report means a changed API response, which needs a new
+ * version in package.json. `--keep LAB` leaves that lab's reports alone.
  */
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
