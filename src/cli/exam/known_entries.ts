@@ -1,4 +1,6 @@
 import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../base/text/line_cells.ts";
+import type { Standing } from "../../engine/verdict/standing.ts";
+import { pathText, readPath, wildcardPath } from "../../trees/path.ts";
 import { UsageError } from "../usage.ts";
 import { globMatcher, type NamedCase, nameMatcher, spellingsOfName } from "./cases.ts";
 
@@ -140,11 +142,22 @@ function patternOf(name: string): string {
   return name.replaceAll(/[\s#,;]/g, "?") || "*";
 }
 
-/** Whether an entry's FIELD covers a failure whose first wrong field has these names. */
-export function coversField({ field }: KnownEntry, names: readonly string[]): boolean {
+/** Whether an entry's FIELD covers a failure. */
+export function coversField({ field }: KnownEntry, { fields, shownFields }: Standing): boolean {
   if (field === null) return true;
-  const matches = globMatcher(field);
-  return (names.length > 0 ? names : [UNKNOWN_FIELD]).some(
-    (name) => matches(name) || matches(name.replace(/\[\d+\]/g, "[]")),
-  );
+  // A wildcard that spells out no part of a path would match by accident: `line?1?` means lines 10
+  // to 19, not `line[1]`.
+  const isLoose = /[*?]/.test(field) && !/[[.]/.test(field);
+  const names = [
+    ...(fields.length > 0 ? fields : [UNKNOWN_FIELD]),
+    ...(isLoose ? [] : shownFields),
+  ];
+  return names.flatMap(spellingsOfField).some(globMatcher(field));
+}
+
+/** A field's name as it is, with `[]` for each index, and with `[]` for each index and key. */
+function spellingsOfField(name: string): string[] {
+  const path = readPath(name) ?? [];
+  const withoutKeys = path.some((step) => "key" in step) ? [pathText(wildcardPath(path))] : [];
+  return [name, name.replace(/\[\d+\]/g, "[]"), ...withoutKeys];
 }

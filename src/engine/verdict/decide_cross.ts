@@ -10,7 +10,7 @@ import type { Case, Cross } from "../../report/exam/exam.ts";
 import { groupOutputs, type PairDifference } from "../files/group_outputs.ts";
 import { type CaseVerdict, decideCase, type ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput, type Output } from "./outputs.ts";
-import { firstFieldNames } from "./standing.ts";
+import { DIGESTS_FIELD, firstFieldNames, shownFieldNames } from "./standing.ts";
 
 /** Decides a case in which programs are compared with each other. */
 
@@ -61,7 +61,7 @@ export async function decideCross<P extends PeerOutputs>(
   const incomparable = new Set<string>();
   const grouping = await groupOutputs(answered, (a, b) => comparePair(a, b, rules, incomparable));
   const hasFields = rules.needsFields && grouping.groups.length > 1;
-  const first_fields = hasFields ? await findFirstFields(answered, rules) : [];
+  const fields = hasFields && (await findFirstFields(answered, rules));
   const baseline = await rules.baselineOf(answered);
   const outputs = answered.map((peer) => ({
     name: peer.name,
@@ -84,7 +84,7 @@ export async function decideCross<P extends PeerOutputs>(
   const { flags, must_reject } = rules;
   const cross = {
     ...grouping,
-    ...(first_fields.length > 0 && { first_fields }),
+    ...fields,
     flags,
     must_reject,
     outputs,
@@ -111,15 +111,23 @@ export async function decideCross<P extends PeerOutputs>(
 async function findFirstFields<P extends PeerOutputs>(
   peers: readonly DecidedPeer<P>[],
   rules: CrossRules<P>,
-): Promise<NonNullable<Cross["first_fields"]>> {
-  const pairs: Cross["first_fields"] = [];
+): Promise<Pick<Cross, "first_fields" | "shown_fields">> {
+  const first_fields: Cross["first_fields"] = [];
+  const shown_fields: Cross["shown_fields"] = [];
   for (const from of peers) {
     for (const peer of peers.filter((other) => other !== from)) {
-      const fields = firstFieldNames((await rules.compare(from, peer))?.report ?? null);
-      if (fields.length > 0) pairs.push({ from: from.name, name: peer.name, fields });
+      const { report = null, digests } = (await comparePair(from, peer, rules, new Set())) ?? {};
+      const pair = { from: from.name, name: peer.name };
+      const fields = firstFieldNames(report);
+      const shown = digests?.has_equal_end ? [DIGESTS_FIELD] : shownFieldNames(report);
+      if (fields.length > 0) first_fields.push({ ...pair, fields });
+      if (shown.length > 0) shown_fields.push({ ...pair, fields: shown });
     }
   }
-  return pairs;
+  return {
+    ...(first_fields.length > 0 && { first_fields }),
+    ...(shown_fields.length > 0 && { shown_fields }),
+  };
 }
 
 /**

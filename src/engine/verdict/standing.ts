@@ -1,11 +1,16 @@
 import type { Case, Cross } from "../../report/exam/exam.ts";
 import { sharedFaultOf } from "../../report/exam/shared_fault.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
+import { chooseFilesFinding } from "../../report/exam/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
 
 /**
  * Says how each program did in a case, which is what a known-failing list is checked against. A
  * cross exam has no expected output, so some of its programs stand in for it.
  */
+
+/** Takes the place of a field if only the digests differ. No path is spelled like this. */
+export const DIGESTS_FIELD = "(digests)";
 
 export interface Standing {
   /**
@@ -15,6 +20,8 @@ export interface Standing {
   readonly kind: "passed" | "failed" | "unknown" | "stand-in";
   /** The names of the first differing field, the preferred one first. Empty if it is unknown. */
   readonly fields: readonly string[];
+  /** Further names: the path that the report shows, such as `line[3].hp`, or `(digests)`. */
+  readonly shownFields: readonly string[];
   /** Whether a final state differs, but there was no dump to compare. */
   readonly lacksDump?: boolean;
 }
@@ -24,12 +31,12 @@ export interface Claims {
   /** Whether an entry has no program prefix, and so lists every program. */
   readonly hasPlainEntry: boolean;
   isListed(program: string): boolean;
-  /** Whether one of the program's entries allows a failure in these fields. */
-  allows(program: string, fields: readonly string[]): boolean;
+  /** Whether one of the program's entries allows this failure. */
+  allows(program: string, standing: Standing): boolean;
 }
 
-const PASSED: Standing = { kind: "passed", fields: [] };
-const UNKNOWN: Standing = { kind: "unknown", fields: [] };
+const PASSED: Standing = { kind: "passed", fields: [], shownFields: [] };
+const UNKNOWN: Standing = { kind: "unknown", fields: [], shownFields: [] };
 
 /**
  * The names of a report's first wrong field. In a binary format such as CBOR, these are the path
@@ -43,6 +50,13 @@ export function firstFieldNames(report: Report | null): string[] {
   return names.flatMap((name) => name || []);
 }
 
+/** The whole path in a report's verdict, unless {@link firstFieldNames} already has it. */
+export function shownFieldNames(report: Report | null): string[] {
+  const first = report?.files && report.first_divergence;
+  const path = first && chooseFilesFinding(report, first)?.field;
+  return path && !firstFieldNames(report).includes(path) ? [path] : [];
+}
+
 /** A program's standing against the expected output. */
 export function standingOf(result: Case | null): Standing {
   if (result === null || result.outcome === "trouble") return UNKNOWN;
@@ -50,7 +64,8 @@ export function standingOf(result: Case | null): Standing {
   if (outcome === "passed" || outcome === "unexpectedly-passed") return PASSED;
   const lacksDump =
     report !== null && report.verdict !== "match" && report.actual.size_bytes === null;
-  return { kind: "failed", fields: firstFieldNames(report), lacksDump };
+  const shownFields = isDigestsFailure(result) ? [DIGESTS_FIELD] : shownFieldNames(report);
+  return { kind: "failed", fields: firstFieldNames(report), shownFields, lacksDump };
 }
 
 /**
@@ -79,8 +94,8 @@ export function findCrossStandings(
 
   const countContradicted = (group: readonly string[]): number =>
     programs.filter((name) => {
-      const { kind, fields } = peers.standingAgainst(name, group);
-      return kind === "failed" && !claims.allows(name, fields);
+      const standing = peers.standingAgainst(name, group);
+      return standing.kind === "failed" && !claims.allows(name, standing);
     }).length;
   const groups = peers.findGroups(eligible);
   // An entry without a program must not be satisfied by blaming the majority.
@@ -143,20 +158,24 @@ class Peers {
       : [];
     if (differing.length === 0 && !this.failsAlone(name)) return PASSED;
     // Either dump can supply the field's name, because a report may show the pair either way round.
-    const fields = [
-      ...differing.flatMap((other) => this.fieldsBetween(other, name)),
-      ...differing.flatMap((other) => this.fieldsBetween(name, other)),
+    const listFields = (pairs: Cross["first_fields"]) => [
+      ...differing.map((other) => fieldsBetween(pairs, other, name)),
+      ...differing.map((other) => fieldsBetween(pairs, name, other)),
     ];
+    const fields = listFields(this.cross.first_fields).flat();
+    const shown = listFields(this.cross.shown_fields);
+    if (!this.failsAlone(name) && shown.every((names) => names.includes(DIGESTS_FIELD)))
+      return { kind: "failed", fields, shownFields: [DIGESTS_FIELD] };
+    const shownFields = shown.flat().filter((field) => field !== DIGESTS_FIELD);
     const hasOtherState = differing.some((other) => this.hashOf(other) !== this.hashOf(name));
-    return { kind: "failed", fields, lacksDump: hasOtherState && fields.length === 0 };
-  }
-
-  private fieldsBetween(from: string, name: string): readonly string[] {
-    const pairs = this.cross.first_fields ?? [];
-    return pairs.find((pair) => pair.from === from && pair.name === name)?.fields ?? [];
+    return { kind: "failed", fields, shownFields, lacksDump: hasOtherState && fields.length === 0 };
   }
 
   private hashOf(name: string): string | undefined {
     return this.cross.outputs?.find((output) => output.name === name)?.sha256;
   }
+}
+
+function fieldsBetween(pairs: Cross["first_fields"], from: string, name: string): string[] {
+  return pairs?.find((pair) => pair.from === from && pair.name === name)?.fields ?? [];
 }
