@@ -8,6 +8,7 @@ import { OUTPUT_NAMES, uncheckedOutput, withReport } from "../../engine/verdict/
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { computeVersions, type Versions } from "../../labs/version.ts";
 import type { Case } from "../../report/exam/exam.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { Report } from "../../report/schema.ts";
 import { withProgramCommand } from "../../report/text_parts/dump_commands.ts";
 import type { Effort } from "../effort.ts";
@@ -15,7 +16,7 @@ import type { CommandLine } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
-import { DigestChecker } from "../program/digest_checker.ts";
+import { DigestChecker, hashExpectedDigests } from "../program/digest_checker.ts";
 import { programEnvironment, type TimedProgram } from "../program/program.ts";
 import { OracleError } from "../usage.ts";
 import type { SuiteCase } from "./cases.ts";
@@ -57,7 +58,11 @@ export function examinerOf(
         plan,
         collector,
       );
-      const { report } = decideCase(outputs);
+      const verdict = decideCase(outputs);
+      const { report, listing } = verdict;
+      // Such a case's rerun command prints the digests' hash, which only suites list.
+      if (listing && isDigestsFailure(verdict))
+        listing.expected_sha256 ??= await hashExpectedDigests(testCase.scenario);
       return {
         outputs,
         dump,

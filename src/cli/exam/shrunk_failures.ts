@@ -1,5 +1,6 @@
 import type { Scenario } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { inPhase } from "../terminal/status_line.ts";
 import type { ShrunkFailure } from "./cases.ts";
 import { type ExaminedCase, joinedNotes } from "./examine.ts";
@@ -20,7 +21,10 @@ export interface Shrinker<TCase> {
   describeOrigin(before: string, after: string): string;
 }
 
-/** Shrinks the first failures. Returns them shortest first, with the first marked as the example. */
+/**
+ * Shrinks the first failures. Returns them shortest first, with the first marked as the example.
+ * Those with a correct final dump come last, because they make a bug look harmless.
+ */
 export async function shrinkFirstFailures<TCase>(
   results: readonly ExaminedCase<TCase>[],
   shrinker: Shrinker<TCase>,
@@ -30,9 +34,18 @@ export async function shrinkFirstFailures<TCase>(
   for (const failure of failures.slice(0, MAX_SHRUNK_FAILURES))
     shrunk.push({ ...(await shrinkOne(failure, shrinker)), original: failure.testCase });
   const lengthOf = ({ testCase }: ShrunkFailure<TCase>) => shrinker.flagsOf(testCase).length;
-  const [example, ...others] = shrunk.sort((a, b) => lengthOf(a) - lengthOf(b));
+  const rankOf = ({ result }: ShrunkFailure<TCase>) => Number(differsOnlyInDigests(result));
+  const [example, ...others] = shrunk.sort(
+    (a, b) => rankOf(a) - rankOf(b) || lengthOf(a) - lengthOf(b),
+  );
   if (example === undefined) return [];
   return [{ ...example, result: { ...example.result, is_example: true } }, ...others];
+}
+
+function differsOnlyInDigests(result: Case): boolean {
+  const { differences = [] } = result.cross ?? {};
+  if (differences.length === 0) return isDigestsFailure(result);
+  return differences.every(({ digests }) => digests?.has_equal_end);
 }
 
 async function shrinkOne<TCase>(

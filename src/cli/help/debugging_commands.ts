@@ -6,7 +6,7 @@ const RANDOM: CommandHelp = {
   summary: "Run your program on random scenarios and shrink the failures",
   usage: ["--program CMD --lab LAB [--count N] [--seed S] [options]"],
   paragraphs: [
-    "Runs your program on random scenarios and checks its outputs the same way as `assay exam`. The scenarios use only flags that your program supports. Assay shrinks the first three failures to simpler scenarios that fail in the same way, and explains the one with the shortest command. `--details` lists every failure. Press Ctrl-C to stop early and see the results so far.",
+    "Runs your program on random scenarios and checks its outputs the same way as `assay exam`. The scenarios use only flags that your program supports. Assay shrinks the first three failures to simpler scenarios that fail in the same way, and explains the shortest, preferring one with a wrong final dump. `--details` lists every failure. Press Ctrl-C to stop early and see the results so far.",
     "In a built-in lab, the expected output comes from Assay's specification, so use `--cross` if you followed the course. In a custom lab, it comes from a reference program that runs with the same random flags.",
     "Exits with 0 if everything matches, 1 if an output differs, and 2 if nothing could be compared. A crash is 2 in a built-in lab. In a custom lab, it is 1 if the other program has an output.",
   ],

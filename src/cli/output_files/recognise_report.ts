@@ -18,7 +18,7 @@ const TOTALS =
 const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>> = {
   // A text report starts with a count, a score, a table or a padded label.
   text: [
-    /^(\S+: )?(\d+ of \d+ (case|random run)|\d+ passed, |Passing |(case|FAILED|ENDED|[a-z ]{8}) {2})/,
+    /^(\S+: )?(\d+ of \d+ (case|random run)|\d+ passed, |Passing |(case|FAILED|TROUBLE|ENDED|[a-z ]{8}) {2})/,
     TOTALS,
   ],
   json: [

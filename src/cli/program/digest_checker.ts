@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import type { ExecutionResult } from "../../engine/verdict/case_executions.ts";
 import type { Output } from "../../engine/verdict/outputs.ts";
@@ -11,6 +12,7 @@ import {
   readFailedExecution,
   unreadableDigests,
 } from "../../engine/verdict/read_outputs.ts";
+import { computeDigests } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
@@ -68,6 +70,14 @@ export class DigestChecker {
   reportOn(check: DigestsCheck): DigestsReport | undefined {
     return this.reports.get(check);
   }
+}
+
+/** Hashes a correct program's --digests output. */
+export async function hashExpectedDigests(scenario: Scenario): Promise<string> {
+  const hash = createHash("sha256");
+  const digests = computeDigests(scenario, wholeRun(scenario), { byteLimit: Infinity });
+  for await (const { step, sha256 } of digests) hash.update(`${step} ${sha256}\n`);
+  return hash.digest("hex");
 }
 
 function uncomparedOutput(error: unknown, { execution, digests }: DigestStream): Output {

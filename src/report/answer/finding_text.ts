@@ -109,6 +109,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
   const hasCommands =
     isSameRun ||
     isCauseOfOtherRun ||
+    (failure?.is_example === true && divergence?.shorter_runs !== undefined) ||
     isWrongFromStart(divergence) ||
     leadKind === "event" ||
     leadKind === "state" ||

@@ -75,7 +75,8 @@ function failureParagraphs(
   paint: Paint,
 ): string[][] {
   const { differing_runs: differing, random } = exam;
-  const title = (sentence: string) => paint("verdict", failedLine(prefix + sentence, paint));
+  const title = (sentence: string, word?: string) =>
+    paint("verdict", failedLine(prefix + sentence, paint, word));
   const render = (...blocks: readonly Block[]) => indented(renderBlocks(blocks, { paint }));
   if (differing !== undefined) {
     const rerun = block("rerun", "twice:", withDumpHashed(differing.command, dumpFileIn(exam)));
@@ -85,7 +86,7 @@ function failureParagraphs(
     const { flags = "", runs = 0 } = random?.found[i] ?? {};
     const name = savedCases?.get(flags);
     return [
-      title(describeFailure(testCase)),
+      title(describeFailure(testCase), testCase.outcome.toUpperCase()),
       ...render(block("flags", flags || "none")),
       ...indented(stderrLines(testCase.trouble?.stderr ?? "", paint)),
       ...render(

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildBroken } from "../../../scripts/exam/broken_ports.ts";
 import { PORTS } from "../../../scripts/exam/ports.ts";
+import { shrinkFirstFailures } from "../../../src/cli/exam/shrunk_failures.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
@@ -68,6 +69,25 @@ test.each([
   for (const { command, shrunk_from } of exam.cases.filter((other) => other !== shortest))
     expect(stdout).not.toContain(shrunk_from ?? command);
   expect(mergeAnswers([chooseAnswer(exam)]).leading).toMatchObject([{ name: shortest.name }]);
+});
+
+const ONLY_DIGESTS = { listing: { verdict: "mismatch" }, report: { verdict: "match" } };
+const split = (has_equal_end: boolean) => ({
+  cross: { differences: [{ digests: { has_equal_end } }] },
+});
+
+test.each([
+  ["an exam", ONLY_DIGESTS, { ...ONLY_DIGESTS, report: { verdict: "mismatch" } }],
+  ["a cross exam", split(true), split(false)],
+])("in %s, the shortest failure with a wrong final dump leads", async (_, onlyDigests, wrong) => {
+  const failures = Object.entries({ a: onlyDigests, bbb: wrong, cc: wrong }).map(
+    ([testCase, result]) => ({ testCase, result: { outcome: "failed", ...result } }),
+  );
+  const shrunk = await shrinkFirstFailures(failures, {
+    flagsOf: String,
+    simplify: async () => null,
+  });
+  expect(shrunk.map(({ testCase }) => testCase)).toEqual(["cc", "bbb", "a"]);
 });
 
 test("a cause's effect is in the printed run, and isn't claimed for the others", async () => {

@@ -99,6 +99,13 @@ describe("a program with the correct hash", () => {
     });
   });
 
+  test("and wrong digests gets their expected hash, even if no suite lists it", async () => {
+    const exam = programOf("unlisted.sh", await printing("unlisted", [7]));
+    const unlisted = { ...A, listed: null };
+    const { listing } = await examine(exam, { name: "x", scenario: unlisted });
+    expect(listing?.expected_sha256).toBe(A.listed?.digests_sha256);
+  });
+
   test.each([
     ["a line after the end", 1, "the output has 1 line after the last tick"],
     ["a line missing at the end", -1, "the output stops 1 tick early"],

@@ -93,7 +93,9 @@ describe("random flags", () => {
     );
     const { code, stdout } = await random(strict, "--", "--days", "0..200");
     expect(code).toBe(1);
-    expect(stdout).toMatch(/^FAILED {2}the program rejected its flags.*\n {2}flags {5}--days 90\n/);
+    expect(stdout).toMatch(
+      /^TROUBLE {2}the program rejected its flags.*\n {2}flags {5}--days 90\n/,
+    );
   });
 
   /** A program that runs `action` from 3 days on. */
@@ -132,7 +134,9 @@ describe("random flags", () => {
 
   test("that the reference rejects show the program's crash, and aren't kept", async () => {
     const { stdout, stderr } = await compare("rejects", "segfaults", "--keep");
-    expect(stdout).toMatch(/^FAILED {2}the program was killed by SIGSEGV\n {2}flags {5}--days 3\n/);
+    expect(stdout).toMatch(
+      /^TROUBLE {2}the program was killed by SIGSEGV\n {2}flags {5}--days 3\n/,
+    );
     expect(stdout).toMatch(/^ {2}note {6}the reference rejects these flags/m);
     expect(stdout).toMatch(/^ {2}rerun {5}sh \S+actual\.sh --days 3 /m);
     expect(stderr).toContain("--keep skipped --days 3: the reference has no dump for it");
