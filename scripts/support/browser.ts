@@ -85,7 +85,10 @@ export function dropFile(page: Page, name: string, bytes: Uint8Array): Promise<v
   return dropFiles(page, { [name]: bytes });
 }
 
-/** Drops several files on the page at once. `files` has their contents by name. */
+/**
+ * Drops several files on the page at once. `files` has their contents by name. A name such as
+ * `new/1.bin` drops the folder `new` with that file.
+ */
 export async function dropFiles(
   page: Page,
   files: Readonly<Record<string, Uint8Array>>,
@@ -93,14 +96,31 @@ export async function dropFiles(
   const transfer = await page.evaluateHandle(
     (encodedFiles) => {
       const data = new DataTransfer();
-      for (const [name, content] of encodedFiles) {
+      const folders = new Map<string, object[]>();
+      for (const [path, content] of encodedFiles) {
         const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
-        const file = new File([bytes], name.replace(/^\w+\//, ""));
-        // Set the relative path, as the browser does when the user selects a folder.
-        if (/^\w+\//.test(name)) Object.defineProperty(file, "webkitRelativePath", { value: name });
-        data.items.add(file);
+        const [, folder, name = path] = /^(\w+)\/(.*)/.exec(path) ?? [];
+        const file = new File([bytes], name);
+        if (folder === undefined) data.items.add(file);
+        else {
+          const entry = { isFile: true, fullPath: `/${path}`, file: (use: Use) => use(file) };
+          folders.set(folder, [...(folders.get(folder) ?? []), entry]);
+        }
       }
-      return data;
+      // A script can't add a folder to a DataTransfer, so imitate the browser's entries.
+      const folderItems = [...folders].map(([name, entries]) => ({
+        getAsFile: () => null,
+        webkitGetAsEntry: () => ({
+          name,
+          fullPath: `/${name}`,
+          isDirectory: true,
+          createReader: () => ({ readEntries: (use: Use) => use(entries.splice(0)) }),
+        }),
+      }));
+      return Object.defineProperties(data, {
+        items: { value: [...data.items, ...folderItems] },
+        types: { value: ["Files"] },
+      });
     },
     Object.entries(files).map(
       ([name, bytes]) => [name, Buffer.from(bytes).toString("base64")] as const,
@@ -110,3 +130,5 @@ export async function dropFiles(
     await page.dispatchEvent("main", type, { dataTransfer: transfer });
   }
 }
+
+type Use = (value: unknown) => void;

@@ -3,11 +3,12 @@ import { join } from "node:path";
 import { LIMITS } from "../base/limits.ts";
 import type { Work } from "../base/work.ts";
 import { EntryError, walkFolder, withEntryErrors } from "../build/walk_folder.ts";
+import { joinFolder } from "../engine/files/folder_dump.ts";
 import { CYCLE, readRegularFile } from "./files.ts";
 
 /**
- * Reads a folder as one dump: its files, each after a line with its name and size. Returns null if
- * they exceed the limit on a dump's size. Throws an EntryError for an unusable link or file.
+ * Reads a folder as one dump. Returns null if its files exceed the limit on a dump's size. Throws
+ * an EntryError for an unusable link or file.
  */
 export function* readFolderDump(folder: string): Work<Buffer | null> {
   const files: { path: string; size: number }[] = [];
@@ -23,12 +24,8 @@ export function* readFolderDump(folder: string): Work<Buffer | null> {
     if (total > LIMITS.file_bytes) return null;
     files.push({ path, size });
   }
-  const parts: Uint8Array[] = [];
-  // Sort in an order that doesn't depend on the platform.
-  for (const { path, size } of files.sort((a, b) => (a.path < b.path ? -1 : 1))) {
-    yield;
-    const bytes = withEntryErrors(path, () => readRegularFile(join(folder, path), size));
-    parts.push(Buffer.from(`== ${path}, ${bytes.length} bytes\n`), bytes, Buffer.from("\n"));
-  }
-  return Buffer.concat(parts);
+  const dump = yield* joinFolder(files, ({ path, size }) =>
+    withEntryErrors(path, () => readRegularFile(join(folder, path), size)),
+  );
+  return Buffer.from(dump.buffer);
 }

@@ -3,6 +3,7 @@ import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { finished } from "../../base/work.ts";
 import { EntryError } from "../../build/walk_folder.ts";
 import { checkRecordedHash } from "../../engine/check_recorded.ts";
+import { describeEmptyFolder } from "../../engine/files/folder_dump.ts";
 import { ignoredBy } from "../../recorded/recorded_lab.ts";
 import { describeEntryError, isFolder, readFileDump } from "../files.ts";
 import { readFolderDump } from "../folder_dump.ts";
@@ -62,6 +63,6 @@ function readFileOrFolder(path: string): Uint8Array {
   }
   if (dump === null)
     throw new UsageError(`${path} exceeds the limit of ${LIMITS.file_bytes} bytes`);
-  if (dump.length === 0) throw new UsageError(`${path} is an empty folder; expected a dump`);
+  if (dump.length === 0) throw new UsageError(describeEmptyFolder(path));
   return dump;
 }

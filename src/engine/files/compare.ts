@@ -112,26 +112,13 @@ export class Comparer {
     return new Comparer({ ...implied, layout: main }, context, layout, lab, reader);
   }
 
-  /**
-   * Like {@link of}, but uses a served lab's layout if one fits the files and no option says how to
-   * parse them.
-   */
+  /** Like {@link of}, followed by {@link withServedLayout}. */
   static async forFiles(
     files: readonly NamedFile[],
     rawOptions: CompareOptions,
     context: CompareContext,
   ): Promise<Comparer> {
-    const comparer = await Comparer.of(rawOptions, context);
-    const { layout, lab, format, options } = comparer;
-    if (!context.served?.length || layout || lab || format !== undefined) return comparer;
-    const { findServedLayout } = await import("../served_layout.ts");
-    // Ignore decoding errors here, because the comparison reports them later.
-    const decoded = await decodeFiles(files, options.as, context.runContext).catch(() => []);
-    const dumps = decoded.map(({ bytes }) => bytes);
-    const servedLayout = await findServedLayout(context.served, dumps, context.runContext);
-    if (servedLayout === null) return comparer;
-    const named = [{ name: servedLayout.path, text: servedLayout.layout.text }];
-    return new Comparer({ ...options, layout: named }, context, servedLayout.layout, null, null);
+    return (await Comparer.of(rawOptions, context)).withServedLayout(files);
   }
 
   private constructor(
@@ -148,6 +135,20 @@ export class Comparer {
     this.lab = lab;
     this.reader = reader;
     this.only = new OnlyNameChecker(options.only ?? [], layout !== null);
+  }
+
+  /** Uses a served lab's layout, if one fits the files and no option says how to parse them. */
+  async withServedLayout(files: readonly NamedFile[]): Promise<Comparer> {
+    const { layout, lab, format, options, context } = this;
+    if (!context.served?.length || layout || lab || format !== undefined) return this;
+    const { findServedLayout } = await import("../served_layout.ts");
+    // Ignore decoding errors here, because the comparison reports them later.
+    const decoded = await decodeFiles(files, options.as, context.runContext).catch(() => []);
+    const dumps = decoded.map(({ bytes }) => bytes);
+    const servedLayout = await findServedLayout(context.served, dumps, context.runContext);
+    if (servedLayout === null) return this;
+    const named = [{ name: servedLayout.path, text: servedLayout.layout.text }];
+    return new Comparer({ ...options, layout: named }, context, servedLayout.layout, null, null);
   }
 
   /**

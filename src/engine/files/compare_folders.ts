@@ -1,4 +1,5 @@
-import type { PairedNames } from "../../files/diff/paired_names.ts";
+import { Problem } from "../../base/errors.ts";
+import { DESKTOP_METADATA, type PairedNames, pairNames } from "../../files/diff/paired_names.ts";
 import { CONTENT } from "../../files/formats/binary/node_type.ts";
 import { entrySteps, type KeyStep, pathText, readPath } from "../../trees/path.ts";
 import { fitsKey } from "../../trees/selection.ts";
@@ -6,13 +7,39 @@ import { type CompareContext, Comparer } from "./compare.ts";
 import { type CompareOptions, listItems } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
+export interface ListedFolder {
+  readonly name: string;
+  /** Its files at any depth, relative to it. */
+  readonly paths: readonly string[];
+}
+
+/** Pairs two folders' files by equal or similar names. Throws a Problem if none pair up. */
+export function pairFolders(a: ListedFolder, b: ListedFolder): PairedNames {
+  const { compare } = new Intl.Collator("en", { numeric: true });
+  const dumpsIn = ({ paths }: ListedFolder) =>
+    paths.filter((path) => !DESKTOP_METADATA.test(path)).sort(compare);
+  const paired = pairNames(dumpsIn(a), dumpsIn(b));
+  if (paired.pairs.length > 0) return paired;
+  const unmatched = [a, b].map((folder, i) => {
+    const [name] = paired.only[i] ?? [];
+    return name === undefined ? `${folder.name} is empty` : `${name} is only in ${folder.name}`;
+  });
+  const detail = `${a.name} and ${b.name} have no file names in common (${unmatched.join(", ")}). Names must match, or differ by the same word in at least two pairs`;
+  throw new Problem("invalid-parameters", [{ detail }]);
+}
+
+/** The `ignore` and `only` paths that apply inside one file. */
+export type FileSelection = Pick<CompareOptions, "ignore" | "only">;
+
 /** The files to compare in two folders, after applying `ignore` and `only`. */
 export interface FolderPlan {
   readonly pairs: readonly {
     readonly names: readonly [a: string, b: string];
+    readonly selection: FileSelection;
     readonly comparer: Comparer;
   }[];
   readonly unpaired: PairedNames["only"];
+  readonly notes: PairedNames["notes"];
   readonly leftOut: readonly string[];
   /** Call before reporting that the folders match. Throws like {@link Comparer.confirmMatch}. */
   confirmMatch(): void;
@@ -51,7 +78,7 @@ export async function planFolders(
     const key = JSON.stringify(inside);
     const comparer = comparers.get(key) ?? (await Comparer.of({ ...options, ...inside }, context));
     comparers.set(key, comparer);
-    pairs.push({ names, comparer });
+    pairs.push({ names, selection: inside, comparer });
   }
   const counts = (name: string) => selectionIn([name], ignored, chosen) !== null;
   const unpaired = [paired.only[0].filter(counts), paired.only[1].filter(counts)] as const;
@@ -61,6 +88,7 @@ export async function planFolders(
   return {
     pairs,
     unpaired,
+    notes: paired.notes,
     leftOut: leftOut.concat(paired.only.flat().filter((name) => !counts(name))),
     confirmMatch() {
       for (const comparer of comparers.values()) comparer.confirmMatch();
@@ -85,15 +113,12 @@ function selectsAny(steps: readonly KeyStep[], names: readonly string[]): boolea
   return names.some((name) => steps.some((step) => fitsKey(JSON.stringify(name), step)));
 }
 
-/**
- * Returns the `ignore` and `only` paths that apply inside a file; null if the whole file is
- * excluded. `names` has the file's name in each folder.
- */
+/** Selects within a file, or returns null to exclude it. `names` has its name in each folder. */
 function selectionIn(
   names: readonly string[],
   ignored: readonly FileRule[],
   chosen: readonly FileRule[],
-): Pick<CompareOptions, "ignore" | "only"> | null {
+): FileSelection | null {
   const innerOf = (rules: readonly FileRule[]) =>
     rules
       .filter(({ files }) => files === null || selectsAny(files, names))

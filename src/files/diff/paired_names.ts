@@ -7,6 +7,9 @@ export interface PairedNames {
   readonly notes: readonly string[];
 }
 
+/** Matches the paths of the metadata files of macOS Finder and Windows Explorer. */
+export const DESKTOP_METADATA = /(^|\/)(\.DS_Store|Thumbs\.db|desktop\.ini|\._[^/]*)$/i;
+
 /**
  * Pairs file names that are equal, or differ only in case or Unicode form. If none do, pairs names
  * that differ in one word.

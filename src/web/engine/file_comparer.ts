@@ -1,3 +1,5 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
 import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { FileSet } from "../model/packed_files.ts";
@@ -5,22 +7,47 @@ import type { InputFile } from "./protocol.ts";
 
 export interface ComparerInput extends Omit<FileSet, "files"> {
   /** The ids of the custom labs that replace a built-in lab. */
-  readonly replacing?: readonly string[];
+  readonly replacing?: readonly string[] | undefined;
+}
+
+type ContextSettings = Omit<CompareContext, "registry" | "served">;
+
+/** How the web UI compares a pair of files, unlike the command line. */
+export const PAGE_CONTEXT = { listed: LIMITS.listed_on_page, isUnordered: true, isLenient: true };
+
+export async function contextFor(
+  replacing: ComparerInput["replacing"],
+  settings: ContextSettings,
+): Promise<CompareContext> {
+  const served = replacing?.length
+    ? await (await import("./served_labs.ts")).openUsableLabs(replacing)
+    : [];
+  return { ...settings, registry: REGISTRY, served };
 }
 
 /** Creates a comparer for the user's files, choosing the lab and layout as /v1/diff does. */
 export async function comparerFor(
   files: readonly InputFile[],
-  { replacing = [], ...options }: ComparerInput,
-  context: Omit<CompareContext, "registry" | "served">,
+  { replacing, ...options }: ComparerInput,
+  settings: ContextSettings,
 ): Promise<Comparer> {
-  const served =
-    replacing.length === 0
-      ? []
-      : await (await import("./served_labs.ts")).openUsableLabs(replacing);
-  return Comparer.forFiles(
-    files,
-    { ...options, layout: options.layouts },
-    { ...context, registry: REGISTRY, served },
-  );
+  const context = await contextFor(replacing, settings);
+  return Comparer.forFiles(files, { ...options, layout: options.layouts }, context);
+}
+
+/** Compares without the layouts if they are invalid, as they often are while being edited. */
+export async function withLayoutFallback<Input extends ComparerInput, Result extends object>(
+  input: Input,
+  compare: (input: Input) => Promise<Result>,
+): Promise<Result & { readonly layout_error?: string }> {
+  try {
+    return await compare(input);
+  } catch (error) {
+    const isUnrelatedToLayout = error instanceof Problem && error.items[0]?.parameter !== "layout";
+    if (input.layouts.length === 0 || isUnrelatedToLayout) throw error;
+    return {
+      ...(await compare({ ...input, layouts: [] })),
+      layout_error: (error as Error).message,
+    };
+  }
 }

@@ -1,11 +1,14 @@
+import { LIMITS } from "../../base/limits.ts";
 import { textIn } from "../../base/pasted/read_pasted.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { isDumpInHex } from "../../base/text/sent_instead.ts";
+import { hashInFile, hashInsteadOf, isDumpInHex } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import { finished } from "../../base/work.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
 import { checkServed } from "../../engine/check_served.ts";
+import { describeEmptyFolder, joinFolder } from "../../engine/files/folder_dump.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -19,10 +22,13 @@ import {
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import type { Report } from "../../report/schema.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
+import type { Root } from "../model/roots.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
+import { readInputFile } from "./read_file.ts";
 
 /** Jobs for custom labs. They download the lab's files, so the user's dumps stay in the browser. */
 
+/** A file's bytes, which may turn out to be a hash, or else a hash that was typed or linked. */
 type Submission = Uint8Array | string;
 
 /** Downloads a lab. It isn't cached, because it may be re-recorded while the page is open. */
@@ -51,13 +57,23 @@ async function check(
   submission: Submission,
 ): Promise<Report> {
   const expected = await readGoldenDump(lab, testCase);
-  // The UI treats any 64 hex digits as a hash, but they may be a 32-byte dump written in hex.
-  const isHexText = typeof submission === "string" && isDumpInHex(submission, expected.dump);
-  return checkServed(
-    { origin: location.origin, lab, testCase },
-    expected,
-    isHexText ? utf8Bytes(submission) : submission,
+  const served = { origin: location.origin, lab, testCase };
+  if (typeof submission !== "string")
+    return checkServed(served, expected, hashInsteadOf(expected, submission) ?? submission);
+  // Pasted hex digits are taken for a hash, but they may be a 32-byte dump.
+  const isHexText = isDumpInHex(submission, expected.dump);
+  return checkServed(served, expected, isHexText ? utf8Bytes(submission) : submission);
+}
+
+/** Reads a folder as one dump, as `assay verify` does. Throws if it is empty or too large. */
+export async function readDroppedFolder({ name, files }: Root): Promise<Uint8Array> {
+  if (files.length === 0) throw new Error(describeEmptyFolder(name));
+  if (files.reduce((sum, { file }) => sum + file.size, 0) > LIMITS.body_bytes)
+    throw new Error(`${name} exceeds the limit of ${LIMITS.body_bytes} bytes`);
+  const read = await Promise.all(
+    files.map(async ({ path, file }) => ({ path, ...(await readInputFile(file)) })),
   );
+  return finished(joinFolder(read, ({ bytes }) => bytes));
 }
 
 /** Finds the custom lab and case that a submission belongs to. Returns null if there is none. */
@@ -66,7 +82,11 @@ export async function recogniseServedRun(input: {
   readonly submission: Submission;
 }): Promise<Subject | null> {
   const labs = await Promise.all(input.labs.map(openLab));
-  const recognition = await recogniseServed(labs, input.submission, REGISTRY);
+  const { submission } = input;
+  const hash = typeof submission === "string" ? null : hashInFile(submission);
+  const recognition =
+    (await recogniseServed(labs, submission, REGISTRY)) ??
+    (hash === null ? null : await recogniseServed(labs, hash, REGISTRY));
   return (
     recognition && {
       ...defaultSubject(recognition.lab.id),

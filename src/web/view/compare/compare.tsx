@@ -9,6 +9,7 @@ import { exampleFiles } from "../../model/example_files.ts";
 import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
 import { filesOfRoots, type Root } from "../../model/roots.ts";
 import "../../style/compare.css";
+import { readInputFile } from "../../engine/read_file.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DropOverlay, droppedFilePath, FileButton, FilesButton, useDrop } from "../parts/drop.tsx";
 import { TwoFilesExample } from "../parts/example_link.tsx";
@@ -16,9 +17,9 @@ import type { ViewProps } from "../parts/props.ts";
 import { ComparisonResult } from "./compare_result.tsx";
 import { FileGroups } from "./file_groups.tsx";
 import { FileSlot } from "./file_slot.tsx";
-import { FolderList, type Folders, pairFolders } from "./folders.tsx";
+import { FolderList, type Folders, pairDropped } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
-import { readInputFile, readNamedText, useFiles } from "./linked_files.ts";
+import { readNamedText, useFiles } from "./linked_files.ts";
 import { OptionControls } from "./option_controls.tsx";
 import { RecordedDumps } from "./recorded_dumps.tsx";
 
@@ -40,7 +41,7 @@ export function CompareView(view: ViewProps) {
     try {
       const isLayout = ({ name }: File) => side === null && LAYOUT_FILE.test(name);
       const others = dropped.filter((file) => !isLayout(file));
-      const folderPair = pairFolders(others);
+      const folderPair = pairDropped(others);
       // Treat a .proto file as a schema only if there are three or more files.
       const protos =
         folderPair === null && others.length > 2
@@ -49,7 +50,7 @@ export function CompareView(view: ViewProps) {
       const files = others.filter((file) => !protos.includes(file));
       if (folderPair === null) checkPeers(files);
       const [inputFiles, layouts, proto] = await Promise.all([
-        Promise.all((folderPair === null ? files : []).map(readInputFile)),
+        Promise.all((folderPair === null ? files : []).map((file) => readInputFile(file))),
         Promise.all(dropped.filter(isLayout).map(readNamedText)),
         Promise.all(protos.map(readNamedText)),
       ]);

@@ -4,9 +4,10 @@ import { pairNames } from "../../../files/diff/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
 import { runJob } from "../../engine/client.ts";
 import type { InputLayout } from "../../engine/protocol.ts";
+import { readInputFile } from "../../engine/read_file.ts";
 import { droppedFilePath } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
-import { type FilesState, readInputFile } from "./linked_files.ts";
+import type { FilesState } from "./linked_files.ts";
 
 /** Two folders' files, paired by relative path. A side is null if that folder lacks the file. */
 export interface Folders {
@@ -23,7 +24,7 @@ export interface Folders {
  * Pairs the files of two dropped folders, or files whose names differ in one word; null if they
  * don't belong together.
  */
-export function pairFolders(files: readonly File[]): Folders | null {
+export function pairDropped(files: readonly File[]): Folders | null {
   if (files.length < 3 && !files.some((file) => droppedFilePath(file).includes("/"))) return null;
   const paths = files.map((file) => droppedFilePath(file).split("/"));
   // Strip the common parent folders.

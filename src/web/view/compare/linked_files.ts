@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { LIMITS } from "../../../base/limits.ts";
 import { InputText } from "../../../base/text/input_text.ts";
 import { fragmentOf } from "../../../report/page_url.ts";
-import type { InputFile, InputLayout } from "../../engine/protocol.ts";
+import type { InputLayout } from "../../engine/protocol.ts";
+import { readInputFile } from "../../engine/read_file.ts";
 import { type FileSet, NO_FILES, packFiles, unpackFiles } from "../../model/packed_files.ts";
 import type { ViewProps } from "../parts/props.ts";
 
@@ -90,21 +90,6 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
 
 function isEmpty({ files, layouts }: FileSet): boolean {
   return files.every((file) => file === null) && layouts.length === 0;
-}
-
-/** Reads a file's bytes. Throws if the file is too large or unreadable. */
-export async function readInputFile(file: File): Promise<InputFile> {
-  const { name, size } = file;
-  if (size > LIMITS.body_bytes) {
-    throw new Error(
-      `${name} has ${size} bytes, but the web UI's limit is ${LIMITS.body_bytes}. Use assay diff for larger files.`,
-    );
-  }
-  try {
-    return { name, bytes: new Uint8Array(await file.arrayBuffer()) };
-  } catch {
-    throw new Error(`${name} can't be read. Drop a file, or two folders at once.`);
-  }
 }
 
 /** Reads a text file, such as a layout. Throws if it is too large or unreadable. */

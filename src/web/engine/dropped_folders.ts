@@ -1,0 +1,82 @@
+import { plural } from "../../base/text/plural.ts";
+import { pairFolders, planFolders } from "../../engine/files/compare_folders.ts";
+import { judgeFolders } from "../../engine/files/folder_verdict.ts";
+import { filesSentence } from "../../report/exam/verdict_text.ts";
+import type { Report } from "../../report/schema.ts";
+import {
+  type ComparerInput,
+  contextFor,
+  PAGE_CONTEXT,
+  withLayoutFallback,
+} from "./file_comparer.ts";
+import type { ComparedFolders, FolderFile, InputFolder, ProgressCallback } from "./protocol.ts";
+import { readInputFile } from "./read_file.ts";
+
+interface FoldersInput extends ComparerInput {
+  readonly folders: readonly [InputFolder, InputFolder];
+}
+
+/** Compares two folders as `assay diff` does. */
+export function compareDroppedFolders(
+  input: FoldersInput,
+  onProgress: ProgressCallback = () => {},
+): Promise<ComparedFolders> {
+  return withLayoutFallback(input, (usable) => compareFolders(usable, onProgress));
+}
+
+async function compareFolders(
+  { folders: [a, b], layouts, replacing, ...options }: FoldersInput,
+  onProgress: ProgressCallback,
+): Promise<ComparedFolders> {
+  const listed = ({ name, files }: InputFolder) => ({ name, paths: [...files.keys()] });
+  const plan = await planFolders(
+    pairFolders(listed(a), listed(b)),
+    { ...options, layout: layouts },
+    await contextFor(replacing, PAGE_CONTEXT),
+  );
+  const read = ({ files }: InputFolder, path: string) => {
+    const { file, name } = files.get(path) as FolderFile;
+    return readInputFile(file, name);
+  };
+  let started = 0;
+  const { verdict, cases, wrong, uncompared, notes } = await judgeFolders(plan, {
+    names: [a.name, b.name],
+    async compare({ names, comparer }) {
+      onProgress(Math.floor((100 * started++) / plan.pairs.length));
+      const files = await Promise.all([read(a, names[0]), read(b, names[1])]);
+      const fitted = await comparer.withServedLayout(files);
+      const { report } = await fitted.compare(...files);
+      if (fitted !== comparer && report.verdict === "match") fitted.confirmMatch();
+      return report;
+    },
+    describeError: ({ message }) => message,
+  });
+  const findings = new Map(wrong.map(({ name, finding }) => [name, finding]));
+  const rows = cases.map(({ name, outcome, report }, i) => {
+    const pair = report === null ? undefined : plan.pairs[i];
+    return {
+      path: name,
+      isMatch: outcome === "passed",
+      finding: report === null ? (findings.get(name) as string) : describePair(report),
+      pair: pair ? { paths: pair.names, selection: pair.selection } : null,
+    };
+  });
+  const differing = wrong.length - uncompared;
+  const totals = [
+    plural(rows.length, "pair"),
+    ...(verdict === "match" ? ["all the same"] : []),
+    ...(differing > 0 ? [`${differing} ${differing === 1 ? "differs" : "differ"}`] : []),
+    ...(uncompared > 0 ? [`${uncompared} not compared`] : []),
+  ];
+  return {
+    verdict,
+    headline: `${a.name} and ${b.name}: ${totals.join(", ")}`,
+    notes,
+    rows: rows.toSorted((one, other) => Number(one.isMatch) - Number(other.isMatch)),
+  };
+}
+
+function describePair(report: Report): string {
+  const isEqual = report.verdict === "match" && report.expected.sha256 === report.actual.sha256;
+  return isEqual ? "the same" : filesSentence(report);
+}
