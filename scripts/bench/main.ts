@@ -19,6 +19,7 @@
  *   -- diff [WORD]: the CPU time and memory of `assay diff` for 5 and 50 MB, compared with
  *     `JSON.parse`, cmp, diff and git. WORD selects rows: `JSON`, or `options` for a log, CSV and
  *     MessagePack, compared with sed, Python and a decoder.
+ *   -- web [paths]: the web UI's rounds of requests and bytes, from an empty cache to a verdict.
  */
 
 import { spawnSync } from "node:child_process";
@@ -39,6 +40,7 @@ import { benchLoad } from "./mixed_load.ts";
 import { benchRandom } from "./random_speed.ts";
 import { benchStartup } from "./startup_cpu.ts";
 import { benchVerify } from "./verify_cpu.ts";
+import { benchWeb } from "./web_requests.ts";
 
 const LARGE_QUERY = `seed=7&nodes=5&${fullOrShort("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
 const SMALL_QUERY = "scenario=A";
@@ -228,6 +230,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   load: { run: benchLoad },
   cpu: { run: benchEndpoints },
   causes: { run: benchCauses },
+  web: { run: benchWeb },
 };
 
 const { values, positionals } = parseArgs({
