@@ -1,7 +1,9 @@
 import { countDifferences } from "../../base/bytes.ts";
 import { allOf } from "../../base/text/plural.ts";
 import type { CheckStage, Findings } from "../../diagnose/check/check_submission.ts";
+import { findDumpFacts, withStalledProgress } from "../../engine/dump_facts.ts";
 import { expected as expectedDump } from "../../engine/expected.ts";
+import { verifyWithFindings } from "../../engine/verify.ts";
 import { type Expected, runScenarioSync } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_plan.ts";
@@ -10,6 +12,7 @@ import { DEFAULT_EXAMPLE, REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
 import type { Report } from "../../report/schema.ts";
+import { findOtherMatches } from "./other_matches.ts";
 import type {
   BugRunInput,
   ExplainResult,
@@ -18,6 +21,8 @@ import type {
   SubmittedInput,
   VerifyResult,
 } from "./protocol.ts";
+import { recogniseRun } from "./recognised_run.ts";
+import { sidesOf } from "./sides.ts";
 import { loadLabById, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
 
@@ -50,7 +55,6 @@ async function verifyUntil(
   { subject, submission: { dump, sha256 }, origin }: VerifyInput,
   until: CheckStage,
 ) {
-  const { verifyWithFindings } = await import("../../engine/verify.ts");
   const expected = await expectedOf(subject);
   const context = { registry: REGISTRY, until, origin, earlier: lastFindings };
   const result = await verifyWithFindings(expected, dump ?? sha256 ?? "", context);
@@ -71,10 +75,8 @@ function withoutSureCause(report: Report): Report {
 
 /** Aligns a dump with the expected one, for the hex view; null if they are too large to show. */
 async function alignSides(expected: Expected, other: Uint8Array): Promise<VerifyResult["sides"]> {
-  const { verifyWithFindings } = await import("../../engine/verify.ts");
   const context = { registry: REGISTRY, until: "alignment" } as const;
   const { alignment } = (await verifyWithFindings(expected, other, context)).findings;
-  const { sidesOf } = await import("./sides.ts");
   return sidesOf(expected.scenario.lab.field_map, expected.dump, other, alignment);
 }
 
@@ -84,7 +86,7 @@ function lazyHandler<G, R>(load: () => Promise<(input: G, onProgress: ProgressCa
     (await load())(input, onProgress);
 }
 
-/** The engine's jobs, by name. Modules that the first view doesn't need are loaded on demand. */
+/** The engine's jobs, by name. Modules that a dump's verdict doesn't need are loaded on demand. */
 export const HANDLERS = {
   lab: async ({ lab }: { readonly lab: string }) => labSummary(await loadLabById(lab)),
 
@@ -94,7 +96,7 @@ export const HANDLERS = {
 
   resolve_paste: lazyHandler(async () => (await import("./resolve_paste.ts")).resolvePaste),
 
-  recognise: lazyHandler(async () => (await import("./recognised_run.ts")).recogniseRun),
+  recognise: recogniseRun,
 
   dump_set: lazyHandler(async () => (await import("./dump_set.ts")).recogniseDumpSet),
 
@@ -106,10 +108,7 @@ export const HANDLERS = {
 
   /** Builds the report without a diagnosis, which is slower. */
   async verify(input: VerifyInput): Promise<VerifyResult> {
-    const [{ report, findings }, { sidesOf }] = await Promise.all([
-      verifyUntil(input, "alignment"),
-      import("./sides.ts"),
-    ]);
+    const { report, findings } = await verifyUntil(input, "alignment");
     const { expected, alignment } = findings;
     const map = expected.scenario.lab.field_map;
     const sides = sidesOf(map, expected.dump, input.submission.dump, alignment);
@@ -129,7 +128,6 @@ export const HANDLERS = {
       input,
       exam?.diagnosis ? "alignment" : "diagnosis",
     );
-    const { findDumpFacts, withStalledProgress } = await import("../../engine/dump_facts.ts");
     const passed = exam?.passed ?? [];
     const weighInSet = (alone: Report) =>
       withStalledProgress(alone, findings.expected.scenario, passed);
@@ -144,7 +142,6 @@ export const HANDLERS = {
         dumpSetNote,
       };
     }
-    const { findOtherMatches } = await import("./other_matches.ts");
     const otherMatches = await findOtherMatches(findings, input.submission.dump);
     const sides = rebuilt && (await alignSides(findings.expected, rebuilt));
     if (exam === null) return { report, sides, otherMatches, dumpSetNote: null };
@@ -236,7 +233,6 @@ export const HANDLERS = {
 
   async expected_dump({ subject }: RunInput) {
     const { scenario, dump } = await expectedOf(subject);
-    const { sidesOf } = await import("./sides.ts");
     return { sides: sidesOf(scenario.lab.field_map, dump, null, null) };
   },
 
