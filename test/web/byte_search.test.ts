@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
+import { compareDroppedFiles } from "../../src/web/engine/compare_files.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { find, parseQuery, type SearchKind } from "../../src/web/model/byte_search.ts";
 import { layOutColumns } from "../../src/web/model/columns.ts";
@@ -27,15 +28,11 @@ const columns = layOutColumns([
   },
 ]);
 const sides: Sides = { expected: dump, actual, fields, columns };
-const differing = new Set(
-  listMarkedDifferences({ columns, fields, expected: dump, actual }).flatMap(
-    ({ field }) => field ?? [],
-  ),
-);
+const differences = listMarkedDifferences(sides);
 
 function look(kind: SearchKind, text: string, cell: number, direction: 1 | -1 = 1) {
   const query = parseQuery(kind, text);
-  return "error" in query ? query.error : find(sides, differing, query, cell, direction);
+  return "error" in query ? query.error : find(sides, differences, query, cell, direction);
 }
 
 /** Repeats a search until it wraps around, and returns all hits. */
@@ -77,7 +74,7 @@ describe("a search", () => {
     expect(hits.length).toBeGreaterThan(1);
     expect(all("value", "20", -1)).toEqual(hits.toReversed());
     expect(all("value", "zab-19").length).toBeGreaterThan(0);
-    expect(differing.has(field)).toBe(true);
+    expect(differences).toContainEqual(expect.objectContaining({ field }));
     expect(look("value", "987654321", -1)).toBeNull();
   });
 
@@ -87,6 +84,22 @@ describe("a search", () => {
     ["901", 901 + EXTRA],
   ])("goes to the offset %s", (text, cell) => {
     expect(look("offset", text, -1)).toMatchObject({ cell, side: "expected" });
+  });
+
+  test("goes to an offset in the actual dump if only that has it, or when repeated", () => {
+    const last = actual.length - 1;
+    expect(look("offset", String(last), -1)).toEqual({ cell: last, side: "actual", offset: last });
+    expect(look("offset", String(last + 1), -1)).toBeNull();
+    expect(look("offset", "901", 901 + EXTRA)).toEqual({ cell: 901, side: "actual", offset: 901 });
+    expect(look("offset", "29", 29)).toEqual({ cell: 29, side: "expected", offset: 29 });
+  });
+
+  test("finds an enum by its name, its number or both", () => {
+    const leaders = all("value", "Leading");
+    expect(leaders).toHaveLength(1);
+    expect([all("value", "leading"), all("value", "Leading (2)")]).toEqual([leaders, leaders]);
+    expect(all("value", "2")).toContain(leaders[0]);
+    expect(all("value", "Lead")).toEqual([]);
   });
 
   test.each([
@@ -99,4 +112,33 @@ describe("a search", () => {
   ] as const)("for the %s %j gives %j", (kind, text, expected) => {
     expect(look(kind, text, -1)).toBe(expected);
   });
+});
+
+const LAYOUT = `meta: { id: t, bit-endian: le }
+seq:
+  - { id: mood, type: u1, enum: mood }
+  - { id: low, type: b4 }
+  - { id: high, type: b4 }
+  - { id: count, type: u1 }
+  - { id: items, type: u1, repeat: expr, repeat-expr: count }
+  - { id: end, type: u1 }
+enums: { mood: { 0: calm, 1: angry, 2: sad } }`;
+
+test.each([
+  ["calm", { side: "expected", offset: 0 }],
+  ["angry", { side: "actual", offset: 0 }],
+  ["sad", null],
+  ["7", { side: "expected", offset: 1 }],
+  ["9", { side: "actual", offset: 1 }],
+  ["77", { side: "actual", offset: 4 }],
+  ["99", { side: "expected", offset: 5 }],
+])("with a layout, the value %s is found at %j", async (value, hit) => {
+  const files = [
+    { name: "a", bytes: Uint8Array.of(0, 0x57, 2, 10, 20, 99) },
+    { name: "b", bytes: Uint8Array.of(1, 0x97, 3, 10, 77, 20, 99) },
+  ] as const;
+  const compared = await compareDroppedFiles({ files, layouts: [{ name: "t.ksy", text: LAYOUT }] });
+  const shown = structuredClone(compared.sides) as Sides;
+  const found = find(shown, listMarkedDifferences(shown), { kind: "value", value }, -1, 1);
+  expect(found && { side: found.side, offset: found.offset }).toEqual(hit);
 });

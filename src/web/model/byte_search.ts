@@ -1,20 +1,19 @@
 import { bytesOfHex } from "../../base/hex.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { decodeValue, isNumberType, isTextType } from "../../dumps/layout/value.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { cellOf, coveredOffsets, runAt, sliceCells } from "./columns.ts";
-import { cellsOfField } from "./differences.ts";
-import { fieldAt, fieldCount, leafOf } from "./dump_fields.ts";
-import { bytesOf } from "./field_values.ts";
+import { cellsOfField, type MarkedDifference } from "./differences.ts";
+import { fieldCount } from "./dump_fields.ts";
+import { describeFieldValue } from "./field_values.ts";
 
 export const SEARCH_KINDS = ["hex", "text", "value", "offset"] as const;
 export type SearchKind = (typeof SEARCH_KINDS)[number];
 
 export type SearchQuery =
   | { readonly kind: "bytes"; readonly bytes: Uint8Array }
-  /** A field's value: a number as displayed, or a substring of a string. */
+  /** A field's value: a number or an enum's name as displayed, or a substring of a string. */
   | { readonly kind: "value"; readonly value: string }
-  /** An offset in the expected dump. */
+  /** An offset in either dump. */
   | { readonly kind: "offset"; readonly offset: number };
 
 /** A match: its first cell, and its offset in one of the dumps. */
@@ -50,25 +49,28 @@ export function parseQuery(
   }
 }
 
-/**
- * Finds the next match after `cell`, or the last before it, and wraps around at the end; null if
- * there is none. `differing` has the fields whose values differ between the dumps.
- */
+const SIDES = ["expected", "actual"] as const;
+
+/** Finds the next match after `cell`, or the last before it, and wraps around at the end. */
 export function find(
   sides: Sides,
-  differing: Pick<ReadonlySet<number>, "has">,
+  differences: readonly MarkedDifference[],
   query: SearchQuery,
   cell: number,
   direction: 1 | -1,
 ): Hit | null {
-  if (query.kind === "offset") return hitOf(sides, "expected", query.offset);
-  if (query.kind === "value") return findValue(sides, differing, query.value, cell, direction);
+  if (query.kind === "offset") {
+    // If the dumps have this offset in different cells, a repeated search goes to the other one.
+    const [first = null, second] = SIDES.flatMap((side) => hitOf(sides, side, query.offset) ?? []);
+    return first?.cell === cell && second && second.cell !== cell ? second : first;
+  }
   const { size } = sides.columns;
   /** Ranks a match by its distance in the search direction. The starting cell ranks last. */
   const distanceTo = (hit: Hit): number => ((hit.cell - cell) * direction + 2 * size - 1) % size;
-  const hits = (["expected", "actual"] as const).flatMap(
-    (side) => findBytes(sides, side, query.bytes, cell, direction) ?? [],
-  );
+  const hits =
+    query.kind === "value"
+      ? findValues(sides, differences, query.value)
+      : SIDES.flatMap((side) => findBytes(sides, side, query.bytes, cell, direction) ?? []);
   return hits.sort((a, b) => distanceTo(a) - distanceTo(b))[0] ?? null;
 }
 
@@ -104,34 +106,36 @@ function offsetNear({ columns }: Sides, side: Hit["side"], cell: number): number
   return run[`${side}_offset`] + Math.min(cell - run.cell, run[`${side}_size`] - 1);
 }
 
-function findValue(
-  sides: Sides,
-  differing: Pick<ReadonlySet<number>, "has">,
-  wanted: string,
-  cell: number,
-  direction: 1 | -1,
-): Hit | null {
-  const { fields, columns } = sides;
-  const count = fieldCount(fields);
-  const isNumber = /^-?[0-9]/.test(wanted);
-  const at = offsetNear(sides, "expected", Math.max(0, cell));
-  const first = cell < 0 ? -1 : (fieldAt(fields, at) ?? count - 1);
-  for (let i = 1; i <= count; i++) {
-    const field = (first + direction * i + 2 * count) % count;
-    const leaf = leafOf(fields, field);
-    if (isNumber !== isNumberType(leaf.type) && !isTextType(leaf.type)) continue;
-    for (const side of ["expected", "actual"] as const) {
-      if (side === "actual" && !differing.has(field)) continue;
-      const bytes = bytesOf(sides, side, field);
-      const size = isTextType(leaf.type) ? bytes.length : bytesOf(sides, "expected", field).length;
-      const value = String(decodeValue(leaf, bytes, size));
-      if (isTextType(leaf.type) ? !value.includes(wanted) : value !== wanted) continue;
-      const { from, until } = cellsOfField(sides, field);
-      const offset = sliceCells(columns, from, until).find((offsets) => offsets[side] !== null)?.[
-        side
-      ];
-      if (offset != null) return { cell: from, side, offset };
-    }
+/** Finds every field that shows `wanted` in either dump, including fields that were added. */
+function findValues(sides: Sides, differences: readonly MarkedDifference[], wanted: string): Hit[] {
+  const { fields, columns, parsedActual } = sides;
+  const hits: Hit[] = [];
+  const add = (side: Hit["side"], { from, until }: { from: number; until: number }) => {
+    const offset = sliceCells(columns, from, until).find((cell) => cell[side] !== null)?.[side];
+    if (offset != null) hits.push({ cell: from, side, offset });
+  };
+  for (let field = 0; field < fieldCount(fields); field++) {
+    if (showsValue(sides, "expected", field, wanted)) add("expected", cellsOfField(sides, field));
   }
-  return null;
+  for (const difference of differences) {
+    const { field, added } = difference;
+    const isShown =
+      added && parsedActual
+        ? showsValue(parsedActual, "expected", added.field, wanted)
+        : field !== null && showsValue(sides, "actual", field, wanted);
+    if (isShown) add("actual", difference);
+  }
+  return hits;
+}
+
+/** Whether a field, or one of its bit fields, is displayed as `wanted`. */
+function showsValue(sides: Sides, side: Hit["side"], field: number, wanted: string): boolean {
+  const bits = sides.values?.bits.get(field);
+  const texts = bits?.map((bit) => bit[side]) ?? [describeFieldValue(sides, side, field)];
+  return texts.some((text) => {
+    if (text.startsWith('"')) return text.includes(wanted);
+    // An enum, such as `Leading (2)`, is also found by its name or its number.
+    const forms = /^(.*) \((.*)\)$/.exec(text) ?? [text];
+    return forms.some((form) => form.toLowerCase() === wanted.toLowerCase());
+  });
 }

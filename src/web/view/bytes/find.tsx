@@ -10,7 +10,7 @@ const EXAMPLES: Readonly<Record<SearchKind, string>> = {
 };
 
 /** Searches for bytes, text, a value or an offset, starting at the selection. */
-export function Find({ sides, names, differing, selection, selectCell }: BrowserProps) {
+export function Find({ sides, names, differences, selection, selectCell }: BrowserProps) {
   const [kind, setKind] = useState<SearchKind>("hex");
   const [text, setText] = useState("");
   const [status, setStatus] = useState("");
@@ -21,7 +21,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browser
     if ("error" in query) return setStatus(query.error);
     const { from, until } = selection ?? { from: -1, until: -1 };
     const start = last.current >= from && last.current < until ? last.current : from;
-    const hit = find(sides, differing, query, start, direction);
+    const hit = find(sides, differences, query, start, direction);
     if (hit === null) return setStatus(`not found${sides.isExcerpt ? " in this part" : ""}`);
     setStatus(`byte ${hit.offset} of ${names[hit.side === "expected" ? 0 : 1].toLowerCase()}`);
     selectCell(hit.cell);
