@@ -168,6 +168,10 @@ export const HANDLERS = {
 
   group: lazyHandler(async () => (await import("./group_files.ts")).groupFiles),
 
+  folders: lazyHandler(async () => (await import("./dropped_folders.ts")).compareDroppedFolders),
+
+  folder_dump: lazyHandler(async () => (await import("./served_labs.ts")).readDroppedFolder),
+
   async timeline(input: BugRunInput) {
     const { timelineOf } = await import("../model/timeline.ts");
     return timelineOf(await scenarioOfRun(input, "simulated"));
