@@ -12,21 +12,12 @@ import { requireUrl } from "./http/origin.ts";
 import { MANUAL_FOLDERS, manualFile, PAGE_FILES, pageFile } from "./http/page.ts";
 import { rateLimit } from "./http/rate_limit.ts";
 import { requestLog } from "./http/request_log.ts";
-import { asVersion02, forwardFrom02, ROUTES_02, VERSION_02 } from "./http/version_02.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 
 /** Creates the Hono app for a registry's labs. Middleware runs in registration order. */
 export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
   const app = new Hono<AppEnv>({ strict: true });
-  // Registered first: these routes re-enter the app, so the middleware would otherwise run twice.
-  for (const route of ROUTES_02) {
-    app.post(`${VERSION_02}/v1/labs/:lab/${route}`, async (c) =>
-      asVersion02(await forwardFrom02(c, app.fetch), route),
-    );
-  }
-  app.all(`${VERSION_02}/v1/*`, (c) => forwardFrom02(c, app.fetch));
-
   app.use(commonHeaders);
   app.use((c, next) => {
     requireUrl(c.req.url);

@@ -50,7 +50,6 @@ test.each([
   [`${VERIFY}Z`, [], 400, "invalid-parameters"],
   [`${VERIFY}Z`, ["Expect: 100-continue"], 400, "invalid-parameters"],
   [`${VERIFY}Z`, ["Connection: close"], 400, "invalid-parameters"],
-  ["POST /0.2/v1/labs/zab/verify?scenario=Z", [], 400, "invalid-parameters"],
   [VERIFY, ["Content-Encoding: gzip"], 400, "invalid-body"],
   ["POST /nothing", [], 404, "not-found"],
   ["POST /v1/labs/none/verify", [], 404, "not-found"],
@@ -58,7 +57,6 @@ test.each([
   [VERIFY, ["Accept: image/png"], 406, "not-acceptable"],
   [VERIFY, ["Content-Type: application/json"], 413, "body-too-large"],
   ["POST /v1/verify", [], 413, "body-too-large"],
-  ["POST /0.2/v1/verify", [], 413, "body-too-large"],
   ["POST /v1/labs/zab/suites/published/verify", [], 413, "body-too-large"],
   ["POST /v1/diff", ["Content-Type: image/png"], 415, "unsupported-media-type"],
 ])("%s with %j gets %i", async (request, headers, status, code) => {

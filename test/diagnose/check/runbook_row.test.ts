@@ -9,7 +9,6 @@ import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
 import { describeRunbook as describeRow } from "../../../src/report/diagnosis/runbook_line.ts";
-import { DOWNGRADES } from "../../../src/report/downgrade_response.ts";
 import { chooseAdvice } from "../../../src/report/dump/dump_advice.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
@@ -206,7 +205,6 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
   expect(describeRunbook(withoutViolations(high))).toBe(
     `Row "a node's current_epoch or accepted_epoch". Assay's advice: ${high.first_divergence.corrected_advice}`,
   );
-  expect(DOWNGRADES.verify(high).first_divergence).not.toHaveProperty("corrected_advice");
 });
 
 test.each([
@@ -267,7 +265,6 @@ test("a reworded row keeps the course's text for the details, and isn't withheld
   expect(report.violations).not.toEqual([]);
   expect(describeRunbook(report)).toBe(`Row "commit_index". Assay's advice: ${advice}`);
   expect(renderText(report, undefined, true)).toContain(`"commit_index": ${published_text}\n`);
-  expect(DOWNGRADES.verify(report).first_divergence.culprit).not.toHaveProperty("published_text");
 });
 
 test.each([
@@ -387,8 +384,7 @@ test("an HTML report names the published row", async () => {
 
 test("an old report without published_row is parsed, and gives the same text", async () => {
   const report = await reportOnChange("zab", "magic");
-  const { first_divergence } = DOWNGRADES.verify(report);
-  expect(first_divergence).not.toHaveProperty("published_row");
+  const { published_row: _, ...first_divergence } = report.first_divergence;
   const { value } = parseResponse(reportSchema, { ...report, first_divergence });
   expect(renderText(value)).toBe(renderText(report));
 });

@@ -11,7 +11,6 @@ import { findLab } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildReport } from "../../../src/report/build.ts";
-import { DOWNGRADES } from "../../../src/report/downgrade_response.ts";
 import { describeSwapped } from "../../../src/report/exam/cross_messages.ts";
 import { renderVerdict } from "../../../src/report/exam/verdict_text.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
@@ -93,13 +92,12 @@ describe.each([
 
 const VALUE = "nodes[0].accepts[0].value";
 
-test("the verdict quotes the strings after the lengths, and 0.2 reports omit them", async () => {
+test("the verdict quotes the strings after the lengths", async () => {
   const { replaced, reportOn } = await stringAt("paxos", VALUE);
   const report = await reportOn(replaced(prefixed(text("val-166"))));
   expect(renderVerdict(report)).toContain(
     `${VALUE}_len is 7, expected 5 (value is "val-166", expected "val-0"); the value of accepted slot 0 differs\n`,
   );
-  expect(DOWNGRADES.verify(report).first_divergence).not.toHaveProperty("string");
 });
 
 test("a cross exam attributes each string to its program", async () => {

@@ -4,7 +4,6 @@ import { verify } from "../../../src/engine/verify.ts";
 import { afterStep, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
-import { DOWNGRADES } from "../../../src/report/downgrade_response.ts";
 import { withGuess } from "../../../src/report/guessed_report.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
@@ -63,7 +62,6 @@ test("the counts and the example describe a Put that keeps the old value", async
             For example, k0 is 7562, from operation 284. Operation 482 should have replaced it.
   check     Check that a Put replaces the old value.
 `);
-  expect(DOWNGRADES.verify(report)).not.toHaveProperty("origin");
 });
 
 test.each([
