@@ -1,6 +1,5 @@
 import * as z from "zod";
 import { SCHEMA_VERSION } from "../labs/version.ts";
-import { upgradeResponse } from "./upgrade_response.ts";
 
 /**
  * Parses responses from an oracle of another version. Unknown fields are ignored, but missing ones
@@ -11,9 +10,8 @@ export type ParsedResponse<T> =
   | { readonly isRead: true; readonly value: T }
   | { readonly isRead: false; readonly parseError: string };
 
-/** Upgrades a response to the current schema and validates it. */
 export function parseResponse<T>(schema: z.ZodType<T>, response: unknown): ParsedResponse<T> {
-  const result = lenient(schema).safeParse(upgradeResponse(response));
+  const result = lenient(schema).safeParse(response);
   if (result.success) return { isRead: true, value: result.data as T };
   const version = (response as { schema_version?: unknown } | null)?.schema_version;
   if (Number.isInteger(version) && version !== SCHEMA_VERSION) {

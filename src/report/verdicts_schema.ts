@@ -30,13 +30,7 @@ export const verdictsRequestSchema = z
   })
   .meta({ id: "VerdictsRequest" });
 
-/** `scenario` is optional, because older oracles reject it. */
-export type HashedCase = Omit<
-  z.infer<typeof verdictsRequestSchema>["cases"][number],
-  "scenario"
-> & {
-  readonly scenario?: string | null;
-};
+export type HashedCase = z.infer<typeof verdictsRequestSchema>["cases"][number];
 
 const verdict = z
   .enum(["match", "mismatch"])

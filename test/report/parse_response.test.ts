@@ -1,17 +1,12 @@
 import { describe, expect, test } from "vitest";
 import type * as z from "zod";
-import olderBisection from "../../fixtures/answers/0.2.0/bisect.json" with { type: "json" };
-import olderDigestsReport from "../../fixtures/answers/0.2.0/digests_verify.json" with {
-  type: "json",
-};
-import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
 import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { computeVersions } from "../../src/labs/version.ts";
 import { parseResponse } from "../../src/report/parse_response.ts";
 import { bisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_response.ts";
 import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
-import { type DiagnosisDocument, type Report, reportSchema } from "../../src/report/schema.ts";
+import { reportSchema } from "../../src/report/schema.ts";
 import { published } from "../support/scenarios.ts";
 import { mismatch } from "./exams.ts";
 
@@ -63,8 +58,6 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
       })();
       if (isMap(path)) continue;
       for (const name of names) {
-        // Responses from older oracles have no schema_version.
-        if (name === "schema_version") continue;
         const older = structuredClone(answer);
         delete objectsIn(older)[i]?.[1][name];
         const strict = schema.safeParse(older).success;
@@ -88,48 +81,6 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     const answer = (await given()) as { versions: Json };
     const wrong = { ...answer, versions: { ...answer.versions, suite_sha256: "00" } };
     expect(parseResponse(schema, wrong)).toMatchObject({ isRead: false });
-  });
-});
-
-test("a finding without `gives` derives it from how it was found", () => {
-  const answer = structuredClone(mismatch) as unknown as Report;
-  const findings = answer.diagnosis?.findings as unknown as Json[];
-  const gives = findings.map((finding) => finding["gives"]);
-  for (const finding of findings)
-    for (const name of ["gives", "detail", "runbook"]) delete finding[name];
-  const parsed = parseResponse(reportSchema, answer) as { value: Report };
-  expect(parsed.value.diagnosis?.findings.map((finding) => finding.gives)).toEqual(gives);
-});
-
-describe("from an older oracle without schema_version", () => {
-  test("a report is parsed, and the certainty `proven` becomes `reproduces`", () => {
-    const parsed = parseResponse(reportSchema, olderReport);
-    expect(parsed).toMatchObject({
-      isRead: true,
-      value: {
-        schema_version: 1,
-        verdict: "mismatch",
-        first_divergence: olderReport.first_divergence,
-        violations: [],
-        unseen: null,
-        diagnosis: { shared: { bugs: 2, changes: 0 }, tried: { bugs: 58, changes: 0 } },
-      },
-    });
-    const { findings } = (parsed as { value: Report }).value.diagnosis as DiagnosisDocument;
-    expect(findings.map(({ bug, certainty }) => [bug, certainty])).toEqual(
-      olderReport.diagnosis.findings.map(({ bug }) => [bug, "reproduces"]),
-    );
-  });
-
-  test("digest reports and bisect responses are read", () => {
-    expect(parseResponse(digestsReportSchema, olderDigestsReport)).toMatchObject({
-      isRead: true,
-      value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },
-    });
-    expect(parseResponse(bisectResponseSchema, olderBisection)).toMatchObject({
-      isRead: true,
-      value: { status: "divergence", diagnosis: null },
-    });
   });
 });
 

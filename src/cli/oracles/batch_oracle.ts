@@ -35,7 +35,7 @@ export class BatchOracle {
     this.checker = new LocalChecker(undefined, undefined, { origin, versions });
   }
 
-  /** Connects, or returns null if the oracle has another specification, is too old, or is down. */
+  /** Connects, or returns null if the oracle has another specification or is down. */
   static async at(url: string, lab: Lab): Promise<BatchOracle | null> {
     const endpoint = readEndpoint(url);
     const answer = await ask(endpoint, lab, []);
@@ -68,6 +68,7 @@ function hashedCase({ scenario, outputs }: BatchedCase): HashedCase {
   const hashOf = (name: OutputName) => givenOutput(outputs, name)?.sha256 ?? null;
   return {
     // Send parameters, since an id may mean another scenario in another version.
+    scenario: null,
     parameters: Object.fromEntries(scenario.query),
     hash: hashOf("hash"),
     dump: hashOf("dump"),

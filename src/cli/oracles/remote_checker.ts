@@ -44,8 +44,7 @@ export class RemoteChecker {
       cause: __,
       ...report
     } = await postForScenario(this.endpoint, scenario, sent, reportSchema);
-    // Fill in `step_name`, which older oracles omit.
-    return { ...report, step_name: scenario.lab.step_name };
+    return report;
   }
 }
 

@@ -95,7 +95,7 @@ test.each([
   },
 );
 
-test("an older oracle is asked for one batch, and then for each file", async () => {
+test("after a batch fails, each file is requested separately", async () => {
   const { url, asked } = await proxy(405);
   const { code } = await exam(["--endpoint", url, "--lab", "inputs"], "cat");
   expect([code, asked.sort()]).toEqual([0, ["batch", ...NAMES.map((name) => `${name}.in`)]]);

@@ -225,19 +225,6 @@ describe("an oracle over HTTP", () => {
     expect(stdout).not.toContain("added_later");
   });
 
-  test("may be older: a request that it refuses is repeated without the new parameter", async () => {
-    const { url, asked } = await serve(async (request, body, response) => {
-      if (!request.url?.includes("diagnosis=bugs")) return oracle(request, body, response);
-      response.writeHead(400).write('{"errors":[{"parameter":"diagnosis","detail":"…"}]}');
-    });
-    const report = await new RemoteChecker(url).verify(A, NOBODY, { until: "bugs" });
-    expect(report.verdict).toBe("mismatch");
-    expect(asked.map((line) => line.split(" ")[1])).toEqual([
-      "/v1/labs/zab/verify?scenario=A&fail=0&diagnosis=bugs",
-      "/v1/labs/zab/verify?scenario=A&fail=0",
-    ]);
-  });
-
   test("is asked again after the time in Retry-After", async () => {
     let refused = 0;
     const { url } = await serve(async (request, body, response) => {
