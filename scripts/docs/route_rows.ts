@@ -31,9 +31,9 @@ export type RouteRows = Readonly<Record<"query" | "request" | "response", readon
 export function routeRows({ query, headers = {}, responses }: Endpoint): RouteRows {
   const parameters = Object.entries(query).filter(([name]) => name !== "format");
   return {
-    query: parameters.map(([name, { description, type, older_name: older }]) => ({
+    query: parameters.map(([name, { description, type }]) => ({
       name,
-      meaning: `${sentence(description)} ${valuesOf(type)}${older ? ` Former name: ${code(older)}.` : ""}`,
+      meaning: `${sentence(description)} ${valuesOf(type)}`,
     })),
     request: rowsOf(headers),
     response: rowsOf(responses[200]?.headers ?? {}),

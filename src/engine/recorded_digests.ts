@@ -39,7 +39,7 @@ export function recordedDigestsReport(
     scenario: name,
     parameters: {},
     steps: expected.words.length,
-    part: { from, until, stride, step: stride },
+    part: { from, until, stride },
     listing: {
       lines,
       first_step: actual.first,

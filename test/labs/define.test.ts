@@ -138,9 +138,7 @@ describe("a lab is rejected", () => {
 });
 
 test("the parameter names of the endpoints and the web UI are reserved", () => {
-  const own = ENDPOINTS.flatMap(({ query }) =>
-    Object.entries(query).flatMap(([name, { older_name }]) => [name, older_name ?? name]),
-  );
+  const own = ENDPOINTS.flatMap(({ query }) => Object.keys(query));
   const taken = [...own, ...PAGE_PARAMETERS, "scenario", "after"];
   expect(taken.filter((name) => !RESERVED_PARAMETERS.has(name))).toEqual([]);
 });

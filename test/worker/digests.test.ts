@@ -31,45 +31,12 @@ describe("the digests of a run", () => {
     }
   });
 
-  test.each(["digests", "trace"])(
-    "for %s may use step, the former name of stride",
-    async (path) => {
-      for (const { id } of LABS) {
-        const url = `/v1/labs/${id}/${path}?scenario=A&from=3&until=90`;
-        const [older, newer] = await Promise.all([call(`${url}&step=7`), call(`${url}&stride=7`)]);
-        expect(older.headers.get("ETag")).toBe(newer.headers.get("ETag"));
-        const text = await newer.text();
-        expect(await older.text()).toBe(text);
-        const response = await post(
-          `/v1/labs/${id}/digests/verify?scenario=A&from=3&until=90&step=7`,
-          text,
-        );
-        if (path === "digests") {
-          expect(response.headers.get("Assay-Verdict")).toBe("match");
-          expect(await response.json()).toMatchObject({ part: { from: 3, until: 90, stride: 7 } });
-        }
-      }
-    },
-  );
-
-  test("have step as a deprecated parameter in OpenAPI", async () => {
-    const { paths } = await getJson<{
-      paths: Record<string, Record<string, { parameters: { name: string; deprecated?: true }[] }>>;
-    }>("/openapi.json");
-    const operations = Object.entries(paths).flatMap(([path, methods]) =>
-      Object.values(methods).map(({ parameters }) => ({ path, parameters })),
-    );
-    for (const { path, parameters } of operations) {
-      const strides = parameters.filter(({ name }) => name === "step" || name === "stride");
-      expect(strides.map(({ name, deprecated }) => [name, deprecated])).toEqual(
-        /\/(digests|digests\/verify|trace)$/.test(path)
-          ? [
-              ["stride", undefined],
-              ["step", true],
-            ]
-          : [],
-      );
-    }
+  test("may be checked with a stride", async () => {
+    const query = "scenario=A&from=3&until=90&stride=7";
+    const digests = await call(`/v1/labs/zab/digests?${query}`);
+    const response = await post(`/v1/labs/zab/digests/verify?${query}`, await digests.text());
+    const { verdict, part } = await response.json();
+    expect([verdict, part]).toEqual(["match", { from: 3, until: 90, stride: 7 }]);
   });
 
   test("are empty for an empty range, with an ETag", async () => {
@@ -86,9 +53,9 @@ describe("the digests of a run", () => {
     ["scenario=A&until=1001", "until", "at most 1000"],
     ["scenario=A&from=9&until=8", "from", "must not be greater than until"],
     ["scenario=A&stride=0", "stride", "1 .. 4294967295"],
-    ["scenario=A&step=0", "step", "1 .. 4294967295"],
-    ["scenario=A&stride=2&step=2", "step", "the old name for stride; pass only one of them"],
-    ["scenario=A&step=2&step=2", "step", "2 times"],
+    ["scenario=A&stride=0", "stride", "1 .. 4294967295"],
+    ["scenario=A&step=2", "step", "not a parameter here"],
+    ["scenario=A&stride=2&stride=2", "stride", "2 times"],
     ["scenario=A&after=5", "after", "not a parameter here"],
     ["seed=1&nodes=3&rounds=20001&proposals=0", "until", "more than 20000 digests"],
   ])("are rejected for %s", async (query, parameter, words) => {

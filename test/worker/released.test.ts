@@ -92,7 +92,7 @@ const REQUESTS: readonly [string, number, string | RegExp | object][] = [
   [`POST ${ZAB}/verify?scenario=D&format=tap&diagnosis=0 ${OCTETS} a wrong dump`, 422, "TAP version 14\n1..1\nnot ok 1 - zab/D\n"],
 
   [`GET ${ZAB}/digests?scenario=A&until=500&stride=100`, 200, /^0 [0-9a-f]{64}\n100 [0-9a-f]{64}\n200 /],
-  [`GET ${ZAB}/digests?scenario=A&step=500`, 200, /^0 [0-9a-f]{64}\n500 [0-9a-f]{64}\n$/],
+  [`GET ${ZAB}/digests?scenario=A&stride=500`, 200, /^0 [0-9a-f]{64}\n500 [0-9a-f]{64}\n$/],
   [`GET ${ZAB}/digests?scenario=A&from=7&until=8&format=ndjson`, 200, { step: 7, sha256: /^[0-9a-f]{64}$/ }],
   [`POST ${ZAB}/digests/verify?scenario=D text/plain a listing`, 200, { verdict: "match" }],
   [`POST ${ZAB}/digests/verify?scenario=D&stride=10 text/plain every tenth line`, 200, { verdict: "match", part: { stride: 10 } }],

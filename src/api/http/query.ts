@@ -7,8 +7,6 @@ import type { Representations } from "./negotiate.ts";
 export interface QueryParameter<T = unknown> {
   readonly type: ParameterType<T>;
   readonly description: string;
-  /** A former name that is still accepted. Passing both names is an error. */
-  readonly older_name?: string;
   /** If the parameter is missing, the Accept header picks one of these. */
   readonly representations?: Representations<string>;
 }
@@ -66,15 +64,9 @@ export function readQuery<D extends QueryDeclaration>(
   const values: Record<string, unknown> = {};
   const rest = new Map<string, string>();
   const known = [...Object.keys(declaration), ...others];
-  const renamed = new Map(
-    Object.entries(declaration).flatMap(([name, { older_name: older }]) =>
-      older === undefined ? [] : [[older, name]],
-    ),
-  );
   for (const [name, texts] of queryValues) {
     const text = texts[0] as string;
-    const declared = renamed.get(name) ?? name;
-    if (!known.includes(declared)) {
+    if (!known.includes(name)) {
       const shown = JSON.stringify(name.slice(0, 80));
       const expected = known.length === 0 ? "no query parameters" : `one of ${known.join(", ")}`;
       problems.push({
@@ -86,18 +78,13 @@ export function readQuery<D extends QueryDeclaration>(
         parameter: name,
         detail: `${name} appears ${texts.length} times; pass it once`,
       });
-    } else if (declared !== name && queryValues.has(declared)) {
-      problems.push({
-        parameter: name,
-        detail: `${name} is the old name for ${declared}; pass only one of them`,
-      });
     } else if (others.includes(name)) {
       rest.set(name, text);
     } else {
-      const { type } = declaration[declared] as QueryParameter;
+      const { type } = declaration[name] as QueryParameter;
       const value = type.parse(text);
       if (value === null) problems.push(invalidParameter(name, text, type.expected));
-      else values[declared] = value;
+      else values[name] = value;
     }
   }
   if (problems.length > 0) throw new Problem("invalid-parameters", problems);

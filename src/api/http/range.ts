@@ -15,7 +15,6 @@ export const UNTIL: QueryParameter<number> = {
 export const STRIDE: QueryParameter<number> = {
   type: u32(1),
   description: "Include only every nth tick or operation. Default: 1",
-  older_name: "step",
 };
 
 export interface RangeQuery {

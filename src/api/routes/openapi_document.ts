@@ -150,14 +150,8 @@ function responseHeaders(headers: Readonly<Record<string, string>>): Json {
 }
 
 function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
-  const endpointParameters = Object.entries(endpoint.query).flatMap(([name, parameter]) => {
-    const { type, description, older_name: older } = parameter;
-    const expected = `Expected: ${type.expected}.`;
-    const declared = optional(name, "query", `${description}. ${expected}`, textSchema(type));
-    if (older === undefined) return [declared];
-    const instead = `The former name of ${name}. Don't send both. ${expected}`;
-    return [declared, { ...declared, name: older, deprecated: true, description: instead }];
-  });
+  const endpointParameters = Object.entries(endpoint.query).map(([name, { type, description }]) =>
+ optional(name, "query", `${description}. Expected: ${type.expected}.`, textSchema(type)));
   if (endpoint.takes === "nothing" || endpoint.takes === "lab") return endpointParameters;
   const step = describeAfter(lab?.step_name ?? "step");
   const after = optional(AFTER, "query", step, textSchema(u32()));

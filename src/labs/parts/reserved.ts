@@ -15,7 +15,6 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "from",
   "until",
   "stride",
-  "step",
   "mark",
   "changes",
   "events",

@@ -45,7 +45,6 @@ export const digestsReportSchema = z
         from: step,
         until: z.int().min(0),
         stride: z.int().min(1),
-        step: z.int().min(1).optional().describe("The former name of `stride`"),
       })
       .describe("The ticks that the query asks for; the whole run by default"),
     listing: z.strictObject({
@@ -139,7 +138,7 @@ export function digestsReport(
     ...subjectDocument(scenario),
     ...(divergence?.shift?.cause !== "numbering" && marks),
     steps: scenario.steps,
-    part: { from: part.from, until: part.until, stride: part.stride, step: part.stride },
+    part: { from: part.from, until: part.until, stride: part.stride },
     listing,
     first_divergence: divergence && {
       ...divergence,

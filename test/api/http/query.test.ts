@@ -1,4 +1,4 @@
-import { describe, expect, expectTypeOf, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
 import { readQuery, SWITCH } from "../../../src/api/http/query.ts";
 import { Problem, type ProblemItem } from "../../../src/base/errors.ts";
 import { choice, u32 } from "../../../src/labs/parts/parameter_types.ts";
@@ -7,7 +7,7 @@ const DECLARATION = {
   from: { type: u32(), description: "" },
   events: { type: SWITCH, description: "" },
   format: { type: choice("text", "json"), description: "" },
-  stride: { type: u32(1), description: "", older_name: "step" },
+  stride: { type: u32(1), description: "" },
 };
 
 const read = (query: string) =>
@@ -40,29 +40,13 @@ test("declared parameters are parsed, and the others stay text", () => {
   expect(read("")).toEqual({ values: {}, rest: new Map() });
 });
 
-describe("a parameter that was renamed", () => {
-  test("is accepted by either name", () => {
-    expect(read("stride=3").values).toEqual({ stride: 3 });
-    expect(read("step=3").values).toEqual({ stride: 3 });
-  });
-
-  test.each(["step=3&stride=3", "stride=3&step=4", "stride=x&step=4"])(
-    "is rejected if both names are given: %s",
-    (query) => {
-      const both = refusals(query).filter(({ parameter }) => parameter === "step");
-      const detail = "step is the old name for stride; pass only one of them";
-      expect(both).toEqual([{ parameter: "step", detail }]);
-    },
-  );
-});
-
 test.each([
   ["events=true", "events", 'events is "true"; expected "0" or "1"'],
   ["events=01", "events", 'expected "0" or "1"'],
   ["events=", "events", 'expected "0" or "1"'],
   ["from=1&from=1", "from", "from appears 2 times; pass it once"],
-  ["step=0", "step", 'step is "0"; expected a decimal integer 1 .. 4294967295'],
-  ["older_name=1", "older_name", "expected one of from, events, format, stride, seed, after"],
+  ["stride=0", "stride", 'stride is "0"; expected a decimal integer 1 .. 4294967295'],
+  ["step=1", "step", "expected one of from, events, format, stride, seed, after"],
   ["__proto__=1", "__proto__", "is not a parameter here"],
   ["toString=1", "toString", "is not a parameter here"],
 ])("%s is rejected with the parameter's name", (query, parameter, words) => {
