@@ -44,7 +44,7 @@ const LINES: readonly [string, number, RegExp][] = [
   [`exam ${ZAB} --list --skip zab/E,F`, 0, /^zab\/A\t\S+ --seed 42 --nodes 3 --rounds 1000 --proposals 5\n(zab\/[BCD]\t.*\n){3}$/],
   ["exam --lab zab --list --scenario D", 0, /^zab\/D\tPROGRAM --seed 1 --nodes 1 --rounds 200 --proposals 5\n$/],
   [`exam ${ZAB} --list --suite catalogue`, 0, /^zab\/K01\t/],
-  [`exam ${ZAB} --list --suite complete`, 0, /^zab\/K01\t/],
+  [`exam ${ZAB} --list --suite catalogue`, 0, /^zab\/K01\t/],
   [`exam ${ZAB} --list --suite thorough --scenario T0?`, 0, /^zab\/T01\t/],
   [`exam ${ZAB} --list --suite ROOT/fixtures/zab/vectors.tsv`, 0, /^(zab\/.*\n){400,}$/],
   [`exam ${ZAB} --list --suite FOLDER/mine.txt`, 0, /^zab\/small\t/],

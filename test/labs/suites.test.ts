@@ -149,16 +149,6 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
   },
 );
 
-test.each([
-  ["complete", "catalogue"],
-  ["catalogue", "catalogue"],
-])("the id %s finds the %s suite, which keeps the requested id", (id, today) => {
-  const { suites } = LABS[0];
-  const suite = suites.find((candidate) => candidate.id === today);
-  expect(suite).toBeDefined();
-  expect(suiteById(suites, id)).toEqual({ ...suite, id });
-});
-
 test("an unknown id finds no suite", () => {
   expect(suiteById(LABS[0].suites, "toString")).toBeNull();
 });

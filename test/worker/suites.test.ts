@@ -200,13 +200,6 @@ describe("the score of a suite", () => {
     expect(byJson.scenarios[0]).toMatchObject({ verdict: "failed", diagnosis: null });
   });
 
-  test("keeps a suite's former id if that was requested", async () => {
-    const { score } = await (
-      await post("/v1/labs/zab/suites/complete/score", `K01 ${ZERO}`, TEXT)
-    ).json<Scored>();
-    expect(score.suite.id).toBe("complete");
-  });
-
   test("accepts a file with CR LF and comments", async () => {
     const given = `# mine\r\n\r\nA ${LABS[0].scenarios[0]?.sha256}\r\n`;
     const { scenarios } = await (await post(`${PUBLISHED}/score`, given, TEXT)).json<Scored>();
@@ -300,19 +293,9 @@ describe("the score of a suite", () => {
   });
 });
 
-test("a renamed suite is listed and found under both ids", async () => {
-  const { suites } = await getJson<{ suites: Record<string, unknown>[] }>("/v1/labs/zab/suites");
-  expect(suites.map(({ id, alias_of }) => [id, alias_of])).toEqual([
-    ["published", undefined],
-    ["catalogue", undefined],
-    ["thorough", undefined],
-    ["complete", "catalogue"],
-    ["basic", undefined],
-  ]);
-  const [, catalogue, , complete] = suites;
-  const href = "/v1/labs/zab/suites/complete";
-  expect(complete).toEqual({ ...catalogue, id: "complete", alias_of: "catalogue", href });
-  expect(await getJson(href)).toMatchObject({ id: "complete", sha256: catalogue?.["sha256"] });
+test("each suite is listed once", async () => {
+  const { suites } = await getJson<{ suites: { id: string }[] }>("/v1/labs/zab/suites");
+  expect(suites.map(({ id }) => id)).toEqual(["published", "catalogue", "basic", "thorough"]);
 });
 
 describe("known bugs", () => {
@@ -337,15 +320,13 @@ describe("known bugs", () => {
       fails: [
         { suite: "published", always: ["D"], sometimes: [] },
         { suite: "catalogue" },
-        { suite: "thorough" },
-        { suite: "complete", alias_of: "catalogue" },
         { suite: "basic" },
+        { suite: "thorough" },
       ],
     });
     expect(await getJson("/v1/labs/kv/bugs/replay-keeps-state")).toMatchObject({
       is_observable: false,
       fails: [
-        { always: [], sometimes: [] },
         { always: [], sometimes: [] },
         { always: [], sometimes: [] },
         { always: [], sometimes: [] },

@@ -6,14 +6,10 @@ import type { Lab } from "../../labs/lab.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
 import {
-  diagnosticSuites,
-  isBasic,
   type Suite,
   type SuiteScenario,
-  suiteById,
 } from "../../labs/parts/suite.ts";
 import { suiteSha256, type Versions } from "../../labs/version.ts";
-import { ALIAS_OF } from "../../report/diagnosis/bug_document.ts";
 import { mutationScoreSchema } from "../../report/exam/exam.ts";
 import {
   courseMayBreakSchema,
@@ -158,7 +154,7 @@ export const labSummarySchema = z
 export const suiteSummarySchema = z
   .strictObject({
     id: z.string(),
-    alias_of: ALIAS_OF,
+    alias_of: z.string().optional().describe("Present if this is a second id for another suite. An exported lab also accepts the id of the suite it came from"),
     version: z.string(),
     title: z.string(),
     sha256: z.string().describe("SHA-256 of the suite: its scenarios and hashes"),
@@ -251,12 +247,11 @@ export async function suiteSummaryDocument(lab: Lab, suite: Suite): Promise<Suit
   };
 }
 
-/** Finds a suite by its current or former id. Throws a Problem that lists the valid ids. */
+/** Finds a suite by its id. Throws a Problem that lists the valid ids. */
 export function findSuite(lab: Lab, id: string): Suite {
-  const { suites } = lab;
   if (id === AUTO)
     throw new Problem("not-found", [{ parameter: "suite", detail: describeAutoRefusal(lab) }]);
-  return suiteById(suites, id) ?? findOrThrow(suites, id, "suite", `${lab.id} has no suite`);
+  return findOrThrow(lab.suites, id, "suite", `${lab.id} has no suite`);
 }
 
 function layoutTable(lab: Lab): z.infer<typeof layoutRowSchema>[] {
@@ -290,7 +285,7 @@ export function labDocument(lab: Lab, versions: Versions): LabDocument {
       example: parameter.example,
     })),
     scenarios: lab.scenarios.map((scenario) => scenarioDocument(lab, scenario)),
-    suites: [...diagnosticSuites(lab.suites), ...lab.suites.filter(isBasic)].map(
+    suites: lab.suites.map(
       ({ id, title }) => ({
         id,
         title,

@@ -7,7 +7,7 @@ import { computeDigests, type StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { describeScenarioNames, lookUpScenario } from "../../labs/named_scenarios.ts";
-import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { computeVersions } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import { createLinesFeed } from "../bodies/lines_body.ts";
@@ -54,13 +54,7 @@ export function adaptSimulatedLab(
       const outputs = { sha256, size_bytes: dump.length, digests_sha256: null };
       return scenarioDocument(lab, { ...namedScenario, title: namedScenario.id, ...outputs });
     },
-    suites: () =>
-      Promise.all(
-        withOlderIds(lab.suites).map(async ({ suite, ...alias }) => ({
-          ...(await suiteSummaryDocument(lab, suite)),
-          ...alias,
-        })),
-      ),
+    suites: () => Promise.all(lab.suites.map((suite) => suiteSummaryDocument(lab, suite))),
     async suite(id) {
       const suite = findSuite(lab, id);
       return {

@@ -1,7 +1,6 @@
 import * as z from "zod";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { withOlderIds } from "../../labs/parts/suite.ts";
 import { bugDocument, bugDocumentSchema } from "../../report/diagnosis/bug_document.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { findOrThrow } from "../http/path_parameter.ts";
@@ -17,7 +16,7 @@ const bugsSchema = z
 
 function bugWithHref(lab: Lab, bug: Bug): z.infer<typeof bugSchema> {
   return {
-    ...bugDocument(withOlderIds(lab.suites), bug),
+    ...bugDocument(lab.suites, bug),
     href: `/v1/labs/${lab.id}/bugs/${bug.id}`,
   };
 }

@@ -27,9 +27,7 @@ export const listSuites = defineEndpoint({
   path: "/v1/labs/:lab/suites",
   operationId: "listSuites",
   summary: "List a lab's suites",
-  description:
-    "A suite is a set of scenarios that run together. The `published` suite is listed " +
-    "first. A renamed suite also appears under its old id, with an `alias_of` field.",
+  description: "A suite is a set of scenarios that run together. The `published` suite is listed first.",
   query: {},
   takes: "lab",
   isForAnyLab: true,

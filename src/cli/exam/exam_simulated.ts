@@ -4,7 +4,7 @@ import { planSuite } from "../../engine/plan/plan_suite.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { knownCapabilities } from "../../engine/verdict/decide_suite.ts";
 import { LARGE, SUITE_WITH_LARGE_RUN } from "../../labs/expand_scenario.ts";
-import { idInLab } from "../../labs/parts/suite.ts";
+import { idInLab, suiteById } from "../../labs/parts/suite.ts";
 import { loadLabOption, type OptionName, parseJobs, readCommandLine } from "../options.ts";
 import { batchOracleOf, checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
@@ -16,7 +16,6 @@ import {
   autoSuiteIn,
   defaultSuite,
   largeCaseOf,
-  namedSuite,
   rejectCaseOfOtherSuite,
   type SuiteCase,
   suiteCases,
@@ -46,7 +45,7 @@ export async function prepareSimulatedExam(
     large && isLarge(commandLine.text("scenario")) ? { ...large, is_required: true } : null;
   const named = asked ?? (commandLine.texts("skip").some(isLarge) ? large : null);
   const cases = named ? [...casesInSuite, named] : casesInSuite;
-  if (auto || namedSuite(lab, suite))
+  if (auto || suiteById(lab.suites, suite))
     await rejectCaseOfOtherSuite(lab, suite, cases, commandLine.text("scenario"));
   // --list doesn't run the program, so its capabilities are unknown.
   if (auto && commandLine.has("list"))
@@ -91,7 +90,7 @@ export async function prepareSimulatedExam(
             };
             if (auto === null)
               return {
-                ...(await concludeExam(context, results, namedSuite(lab, suite))),
+                ...(await concludeExam(context, results, suiteById(lab.suites, suite))),
                 ...findings,
               };
             // Score against the whole suite, even if only some cases were selected.

@@ -77,15 +77,8 @@ export function diagnosticSuites(suites: readonly Suite[]): Suite[] {
   return suites.filter((suite) => !isBasic(suite));
 }
 
-/** Maps former ids of suites to their current ids. */
-const OLDER_IDS: Readonly<Record<string, string>> = { complete: "catalogue" };
-
-/** Finds a suite by its current or former id, or returns null. The result has the requested id. */
 export function suiteById(suites: readonly Suite[], id: string): Suite | null {
-  const now = Object.hasOwn(OLDER_IDS, id) ? OLDER_IDS[id] : id;
-  const match = suites.find((suite) => suite.id === now);
-  if (match === undefined) return null;
-  return match.id === id ? match : { ...match, id };
+  return suites.find((suite) => suite.id === id) ?? null;
 }
 
 /**
@@ -108,26 +101,6 @@ export function versionWith(suite: Suite, ids: ReadonlySet<string>): Suite {
     kills: Object.fromEntries(kills),
     mutation: null,
   };
-}
-
-/** A suite in a list. `alias_of` is its current id if the suite is listed under a former one. */
-export interface ListedSuite {
-  readonly suite: Suite;
-  readonly alias_of?: string;
-}
-
-/** Lists the suites plus an alias for each former id, so that older clients still find them. */
-export function withOlderIds(suites: readonly Suite[]): ListedSuite[] {
-  const older = Object.entries(OLDER_IDS).flatMap(([id, alias_of]) => {
-    const suite = suiteById(suites, id);
-    return suite === null ? [] : [{ suite, alias_of }];
-  });
-  return withBasicLast([...suites.map((suite) => ({ suite })), ...older]);
-}
-
-/** Moves `basic` to the end, because JSON clients may rely on the other suites' positions. */
-export function withBasicLast(suites: readonly ListedSuite[]): ListedSuite[] {
-  return suites.toSorted((a, b) => Number(isBasic(a.suite)) - Number(isBasic(b.suite)));
 }
 
 /** Maps each suite to its scenarios that no earlier suite has, so that each is listed once. */

@@ -7,9 +7,8 @@ import {
   describeDetection,
   failingScenariosOf,
   isKnownTo,
-  type ListedSuite,
   nameOfSuiteDetecting,
-  withBasicLast,
+  type Suite,
 } from "../../labs/parts/suite.ts";
 import {
   describeCourseDifference,
@@ -19,11 +18,6 @@ import {
 import { courseDifferenceSchema } from "../schema.ts";
 import { block, prose, renderParagraphs } from "../text_parts/block.ts";
 import { columnLines, type Paint, UNPAINTED } from "../text_parts/labelled.ts";
-
-export const ALIAS_OF = z
-  .string()
-  .optional()
-  .describe("The suite's current id, if this id is an old alias. The suite is listed under both");
 
 /** A known bug in API and CLI JSON output. */
 export const bugDocumentSchema = z.strictObject({
@@ -45,7 +39,6 @@ export const bugDocumentSchema = z.strictObject({
     .array(
       z.strictObject({
         suite: z.string(),
-        alias_of: ALIAS_OF,
         always: z.array(z.string()).describe("Scenarios that catch every variant"),
         sometimes: z.array(z.string()).describe("Scenarios that catch only some variants"),
       }),
@@ -57,9 +50,9 @@ export const bugDocumentSchema = z.strictObject({
 
 export type BugDocument = z.infer<typeof bugDocumentSchema>;
 
-export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocument {
+export function bugDocument(suites: readonly Suite[], bug: Bug): BugDocument {
   const { variants, is_observable, kind, course, ...text } = bug;
-  const difference = differenceOf({ suites: suites.map(({ suite }) => suite) }, bug);
+  const difference = differenceOf({ suites }, bug);
   return {
     id: text.id,
     kind,
@@ -73,10 +66,10 @@ export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocume
     fix: text.fix,
     readings: variants,
     is_observable,
-    fails: withBasicLast(suites).flatMap(({ suite, ...alias }) => {
+    fails: suites.flatMap((suite) => {
       if (!isKnownTo(suite, bug.id)) return [];
       const { always, sometimes } = failingScenariosOf(suite, bug.id);
-      return [{ suite: suite.id, ...alias, always: [...always], sometimes: [...sometimes] }];
+      return [{ suite: suite.id, always: [...always], sometimes: [...sometimes] }];
     }),
   };
 }

@@ -44,7 +44,7 @@ describe("assay bugs", () => {
           lab: "kv",
           id: "magic-nul",
           kind: "encoding",
-          fails: [{ suite: "published" }, {}, {}, { suite: "basic" }],
+          fails: [{ suite: "published" }, {}, { suite: "basic" }, {}],
         },
       ],
     });
