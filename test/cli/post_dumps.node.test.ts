@@ -200,12 +200,10 @@ test("digests may have CR LF line endings, as in an exam", { tags: "deep" }, asy
   });
 });
 
-test.each(["post_dumps.sh", "post_dumps_0.8.sh"])(
-  "a released copy still works: %s",
-  async (name) => {
+test("the last release's copy of the script still works", async () => {
     const codeOf = async (LAB: string, PROGRAM: string) => {
       const env = { ORACLE: oracle.url, LAB, PROGRAM };
-      return (await run("bash", [join(ROOT, "fixtures/released", name)], { env })).code;
+      return (await run("bash", [join(ROOT, "fixtures/released/post_dumps.sh")], { env })).code;
     };
     expect([
       await codeOf("zab", RIGHT),
@@ -214,8 +212,7 @@ test.each(["post_dumps.sh", "post_dumps_0.8.sh"])(
       await codeOf("many", "cat"),
       await codeOf("zab", WRONG),
     ]).toEqual([0, 0, 0, 0, 1]);
-  },
-);
+});
 
 test("{input} and {dump} are replaced, whatever the temporary folder's name", async () => {
   const TMPDIR = join(folder, "R&D, a;b");
@@ -431,10 +428,9 @@ test("a gateway's HTML page isn't mistaken for an input file", async () => {
   expect([code, stderr]).toEqual([1, expect.stringContaining("HTTP 200 with text/html")]);
 });
 
-test("an old script that supports only flags can't pass a lab with input files", async () => {
-  const url = `${oracle.url}/v1/labs/suite/suites/published?format=`;
-  expect((await fetch(`${url}text`)).ok).toBe(false);
-  expect(await (await fetch(`${url}job`)).text()).toMatch(/^total 4\n((accept|reject) .*\n){4}$/);
+test("a lab with input files can't be listed as flags", async () => {
+  const url = `${oracle.url}/v1/labs/suite/suites/published?format=text`;
+  expect((await fetch(url)).status).toBe(400);
 });
 
 test("exam fetches inputs from an oracle, which keeps other files private", async () => {

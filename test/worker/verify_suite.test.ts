@@ -64,9 +64,11 @@ test.each<[Record<string, string>, string]>([
   [{ Z: ZERO }, 'no case "Z"'],
   [{ A: ZERO, "kv/A": A.sha256 }, "kv/A appears twice"],
   [{ "A:exit": "no" }, "A:exit"],
-  [{ ":program": "p", ":starts": "0.hash\0" }, ":starts is truncated"],
+  [{ ":program": "p", ":protocol": "2", ":starts": "0.hash\0" }, ":starts is truncated"],
   [{ ":program": "p", ":protocol": "99" }, "update the oracle"],
-  [{ ":program": "p", ":notes": "suite older" }, "the suite changed"],
+  [{ ":program": "p", ":protocol": "1" }, "download /post_dumps.sh again"],
+  [{ ":program": "p" }, "download /post_dumps.sh again"],
+  [{ ":program": "p", ":protocol": "2", ":notes": "suite older" }, "the suite changed"],
 ])("a suite with the parts %j is rejected", async (parts, words) => {
   const problem = await (await postSuite(Object.entries(parts))).json<ProblemBody>();
   expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });

@@ -11,7 +11,7 @@ import type { FormPart } from "./multipart.ts";
  * compatible. See docs/reference/job.md.
  */
 
-/** The newest version of the curl job's protocol. A script that sends no version uses 1. */
+/** The version of the curl job's protocol. */
 const PROTOCOL = 2;
 
 const DECODER = new TextDecoder();
@@ -32,7 +32,7 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
     files.delete(name);
     return bytes;
   };
-  const protocol = readProtocol(DECODER.decode(take("protocol")) || "1");
+  requireProtocol(Number(DECODER.decode(take("protocol"))));
   const program = DECODER.decode(take("program"));
   if (program.length > LIMITS.job_command)
     refuse(`PROGRAM has more than ${LIMITS.job_command} characters`);
@@ -49,25 +49,15 @@ export async function readJobForm(parts: readonly FormPart[]): Promise<PostedRes
     };
     executions.set(name, { code: 0, stderr: "", output });
   }
-  return {
-    program,
-    executions,
-    files,
-    notes,
-    isPart,
-    postsParts: protocol >= 2,
-    replacesInArguments: protocol >= 2,
-  };
+  return { program, executions, files, notes, isPart };
 }
 
-function readProtocol(text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text))
-    refuse(":protocol is not a version; download /post_dumps.sh again");
-  if (Number(text) > PROTOCOL)
+function requireProtocol(version: number): void {
+  if (version > PROTOCOL)
     refuse(
-      `the script uses protocol ${text}, but the oracle supports up to ${PROTOCOL}; update the oracle`,
+      `the script uses protocol ${version}, but the oracle supports only ${PROTOCOL}; update the oracle`,
     );
-  return Number(text);
+  if (version !== PROTOCOL) refuse(`:protocol must be ${PROTOCOL}; download /post_dumps.sh again`);
 }
 
 function readExecutions(bytes: Uint8Array, sums: Uint8Array): Map<string, PostedExecution> {

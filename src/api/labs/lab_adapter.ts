@@ -3,7 +3,6 @@ import type { VerifyOptions } from "../../engine/verify_options.ts";
 import type { AnyLab, ReferenceDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
@@ -37,13 +36,6 @@ export interface LabAdapter {
   scenario(id: string): Promise<ScenarioDocument>;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
-  /**
-   * Every case of an input-file lab. This includes invalid inputs that the program must reject,
-   * which have no dump and so aren't scenarios.
-   */
-  readonly inputs?: readonly RecordedCase[];
-  /** The number of input files that the lab excludes. */
-  readonly leftOut?: number;
   /** True if the lab stores only hashes, in which case programs aren't asked for dumps. */
   readonly printsHash?: boolean;
   /** The command-line flags that make a program run the given suite scenario. */

@@ -109,7 +109,6 @@ export async function adaptRecordedLab(
       summary: findOrThrow(recordedSuites(lab), name, "suite", `${id} has no suite`),
       scenarios: await allScenarios(lab),
     }),
-    ...(lab.hasInputs && { inputs: lab.cases, leftOut: lab.leftOut }),
     printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => [...new Set(["scenario", "after", ...parameterNames(lab)])],

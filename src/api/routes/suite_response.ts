@@ -28,7 +28,7 @@ import { findSuite } from "../labs/documents.ts";
 import { notesOnReplacement } from "../labs/replaced_lab.ts";
 import type { ParsedRequest } from "./endpoint.ts";
 import { examResponse } from "./report_response.ts";
-import { renderInstructions, requireNoPlaceholder } from "./suite_job.ts";
+import { renderInstructions } from "./suite_job.ts";
 import type { SUITE_QUERY } from "./suite_schema.ts";
 
 type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
@@ -75,7 +75,6 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
             lab.printsHash === true ||
             lab.recorded?.cases.some((testCase) => testCase.mayPrintHash) === true,
         });
-  if (results.program !== null && !results.replacesInArguments) requireNoPlaceholder(lab);
 
   const isBudgetSmall = hasSmallBudget(runContext);
   const readsFiles = lab.simulation === null;

@@ -1,6 +1,5 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
-import { choice } from "../../labs/parts/parameter_types.ts";
 import { formatSuiteTable } from "../../report/suite_table.ts";
 import { varyHeader } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
@@ -45,12 +44,9 @@ export const getSuite = defineEndpoint({
   summary: "Get a suite",
   description:
     "The `text` format has one line per scenario, with four tab-separated columns: the program's flags, the dump size, the hash and " +
-    "the scenario id. It isn't available for labs with input files. The request fails if any case in the suite hasn't been recorded.\n\n" +
-    "The `job` format supports older copies of `post_dumps.sh`. It has a `total N` line, followed by one `case ID :WORD " +
-    ":WORD …` line per scenario, with the program's arguments escaped for `printf %b`. For labs with input files, " +
-    "each of those lines is `accept` or `reject` followed by `ID :NAME :INPUT_PATH :FILE_NAME`. Ignore any other lines.",
+    "the scenario id. It isn't available for labs with input files. The request fails if any case in the suite hasn't been recorded.",
   query: {
-    format: { ...formatParameter(JSON_OR_TEXT), type: choice("json", "text", "job") },
+    format: formatParameter(JSON_OR_TEXT),
     digests: {
       type: SWITCH,
       description:
@@ -65,18 +61,14 @@ export const getSuite = defineEndpoint({
     const { format } = query;
     // Reject the text format for input-file labs: a job that reads only flags would run the program
     // without its input, and skip the invalid inputs.
-    if (format === "text" && lab.inputs !== undefined) {
-      const detail = `the cases of ${lab.id} are input files, which this format can't list; update post_dumps.sh, or use format=json`;
+    if (format === "text" && lab.recorded?.hasInputs) {
+      const detail = `the cases of ${lab.id} are input files, which this format can't list; use format=json`;
       throw new Problem("invalid-parameters", [{ parameter: "format", detail }]);
     }
     const headers = varyHeader(c);
     return lab.withCaching([summary.id, format], async () => {
       if (format === "json")
         return jsonResponse({ lab: lab.id, ...summary, scenarios }, 200, headers);
-      if (format === "job") {
-        const { renderJob } = await import("./suite_job.ts");
-        return textResponse(renderJob(lab, summary.scenarios), 200, headers);
-      }
       const rows = scenarios.map((scenario) => ({ ...scenario, flags: lab.flagsOf(scenario.id) }));
       return textResponse(formatSuiteTable(rows, query.digests === true), 200, headers);
     });

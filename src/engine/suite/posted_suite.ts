@@ -45,12 +45,8 @@ export interface PostedResults {
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** State from earlier responses, which the job sends back. */
   readonly notes: ReadonlyMap<string, string>;
-  /** Whether the job supports partial posts: a batch of outputs without its other results. */
-  readonly postsParts?: boolean;
-  /** Whether this is a partial post. The response has a note on each output, and no verdict. */
+  /** Whether the job posted only a batch of outputs. It gets a note on each, and no verdict. */
   readonly isPart?: boolean;
-  /** Whether the job replaces `{dump}` in arguments too, not only in its command. */
-  readonly replacesInArguments?: boolean;
 }
 
 /** The job must carry out these instructions before its next request. */
@@ -248,13 +244,8 @@ export class PostedSuite {
       throw new Problem("work-limit-exceeded", [{ detail }]);
     }
     this.isPending = true;
-    const { executions, files, postsParts } = this.results;
-    const size = executions.get(request.name)?.output?.size ?? null;
-    if (size === null || size > LIMITS.recorded_body_bytes) return PENDING;
-    if (postsParts) this.addToPart(request.name, size);
-    // If this request needed uploads, the next likely does too, so request this output now.
-    else if (files.size > 0 && this.instructions.sends.size < this.maxComparisons)
-      this.requestBytes(request);
+    const size = this.find(request.name)?.output?.size ?? null;
+    if (size !== null && size <= LIMITS.recorded_body_bytes) this.addToPart(request.name, size);
     return PENDING;
   }
 

@@ -89,14 +89,10 @@ test("the curl job passes {dump} literally in a lab recorded by 0.8.0", async ()
   const { lab, program, wrong } = storedLab(SAVING, 'printf "new $1"', "new {dump}");
   const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
   try {
-    for (const path of [
-      "conformance/examples/post_dumps.sh",
-      "fixtures/released/post_dumps_0.8.sh",
-    ]) {
-      for (const [code, PROGRAM] of [program, wrong].entries()) {
-        const env = { ORACLE: oracle.url, LAB: "suite", PROGRAM, SUITE: "published" };
-        expect(await run("bash", [join(ROOT, path)], { env })).toMatchObject({ code });
-      }
+    const job = join(ROOT, "conformance/examples/post_dumps.sh");
+    for (const [code, PROGRAM] of [program, wrong].entries()) {
+      const env = { ORACLE: oracle.url, LAB: "suite", PROGRAM, SUITE: "published" };
+      expect(await run("bash", [job], { env })).toMatchObject({ code });
     }
   } finally {
     await oracle.stop();

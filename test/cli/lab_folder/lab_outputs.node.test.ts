@@ -57,17 +57,16 @@ afterAll(() => oracle.stop());
 function job(
   LAB: string,
   PROGRAM: string,
-  path = "conformance/examples/post_dumps.sh",
   ...reports: string[]
 ) {
-  return run("bash", [join(ROOT, path), ...reports], {
+  return run("bash", [join(ROOT, "conformance/examples/post_dumps.sh"), ...reports], {
     env: { ORACLE: oracle.url, LAB, PROGRAM, SUITE: "published" },
   });
 }
 
 async function examOfJob(lab: string, program: string) {
   const file = join(temporaryFolder(), "exam.json");
-  await job(lab, program, undefined, `json=${file}`);
+  await job(lab, program, `json=${file}`);
   return examSchema.parse(JSON.parse(readFileSync(file, "utf8")));
 }
 
@@ -136,17 +135,6 @@ test("a program that rejects --dump gets advice on lab.yaml's output setting", a
   expect(JSON.parse(stdout).notes).toEqual([OUTPUT_ADVICE]);
   expect((await examOfJob("table", program)).notes).toEqual([OUTPUT_ADVICE]);
 });
-
-test.each(["post_dumps.sh", "post_dumps_0.8.sh"])(
-  "the released %s is refused only for {dump}",
-  async (name) => {
-    const path = `fixtures/released/${name}`;
-    const { code, stdout, stderr } = await job("saving", programOf("file", "new"), path);
-    expect([code, stdout + stderr]).toEqual([1, expect.stringContaining("/post_dumps.sh again")]);
-    expect((await job("unasked", programOf("bytes", "new"), path)).code).toBe(0);
-    expect((await job("unasked", programOf("bytes", "old"), path)).code).toBe(1);
-  },
-);
 
 test("the curl job suggests the custom lab that replaces a built-in one", async () => {
   expect((await job("zab", "false")).stdout).toContain("LAB=myzab");

@@ -78,8 +78,6 @@ test("a served lab passes no client while an input is missing", {
     { code: 1, stdout },
     { code: 2, stdout },
   ]);
-  const oldJob = await fetch(`${oracle.url}/v1/labs/suite/suites/published?format=job`);
-  expect([oldJob.ok, await oldJob.text()]).toEqual([false, expect.stringContaining(REMEDY)]);
 
   write(lab, "t/b.in", "b");
   expect(await examine()).toMatchObject([{ code: 0 }, { code: 0 }]);

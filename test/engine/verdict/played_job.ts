@@ -12,6 +12,10 @@ export function postedExecution({ code = 0, stdout = "", stderr = "", standsFor 
   };
 }
 
+function pick<T>(all: Map<string, T>, names: readonly string[]) {
+  return new Map(names.map((name) => [name, all.get(name)]));
+}
+
 /**
  * Follows the instructions from `examine` as the curl job does, but calls `program` instead of
  * starting a process.
@@ -33,7 +37,21 @@ export async function playJob(program: (flags: string) => Answer | Promise<Answe
       if (answer.code === 124) break;
     }
     for (const [name, word] of posted.instructions.notes) notes.set(name, word);
-    files = new Map([...posted.instructions.sends].map((name) => [name, outputs.get(name)]));
+    for (const names of posted.instructions.parts) {
+      const part = new PostedSuite(
+        {
+          program: "program",
+          executions: pick(executions, names),
+          files: pick(outputs, names),
+          notes: new Map(),
+          isPart: true,
+        },
+        true,
+      );
+      await examine(part);
+      for (const [name, word] of part.instructions.notes) notes.set(name, word);
+    }
+    files = pick(outputs, [...posted.instructions.sends]);
   }
   throw new Error("the job doesn't end");
 }
