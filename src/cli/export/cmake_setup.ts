@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileWord } from "../../base/text/shell_word.ts";
 import { isFile } from "../files.ts";
@@ -10,7 +9,7 @@ import {
 } from "./project_files.ts";
 import { type TestSetup, unusedName } from "./test_language.ts";
 
-/** The macro that enables the C++ test. Tests exported by Assay 0.11.0 or earlier don't need it. */
+/** The macro that enables the C++ test. */
 export const MAIN_MACRO = "ASSAY_MAIN";
 
 const NEW_PROJECT = ["cmake_minimum_required(VERSION 3.20)", "project(conformance CXX)"];
@@ -70,7 +69,6 @@ export function cmakeSetup(
 
 /** Finds the target that already builds the test, if any. */
 function ownerOf(path: string, files: readonly ProjectFile[]) {
-  const needsMacro = !isFile(path) || readFileSync(path, "utf8").includes(MAIN_MACRO);
   const hasMacro = (target: string) =>
     files
       .flatMap((file) => argumentsOf(file, "target_compile_definitions"))
@@ -86,7 +84,7 @@ function ownerOf(path: string, files: readonly ProjectFile[]) {
     .flatMap((file) =>
       argumentsOf(file, "add_executable")
         .filter((words) => hasPath(file, words, path))
-        .map(([target = ""]) => ({ file, target, lacksMacro: needsMacro && !hasMacro(target) })),
+        .map(([target = ""]) => ({ file, target, lacksMacro: !hasMacro(target) })),
     )
     .find(({ target, lacksMacro }) => !lacksMacro || isExported(target));
 }

@@ -24,7 +24,6 @@ export async function watchedFileRows(
   // Inputs that come from a list file need no patterns: adding one changes that file's checksum.
   if (patterns === null || patterns.list !== null) return rows;
   const searched = searchedPatterns(patterns);
-  // Include macOS metadata files, which tests from older versions would otherwise report as new.
   const watchedPaths = new Set([table, ...(files.list?.(searched).paths ?? [])]);
   const unused = [...watchedPaths].filter((path) => !checked.has(path) && !/[\t\r\n]/.test(path));
   return [

@@ -126,8 +126,6 @@ test.for(LANGUAGES)(
     }
     const table = readFileSync(join(lab, "golden/offsets.tsv"), "latin1");
     expect(table).toContain("note\tlab.yaml leaves out 1 case\n");
-    // Tests from older versions need a row for every match.
-    expect(table).toContain("unused\t._a.in\n");
     for (const cut of [
       table.slice(0, table.lastIndexOf("case\t") + 6),
       table.replace(/^case\tc\t.*\n/m, ""),

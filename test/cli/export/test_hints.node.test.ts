@@ -122,7 +122,7 @@ async function expectHints(compiler: Compiler): Promise<void> {
 }
 
 async function expectReleasedTestToWork(compiler: Compiler): Promise<void> {
-  const source = join(ROOT, "fixtures/released/exported_0.10", compiler.file);
+  const source = join(ROOT, "fixtures/released", compiler.file);
   const { runWith } = await builtTest(compiler, source);
   expect((await runWith({})).passes).toBe(true);
   expect(await runWith({ own: flip(EPOCH) })).toMatchObject({ passes: false, hint: PROTOCOL });
@@ -138,7 +138,7 @@ test.for([GO, cpp("-DASSAY_MAIN"), rust(2021), rust(2024)])(
 
 test("a released test in Rust reads a new table", () => expectReleasedTestToWork(rust(2021)));
 
-test.for([GO, cpp()])(
+test.for([GO, cpp("-DASSAY_MAIN")])(
   "a released test in $language reads a new table",
   { tags: "deep" },
   expectReleasedTestToWork,

@@ -267,28 +267,16 @@ test("a C++ test without its macro has no main, and the compiler says so", async
   });
 });
 
-test.for([
-  { target: "assay_test", isReleased: true, defined: [] },
-  { target: "assay_test", isReleased: false, defined: ["assay_test"] },
-  { target: "unit", isReleased: true, defined: [] },
-  { target: "unit", isReleased: false, defined: ["assay_test"] },
-])(
-  "ASSAY_MAIN is defined only for the test's own CMake target: %j",
-  async ({ target, isReleased, defined }) => {
+test.for(["assay_test", "unit"])(
+"ASSAY_MAIN is defined only for the test's own CMake target: %s",
+async (target) => {
     const cwd = temporaryFolder();
     const file = "tests/assay_test.cpp";
     const lines = `enable_testing()\nadd_executable(${target} ${file})\nadd_test(NAME all COMMAND ${target})\n`;
     append(cwd, { "CMakeLists.txt": CMAKE + lines });
-    if (isReleased) {
-      const source = readFileSync(
-        join(ROOT, "fixtures/released/exported_0.10/assay_test.cpp"),
-        "utf8",
-      );
-      append(cwd, { [file]: source.replace('"lab"', JSON.stringify(relative(cwd, lab))) });
-    }
     const { added, stdout } = await exportTest(cwd, "cpp", "tests");
-    expect(stdout.match(/(?<=definitions\()\w+/g) ?? []).toEqual(defined);
-    expect(stdout.includes("add_executable")).toBe(target === "unit" && !isReleased);
+    expect(stdout.match(/(?<=definitions\()\w+/g) ?? []).toEqual(["assay_test"]);
+    expect(stdout.includes("add_executable")).toBe(target === "unit");
     append(cwd, added);
     expect((await exportTest(cwd, "cpp", "tests")).added).toEqual({});
   },
