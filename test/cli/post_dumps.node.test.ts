@@ -201,17 +201,17 @@ test("digests may have CR LF line endings, as in an exam", { tags: "deep" }, asy
 });
 
 test("the last release's copy of the script still works", async () => {
-    const codeOf = async (LAB: string, PROGRAM: string) => {
-      const env = { ORACLE: oracle.url, LAB, PROGRAM };
-      return (await run("bash", [join(ROOT, "fixtures/released/post_dumps.sh")], { env })).code;
-    };
-    expect([
-      await codeOf("zab", RIGHT),
-      await codeOf("odd", ECHO),
-      await codeOf("suite", COPIER),
-      await codeOf("many", "cat"),
-      await codeOf("zab", WRONG),
-    ]).toEqual([0, 0, 0, 0, 1]);
+  const codeOf = async (LAB: string, PROGRAM: string) => {
+    const env = { ORACLE: oracle.url, LAB, PROGRAM };
+    return (await run("bash", [join(ROOT, "fixtures/released/post_dumps.sh")], { env })).code;
+  };
+  expect([
+    await codeOf("zab", RIGHT),
+    await codeOf("odd", ECHO),
+    await codeOf("suite", COPIER),
+    await codeOf("many", "cat"),
+    await codeOf("zab", WRONG),
+  ]).toEqual([0, 0, 0, 0, 1]);
 });
 
 test("{input} and {dump} are replaced, whatever the temporary folder's name", async () => {

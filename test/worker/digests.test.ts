@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { LABS } from "../../src/labs/index.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { testRows } from "../support/deep.ts";
 import { publishedDigests } from "../support/published_digests.ts";

@@ -5,10 +5,7 @@ import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
-import {
-  type Suite,
-  type SuiteScenario,
-} from "../../labs/parts/suite.ts";
+import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
 import { suiteSha256, type Versions } from "../../labs/version.ts";
 import { mutationScoreSchema } from "../../report/exam/exam.ts";
 import {
@@ -154,7 +151,12 @@ export const labSummarySchema = z
 export const suiteSummarySchema = z
   .strictObject({
     id: z.string(),
-    alias_of: z.string().optional().describe("Present if this is a second id for another suite. An exported lab also accepts the id of the suite it came from"),
+    alias_of: z
+      .string()
+      .optional()
+      .describe(
+        "Present if this is a second id for another suite. An exported lab also accepts the id of the suite it came from",
+      ),
     version: z.string(),
     title: z.string(),
     sha256: z.string().describe("SHA-256 of the suite: its scenarios and hashes"),
@@ -285,13 +287,11 @@ export function labDocument(lab: Lab, versions: Versions): LabDocument {
       example: parameter.example,
     })),
     scenarios: lab.scenarios.map((scenario) => scenarioDocument(lab, scenario)),
-    suites: lab.suites.map(
-      ({ id, title }) => ({
-        id,
-        title,
-        href: `/v1/labs/${lab.id}/suites/${id}`,
-      }),
-    ),
+    suites: lab.suites.map(({ id, title }) => ({
+      id,
+      title,
+      href: `/v1/labs/${lab.id}/suites/${id}`,
+    })),
     layout: layoutTable(lab),
     scope: {
       row_name: lab.scope.row_name,

@@ -151,7 +151,8 @@ function responseHeaders(headers: Readonly<Record<string, string>>): Json {
 
 function queryParameters(endpoint: Endpoint, lab: DescribedLab | null): Json[] {
   const endpointParameters = Object.entries(endpoint.query).map(([name, { type, description }]) =>
- optional(name, "query", `${description}. Expected: ${type.expected}.`, textSchema(type)));
+    optional(name, "query", `${description}. Expected: ${type.expected}.`, textSchema(type)),
+  );
   if (endpoint.takes === "nothing" || endpoint.takes === "lab") return endpointParameters;
   const step = describeAfter(lab?.step_name ?? "step");
   const after = optional(AFTER, "query", step, textSchema(u32()));

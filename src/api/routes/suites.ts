@@ -26,7 +26,8 @@ export const listSuites = defineEndpoint({
   path: "/v1/labs/:lab/suites",
   operationId: "listSuites",
   summary: "List a lab's suites",
-  description: "A suite is a set of scenarios that run together. The `published` suite is listed first.",
+  description:
+    "A suite is a set of scenarios that run together. The `published` suite is listed first.",
   query: {},
   takes: "lab",
   isForAnyLab: true,

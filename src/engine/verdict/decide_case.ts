@@ -44,11 +44,6 @@ export interface ProgramTraits extends FlagSettings {
   /** An output that is supported in one case is required in all, or some would go unchecked. */
   readonly capabilities: Capabilities;
   /**
-   * Whether --dump worked only in cases with a wrong hash. Those cases fail anyway, and reporting a
-   * missing dump for all the others would bury them.
-   */
-  readonly dumpsOnlyFailures?: boolean;
-  /**
    * Required scenario flags that change none of the program's hashes. Only needed when there is no
    * expected hash to reveal that.
    */
@@ -81,13 +76,7 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
   const state = hash ?? dump;
   if (state === undefined) return decideWithoutState(outputs, capabilities);
 
-  const mayDecline = (name: OutputName) =>
-    lacks(capabilities, name) ||
-    isExcused(outputs[name]) ||
-    (name === "dump" &&
-      isDeclined(outputs.dump) &&
-      traits.dumpsOnlyFailures &&
-      !traits.required.includes(name));
+  const mayDecline = (name: OutputName) => lacks(capabilities, name) || isExcused(outputs[name]);
   const failedOutputName = OUTPUT_NAMES.find(
     (name) => failureIn(outputs, name) !== null && (name === outputs.required || !mayDecline(name)),
   );

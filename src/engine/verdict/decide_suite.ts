@@ -111,14 +111,8 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
   for (const name of OUTPUT_NAMES) if (givenOutput(outputs, name)) compared[name]++;
   const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
   const isSame = tally.states === 0 || state?.sha256 === tally.onlyState?.sha256;
-  const { dump } = outputs;
-  const dumpsOnlyFailures =
-    tally.dumpsOnlyFailures !== false &&
-    dump?.kind === "given" &&
-    givenOutput(outputs, "hash")?.isExpected === false;
   return {
     ...tally,
-    ...(dump && !isDeclined(dump) && { dumpsOnlyFailures }),
     compared,
     capabilities: updateCapabilities(tally.capabilities, outputs),
     refusals: addRefusal(tally.refusals, outputs),

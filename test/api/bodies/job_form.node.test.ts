@@ -11,7 +11,12 @@ const HASH = "ab".repeat(32);
 /** Posts a successful run for each name, and returns the outputs that the oracle finds for them. */
 async function outputsIn(names: readonly string[], sums: string) {
   const starts = names.map((name) => [name, "0", "", "", ""].join("\0")).join("");
-  const parts = Object.entries({ ":protocol": "2", ":program": "P", ":starts": starts, ":sums": sums });
+  const parts = Object.entries({
+    ":protocol": "2",
+    ":program": "P",
+    ":starts": starts,
+    ":sums": sums,
+  });
   const { executions } = await readJobForm(
     parts.map(([name, text]) => ({ name, filename: null, bytes: Buffer.from(text) })),
   );

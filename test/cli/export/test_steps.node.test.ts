@@ -1,9 +1,9 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { dirname, join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { build, PORTS, type Port, programOf } from "../../../scripts/exam/ports.ts";
 import { TEST_PROJECTS, type TestProject } from "../../../scripts/exam/test_projects.ts";
-import { ROOT, run, runCli, temporaryFolder, write } from "../support.ts";
+import { run, runCli, temporaryFolder, write } from "../support.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -268,8 +268,8 @@ test("a C++ test without its macro has no main, and the compiler says so", async
 });
 
 test.for(["assay_test", "unit"])(
-"ASSAY_MAIN is defined only for the test's own CMake target: %s",
-async (target) => {
+  "ASSAY_MAIN is defined only for the test's own CMake target: %s",
+  async (target) => {
     const cwd = temporaryFolder();
     const file = "tests/assay_test.cpp";
     const lines = `enable_testing()\nadd_executable(${target} ${file})\nadd_test(NAME all COMMAND ${target})\n`;

@@ -54,11 +54,7 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-function job(
-  LAB: string,
-  PROGRAM: string,
-  ...reports: string[]
-) {
+function job(LAB: string, PROGRAM: string, ...reports: string[]) {
   return run("bash", [join(ROOT, "conformance/examples/post_dumps.sh"), ...reports], {
     env: { ORACLE: oracle.url, LAB, PROGRAM, SUITE: "published" },
   });

@@ -107,20 +107,6 @@ test.each([
 });
 
 test.each([
-  ["a declined dump", { dump: DECLINED }, [], "passed"],
-  ["a declined dump that is required", { dump: DECLINED }, ["dump"], "trouble dump refused"],
-  ["a crash with --dump", { dump: CRASHED }, [], "trouble dump crashed"],
-  ["declined digests", { dump: DECLINED, digests: DECLINED }, [], "trouble digests refused"],
-])(
-  "dumping only in failed cases excuses only a declined dump: %s",
-  (_, outputs, required, verdict) => {
-    const capabilities = { dump: "offered", digests: "offered" };
-    const traits = { capabilities, dumpsOnlyFailures: true, required };
-    expect(decide({ ...ALL_RIGHT, ...outputs }, traits)).toBe(verdict);
-  },
-);
-
-test.each([
   [["outage"], ["outage"], "failed hash"],
   [["partition", "outage"], ["outage"], "failed hash"],
   [["partition"], ["outage"], "passed"],
