@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { REQUEST_SCHEMAS, type RequestSchemaId } from "../../src/report/request_schemas.ts";
 
 /** Lists the fields of a JSON body or form, with the types that its schema declares. */
 
@@ -16,8 +17,10 @@ export interface Field {
  * A field that appears in several schemas is listed once, with all its types and its first
  * description.
  */
-export function listFields(schemas: readonly z.ZodType[]): Field[] {
-  const fields = schemas.flatMap((schema) => collectFields(schema, ""));
+export function listFields(schemas: readonly (z.ZodType | RequestSchemaId)[]): Field[] {
+  const fields = schemas.flatMap((schema) =>
+    collectFields(typeof schema === "string" ? REQUEST_SCHEMAS[schema] : schema, ""),
+  );
   return [...Map.groupBy(fields, ({ name }) => name)].map(([name, variants]) => ({
     name,
     types: [...new Set(variants.flatMap(({ types }) => types))],
@@ -26,15 +29,12 @@ export function listFields(schemas: readonly z.ZodType[]): Field[] {
 }
 
 function collectFields(schema: z.core.$ZodType, path: string): Field[] {
-  if (schema instanceof z.ZodOptional || schema instanceof z.ZodNullable) {
-    return collectFields(schema.unwrap(), path);
-  }
-  if (schema instanceof z.ZodArray) return collectFields(schema.element, `${path}[]`);
-  if (schema instanceof z.ZodUnion) {
-    return schema.options.flatMap((option) => collectFields(option, path));
-  }
-  if (!(schema instanceof z.ZodObject)) return [];
-  return Object.entries<z.ZodType>(schema.shape).flatMap(([key, field]) => {
+  const { def } = (schema as z.core.$ZodTypes)._zod;
+  if (def.type === "optional" || def.type === "nullable") return collectFields(def.innerType, path);
+  if (def.type === "array") return collectFields(def.element, `${path}[]`);
+  if (def.type === "union") return def.options.flatMap((option) => collectFields(option, path));
+  if (def.type !== "object") return [];
+  return Object.entries(def.shape).flatMap(([key, field]) => {
     const name = path === "" ? key : `${path}.${key}`;
     // With an empty registry, named schemas are inlined instead of becoming references.
     const types = listTypes(z.toJSONSchema(field, { io: "input", metadata: z.registry() }));
@@ -43,9 +43,10 @@ function collectFields(schema: z.core.$ZodType, path: string): Field[] {
 }
 
 function findDescription(schema: z.core.$ZodType): string {
-  const isWrapper = schema instanceof z.ZodOptional || schema instanceof z.ZodNullable;
+  const { def } = (schema as z.core.$ZodTypes)._zod;
+  const isWrapper = def.type === "optional" || def.type === "nullable";
   return (
-    z.globalRegistry.get(schema)?.description ?? (isWrapper ? findDescription(schema.unwrap()) : "")
+    z.globalRegistry.get(schema)?.description ?? (isWrapper ? findDescription(def.innerType) : "")
   );
 }
 

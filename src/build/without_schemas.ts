@@ -1,9 +1,9 @@
 import type { Plugin } from "vite";
 
 /**
- * Stubs out the schema library, which would be a third of the Worker and of the web UI. Schemas are
- * only needed for the OpenAPI document, which is built separately. Declaring a schema does nothing;
- * using one throws an error.
+ * Stubs out "zod", which would be a third of the Worker's startup code and of the web UI. Its
+ * schemas are only needed for the OpenAPI document, which is built separately. Declaring one does
+ * nothing; using one throws an error. Request schemas import "zod/mini", which is left alone.
  */
 export const WITHOUT_SCHEMAS: Plugin = {
   name: "without-schemas",

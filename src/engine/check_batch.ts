@@ -6,7 +6,8 @@ import { sha256Hex, textSha256 } from "../base/sha256.ts";
 import { computeDigests } from "../labs/digests/digests.ts";
 import { simulateInSlices } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
-import type { HashedCase, OutputVerdicts } from "../report/verdicts_schema.ts";
+import type { HashedCase } from "../report/request_schemas.ts";
+import type { OutputVerdicts } from "../report/verdicts_schema.ts";
 import { loadAutoSuite } from "./auto_suite.ts";
 
 export interface BatchCase extends Omit<HashedCase, "scenario" | "parameters"> {

@@ -1,36 +1,5 @@
 import * as z from "zod";
-import { LIMITS } from "../base/limits.ts";
-import { sentHashSchema, versionsSchema } from "./schema.ts";
-
-const hashOf = (what: string) => sentHashSchema.nullable().default(null).describe(what);
-
-export const verdictsRequestSchema = z
-  .strictObject({
-    cases: z
-      .array(
-        z.strictObject({
-          scenario: z
-            .string()
-            .nullable()
-            .default(null)
-            .describe("A scenario id, as an alternative to `parameters`"),
-          parameters: z
-            .record(z.string(), z.union([z.string(), z.int()]))
-            .default({})
-            .describe(
-              "The scenario's parameters, with the same names and values as in a query string",
-            ),
-          hash: hashOf("The hash that the program printed"),
-          dump: hashOf("The SHA-256 of the --dump output"),
-          digests: hashOf("The SHA-256 of the complete --digests output"),
-        }),
-      )
-      .max(LIMITS.verdict_cases)
-      .describe("The scenarios to check, with their hashes"),
-  })
-  .meta({ id: "VerdictsRequest" });
-
-export type HashedCase = z.infer<typeof verdictsRequestSchema>["cases"][number];
+import { versionsSchema } from "./schema.ts";
 
 const verdict = z
   .enum(["match", "mismatch"])

@@ -1,15 +1,28 @@
+import type * as z from "zod/mini";
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { BodyPath, BodyShape, ValidationIssue } from "./json_shape.ts";
+import type { RequestBodies, RequestSchemaId } from "../../report/request_schemas.ts";
+
+type BodyPath = readonly PropertyKey[];
 
 /** Error messages truncate names to this length. */
 const MAX_NAME_LENGTH = 80;
 
+/** Parses a request body. Loads the schemas on demand, to keep Worker startup fast. */
+export async function parseJsonBody<Id extends RequestSchemaId>(
+  text: string,
+  id: Id,
+  expected: string,
+): Promise<RequestBodies[Id]> {
+  const { REQUEST_SCHEMAS } = await import("../../report/request_schemas.ts");
+  return parseJson(text, REQUEST_SCHEMAS[id], expected) as RequestBodies[Id];
+}
+
 /**
- * Parses JSON and checks its shape, which `expected` describes. Throws `invalid-body` with a
- * pointer to every error, including duplicate fields.
+ * Parses JSON and checks it against a schema, which `expected` describes. Throws `invalid-body`
+ * with a pointer to each error, including duplicate fields. Checking a large body stops early.
  */
-export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string): T {
+export function parseJson(text: string, schema: z.ZodMiniType, expected: string): unknown {
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -20,16 +33,18 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
   }
   const unclear = findAmbiguousMembers(text, expected);
   if (unclear.length > 0) throw new Problem("invalid-body", unclear);
-  const issues: ValidationIssue[] = [];
-  const read = shape(json, [], issues);
-  if (issues.length === 0) return read;
-  throw new Problem(
-    "invalid-body",
-    issues.map((issue) => ({
-      pointer: pointerTo(issue.path),
-      detail: `${describeIssue(json, issue)}; expected ${expected}`,
-    })),
-  );
+  const context: z.core.ParseContextInternal<z.core.$ZodIssue> = {
+    abortEarly: text.length > LIMITS.fully_checked_characters,
+  };
+  const { success, data, error } = schema.safeParse(json, context);
+  if (success) return data;
+  const items = error.issues.flatMap(closestIssues).map((issue) => ({
+    pointer: pointerTo(issue.path),
+    detail: `${describeIssue(json, issue)}; expected ${expected}`,
+  }));
+  // A value can fail twice, as a long string does in place of a list.
+  const distinct = items.filter(({ detail }, index) => detail !== items[index - 1]?.detail);
+  throw new Problem("invalid-body", distinct);
 }
 
 /** Builds a JSON pointer (RFC 6901), truncating long names to fit a log line. */
@@ -67,7 +82,10 @@ function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
     });
   };
   let isName = false;
-  for (const [token] of text.matchAll(TOKENS)) {
+  // A token's last character identifies it, and `test` is faster than building a match for each.
+  const tokens = new RegExp(TOKENS);
+  for (let start = 0; tokens.test(text); start = tokens.lastIndex) {
+    const token = text[tokens.lastIndex - 1];
     const level = open.at(-1);
     if (token === "{" || token === "[") {
       if (open.length === LIMITS.json_levels) {
@@ -84,7 +102,8 @@ function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
       else isName = true;
     } else if (isName && level !== undefined && level.names !== null) {
       isName = false;
-      const name = JSON.parse(token) as string;
+      const quoted = text.slice(start, tokens.lastIndex).trimStart();
+      const name: string = quoted.includes("\\") ? JSON.parse(quoted) : quoted.slice(1, -1);
       level.part = name;
       if (level.names.has(name)) refuse("appears twice");
       else if (name === "__proto__") refuse("is an unknown field");
@@ -94,19 +113,26 @@ function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
   return problems;
 }
 
-function describeIssue(json: unknown, { path, what }: ValidationIssue): string {
-  const name = nameOf(path);
-  if (what !== null && "unknown" in what) {
-    const keys = what.unknown.map((key) => JSON.stringify(key.slice(0, MAX_NAME_LENGTH)));
+/** Replaces a union's issue with those of the first alternative that has the fewest. */
+function closestIssues(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  if (issue.code !== "invalid_union") return [issue];
+  const [closest = []] = issue.errors.toSorted((a, b) => a.length - b.length);
+  return closest.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] }));
+}
+
+function describeIssue(json: unknown, issue: z.core.$ZodIssue): string {
+  const name = nameOf(issue.path);
+  if (issue.code === "unrecognized_keys") {
+    const keys = issue.keys.map((key) => JSON.stringify(key.slice(0, MAX_NAME_LENGTH)));
     return `${name} has unknown field${keys.length === 1 ? "" : "s"} ${keys.slice(0, 5).join(", ")}`;
   }
-  if (what !== null)
-    return `${name} has ${what.entries} entries, more than the limit of ${what.max}`;
-  const value = path.reduce<unknown>(
+  const value = issue.path.reduce<unknown>(
     (at, part) => (at as Record<PropertyKey, unknown>)[part],
     json,
   );
   if (value === undefined) return `${name} is missing`;
+  if (issue.code === "too_big" && Array.isArray(value))
+    return `${name} has ${value.length} entries, more than the limit of ${issue.maximum}`;
   // JSON.parse has rounded the number, so don't show it.
   if (Number.isInteger(value) && !Number.isSafeInteger(value)) {
     return `${name} is an integer beyond 2^53 - 1`;

@@ -15,18 +15,19 @@ import { type ApiRequest, type Arguments, type Tool, toolsOf } from "./tools.ts"
 
 /** The oracle that serves the tools. */
 export interface McpOracle {
+  readonly origin: string;
+  readonly builtInLabs: readonly LabIds[];
   readonly labs: readonly LabIds[];
-  readonly instructions: string;
   readonly callApi: (request: ApiRequest) => Promise<Response>;
 }
 
-/** `labs` are the built-in labs' ids. */
-export function buildInstructions(origin: string, labs: readonly string[]): string {
+function buildInstructions({ origin, builtInLabs }: McpOracle): string {
+  const ids = builtInLabs.map(({ id }) => id);
   return [
     "Assay is a conformance oracle: it runs a deterministic simulation to work out exactly which bytes a program's dump should contain.",
     describeFirstStep(origin, "call verify with a dump or its hash"),
     'list_labs describes the labs and their scenarios. Each finding states its certainty. Treat it as proven only if it says "proven".',
-    ...listSpecifications(origin, labs).map(({ title, url }) => `${title}: ${url}`),
+    ...listSpecifications(origin, ids).map(({ title, url }) => `${title}: ${url}`),
   ].join("\n");
 }
 
@@ -45,7 +46,7 @@ export async function handleMcp(request: Request, parsedBody: unknown, oracle: M
 function serverOf(oracle: McpOracle): Server {
   const tools = toolsOf(oracle.labs.map(({ id }) => id));
   const capabilities = { tools: { listChanged: false } };
-  const server = new Server(SERVER, { capabilities, instructions: oracle.instructions });
+  const server = new Server(SERVER, { capabilities, instructions: buildInstructions(oracle) });
   // A request that its own batch cancels would get no response, so the body would never end.
   server.removeNotificationHandler("notifications/cancelled");
   server.setRequestHandler("tools/list", () => ({

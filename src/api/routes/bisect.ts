@@ -5,13 +5,8 @@ import { isDigestsHeading, parseHashLine } from "../../labs/digests/digest_line.
 import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { choice, withArticle } from "../../labs/parts/parameter_types.ts";
-import {
-  bisectRequestSchema,
-  bisectResponseSchema,
-  renderBisectResponse,
-} from "../../report/runs/bisect_response.ts";
-import { parseJson } from "../bodies/json_body.ts";
-import { choiceOf, integer, listOf, objectShape, sentHash } from "../bodies/json_shape.ts";
+import { bisectResponseSchema, renderBisectResponse } from "../../report/runs/bisect_response.ts";
+import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
@@ -88,13 +83,6 @@ function knownLines(input: InputText): KnownLine[] {
 const EXPECTED =
   '{"digests": []}, or with known hashes {"digests": [{"step": 999, "sha256": "<64 hex digits>"}], "of": "dump"}';
 
-const known = objectShape({ step: integer(0), sha256: sentHash });
-/** {@link bisectRequestSchema} documents this shape. */
-export const bisectRequestShape = objectShape(
-  { digests: listOf(known, LIMITS.bisect_digests), of: choiceOf("dump", "digest") },
-  { of: "dump" },
-);
-
 export const bisectEndpoint = defineEndpoint({
   method: "POST",
   path: "/v1/labs/:lab/bisect",
@@ -119,7 +107,7 @@ export const bisectEndpoint = defineEndpoint({
       `Up to ${LIMITS.bisect_digests} hashes, either as \`TICK SHA256\` lines or as \`{"digests": ` +
       '[{"step": 999, "sha256": "…"}]}`. You can leave in the trailing `-` that `sha256sum` prints.',
     content: {
-      [JSON_TYPE]: { schema: bisectRequestSchema },
+      [JSON_TYPE]: { schema: "BisectRequest" },
       ...plain(FORM_TYPE, "application/octet-stream"),
       "text/plain": {
         example: "999 16af5aa6dbd5ce09b259755f3339d6cf23966ce115b0e30d9c2990487783047d\n",
@@ -146,7 +134,7 @@ export const bisectEndpoint = defineEndpoint({
     // Detect JSON by its brace too, because curl -d and fetch() default to other media types.
     const isJson = bodyType === JSON_TYPE || input.text.trimStart().startsWith("{");
     const { known, of } = isJson
-      ? readObject(scenario, input.text, query.of)
+      ? await readObject(scenario, input.text, query.of)
       : { known: readLines(scenario, input), of: query.of ?? "dump" };
     // Imported on demand to keep Worker startup fast.
     const { bisect: bisectStates } = await import("../../engine/bisect.ts");
@@ -158,15 +146,15 @@ export const bisectEndpoint = defineEndpoint({
 });
 
 /** Parses known hashes from JSON, whose `of` field says which kind they are. */
-function readObject(
+async function readObject(
   scenario: Scenario,
   text: string,
   kindInQuery: StateKind | undefined,
-): { known: KnownState[]; of: StateKind } {
+): Promise<{ known: KnownState[]; of: StateKind }> {
   if (kindInQuery !== undefined) {
     throw invalidQueryParameter("of", 'with a JSON body, put "of" in the body, not in the query');
   }
-  const { digests, of } = parseJson(text, bisectRequestShape, EXPECTED);
+  const { digests, of } = await parseJsonBody(text, "BisectRequest", EXPECTED);
   const known = knownStates(scenario, digests, (index, member) => ({
     pointer: `/digests/${index}/${member}`,
   }));

@@ -1,6 +1,7 @@
 import type * as z from "zod";
 import type { Lab } from "../../labs/lab.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
+import type { RequestSchemaId } from "../../report/request_schemas.ts";
 import type { Representations } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 
@@ -67,7 +68,8 @@ export function verdictResponses<Content extends object>(content: Content, verdi
  * have an example.
  */
 export type MediaContent =
-  { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) } | { readonly example: string | null };
+  | { readonly schema: z.ZodType | RequestSchemaId | ((lab: Lab) => z.ZodType) }
+  | { readonly example: string | null };
 
 /** Documents media types that have no schema or example. */
 export function plain(...mediaTypes: readonly string[]): Record<string, MediaContent> {

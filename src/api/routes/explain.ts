@@ -5,20 +5,9 @@ import { withoutFilledDefaults } from "../../labs/default_values.ts";
 import { tryScenario } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
-import {
-  explainRequestSchema,
-  explainResponseSchema,
-} from "../../report/explain/explain_schema.ts";
-import { parseJson } from "../bodies/json_body.ts";
-import {
-  choiceOf,
-  either,
-  listOf,
-  objectShape,
-  recordOf,
-  sentHash,
-  stringShape,
-} from "../bodies/json_shape.ts";
+import { explainResponseSchema } from "../../report/explain/explain_schema.ts";
+import type { SubmittedObservation } from "../../report/request_schemas.ts";
+import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
@@ -28,30 +17,6 @@ import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
   '{"observations": [{"scenario": "A", "sha256": "<64 hex digits>", "digests_sha256": …, "digests": […]}, …]}';
-
-const nothing = choiceOf(null);
-
-const observationShape = objectShape(
-  {
-    scenario: either(stringShape(), nothing),
-    parameters: recordOf(stringShape()),
-    sha256: either(sentHash, nothing),
-    digests_sha256: either(sentHash, nothing),
-    digests: either(listOf(sentHash, LIMITS.kept_lines), nothing),
-    events_sha256: either(sentHash, nothing),
-  },
-  { scenario: null, parameters: {}, digests_sha256: null, digests: null, events_sha256: null },
-);
-type SubmittedObservation = ReturnType<typeof observationShape>;
-
-/** {@link explainRequestSchema} documents this shape. */
-export const explainRequestShape = objectShape(
-  {
-    observations: listOf(observationShape, LIMITS.evidence_cases),
-    timer_fits: listOf(stringShape(), LIMITS.timer_fits),
-  },
-  { timer_fits: [] },
-);
 
 const FORMATS = [
   { name: "json", mediaType: JSON_TYPE },
@@ -72,7 +37,7 @@ export const explainEndpoint = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `All observations so far, as JSON. The limit is ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
-    content: { [JSON_TYPE]: { schema: explainRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
+    content: { [JSON_TYPE]: { schema: "ExplainRequest" }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,
   responses: {
@@ -85,7 +50,7 @@ export const explainEndpoint = defineEndpoint({
     const origin = originOf(c.req.url);
     const { text } = await readTextBody(c.req.raw, LIMITS.explain_body_bytes, runContext);
     await runContext.beforeParsing(text);
-    const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
+    const { observations, timer_fits } = await parseJsonBody(text, "ExplainRequest", EXPECTED);
     const parsed = await parseRunOutputs(lab, observations);
     checkTimerFits(lab, timer_fits);
     runContext.declareCost(Math.max(0, ...parsed.map(({ scenario }) => scenario.weight)));

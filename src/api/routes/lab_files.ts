@@ -3,8 +3,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { ParameterType } from "../../labs/parts/parameter_types.ts";
 import type { ServedLab } from "../../recorded/lab_files.ts";
-import { parseJson } from "../bodies/json_body.ts";
-import { listOf, objectShape, stringShape } from "../bodies/json_shape.ts";
+import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
@@ -47,16 +46,6 @@ export const getLabFile = defineEndpoint({
   },
 });
 
-/** {@link labFilesRequestSchema} documents this shape. */
-export const labFilesRequestShape = objectShape({
-  paths: listOf(stringShape(), LIMITS.batch_files),
-});
-export const labFilesRequestSchema = z
-  .strictObject({
-    paths: z.array(z.string()).max(LIMITS.batch_files).describe("The files to read"),
-  })
-  .meta({ id: "LabFilesRequest" });
-
 const labFilesSchema = z
   .strictObject({
     files: z
@@ -82,7 +71,7 @@ export const readLabFiles = defineEndpoint({
   takes: "nothing",
   requestBody: {
     description: `A JSON object with up to ${LIMITS.batch_files} paths, relative to the lab's folder.`,
-    content: { [JSON_TYPE]: { schema: labFilesRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
+    content: { [JSON_TYPE]: { schema: "LabFilesRequest" }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,
   responses: { 200: { description: "The files", content: json(labFilesSchema) } },
@@ -90,7 +79,7 @@ export const readLabFiles = defineEndpoint({
     const served = await findServedLab(c, lab);
     const body = await readTextBody(c.req.raw, LIMITS.batch_paths_bytes, runContext);
     const expected = '{"paths": ["golden/spring.bin", …]}';
-    const { paths } = parseJson(body.text, labFilesRequestShape, expected);
+    const { paths } = await parseJsonBody(body.text, "LabFilesRequest", expected);
     const { readSmallFiles } = await import("./serve_lab_files.ts");
     runContext.declareCost(LIMITS.batch_answer_bytes);
     await runContext.begin();

@@ -1,6 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { parseJson } from "../bodies/json_body.ts";
-import { anything, type BodyShape, listOf, recordOf } from "../bodies/json_shape.ts";
+import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { enforceRateLimit } from "../http/rate_limit.ts";
@@ -11,13 +10,6 @@ import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
   'a JSON-RPC 2.0 message, or an array of them: {"jsonrpc": "2.0", "id": 1, "method": "tools/list", "params": {}}';
-
-type Message = Record<string, unknown>;
-
-const MESSAGE = recordOf(anything);
-const BATCH = listOf(MESSAGE, LIMITS.mcp_batch_messages);
-const BODY: BodyShape<Message | Message[]> = (value, path, issues) =>
-  (Array.isArray(value) ? BATCH : MESSAGE)(value, path, issues);
 
 export const mcp = defineEndpoint({
   method: "POST",
@@ -53,7 +45,7 @@ export const mcp = defineEndpoint({
     requireOwnOrigin(c.req.header("Origin"), c.req.url);
     const origin = originOf(c.req.url);
     const { text } = await readTextBody(c.req.raw, LIMITS.mcp_body_bytes, runContext);
-    const messages = parseJson(text, BODY, EXPECTED);
+    const messages = await parseJsonBody(text, "McpMessages", EXPECTED);
     // Count each message toward the rate limit. The first was counted with the request.
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await enforceRateLimit(c);
     // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
@@ -61,11 +53,7 @@ export const mcp = defineEndpoint({
     const labs = [...registry, ...(await servedLabs(c))];
     const api = c.get("api");
     // Imported on demand to keep Worker startup fast.
-    const { buildInstructions, handleMcp } = await import("../mcp/server.ts");
-    const instructions = buildInstructions(
-      origin,
-      registry.map(({ id }) => id),
-    );
+    const { handleMcp } = await import("../mcp/server.ts");
     const callApi = async ({ path, type, body }: ApiRequest) => {
       const method = body === undefined ? "GET" : "POST";
       const headers = type === undefined ? {} : { "Content-Type": type };
@@ -75,7 +63,8 @@ export const mcp = defineEndpoint({
         c.env,
       );
     };
-    return handleMcp(c.req.raw, parseWithExactIntegers(text), { labs, instructions, callApi });
+    const oracle = { origin, builtInLabs: registry, labs, callApi };
+    return handleMcp(c.req.raw, parseWithExactIntegers(text), oracle);
   },
 });
 

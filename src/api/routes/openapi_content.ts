@@ -1,5 +1,6 @@
-import type * as z from "zod";
+import * as z from "zod";
 import type { Lab } from "../../labs/lab.ts";
+import { REQUEST_SCHEMAS } from "../../report/request_schemas.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import type { MediaContent } from "./declarations.ts";
 
@@ -41,6 +42,7 @@ export function contents(content: Readonly<Record<string, MediaContent>>, lab: L
 function mediaTypeObject(type: string, declared: MediaContent, lab: Lab | null): Json {
   if ("schema" in declared) {
     const { schema } = declared;
+    if (typeof schema === "string") return { schema: schemaOf(REQUEST_SCHEMAS[schema]) };
     return { schema: schemaOf(typeof schema === "function" ? schema(lab as Lab) : schema) };
   }
   const schema = type.startsWith("text/") ? TEXT : DEFAULT_SCHEMAS[type];
@@ -76,8 +78,8 @@ export function requestContents(
 }
 
 /** Returns a reference to the schema's component. Throws if the schema has no id. */
-export function schemaOf(schema: z.ZodType): Json {
-  const id = schema.meta()?.id;
+export function schemaOf(schema: z.core.$ZodType): Json {
+  const id = z.globalRegistry.get(schema)?.id;
   if (id === undefined) throw new Error("a response schema has no id");
   return { $ref: `${COMPONENTS}${id}` };
 }

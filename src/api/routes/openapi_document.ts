@@ -287,7 +287,7 @@ function referencesOf(json: Json): string[] {
 
 /**
  * Generates the OpenAPI document and trace schemas, by path. This happens at build time, so the
- * Worker needs no schema library.
+ * Worker needs no response schemas.
  */
 export async function builtDocuments(labs: Labs): Promise<ReadonlyMap<string, string>> {
   const described = await Promise.all(

@@ -1,8 +1,6 @@
-import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { parseJson } from "../bodies/json_body.ts";
-import { either, integer, recordOf, stringShape } from "../bodies/json_shape.ts";
+import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE, requireMediaType } from "../http/media_type.ts";
 import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
@@ -10,16 +8,10 @@ import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
 const EXPECTED =
   'scenario parameters as strings or integers (quote values above 2^53 - 1), such as {"seed": "42", …}';
 
-/** {@link scenarioBodySchema} documents this shape. */
-export const scenarioShape = recordOf(either(stringShape(), integer()));
-export const scenarioBodySchema = z
-  .record(z.string(), z.union([z.string(), z.int()]))
-  .meta({ id: "ScenarioSubmission" });
-
 const CONTENT = {
-  [FORM_TYPE]: { schema: scenarioBodySchema, is: "a form" },
-  [JSON_TYPE]: { schema: scenarioBodySchema, is: "an object of parameters" },
-};
+  [FORM_TYPE]: { schema: "ScenarioSubmission", is: "a form" },
+  [JSON_TYPE]: { schema: "ScenarioSubmission", is: "an object of parameters" },
+} as const;
 
 /**
  * Derives a GET endpoint's POST variant, for scenarios too long for a URL. The scenario goes in the
@@ -62,8 +54,8 @@ function withoutEtag({ headers = {}, ...response }: ResponseDoc): ResponseDoc {
   return { ...response, headers: others };
 }
 
-function parseJsonScenario(text: string): URLSearchParams {
-  const object = parseJson(text, scenarioShape, EXPECTED);
+async function parseJsonScenario(text: string): Promise<URLSearchParams> {
+  const object = await parseJsonBody(text, "ScenarioSubmission", EXPECTED);
   if (Object.keys(object).length === 0) {
     throw new Problem("invalid-body", [
       { pointer: "", detail: `the body is empty; expected ${EXPECTED}` },

@@ -1,26 +1,10 @@
-import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
-import { sentHashSchema } from "../../report/schema.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import { BODY_HEADERS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { scoredSuiteSchema } from "./score_schema.ts";
-
-export const hashesSchema = z
-  .strictObject({
-    hashes: z
-      .record(z.string(), sentHashSchema)
-      .describe("The hash for each scenario, keyed by scenario id"),
-    digests: z
-      .record(z.string(), sentHashSchema)
-      .default({})
-      .describe(
-        "The SHA-256 of the complete `--digests` output for some or all of the scenarios, keyed by scenario id",
-      ),
-  })
-  .meta({ id: "SuiteHashes" });
 
 export const scoreSuite = defineEndpoint({
   method: "POST",
@@ -41,7 +25,7 @@ export const scoreSuite = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `One hash per scenario, as JSON or as \`ID SHA256\` lines. You can append the hash of the \`--digests\` output to a line. If the program failed, send just the \`ID\`. The size limit is ${LIMITS.score_body_bytes} bytes.`,
-    content: { [JSON_TYPE]: { schema: hashesSchema }, ...plain("text/plain", FORM_TYPE) },
+    content: { [JSON_TYPE]: { schema: "SuiteHashes" }, ...plain("text/plain", FORM_TYPE) },
   },
   headers: BODY_HEADERS,
   responses: {

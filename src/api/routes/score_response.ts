@@ -24,8 +24,7 @@ import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
 import { labelled } from "../../report/text_parts/labelled.ts";
-import { parseJson, pointerTo } from "../bodies/json_body.ts";
-import { objectShape, recordOf, sentHash } from "../bodies/json_shape.ts";
+import { parseJsonBody, pointerTo } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
@@ -36,13 +35,6 @@ import type { ScoredSuite } from "./score_schema.ts";
 
 const EXPECTED = '{"hashes": {"ID": "<64 hex digits>", …}}';
 const EXPECTED_LINE = "expected ID HASH, or ID HASH DIGESTS_HASH, with 64 hex digits in each hash";
-
-const hashesOfIds = recordOf(sentHash);
-/** `hashesSchema` in score.ts documents this shape. */
-export const hashesShape = objectShape(
-  { hashes: hashesOfIds, digests: hashesOfIds },
-  { digests: {} },
-);
 
 type ScoreCall = Omit<ParsedRequest<"lab", Record<string, never>>, "query"> & {
   readonly query: { readonly format: "json" | "text"; readonly fail?: boolean | undefined };
@@ -60,7 +52,7 @@ export async function scoreResponse({
   const input = await readTextBody(c.req.raw, LIMITS.score_body_bytes, runContext);
   const hashes =
     bodyType === JSON_TYPE
-      ? hashesOfJson(lab, latest, input.text)
+      ? await hashesOfJson(lab, latest, input.text)
       : hashesOfLines(lab, latest, input);
 
   const suite = versionWith(latest, new Set(hashes.keys()));
@@ -150,8 +142,8 @@ function renderScored(
   return `${lines.join("\n")}\n`;
 }
 
-function hashesOfJson(lab: Lab, suite: Suite, text: string): HashesOfSuite {
-  const body = parseJson(text, hashesShape, EXPECTED);
+async function hashesOfJson(lab: Lab, suite: Suite, text: string): Promise<HashesOfSuite> {
+  const body = await parseJsonBody(text, "SuiteHashes", EXPECTED);
   const problems: ProblemItem[] = [];
   const byId = (member: "hashes" | "digests"): Map<string, string> => {
     const hashById = new Map<string, string>();

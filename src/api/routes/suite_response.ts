@@ -29,7 +29,7 @@ import { notesOnReplacement } from "../labs/replaced_lab.ts";
 import type { ParsedRequest } from "./endpoint.ts";
 import { examResponse } from "./report_response.ts";
 import { renderInstructions } from "./suite_job.ts";
-import type { SUITE_QUERY } from "./suite_schema.ts";
+import type { SUITE_QUERY } from "./suite_query.ts";
 
 type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
 
@@ -58,7 +58,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
   const body = await readWholeBody(c.req.raw, LIMITS.suite_body_bytes, runContext, remedy);
   const parts =
     bodyType === JSON_TYPE
-      ? readSuiteJson(body)
+      ? await readSuiteJson(body)
       : readParts(
           c.req.header("Content-Type"),
           body,

@@ -4,23 +4,9 @@ import type { BatchCase } from "../../engine/check_batch.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import { computeVersions } from "../../labs/version.ts";
-import {
-  type HashedCase,
-  type Verdicts,
-  verdictsRequestSchema,
-  verdictsSchema,
-} from "../../report/verdicts_schema.ts";
-import { parseJson } from "../bodies/json_body.ts";
-import {
-  choiceOf,
-  either,
-  integer,
-  listOf,
-  objectShape,
-  recordOf,
-  sentHash,
-  stringShape,
-} from "../bodies/json_shape.ts";
+import type { HashedCase } from "../../report/request_schemas.ts";
+import { type Verdicts, verdictsSchema } from "../../report/verdicts_schema.ts";
+import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
@@ -31,20 +17,6 @@ import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
   '{"cases": [{"scenario": "A", "hash": "<64 hex digits>"}, {"parameters": {"seed": "1", …}, "hash": …}, …]}';
-
-const hash = either(sentHash, choiceOf(null));
-const caseShape = objectShape(
-  {
-    scenario: either(choiceOf(null), stringShape()),
-    parameters: recordOf(either(stringShape(), integer())),
-    hash,
-    dump: hash,
-    digests: hash,
-  },
-  { scenario: null, parameters: {}, hash: null, dump: null, digests: null },
-);
-/** {@link verdictsRequestSchema} documents this shape. */
-export const verdictsRequestShape = objectShape({ cases: listOf(caseShape, LIMITS.verdict_cases) });
 
 export const decideVerdicts = defineEndpoint({
   method: "POST",
@@ -58,7 +30,7 @@ export const decideVerdicts = defineEndpoint({
   takes: "lab",
   requestBody: {
     description: `The hashes, as JSON. The limit is ${LIMITS.verdict_body_bytes} bytes and ${LIMITS.verdict_cases} cases.`,
-    content: { [JSON_TYPE]: { schema: verdictsRequestSchema }, ...plain(FORM_TYPE, "text/plain") },
+    content: { [JSON_TYPE]: { schema: "VerdictsRequest" }, ...plain(FORM_TYPE, "text/plain") },
   },
   headers: BODY_HEADERS,
   responses: { 200: { description: "The verdicts", content: json(verdictsSchema) } },
@@ -66,7 +38,7 @@ export const decideVerdicts = defineEndpoint({
     const origin = originOf(c.req.url);
     const body = await readTextBody(c.req.raw, LIMITS.verdict_body_bytes, runContext);
     await runContext.beforeParsing(body.text);
-    const postedCases = parseJson(body.text, verdictsRequestShape, EXPECTED).cases;
+    const { cases: postedCases } = await parseJsonBody(body.text, "VerdictsRequest", EXPECTED);
     const cases: BatchCase[] = [];
     for (const [index, postedCase] of postedCases.entries()) {
       cases.push({ ...postedCase, scenario: await scenarioOf(lab, postedCase, index) });

@@ -1,26 +1,11 @@
 import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
-import { sentHashSchema } from "../../report/schema.ts";
 import { readPostedSubmission } from "../bodies/submission_body.ts";
 import { ANY_TYPE, BYTES_TYPE, FORM_TYPE, JSON_TYPE, MULTIPART_TYPE } from "../http/media_type.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
-
-const hashSchema = sentHashSchema.describe("The dump's hash");
-const base64Schema = z.string().describe("The dump, base64-encoded when sent in JSON");
-
-/** Keep the schema id stable, because generated clients refer to it. */
-export const submissionSchema = z
-  .union([
-    z.strictObject({ sha256: hashSchema, dump: base64Schema.nullish() }),
-    z.strictObject({ sha256: hashSchema.nullish(), dump: base64Schema }),
-  ])
-  .meta({
-    id: "HashSubmission",
-    description: "A hash or a dump. If you send both, they must agree",
-  });
 
 const submissionFormSchema = z
   .strictObject({
@@ -40,7 +25,7 @@ export const describeSubmissionBody = (max: number) => ({
       [BYTES_TYPE]: { example: null },
       // Accept this type because `curl --data-binary @dump` sends it by default.
       [FORM_TYPE]: { example: null },
-      [JSON_TYPE]: { schema: submissionSchema },
+      [JSON_TYPE]: { schema: "HashSubmission" as const },
       [MULTIPART_TYPE]: { schema: submissionFormSchema },
       [ANY_TYPE]: { example: null },
     },

@@ -4,7 +4,7 @@ import { JSON_TYPE } from "../http/media_type.ts";
 import { builtDocument } from "../http/page.ts";
 import { BODY_HEADERS, json, plain, verdictResponses } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { postedSuiteSchema, SUITE_QUERY } from "./suite_schema.ts";
+import { SUITE_QUERY } from "./suite_query.ts";
 
 export const verifySuite = defineEndpoint({
   method: "POST",
@@ -22,7 +22,7 @@ export const verifySuite = defineEndpoint({
       `A form or JSON body of up to ${LIMITS.suite_body_bytes} bytes. In a form, send the dump or hash for case A in a part named \`A\`. ` +
       "The optional `A:hash`, `A:digests`, `A:events`, `A:exit` and `A:stderr` parts correspond to the JSON fields of the same names.",
     content: {
-      [JSON_TYPE]: { schema: postedSuiteSchema },
+      [JSON_TYPE]: { schema: "PostedSuite" },
       "multipart/form-data": { example: null, is: "as in curl -F A=@A.bin -F B=@B.bin" },
     },
   },

@@ -3,8 +3,8 @@ import { LocalChecker } from "../../engine/local_checker.ts";
 import { type CaseOutputs, givenOutput, OUTPUT_NAMES } from "../../engine/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { OutputName } from "../../report/exam/exam.ts";
+import type { HashedCase } from "../../report/request_schemas.ts";
 import {
-  type HashedCase,
   type OutputVerdicts,
   type Verdicts,
   verdictsSchema,

@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BisectionFindings } from "../../diagnose/check/check_bisection.ts";
 import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
@@ -18,7 +17,6 @@ import {
   diagnosisSchema,
   originSchema,
   schemaVersion,
-  sentHashSchema,
   sha256Schema,
   stepSchema as step,
   subjectFields,
@@ -30,28 +28,6 @@ import { postCommand } from "../text_parts/curl_command.ts";
 import { describeVersions } from "../text_parts/versions_messages.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
-
-export const bisectRequestSchema = z
-  .strictObject({
-    digests: z
-      .array(
-        z.strictObject({
-          step,
-          sha256: sentHashSchema.describe("The hash of the state after that step"),
-        }),
-      )
-      .max(LIMITS.bisect_digests)
-      .describe(
-        "The state hashes you have collected so far, in any order. Start with an empty array",
-      ),
-    of: z
-      .enum(["dump", "digest"])
-      .default("dump")
-      .describe(
-        "`dump` for hashes of --dump-after output, or `digest` for hashes printed by --digests",
-      ),
-  })
-  .meta({ id: "BisectRequest" });
 
 export const bisectResponseSchema = z
   .strictObject({

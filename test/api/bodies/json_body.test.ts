@@ -1,17 +1,12 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import * as z from "zod/mini";
 import { parseJson } from "../../../src/api/bodies/json_body.ts";
-import {
-  anything,
-  type BodyShape,
-  integer,
-  objectShape,
-} from "../../../src/api/bodies/json_shape.ts";
 import { Problem, type ProblemItem } from "../../../src/base/errors.ts";
 
-function refusals(text: string, shape: BodyShape<unknown> = anything): readonly ProblemItem[] {
+function refusals(text: string, schema: z.ZodMiniType = z.unknown()): readonly ProblemItem[] {
   try {
-    parseJson(text, shape, "something else");
+    parseJson(text, schema, "something else");
   } catch (error) {
     if (error instanceof Problem && error.code === "invalid-body") return error.items;
     throw error;
@@ -26,6 +21,7 @@ const twice = (pointer: string, name: string): ProblemItem => ({
 
 test.each<[string, string, ProblemItem[]]>([
   ["in the outer object", '{"a":1,"b":2,"a":3}', [twice("/a", "a")]],
+  ["with white space", '{ "a" : 1 ,\n\t"a":2}', [twice("/a", "a")]],
   ["three times", '{"a":1,"a":1,"a":1}', [twice("/a", "a"), twice("/a", "a")]],
   ["with an escape", String.raw`{"sha256":1,"sha25\u0036":2}`, [twice("/sha256", "sha256")]],
   ["with escapes in both", String.raw`{"\u0061\n":1,"a\u000A":2}`, [twice("/a\n", "a\n")]],
@@ -76,7 +72,7 @@ test.each([
   const nested = (levels: number): string => `${opening.repeat(levels)}0${closing.repeat(levels)}`;
   expect(refusals(nested(16))).toEqual([]);
   for (const levels of [17, 5_000]) {
-    expect(refusals(nested(levels), objectShape({}))[0]?.detail).toContain(
+    expect(refusals(nested(levels), z.strictObject({}))[0]?.detail).toContain(
       "is more than 16 levels deep; expected something else",
     );
   }
@@ -103,7 +99,7 @@ test("reads any JSON like JSON.parse, but rejects it once a field is duplicated"
     fc.property(value, (object) => {
       const text = JSON.stringify(object);
       if (text.includes("__proto__")) return;
-      expect(parseJson(text, anything, "")).toEqual(JSON.parse(text));
+      expect(parseJson(text, z.unknown(), "")).toEqual(JSON.parse(text));
       const [first] = Object.keys(object);
       const escaped = [...(first as string)]
         .flatMap((character) => character.split(""))
@@ -115,8 +111,8 @@ test("reads any JSON like JSON.parse, but rejects it once a field is duplicated"
 });
 
 test("an error doesn't quote an integer that JSON.parse has rounded", () => {
-  const shape = objectShape({ seed: integer() });
-  expect(refusals('{"seed":9007199254740993}', shape)).toEqual([
+  const schema = z.strictObject({ seed: z.int() });
+  expect(refusals('{"seed":9007199254740993}', schema)).toEqual([
     { pointer: "/seed", detail: "seed is an integer beyond 2^53 - 1; expected something else" },
   ]);
 });
