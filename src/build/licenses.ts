@@ -1,9 +1,12 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
 /** Each bundle ships this file with the notices that its libraries' licences require. */
 export const LICENSES_FILE = "LICENSES.md";
+
+/** Notices for code that a package has inlined without them, in a file named after the package. */
+const INLINED = join(import.meta.dirname, "../../data/licenses");
 
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
 
@@ -43,5 +46,7 @@ function noticeOf(folder: string): string {
   const { name, version, license } = JSON.parse(read("package.json"));
   const file = readdirSync(folder).find((fileName) => /^(licen[cs]e|copying)/i.test(fileName));
   if (file === undefined) throw new Error(`${name} is bundled, but has no licence file`);
-  return `## ${name} - ${version} (${license})\n\n${read(file).trim()}\n`;
+  const inlined = join(INLINED, `${name}.txt`);
+  const more = existsSync(inlined) ? `\n${readFileSync(inlined, "utf8")}` : "";
+  return `## ${name} - ${version} (${license})\n\n${read(file).trim()}\n${more}`;
 }

@@ -72,6 +72,8 @@ describe("the tarball", () => {
   test.each([
     ["dist", "js-yaml"],
     ["dist/worker", "hono"],
+    ["dist/worker", "@modelcontextprotocol/server"],
+    ["dist/worker", "@cfworker/json-schema"],
     ["dist/web", "minisearch"],
     ["dist/web", "preact"],
     ["dist/web", "protobufjs"],
