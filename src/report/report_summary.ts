@@ -174,6 +174,15 @@ export function namedCauseOf({ causes, isAmbiguous }: ReportSummary): Cause | un
   return isAmbiguous ? undefined : causes[0];
 }
 
+/**
+ * Whether a `progress` line and a cause say what to work on. The line alone doesn't, because a bug
+ * in an earlier step leaves the same dump as an unwritten step.
+ */
+export function namesUnfinishedWork(summary: ReportSummary): boolean {
+  const { progress } = summary;
+  return progress !== undefined && !progress.is_stalled && namedCauseOf(summary) !== undefined;
+}
+
 /** Whether the short report names a cause that reproduces the program's whole output. */
 export function namesExplanation(summary: Pick<ReportSummary, "causes" | "isAmbiguous">): boolean {
   return isExplained(summary) && !summary.isAmbiguous;

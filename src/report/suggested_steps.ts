@@ -43,11 +43,12 @@ export function suggestFoundation({ mayFollowCourse }: ReportSummary): Suggested
 
 /** Suggests supporting --events, if a wrong state was found without a usable event log. */
 export function suggestEvents({ divergence }: ReportSummary): SuggestedStep | null {
-  const { events_link: link, has_own_log } = divergence?.state_only ?? {};
+  const { events_link: link, events_code_lines: lines, has_own_log } = divergence?.state_only ?? {};
   if (!link || isWrongFromStart(divergence)) return null;
+  const effort = lines === undefined ? "" : ` (about ${lines} lines of code)`;
   const text = has_own_log
     ? "Your event log isn't in Assay's format, so only --cross reads it. Switch to that format to see the first wrong event and its rule:"
-    : "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:";
+    : `Add --events to your program${effort} to see the first wrong event and its rule:`;
   return { text, command: link };
 }
 
@@ -114,7 +115,8 @@ export function formatAssayCommand(
 }
 
 export function suggestExplain(examined: ProgramUnderTest, run: Options = []): SuggestedStep {
-  const text = "Look for the cause (takes a minute or two):";
+  const text =
+    "Look for the cause (takes a minute or two, and helps most if the program has several bugs):";
   return { text, command: formatAssayCommand("explain", examined, run) };
 }
 

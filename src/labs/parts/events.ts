@@ -93,6 +93,8 @@ export interface EventRules {
   readonly loss?: string;
   /** The section on what a node does in each tick, apart from handling messages. */
   readonly tick: string;
+  /** About how many lines of code it takes to add --events to a port, if that was measured. */
+  readonly code_lines?: number;
   /**
    * Creates a watcher that checks a program's events for wrong random numbers or delivery order.
    * `values` are the scenario's parameters.

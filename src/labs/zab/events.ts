@@ -27,4 +27,5 @@ export const eventRules: EventRules = {
   arrival: 'kernel.md, "Ticks and messages"',
   loss: 'zab.md, "Cluster loop"',
   tick: 'zab.md, "on_tick"',
+  code_lines: 60,
 };

@@ -132,7 +132,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     next: suggestAfterExam(
       exam,
       next,
-      { ...eligible, divergence: judgedSummary.divergence },
+      { ...eligible, rule: lead.rule, divergence: judgedSummary.divergence },
       failure,
     ),
   };

@@ -147,8 +147,8 @@ const LEADS: readonly LeadRow[] = [
   {
     kind: "catch-up",
     applies: ({ patterns }) => patterns["catch-up"] !== undefined,
-    // Show only known bugs. A matching mutation would distract from the catch-up problem.
-    arrange: (facts) => layOutPattern(facts, facts.summary.causes[0]?.bug !== null),
+    // Show the cause too: a bug elsewhere, such as a wrong quorum, may fail only these cases.
+    arrange: (facts) => layOutPattern(facts, true),
     next: () => "fix",
     isExcusable: false,
   },

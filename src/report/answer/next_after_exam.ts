@@ -1,8 +1,7 @@
 import { nextBlocks } from "../blocks.ts";
-import { isSure } from "../cause.ts";
+import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_COURSE, IF_SPECIFICATION } from "../course/course_messages.ts";
-import { crossCommand, describeNextExams } from "../course/next_exams.ts";
-import { namesNextStep } from "../diagnosis/progress_messages.ts";
+import { autoCommand, crossCommand, describeNextExams } from "../course/next_exams.ts";
 import { YOUR_PROGRAM } from "../dump/unknown_program.ts";
 import { pointsToEncoding } from "../encoding_evidence.ts";
 import {
@@ -10,17 +9,22 @@ import {
   lacksDump,
   largerSuiteBlocks,
   nondeterminismAdvice,
-  suggestMoreOutput,
   suggestNextOutput,
 } from "../exam/advice.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../exam/cross_conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
-import { namedCauseOf, type ReportSummary, type SuggestedStep } from "../report_summary.ts";
+import {
+  namedCauseOf,
+  namesUnfinishedWork,
+  type ReportSummary,
+  type SuggestedStep,
+} from "../report_summary.ts";
 import {
   nextStepAfterMatch,
   suggestExplain,
   suggestFoundation,
+  suggestFullExam,
   suggestRandomRuns,
   textStep,
 } from "../suggested_steps.ts";
@@ -57,11 +61,15 @@ export function suggestAfterExam(
   if (folder !== undefined && program !== "") return nextBlocks(suggestBisect(exam, folder));
   if (totals.failed === 0 && conclusion === null) return suggestAfterPass(exam);
   const suggestion = suggestAfterFailure(exam, lead, failure);
-  if (suggestion !== null) return suggestion;
-  // `assay explain` works only in built-in labs.
-  if (folder !== undefined) return [];
-  const needsStep = failure !== undefined && !namedCauseOf(lead) && !namesNextStep(lead.progress);
-  return needsStep ? nextBlocks(suggestLongerSearch(exam, failure)) : largerSuiteBlocks([exam]);
+  if (suggestion !== null) return suggestion.map((next) => withRuleFirst(next, lead));
+  return folder === undefined ? largerSuiteBlocks([exam]) : [];
+}
+
+/** A quoted rule is more likely to reveal the bug than any further run is. */
+function withRuleFirst(next: Block, { rule, divergence }: ReportSummary): Block {
+  if (rule === null || divergence?.state_only !== undefined) return next;
+  const lines = next.lineParts.map((parts) => proseAround(...parts));
+  return { ...next, ...block("next", prose("Check the quoted rule first."), lines) };
 }
 
 function suggestAfterCross(exam: Exam): Block[] {
@@ -88,20 +96,20 @@ function suggestAfterFailure(
   lead: ReportSummary,
   failure: Case | undefined,
 ): Block[] | null {
-  const { conclusion, program, without } = exam;
-  const toBlocks = (step: SuggestedStep | null) => step && nextBlocks(step);
+  const { conclusion, folder, program, without } = exam;
   const cause = namedCauseOf(lead);
   // More scenarios can wait if the log already says what to work on.
   const isEncoding = pointsToEncoding(lead);
-  const hasTask =
-    namesNextStep(lead.progress) || (cause !== undefined && isSure(cause)) || isEncoding;
+  const hasTask = namesUnfinishedWork(lead) || (cause !== undefined && isSure(cause)) || isEncoding;
   // Beyond the published scenarios, a single program is checked against Assay's rules, which it may
   // not follow. So after a published exam, offer an option for each specification.
   const courseSteps = conclusion?.is_published_exam
     ? asDetails([block("next", ...describeNextExams(exam))], hasTask)
     : null;
   if (hasOneCause(conclusion)) {
-    const step = suggestMoreEvidence(exam, lead, failure);
+    const isJob = program === "" && exam.cases.length > 0;
+    const step =
+      isJob && cause ? suggestAfterJobCause(exam, lead) : suggestMoreEvidence(exam, lead, failure);
     if (step) return courseSteps ?? asDetails(nextBlocks(step), hasTask && !!step.isLargerSuite);
     if (cause) return null;
   }
@@ -118,8 +126,9 @@ function suggestAfterFailure(
   const addOutputStep = suggestNextOutput(lead, addDumpStep !== null, without);
   if (addOutputStep !== null) return asDetails(nextBlocks(addOutputStep), isEncoding);
   if (failure === undefined) return null;
-  if (addDumpStep !== null || program === "" || exam.suite === EXPLANATION)
-    return toBlocks(addDumpStep);
+  if (addDumpStep !== null) return nextBlocks(addDumpStep);
+  // `assay explain` works only in built-in labs.
+  if (folder !== undefined || (cause && exam.suite === EXPLANATION)) return null;
   return nextBlocks(suggestLongerSearch(exam, failure));
 }
 
@@ -142,16 +151,36 @@ function suggestForBothRules(exam: Exam, lead: ReportSummary): Block {
 /** Adapts the diagnosis's suggested step to the program's flags, and to what the log shows. */
 function suggestMoreEvidence(
   exam: Exam,
-  { next: step, divergence }: ReportSummary,
+  lead: ReportSummary,
   failure: Case | undefined,
 ): SuggestedStep | null {
+  const { next: step, divergence } = lead;
   if (step === null || exam.cases.length === 0) return step;
   const ask = exam.conclusion?.diagnosis?.next?.ask;
   if (!step.scenario && ask === "events" && exam.without?.includes("--events")) return null;
   if (ask === "fresh" && exam.suite === EXPLANATION) return null;
   const isStepKnown = (divergence && !divergence.is_final) || failure?.listing?.first_step != null;
   const needsMoreRuns = step.scenario || ask === "suite" || (ask === "listing" && isStepKnown);
-  return needsMoreRuns || exam.lacks.length > 0 ? suggestMoreOutput(exam) : step;
+  if (!needsMoreRuns && exam.lacks.length === 0) return step;
+  if (exam.auto === undefined) return suggestAutoSuite(exam);
+  // Never ask for a scenario flag here: more failing cases can't correct a wrong lead.
+  const isHashOnly = lacksDump(exam);
+  return (
+    suggestNextOutput(lead, isHashOnly, exam.without) ?? (isHashOnly ? textStep(ADD_DUMP) : null)
+  );
+}
+
+/** The curl job doesn't test a cause against event logs or new scenarios, as `assay exam` does. */
+function suggestAfterJobCause(exam: Exam, lead: ReportSummary): SuggestedStep | null {
+  if (lead.causes.some(isSure) || isEncodingOrTransport(lead)) return null;
+  if (exam.auto === undefined) return suggestAutoSuite(exam);
+  const text = "Test this cause with assay exam, which also checks it against --events:";
+  return suggestFullExam(text, { ...exam, program: YOUR_PROGRAM });
+}
+
+function suggestAutoSuite(exam: Exam): SuggestedStep {
+  const text = "Narrow it down with more scenarios:";
+  return { text, command: autoCommand(exam), isLargerSuite: true };
 }
 
 function suggestAfterPass(exam: Exam): Block[] {

@@ -47,11 +47,6 @@ export function progressDocument(
   };
 }
 
-/** Whether there is a `progress` line that tells the user what to work on. */
-export function namesNextStep(progress: RunProgress | undefined): boolean {
-  return progress !== undefined && !progress.is_stalled;
-}
-
 function describeWhoLags(leader: number, followers: number): string {
   if (leader === followers) return "no node has";
   // Before its first stage, a node has its role only in the expected dump.

@@ -2,12 +2,12 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
-import { namesNextStep } from "../diagnosis/progress_messages.ts";
 import { lacksExpectedDump, suggestExpectedDump } from "../files/unknown_byte.ts";
 import { suggestConfirmingGuess } from "../guessed_report.ts";
 import {
   isExplained,
   namesExplanation,
+  namesUnfinishedWork,
   type ReportSummary,
   type SuggestedStep,
 } from "../report_summary.ts";
@@ -76,7 +76,7 @@ export function suggestAfterDump(
     return { ...textStep(`${describeDecidingScenario(scenario, {})} ${ifMatch}`), scenario };
   }
   if (reader.bisected) return suggestExplain(reader.bisected, scenarioOptions(report));
-  if (namesNextStep(summary.progress)) return null;
+  if (namesUnfinishedWork(summary)) return null;
   if (isPublished) return suggestExam("Run all published scenarios:", report, reader);
   const verb = report.beyond_course ? `${IF_SPECIFICATION}, run` : "Run";
   return suggestExam(`${verb} the ${AUTO} suite to narrow down the cause:`, report, reader, AUTO);

@@ -157,22 +157,6 @@ function adviseFlag(flag: string): string {
   return `Add ${flag} to your program so that the auto suite can ${FLAG_GAINS[flag] ?? "run more scenarios"}.`;
 }
 
-/**
- * Suggests how to get more evidence: run the `auto` suite or, if it already ran, add a flag.
- * Returns null if no flag is missing.
- */
-export function suggestMoreOutput(exam: Exam): SuggestedStep | null {
-  const { auto, lacks, cases } = exam;
-  const flags = [...lacks.filter((name) => name === "--dump"), auto?.next_flag];
-  const flag = flags.find((name) => name !== "--dump" || !hasRebuiltDump(cases));
-  if (auto !== undefined) return flag ? { text: adviseFlag(flag), command: null } : null;
-  return {
-    text: "Narrow it down with more scenarios:",
-    command: autoCommand(exam),
-    isLargerSuite: true,
-  };
-}
-
 /** After a pass of one of these suites, the log recommends `auto`. */
 const SMALLER_SUITES = ["published", "catalogue", "basic"];
 

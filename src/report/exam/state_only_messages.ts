@@ -82,6 +82,7 @@ export function describeStateOnly(
     hidden && { text: describeHidden(hidden) },
     ...(isOfTimer ? [] : inputs),
   ].filter((suspect) => suspect != null);
+  const { code_lines } = lab.event_rules;
   const [suspected_rule] = suspects.flatMap(({ section = "" }) => ruleOfSection(section) ?? []);
   return {
     place: rule ? quoted.place : null,
@@ -89,6 +90,7 @@ export function describeStateOnly(
     suspects: suspects.map(({ text }) => text),
     ...(suspected_rule && { suspected_rule }),
     events_link: hasEvents ? null : eventsLink(origin),
+    ...(code_lines && !hasEvents && { events_code_lines: code_lines }),
   };
 }
 
