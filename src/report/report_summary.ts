@@ -43,6 +43,8 @@ export interface ReportSummary {
   readonly progress?: RunProgress | undefined;
   /** Whether an exam's hashes are all correct, so that only the output of --dump is wrong. */
   readonly isOnlyDumpWrong?: boolean;
+  /** Whether an `origin` check says where to look. A wrong state's suspects are then details. */
+  readonly hasOriginCheck?: boolean;
   /** The causes that an observation, such as `progress`, replaces. Shown only with --details. */
   readonly guesses?: ReportSummary;
   /**
@@ -300,16 +302,25 @@ export function summarizeStall(
 
 /**
  * Adds how far the run got, and moves the guesses that an unfinished run attracts to the details:
- * an ambiguous cause, "not found", and pairs of bugs that aren't proven.
+ * an ambiguous cause, tied mutations, "not found", and pairs of bugs that aren't proven.
  */
 export function withProgress(
   summary: ReportSummary,
   progress: RunProgress | undefined,
 ): ReportSummary {
   if (progress === undefined) return summary;
+  const areAllGuesses = summary.isAmbiguous === true || isTie(summary.causes);
   const isGuess = ({ isPair, certainty }: Cause) =>
-    summary.isAmbiguous === true || (isPair === true && certainty !== "proven");
+    areAllGuesses || (isPair === true && certainty !== "proven");
   return { ...withoutGuesses(summary, isGuess), progress };
+}
+
+/** Whether only unproven mutations fit, in several sections, so that naming one is arbitrary. */
+function isTie(causes: readonly Cause[]): boolean {
+  if (causes.some((cause) => !isProtocolMutation(cause) || cause.certainty === "proven"))
+    return false;
+  const changes = causes.flatMap(({ findings }) => findings.flatMap(({ changes }) => changes));
+  return new Set(changes.map(({ section }) => section)).size > 1;
 }
 
 /** With this many reproducing causes in an unpublished scenario, the first one is usually wrong. */

@@ -3,8 +3,8 @@ import type { RunDivergence } from "../../report/explain/explain_schema.ts";
 import type { HashedScenario } from "../verdict/ignored_flags.ts";
 
 /**
- * Detects a program that dumps its initial state in every run, given at least two. Some bugs do
- * that too, but an unfinished program is far likelier.
+ * Detects a program that dumps its initial state in every run, given at least two. It may run no
+ * steps, or never elect a leader.
  */
 export async function findUnbegunRun(
   program: string,
@@ -25,7 +25,7 @@ export async function findUnbegunRun(
   }
   const step = shortest.lab.step_name;
   return {
-    sentence: `No run seems to start: each one dumps the initial state, correctly encoded. Check that your program runs its ${step}s.`,
+    sentence: `No run seems to start, or no election can finish: each run dumps the initial state, correctly encoded. Check that your program runs its ${step}s, and that a node can reach a quorum.`,
     section: null,
     rule: null,
     values: [],

@@ -139,11 +139,9 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
   const rows = chooseRows(answer);
   const shownRow = rows.find((row) => answer.isFailureShown && row.name === failure?.name);
   // The exam's own partial causes stay: they reproduce whole runs, as one of two real bugs does.
-  return {
-    ...answer,
-    rows,
-    ...(hasCaseCause && { lead: withoutWeakerLeads(lead, shownRow?.advice) }),
-  };
+  const strongLead = hasCaseCause ? withoutWeakerLeads(lead, shownRow?.advice) : lead;
+  const hasOriginCheck = Boolean(shownRow?.advice?.valueSource?.check.length);
+  return { ...answer, rows, lead: { ...strongLead, hasOriginCheck } };
 }
 
 const NO_DIVERGENCE = { divergence: null, rule: null };
