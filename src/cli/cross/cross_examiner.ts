@@ -13,7 +13,7 @@ import {
   summarizeTally,
 } from "../../engine/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
-import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
+import { pickMemorySuspect } from "../../engine/verdict/perturbation.ts";
 import { isCheckStopped } from "../../engine/verdict/shared_invariants.ts";
 import { describeMissingFlags } from "../../report/exam/advice.ts";
 import type { Case, Compared, Exam, GroupDifference } from "../../report/exam/exam.ts";
@@ -228,9 +228,8 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     outputs: ReadonlyMap<TCase, CaseOutputs>,
   ): Promise<void> {
     const { name, program } = participant;
-    const failed = ran.filter(({ result }) => mayBeUninitialised(result));
-    const suspect =
-      failed.find(({ result }) => !result.cross?.groups[0]?.includes(name)) ?? failed[0];
+    const outvoted = ran.filter(({ result }) => !result.cross?.groups[0]?.includes(name));
+    const suspect = pickMemorySuspect([...outvoted, ...ran]);
     if (suspect === undefined || participant.differingRuns !== undefined) return;
     participant.differingRuns = await this.lab.findDifferingRuns(
       program,

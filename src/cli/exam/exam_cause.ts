@@ -15,7 +15,7 @@ import {
 import { markStalledRuns, rebuildOneFailure } from "../../engine/exam_dump_facts.ts";
 import { expected } from "../../engine/expected.ts";
 import type { Capabilities } from "../../engine/verdict/capabilities.ts";
-import { mayBeUninitialised } from "../../engine/verdict/perturbation.ts";
+import { pickMemorySuspect } from "../../engine/verdict/perturbation.ts";
 import { withWrongKind } from "../../engine/wrong_kind.ts";
 import { type WrongRun, wrongRunOfCase } from "../../engine/wrong_runs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -192,10 +192,10 @@ export async function findDifferingRunsIn(
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
   const sorted = results
-    .map(({ testCase: { scenario }, result }) => ({ scenario, ...result }))
+    .map(({ testCase: { scenario }, result }) => ({ scenario, result, ...result }))
     .sort((a, b) => a.scenario.steps - b.scenario.steps);
   if (interruption.isOver) return null;
-  const suspect = sorted.find(mayBeUninitialised);
+  const suspect = pickMemorySuspect(sorted);
   const uninitialised = suspect && (await findUninitialisedMemoryIn(examConfig, suspect.scenario));
   if (uninitialised) return uninitialised;
   const shortest = sorted.find(({ listing, outcome }) => listing && isFailure(outcome));

@@ -25,7 +25,7 @@ import {
 import { addProgress, markStalledRuns, rebuildOneFailure } from "../exam_dump_facts.ts";
 import type { Capabilities } from "../verdict/capabilities.ts";
 import { givenOutput } from "../verdict/outputs.ts";
-import { mayBeUninitialised } from "../verdict/perturbation.ts";
+import { pickMemorySuspect } from "../verdict/perturbation.ts";
 import { verifyWithFindings } from "../verify.ts";
 import { withWrongKind } from "../wrong_kind.ts";
 import {
@@ -229,23 +229,19 @@ function checkDeterminism(
   sorted: readonly ScenarioResult[],
   { posted }: SimulatedContext,
 ): CauseFields {
-  for (const caseResult of sorted) {
-    const [hash, dump] = [
-      givenOutput(caseResult.outputs, "hash"),
-      givenOutput(caseResult.outputs, "dump"),
-    ];
+  const unconfirmed = sorted.filter(({ outputs, shownBy }) => {
+    const [hash, dump] = [givenOutput(outputs, "hash"), givenOutput(outputs, "dump")];
     const isConfirmed = hash !== undefined && hash.sha256 === dump?.sha256;
-    if (caseResult.shownBy === null) continue;
-    if (isConfirmed && caseResult.shownBy !== "digests") continue;
-    const requests = {
-      hash: hashRequest(caseResult),
-      dump: dumpRequest(posted, caseResult),
-      digests: requestFor(caseResult, "digests"),
-    };
-    const request = requests[caseResult.shownBy];
-    if (mayBeUninitialised(caseResult.result)) return findDifferingJobRuns(posted, request);
-  }
-  return {};
+    return shownBy !== null && (!isConfirmed || shownBy === "digests");
+  });
+  const suspect = pickMemorySuspect(unconfirmed);
+  if (!suspect?.shownBy) return {};
+  const requests = {
+    hash: hashRequest(suspect),
+    dump: dumpRequest(posted, suspect),
+    digests: requestFor(suspect, "digests"),
+  };
+  return findDifferingJobRuns(posted, requests[suspect.shownBy]);
 }
 
 /**

@@ -31,3 +31,16 @@ export function mayBeUninitialised({
 }: Pick<Case, "outcome" | "trouble">): boolean {
   return outcome === "failed" || outcome === "known-failing" || trouble?.kind === "crashed";
 }
+
+/**
+ * Picks the case to rerun in search of uninitialised memory. Only a case's first execution is
+ * perturbed, so a hash that contradicts its dump is the strongest sign.
+ */
+export function pickMemorySuspect<T extends { readonly result: Case }>(
+  results: readonly T[],
+): T | undefined {
+  return (
+    results.find(({ result }) => result.dump_fault === "other-hash") ??
+    results.find(({ result }) => mayBeUninitialised(result))
+  );
+}
