@@ -31,7 +31,7 @@ export interface WrongEvent
   extends Pick<EventDifference, "kind" | "expected" | "actual" | "members" | "cause"> {
   readonly timer: WrongTimer | null;
   readonly deadline?: Deadline | undefined;
-  readonly foundation?: Pick<FoundationDefect, "kind"> | null;
+  readonly foundation?: FoundationDefect | null;
   /** The state of all nodes before the event's step. */
   readonly state?: readonly EventRecord[];
 }
@@ -53,7 +53,12 @@ export function ruleOfEvent(
   interval: SendInterval | null = null,
 ): SuspectedRules {
   const { kind, expected, actual, timer, deadline, foundation } = first;
-  if (foundation) return { paths: buildRulePath([FOUNDATIONS[foundation.kind]]) };
+  if (foundation) {
+    // Unless a known variant of splitmix64 gives the numbers, its input may be wrong instead.
+    const isOpen = foundation.kind === "generator" && foundation.does === null;
+    const inputSteps = isOpen ? (ruleStepsOf(lab).generator ?? []) : [];
+    return { paths: buildRulePath([FOUNDATIONS[foundation.kind], ...inputSteps]) };
+  }
   if (first.cause.by === "arrival" && first.cause.section === lab.event_rules.loss) {
     return { paths: buildRulePath(ruleStepsOf(lab).loop?.deliver ?? []) };
   }

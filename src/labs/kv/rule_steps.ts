@@ -35,4 +35,5 @@ export const ruleSteps: RuleSteps = {
     r3: steps("Workload.5"),
     "Kind 3": steps("Workload.5"),
   },
+  generator: stepsIn("kernel")("The-stateful-generator.b"),
 };

@@ -36,6 +36,8 @@ export interface RuleSteps {
   readonly loop?: Readonly<Record<"deliver" | "tick" | "command", readonly RuleId[]>>;
   /** The steps that define the order in which a broadcast goes to the peers. */
   readonly broadcast?: readonly RuleId[];
+  /** The steps that advance the random generator, if the lab's has a state. */
+  readonly generator?: readonly RuleId[];
   /** The steps in which a leader steps down. Absent if it may do so without a message. */
   readonly resigning?: readonly RuleId[];
   /** The step that runs before any handler if a message has a newer term than its receiver. */

@@ -46,6 +46,7 @@ export const ruleSteps: RuleSteps = {
       column: "next_index",
     },
     "AppendEntries commit": { steps: steps("AppendReply.4", "advance_commit.e"), isDumped: true },
+    "AppendReply log_len": { steps: steps("AppendEntries.4"), isDumped: true },
   },
   ticks: {
     Leader: steps("on_tick.Leader"),

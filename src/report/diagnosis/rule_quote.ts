@@ -185,6 +185,8 @@ function namedLines(steps: readonly RuleId[]): string[] {
     oneLine(stepOf(id)?.text ?? "").replace(/^\s*(\d+\.|-) |^\*\*`[^`]*`\*\*:? /, "");
   return [...Map.groupBy(new Set(steps), textOf)].flatMap(([text, ids]) => {
     const names = ids.map((id) => nameOf(findRule(id) as Rule));
+    const step = stepOf(ids[0] as RuleId);
+    if (step?.isCode) return [`${names.join(", ")}:`, ...linesOf(step)];
     return shortened(wrapped(`${names.join(", ")}: ${text}`, WIDTH));
   });
 }
