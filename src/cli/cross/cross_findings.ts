@@ -42,6 +42,8 @@ export async function explainCross<TCase extends NamedCase>(
       notes.push(...describeMissingSplit(examiner, pair));
     if (compared.difference) logs.push(compared.difference);
     if (compared.note) notes.push(compared.note);
+    const wrong = pair.cases.filter(({ hasOtherHash }) => hasOtherHash);
+    if (wrong.length > 0 && wrong.every(({ testCase }) => lab.dumpsFollower?.(testCase))) continue;
     for (const name of compared.lacking) lacking.add(name);
   }
   const lacks_dump = findProgramsWithoutDump(examiner, pairs);

@@ -55,6 +55,8 @@ export interface CrossLab<TCase> extends AbsentCases {
   compare(testCase: TCase, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
   baselineOf(testCase: TCase, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
+  /** Whether a case dumps a follower that the lab's events don't describe. */
+  dumpsFollower?(testCase: TCase): boolean | undefined;
   /** Absent in a custom lab, which has no invariants. */
   createInvariantChecker?(interruption: Interruption): InvariantChecker<TCase>;
   /** Draws conclusions from all results. May run the programs again. */

@@ -79,6 +79,8 @@ export async function simulatedCrossLab(
         isParallel: parseJobs(commandLine) > 1,
       }),
 
+    dumpsFollower: ({ scenario }) => lab.catch_up?.dumpsFollower(scenario.parameters),
+
     async findIgnoredFlags(program, runs) {
       const hashProbe = {
         prepare: () => true,

@@ -23,6 +23,7 @@ export const catchUp: CatchUp = {
   stopAdvice:
     "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader. Without --cut-until, it runs in operation ops * 3 / 4: multiply first.",
   hasCut: ({ workload }) => workload === "partition",
+  dumpsFollower: ({ replica }) => replica !== LEADER,
   healOf(parameters) {
     const { ops, cut_until, replica, stop } = parameters as Numbers;
     if (cut_until === null || cut_until >= ops) return null;

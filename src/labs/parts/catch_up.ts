@@ -22,6 +22,8 @@ export interface CatchUp {
   readonly stopAdvice: string;
   /** Whether the run cuts off any replica. Takes `Scenario.parameters`. */
   hasCut(parameters: Readonly<Record<string, unknown>>): boolean;
+  /** Whether the run's dump is a follower's snapshot. Takes `Scenario.parameters`. */
+  dumpsFollower(parameters: Readonly<Record<string, unknown>>): boolean;
   /** Describes the run's heal, or returns null if it never heals. Takes `Scenario.parameters`. */
   healOf(parameters: Readonly<Record<string, unknown>>): Heal | null;
   /** Lists the outputs in which a correct run has a follower behind the leader. */

@@ -113,7 +113,7 @@ function suggestAfterFailure(
     if (step) return courseSteps ?? asDetails(nextBlocks(step), hasTask && !!step.isLargerSuite);
     if (cause) return null;
   }
-  if (conclusion?.in_common.length || findDumpCause(exam)) return null;
+  if (cause && (conclusion?.in_common.length || findDumpCause(exam))) return null;
   if (cause?.findings[0]?.gives_published) return null;
   const addDumpStep = lacksDump(exam) ? { text: ADD_DUMP, command: null } : null;
   if (addDumpStep && failure && hasWrongPublishedHash(failure)) return nextBlocks(addDumpStep);

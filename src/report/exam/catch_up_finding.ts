@@ -74,6 +74,13 @@ export function hasDivergedFollower(
   );
 }
 
+/** Whether some follower's snapshot is wrong, and none of the leader's is. */
+export function areOnlyFollowersWrong(lab: Lab, cases: readonly ComparedCase[]): boolean {
+  const wrong = cases.flatMap(({ report }) => (report && report.verdict !== "match" ? report : []));
+  if (wrong.length === 0) return hasDivergedFollower(lab, cases);
+  return wrong.every(({ parameters }) => lab.catch_up?.dumpsFollower(parameters));
+}
+
 function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): HealedCase[] {
   const hasExample = cases.some(({ is_example }) => is_example);
   return cases.flatMap(({ name, report, listing, is_example = false }) => {
