@@ -1,5 +1,6 @@
 import { stepsOfBug } from "../../src/diagnose/rules/rule_table.ts";
 import { ruleOfStep } from "../../src/labs/parts/rule_id.ts";
+import { describeWrongKind } from "../../src/report/diagnosis/diagnosis_messages.ts";
 import { findLabelled } from "./planted_jobs.ts";
 import type { PlantedBug } from "./planted_patches.ts";
 
@@ -24,8 +25,10 @@ function findFirstPlace(lab: string, log: string): string | null {
   if (/^cause +ambiguous/m.test(log)) return null;
   const firstLineOf = (labels: string): string =>
     findLabelled(log, labels)[0]?.split("\n")[0]?.trim() ?? "";
-  const lead = firstLineOf("cause|rule|shows in|suspect");
-  if (lead === "") return null;
+  // A `check` comes first if it belongs to an `origin` line.
+  const lead = firstLineOf("cause|rule|shows in|suspect|check");
+  // That one kind of field is wrong is a fact, and names no place.
+  if (lead === "" || lead.includes(describeWrongKind("").title)) return null;
   if (!lead.startsWith("cause")) return lead;
   // A known bug's advice may mention any procedure, so use the rules that are marked with its id.
   const bugs = /\(([\w -]+)\)$/.exec(lead)?.[1]?.split(" with ") ?? [];

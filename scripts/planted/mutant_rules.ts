@@ -36,8 +36,10 @@ const RULES_BY_OWNER: Readonly<Record<string, readonly (readonly [RegExp, ...str
     ],
     [/^Replica\.appendSnapshot$/, "Snapshot"],
     [/^(leaderID|quorum|term|NewCluster)$/, "State", "propose"],
-    [/^Replica\.(apply|commitTo)$/, "State", "commit_to"],
-    [/^Cluster\.(Step|drawOp)$/, "Workload"],
+    [/^Replica\.(apply|commitTo)$/, "State", "commit_to", "a Put replaces", "a Del removes"],
+    [/^Cluster\.propose$/, "propose", "nothing-proposed"],
+    [/^Cluster\.drawOp$/, "Workload", "(key|value) is computed", "kind is decoded"],
+    [/^Cluster\.Step$/, "Workload"],
   ],
 };
 

@@ -81,3 +81,20 @@ test.each([
 ])("only a log's first lead is scored: %s", (_, rule, log, score) => {
   expect(scoreFirstLead({ lab: "zab", rules: [rule] }, log)).toBe(score);
 });
+
+const ORIGIN = `  origin    9 of your 9 entries hold a value that was written to another key.
+  check     Check how the key is computed and written.`;
+const NOTHING_PROPOSED = "cause     found: Nothing is committed (nothing-proposed)";
+const WRONG_KIND = `cause     likely: One kind of field is wrong everywhere
+check     Check how commit_index is set and written.`;
+
+test.each([
+  ["Cluster.drawOp", ORIGIN, "first lead right"],
+  ["Replica.apply", ORIGIN, "first lead wrong"],
+  ["Cluster.propose", NOTHING_PROPOSED, "first lead right"],
+  ["Replica.appendSnapshot", NOTHING_PROPOSED, "first lead wrong"],
+  ["Replica.commitTo", WRONG_KIND, "no lead"],
+])("a lead for a mutant of kv's %s is scored by what it says (%#)", (owner, log, score) => {
+  const rules = findBrokenRules("kv", { owner, before: "" });
+  expect(scoreFirstLead({ lab: "kv", rules }, log)).toBe(score);
+});
