@@ -22,9 +22,11 @@ export function advisesLikeExam(exam: Exam): boolean {
   return exam.files === undefined && exam.random === undefined && bisectionTextOf(exam) === null;
 }
 
-/** Chooses a case's title, rerun command and dump file. */
+/** Chooses a case's title, note, rerun command and dump file. */
 export function withCaseChoices(plain: Case, exam: Exam): SummarizedCase {
-  const testCase = { ...plain, dump_file: dumpFileIn(exam) };
+  // Assay perturbs the memory for only one of a case's runs, so don't blame the program's hashing.
+  const isPerturbed = exam.differing_runs?.is_uninitialised && plain.dump_fault === "other-hash";
+  const testCase = { ...plain, ...(isPerturbed && { note: null }), dump_file: dumpFileIn(exam) };
   const { files, random } = exam;
   const { report } = testCase;
   if (files !== undefined) {

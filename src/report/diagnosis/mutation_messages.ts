@@ -130,7 +130,8 @@ function fixOf({ id, of, section }: MutationDescription, name: string): string {
   if (of === "layout" && id.includes(`:${VALUE_OF_SIBLING}`))
     return `Check where your program sets ${name}, and check how it is dumped against ${reference}.`;
   // A bug where a parameter is used gives the same bytes as misreading it.
-  if (of === "parameters") return `Check how ${name} is read (${reference}), and where it is used.`;
+  if (of === "parameters")
+    return `Check how you read ${name} (${reference}), and every place that uses it.`;
   const isNamed = of !== "simulation" || isIdentifier(name);
   const fieldPhrase = name === ALL_FIELDS ? name : `your ${name}`;
   const what = isNamed ? fieldPhrase : "your program";
