@@ -19,7 +19,8 @@ export interface SimpleStore {
     | keyof typeof WRONG_REPLAYS
     | "the stop comes after the proposal"
     | "the cut isn't cleared"
-    | "proposals stop at a quorum";
+    | "proposals stop at a quorum"
+    | "the leader's ack isn't counted";
   /** A custom heal(), with the same signature as the functions in SLIPS. */
   readonly heal?: (healed, leader) => void;
   readonly porting?: Porting;
@@ -166,7 +167,8 @@ export function runStore(store: SimpleStore, line: string) {
       if (replica.log.length === leader.log.length - 1) replica.log.push(leader.log.at(-1));
       else replay(replica, leader);
     }
-    for (const replica of connected) commitTo(replica, leader.log.length);
+    const acks = connected.length - Number(slip === "the leader's ack isn't counted");
+    for (const replica of acks >= 3 ? connected : []) commitTo(replica, leader.log.length);
     if (flags.digests)
       digests += `${i} ${hash("sha256", Buffer.concat(replicas.map((replica) => snapshotOf(replica))))}\n`;
     if (heals && flags.stop) break;

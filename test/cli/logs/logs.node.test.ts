@@ -15,11 +15,19 @@ import {
   expectCommandsToStayWhole,
   renderEveryFormat,
 } from "../../report/answer/command_law.ts";
+import { expectNoScenarioFlagAsNext } from "../../report/answer/next_law.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";
 import { runCli, write } from "../support.ts";
-import { CORRECT, COUNTER_FROM_ZERO, listProgramsByFile, STORES, UNFINISHED } from "./programs.ts";
+import {
+  CORRECT,
+  COUNTER_FROM_ZERO,
+  listProgramsByFile,
+  MISLEADING,
+  STORES,
+  UNFINISHED,
+} from "./programs.ts";
 
 /**
  * Compares whole logs with fixtures/logs, which records behaviour and isn't known to be right. If a
@@ -63,6 +71,7 @@ async function collectJobLog(program: SampleProgram, wanted: Outputs) {
   const { exam, log } = await examineProgram(lab, (line) => run(line, outputs), job);
   await expectCommandsToParse(...renderEveryFormat(exam));
   expectSameAdviceInExam(exam);
+  expectNoScenarioFlagAsNext(exam);
   return { title: `${title} [curl job, ${formatOutputs(outputs)}]`, text: log };
 }
 
@@ -78,6 +87,7 @@ async function collectExamLog(ports: Record<string, SampleProgram>, outputs: Out
   const { code, stdout } = await runCli(args, { cwd });
   const exam = JSON.parse(readFileSync(join(cwd, "exam.json"), "utf8"));
   await expectCommandsToParse(...renderEveryFormat(exam));
+  if (entries.length === 1) expectNoScenarioFlagAsNext(exam);
   const bugs = entries.map(([name, { title }]) => `${name}: ${title}`).join(" ");
   return {
     title: `${bugs} [${command}, ${formatOutputs(outputs)}]`,
@@ -108,6 +118,8 @@ const EXAMS_BY_FILE = {
     [{ port: STORES.missingDigit }, []],
     [{ port: STORES.twoBugs }, ["dump"]],
     [{ port: STORES.decimalHeader }, ["dump"]],
+    [{ port: MISLEADING.staleEpoch }, [], "--suite auto"],
+    [{ port: MISLEADING.uncountedLeader }, [], "--suite auto"],
   ],
   cross_exams: [
     [{ a: CORRECT.courseZab, b: CORRECT.courseZab }, [], "--cross"],

@@ -2,6 +2,7 @@ import { kv } from "../../../src/labs/kv/index.ts";
 import { paxos } from "../../../src/labs/paxos/index.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
+import { ACK_EPOCH } from "../../../src/labs/zab/messages.ts";
 import {
   createProgramFactory,
   listWrongDumps,
@@ -118,6 +119,27 @@ export const STORES = {
   decimalHeader: buildStore("The snapshot's three header numbers are written as decimal text.", {
     dump: writeHeaderAsText,
   }),
+};
+
+/** Programs whose likeliest cause is in correct code, or whose failures point to it. */
+export const MISLEADING = {
+  staleEpoch: zabs.build(
+    [],
+    "The NewEpoch handler replies with current_epoch instead of the message's epoch.",
+    ({ cluster }) => {
+      for (const node of cluster.nodes) {
+        const send = node.send.bind(node);
+        node.send = (to, type, epoch, ...rest) =>
+          send(to, type, type === ACK_EPOCH ? node.current_epoch : epoch, ...rest);
+      }
+    },
+  ),
+  uncountedLeader: {
+    lab: kv,
+    title: "The leader doesn't count its own acknowledgement.",
+    run: (line) =>
+      runStore({ has: ["replica", "stop"], slip: "the leader's ack isn't counted" }, line),
+  },
 };
 
 export const COUNTER_FROM_ZERO = buildCourseZab(["counter-from-zero"]);

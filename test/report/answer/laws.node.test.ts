@@ -15,6 +15,7 @@ import { DEEP_SEED, integrationRows } from "../../support/deep.ts";
 import { expectSameAdviceInExam } from "./advice_law.ts";
 import { expectCommandsToParse, renderEveryFormat } from "./command_law.ts";
 import { examByJob, ports, runPort } from "./drawn_ports.ts";
+import { expectNoScenarioFlagAsNext } from "./next_law.ts";
 import { expectOneRunAndStep } from "./one_run_law.ts";
 
 /**
@@ -230,6 +231,10 @@ const LAWS = {
 
   "there is at most one next step"(_, __, log: string) {
     expect(labelled(log, "next").length).toBeLessThanOrEqual(1);
+  },
+
+  "the next step never asks for a flag that only adds scenarios"(_, exam) {
+    expectNoScenarioFlagAsNext(exam);
   },
 
   "a crash is shown, also beside a failure"({ mistake }, exam) {
