@@ -90,7 +90,7 @@ describe.each(Object.keys(ROUTES))("by %s", (route) => {
       );
       const [next, contract] = linesAt("next", log);
       expect(next).toBe(
-        "Add --events to your program (about 40 lines of code) to see the first wrong event and its rule:",
+        "Add --events to your program (about 60 lines of code) to see the first wrong event and its rule:",
       );
       if (route !== "job") return expect(contract).toBe("conformance/README.md#events");
       for (const address of [link, contract]) {
