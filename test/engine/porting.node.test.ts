@@ -80,6 +80,20 @@ test("inserted bytes that change between runs are blamed on padding, not on a ha
   ]);
 });
 
+test.each([
+  ["correct", (dump: Buffer) => dump],
+  ["wrong", (dump: Buffer) => Buffer.concat([dump, Buffer.alloc(3)])],
+])("uninitialised memory isn't blamed on hashing if the dump is %s", async (_, write) => {
+  const program = (line: string, isPerturbed: boolean) => {
+    const isFilled = isPerturbed && line.includes("partition");
+    const dump = isFilled ? (bytes: Buffer) => write(bytes).fill(0x5a, 8, 9) : write;
+    return runStore({ has: ["dump"], porting: { dump } }, line);
+  };
+  const { exam, log } = await examineProgram(kv, program, { suite: kv.suites[0] });
+  expect(exam.differing_runs?.is_uninitialised).toBe(true);
+  expect(log).not.toMatch(/hashes something else|SHA-256/);
+});
+
 const cutShort = (dump: Buffer) => dump.subarray(0, 12);
 
 test.each([

@@ -174,7 +174,6 @@ describe("only the details repeat", () => {
       withBug("counter-from-zero"),
       [/^evidence /m, /diagnosis=0/],
     ],
-    ["the larger suites beside a progress line", (run) => unfinishedDump(run, 4, 2), [/--cross/]],
   ])("%s", async (_, dumpOf, patterns) => {
     const { exam, log } = await examine(zab, dumpOf);
     expect(log).toMatch(/^ {2}rerun {5}program --seed/m);
@@ -182,6 +181,15 @@ describe("only the details repeat", () => {
       expect(log).not.toMatch(pattern);
       expect(renderExamText(exam, { isDetailed: true })).toMatch(pattern);
     }
+  });
+
+  test("the larger suites beside a progress line, if a cause is named too", async () => {
+    const { exam } = await examine(zab, withBug("propose-no-try-commit"));
+    for (const { report } of exam.cases) delete report.progress?.is_stalled;
+    expect(renderExamText(exam)).not.toContain("--cross");
+    expect(renderExamText(exam, { isDetailed: true })).toContain("--cross");
+    const { log } = await examine(zab, (run) => unfinishedDump(run, 4, 2));
+    expect(log).toMatch(/^progress .*^next .*--cross/ms);
   });
 
   test("a place that the check names too", async () => {

@@ -44,10 +44,26 @@ test.each([
   },
 );
 
-test("the rule that sets a dumped value is quoted only if the states may be wrong", async () => {
-  const edit = withValue("Promise", "accepts_len");
-  expect(await quoteFor("paxos", edit, false)).toContain("accepts[slot] = (b, v)");
-  expect(await quoteFor("paxos", edit, true)).not.toContain("accepts[slot] =");
+test.each([
+  ["paxos", "Promise", "accepts_len", "accepts[slot] = (b, v)"],
+  ["raft", "AppendReply", "log_len", "then append the carried entry"],
+])(
+  "the rule that sets a dumped value is quoted only if the states may be wrong: %s %s %s",
+  async (id, type, member, text) => {
+    expect(await quoteFor(id, withValue(type, member), false)).toContain(text);
+    expect(await quoteFor(id, withValue(type, member), true)).not.toContain(text);
+  },
+);
+
+test.each([
+  ["kv", null, true],
+  ["kv", "uses Vigna's multiplier", false],
+  ["zab", null, false],
+])("for wrong random numbers in %s and the variant %s, next() is quoted: %s", (id, does, is) => {
+  const foundation = { kind: "generator", does };
+  const quote = quoteOf(ruleOfEvent(findLab(id), { foundation }).paths[0])?.lines.join("\n");
+  expect(quote).toContain("mix(z):");
+  expect(quote?.includes("state = state + gamma")).toBe(is);
 });
 
 test("a wrong re-proposed value quotes the rule for merging promises", () => {

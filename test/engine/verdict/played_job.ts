@@ -20,7 +20,10 @@ function pick<T>(all: Map<string, T>, names: readonly string[]) {
  * Follows the instructions from `examine` as the curl job does, but calls `program` instead of
  * starting a process.
  */
-export async function playJob(program: (flags: string) => Answer | Promise<Answer>, examine) {
+export async function playJob(
+  program: (flags: string, isPerturbed?: boolean) => Answer | Promise<Answer>,
+  examine,
+) {
   const [executions, outputs, notes] = [new Map(), new Map(), new Map()];
   let files = new Map();
   /** For each request, the names of the outputs that it posts in full. */
@@ -30,8 +33,8 @@ export async function playJob(program: (flags: string) => Answer | Promise<Answe
     posts.push([...files.keys()]);
     const result = await examine(posted);
     if (!posted.isPending) return { result, requests, posts };
-    for (const { name, flags } of posted.instructions.runs.values()) {
-      const answer = await program(flags);
+    for (const { name, flags, isPerturbed } of posted.instructions.runs.values()) {
+      const answer = await program(flags, isPerturbed);
       outputs.set(name, Buffer.from(answer.stdout ?? ""));
       executions.set(name, postedExecution(answer));
       if (answer.code === 124) break;
