@@ -18,7 +18,8 @@ const findSection = (name: string) =>
 /** Reads the options that a command accepts from its error about an unknown option. */
 async function findAcceptedOptions(...args: string[]): Promise<string[]> {
   const { stderr } = await runCli([...args, "--zzzzzz"]);
-  const options: string[] = stderr.split("; expected")[1]?.match(/(?<= --)\S+/g) ?? [];
+  // Omit --color, which is documented once for all commands.
+  const options: string[] = stderr.split("; expected")[1]?.match(/(?<= --)(?!color\b)\S+/g) ?? [];
   // Omit scenario parameters, which are documented with each lab.
   return options.includes("scenario") ? options.filter((name) => !PARAMETERS.has(name)) : options;
 }
@@ -57,5 +58,19 @@ test("a shared option's link leads to its description, not to another reference"
 });
 
 test("the reference covers every option that the parser defines", () => {
-  expect(new Set(REFERENCE.match(/(?<=^\| `--)[\w-]+/gm))).toEqual(new Set(OPTION_NAMES));
+  const described = [...REFERENCE.match(/(?<=^\| `--)[\w-]+/gm), "color"];
+  expect(new Set(described)).toEqual(new Set(OPTION_NAMES));
 });
+
+test.each(["labs", "bugs --lab zab counter-from-zero", "episodes --lab zab --scenario A"])(
+  "--color controls the colours of %s",
+  async (line) => {
+    const hasColor = async (when: string) => {
+      const args = [...line.split(" "), "--color", when];
+      const { code, stdout } = await runCli(args, { isTerminal: true, env: { NO_COLOR: "" } });
+      return [code, stdout.includes("\u001b[")];
+    };
+    expect(await hasColor("always")).toEqual([0, true]);
+    expect(await hasColor("never")).toEqual([0, false]);
+  },
+);

@@ -55,6 +55,9 @@ function formatOverview(paint: Paint): string {
         "Assay exits with 0 if everything matches, 1 if something differs, and 2 if there is no verdict: the command line was invalid, or the program crashed, hit the timeout or printed something other than a hash.",
       ),
     ],
-    [paint("prose", "Run `assay COMMAND --help` to see a command's options.")],
+    [
+      paint("prose", "Run `assay COMMAND --help` to see a command's options."),
+      paint("prose", "To turn colours on or off, add `--color always` or `--color never`."),
+    ],
   ]);
 }

@@ -35,7 +35,6 @@ export const SHARED = {
 export const REPORT_HELP: readonly OptionHelp[] = [
   ["--format FORMAT", `The report format: ${FORMAT_LIST} (default: text).`],
   SHARED.output,
-  ["--color WHEN", "When to use colour: auto (default), always or never."],
 ];
 
 export const DECODING_HELP: readonly OptionHelp[] = [
