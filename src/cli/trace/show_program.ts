@@ -1,6 +1,7 @@
 import { stderrLines } from "../../report/exam/summary.ts";
 import { TraceTable, traceLineAsJson } from "../../report/runs/trace_text.ts";
 import { labelled } from "../../report/text_parts/labelled.ts";
+import { withDumpSaved } from "../../report/text_parts/runnable_command.ts";
 import type { Interruption } from "../interruption.ts";
 import type { CommandLine } from "../options.ts";
 import { type OutputPart, writeParts } from "../output.ts";
@@ -29,7 +30,7 @@ export async function showProgramTrace(
       : [
           `stopped ${stop}: ${trouble.message}`,
           ...stderrLines(trouble.stderr),
-          ...labelled("rerun", command),
+          ...labelled("rerun", withDumpSaved(command)),
         ];
     notice(`assay trace: ${lines.join("\n")}`);
     return EXIT.noVerdict;

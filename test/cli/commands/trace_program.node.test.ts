@@ -131,7 +131,7 @@ describe("a trace that ends early", () => {
     expect([code, ticksIn(stdout)]).toEqual([2, [0, 1, 2]]);
     expect(readFileSync(file, "utf8").match(/^\{"step":/gm)).toHaveLength(3);
     expect(stderr).toBe(
-      `assay trace: stopped at tick 3: ${message}\nrerun     ${program} --seed 42 --nodes 3 --rounds 1000 --proposals 5 --dump-after 3\n`,
+      `assay trace: stopped at tick 3: ${message}\nrerun     ${program} --seed 42 --nodes 3 --rounds 1000 --proposals 5 --dump-after 3 > dump.bin\n`,
     );
   });
 
@@ -180,7 +180,7 @@ describe("a program that hangs", () => {
   const probe = (program) =>
     `assay trace: a probe timed out after 1 s: ${program} ${flagsOf(1000, 5)} --dump-after 0\n`;
   const stop = (program) =>
-    `assay trace: stopped at tick 0: the program didn't finish within 1 s; use --timeout to raise the limit\nrerun     ${program} ${flagsOf(1, 0)} --dump\n`;
+    `assay trace: stopped at tick 0: the program didn't finish within 1 s; use --timeout to raise the limit\nrerun     ${program} ${flagsOf(1, 0)} --dump > dump.bin\n`;
 
   test.each([
     ["after one probe and the one-tick run", [], (program) => probe(program) + stop(program)],
