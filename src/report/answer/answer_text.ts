@@ -80,6 +80,11 @@ export function renderAnswers(
   });
 }
 
+/** Whether two files differ, so that the answer only repeats the failing case's report. */
+export function repeatsFailure({ exam, rows }: Answer): boolean {
+  return isOneComparison(exam) && rows.some(({ isFailing, cross }) => isFailing && !cross);
+}
+
 /** Renders the answers followed by the remarks, for formats that list the cases separately. */
 export function renderOverview(
   answers: readonly Answer[],

@@ -114,8 +114,7 @@ function buildRow(
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),
     reason: caseSummary({ ...testCase, summary }),
     cause: causesInBrief(summary.causes.filter(reproduces)),
-    // Several files have a verdict line for each difference, so no single one stands for them.
-    divergence: testCase.isFile && testCase.cross ? null : shownDivergence(testCase.report),
+    divergence: shownDivergence(testCase.report),
     rerun: formatCaseCommand(testCase),
     failureClass: isFailing ? classifyFailure(exam, testCase, classifying) : null,
   };

@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
-import { renderOverview } from "../answer/answer_text.ts";
+import { renderOverview, renderRemarks, repeatsFailure } from "../answer/answer_text.ts";
 import { detailedRowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
@@ -31,11 +31,12 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   const { heading, totals, rows, leading, failing, failures } = mergeAnswers(answers);
   const { exam } = answers[0] as Answer;
   const isAlone = answers.length === 1;
+  const overview = answers.some(repeatsFailure) ? renderRemarks : renderOverview;
   const blocks = [
     `## ${TOOL}: ${heading}`,
     // The overview has the totals of random runs, which its few cases don't add up to.
     exam.random ? "" : isAlone ? totals : answers.map(totalsItem).join("\n"),
-    fencedLines(renderOverview(answers, { hidesDetailsHints: true })),
+    fencedLines(overview(answers, { hidesDetailsHints: true })),
     isAlone ? casesTable(exam, notableCases(exam, rows)) : programsRows(answers),
     failureList(failures),
   ].filter((block) => block !== "");

@@ -9,8 +9,11 @@ export function headOfCases({ files }: Exam): string[] {
 }
 
 /** A row's `offset`, `field`, `expected` and `actual` cells. */
-export function divergenceCells({ divergence, isFile, isFailing, reason }: CaseRow): string[] {
-  if (divergence === null) return ["", "", "", isFile && isFailing ? reason : ""];
+export function divergenceCells(row: CaseRow): string[] {
+  const { divergence, isFile, isFailing, cross, reason } = row;
+  // A row for several files is titled with all of them, so one pair's values would be ambiguous.
+  if (divergence === null || (isFile && cross))
+    return ["", "", "", isFile && isFailing ? reason : ""];
   const { offset, field, expected, actual } = divergence;
   return [describeOffset(offset), field, expected, actual];
 }

@@ -97,7 +97,8 @@ test("one exam writes every format, and exits with the worst program's code", as
     "ok 3 - right:zab/B",
   ]);
   expect(text("github")).toMatch(/^::error title=half%3Azab\/B%3A failed::/);
-  expect(JSON.parse(text("sarif")).runs).toHaveLength(3);
+  const categories = JSON.parse(text("sarif")).runs.map((run) => run.automationDetails.id);
+  expect(new Set(categories).size).toBe(3);
   expect(text("markdown")).toMatch(/^## Assay: half and crashing did not pass\n/);
   expect(text("html")).toContain("<summary>trouble: crashed</summary>");
 });
