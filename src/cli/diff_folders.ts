@@ -4,6 +4,7 @@ import type { CompareContext, Comparer } from "../engine/files/compare.ts";
 import { pairFolders, planFolders } from "../engine/files/compare_folders.ts";
 import type { CompareOptions } from "../engine/files/compare_options.ts";
 import { judgeFolders } from "../engine/files/folder_verdict.ts";
+import type { Case } from "../report/exam/exam.ts";
 import { buildExam, TWO_FOLDERS } from "../report/exam/exam_of.ts";
 import { labOfFiles } from "../report/files/files_report.ts";
 import {
@@ -73,13 +74,22 @@ export async function diffFolders(
   ];
   const { lab, versions } = shown ?? labOfFiles(null);
   const facts = { program: "", lab, suite: TWO_FOLDERS, versions };
+  const located = cases.map((testCase) => withArtifact(testCase, a, b));
   const artifact = isMatch ? null : findArtifact("", [mismatch.files?.actual ?? b]);
   const more = { artifact, files: [a, b], ...(notes.length > 0 && { notes }) };
-  writeOutputs(commandLine, buildExam(facts, cases, [], more), (paint) =>
+  writeOutputs(commandLine, buildExam(facts, located, [], more), (paint) =>
     describe(paint)
       .filter((text) => text !== "")
       .join("\n"),
   );
   if (uncompared > 0) return EXIT.noVerdict;
   return wrong.length === 0 ? EXIT.match : EXIT.divergence;
+}
+
+/** Points a failing case's alert at its file in `b`, or in `a` if only that folder has it. */
+function withArtifact(testCase: Case, a: string, b: string): Case {
+  const { name, outcome, report } = testCase;
+  if (outcome === "passed") return testCase;
+  const artifact = findArtifact("", [report?.files?.actual ?? join(b, name), join(a, name)]);
+  return artifact === null ? testCase : { ...testCase, artifact };
 }

@@ -33,3 +33,11 @@ test("SARIF with one run leaves its category to the upload", async () => {
   const [run] = JSON.parse(await diff("north west", "sarif")).runs;
   expect(Object.keys(run)).toEqual(["tool", "invocations", "results", "properties"]);
 });
+
+test("SARIF locates each difference between two folders in its own file", async () => {
+  const want = { "want/a": "1", "want/b": "1", "want/lost": "1", "want/same": "1" };
+  writeFiles(cwd, { ...want, "got/a": "2", "got/b": "2", "got/new": "2", "got/same": "1" });
+  const [{ results }] = JSON.parse(await diff("want got", "sarif")).runs;
+  const files = results.map(({ locations }) => locations[0].physicalLocation.artifactLocation.uri);
+  expect(files).toEqual(["got/a", "got/b", "want/lost", "got/new"]);
+});
