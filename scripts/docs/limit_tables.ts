@@ -13,7 +13,8 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     rounds: "Ticks in a run",
     proposals: "Client commands in a run",
     ops: "Operations in a `kv` run",
-    outages: "Outages in a run. Only about 700 fit in a URL, so use POST for more.",
+    outages:
+      "Outages in a run. About 700 fit in Cloudflare's URLs. For more, use the POST form of a GET route, or verify locally.",
     messages: "Messages sent during a run",
     dump_bytes: "The expected dump",
   },

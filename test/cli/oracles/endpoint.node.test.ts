@@ -192,6 +192,11 @@ describe("an oracle over HTTP", () => {
       /HTTP 413; a proxy refused the upload as too large, so raise its limit$/,
     ],
     [
+      "a proxy's 414",
+      (_, __, response) => response.writeHead(414, { "Content-Type": "text/html" }).write("<h1>"),
+      /HTTP 414; the scenario is too long for a URL, so leave out --endpoint$/,
+    ],
+    [
       "its own 413",
       (_, __, response) =>
         response.writeHead(413, { "Content-Type": "application/problem+json" }).write("{}"),
@@ -208,6 +213,11 @@ describe("an oracle over HTTP", () => {
           ? expect.stringContaining(message)
           : expect.stringMatching(message),
     });
+  });
+
+  test("on a port that fetch blocks is told to move", async () => {
+    const checker = new RemoteChecker("http://127.0.0.1:10080");
+    await expect(checker.verify(A, NOBODY, { until: "place" })).rejects.toThrow("another port");
   });
 
   test("may be newer and send unknown fields", async () => {
