@@ -77,26 +77,21 @@ export function filesOfCases(cases: readonly RecordedCase[]): ListedFile[] {
   return [...new Map(all.map((file) => [file.path, file])).values()];
 }
 
-/** Older versions can read only the array form. */
-type FileList =
-  ListedFile[] | { files: ListedFile[]; left_out: number; missing?: readonly string[] };
+interface FileList {
+  readonly files: readonly ListedFile[];
+  readonly left_out: number;
+  readonly missing: readonly string[];
+}
 
 export function fileListText({ cases, leftOut, missingInputs: missing }: FoundCases): string {
-  const files = filesOfCases(cases);
-  const list: FileList =
-    leftOut + missing.length === 0 ? files : { files, left_out: leftOut, missing };
+  const list: FileList = { files: filesOfCases(cases), left_out: leftOut, missing };
   return JSON.stringify(list, ["files", "left_out", "missing", "path", "size_bytes", "sha256"]);
 }
 
 async function readFileList(labFiles: LabFiles) {
   const text = await readLabText(labFiles, FILE_LIST);
   try {
-    const list: FileList = JSON.parse(text ?? "");
-    const {
-      files,
-      left_out,
-      missing = [],
-    } = Array.isArray(list) ? { files: list, left_out: 0 } : list;
+    const { files, left_out, missing }: FileList = JSON.parse(text ?? "");
     const listed = files.map(({ path, size_bytes, sha256 }) => ({
       path: `${path}`,
       size_bytes,

@@ -85,7 +85,7 @@ function uncomparedOutput(error: unknown, { execution, digests }: DigestStream):
   if (!(error instanceof OracleError || error instanceof Problem)) throw error;
   if (digests.parseError !== null) return unreadableDigests(digests.parseError, execution.stderr);
   const why = `can't check the digests: ${error.message}`;
-  // An oracle that responds with an error may be too old or too limited, so just skip the digests.
+  // An oracle that responds with an error may be too limited, so just skip the digests.
   return error instanceof NoResponseError ? uncheckedOutput(why) : { kind: "skipped", why };
 }
 

@@ -104,7 +104,7 @@ export const SHELL_VARIABLE = defineDetectedBug({
   fix: "Use a file or a pipe: $(...) can't hold NUL bytes.",
 });
 
-/** Replaces the two bugs above if both give the same bytes. It keeps the older one's id. */
+/** Replaces the two bugs above if both give the same bytes. */
 export const CURL_OR_SHELL: Bug = {
   ...CURL_FORM_DATA,
   title: "The dump lost every NUL byte, as it does with curl -d or in a shell variable",
