@@ -27,8 +27,8 @@ import { textResponse, verdictStatus } from "../http/respond.ts";
 import { findSuite } from "../labs/documents.ts";
 import { notesOnReplacement } from "../labs/replaced_lab.ts";
 import type { ParsedRequest } from "./endpoint.ts";
+import { renderInstructions } from "./job_instructions.ts";
 import { examResponse } from "./report_response.ts";
-import { renderInstructions } from "./suite_job.ts";
 import type { SUITE_QUERY } from "./suite_query.ts";
 
 type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
