@@ -4,6 +4,7 @@ import { REGISTRY } from "../labs/registry.ts";
 import { responseCache } from "./capacity/response_cache.ts";
 import type { AppContext, AppEnv } from "./http/app_env.ts";
 import { commonHeaders } from "./http/common_headers.ts";
+import { compressed, TEXT_FILES } from "./http/compression.ts";
 import { allowOrigin, type PathAccess, preflight } from "./http/cors.ts";
 import { errorResponse, methodNotAllowed, notFound } from "./http/error_handlers.ts";
 import { CACHE_FOREVER } from "./http/headers.ts";
@@ -25,6 +26,7 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
     return next();
   });
   app.use(requireLocalHost);
+  app.get("/", compressed(/^text\/html/));
 
   const cache = responseCache();
   for (const endpoint of ENDPOINTS) {
@@ -35,8 +37,8 @@ export function createApp(registry: Registry = REGISTRY): Hono<AppEnv> {
     if (isExpensive(endpoint)) app.on(method, path, cache, rateLimit);
     app.on(method, path, (c) => endpoint.respond(c, registry));
   }
-  app.get(`${PAGE_FILES}:file`, serveWebFile);
-  for (const folder of MANUAL_FOLDERS) app.get(`${folder}/*`, serveManual);
+  app.get(`${PAGE_FILES}:file`, compressed(TEXT_FILES), serveWebFile);
+  for (const folder of MANUAL_FOLDERS) app.get(`${folder}/*`, compressed(TEXT_FILES), serveManual);
   for (const path of new Set(ENDPOINTS.map((endpoint) => endpoint.path))) {
     app.options(path, preflight(buildPathAccess(path)));
     app.all(path, methodNotAllowed(buildPathAccess(path)));

@@ -130,6 +130,12 @@ test("large bodies stream through, also compressed or refused", async () => {
   ]).toEqual(["match", "match", "mismatch", "body-too-large", "not-found"]);
 });
 
+test("the web UI with custom labs is compressed once on its way through", async () => {
+  const response = await fetch(deployed.url, { headers: { Accept: "text/html" } });
+  expect(response.headers.get("Content-Encoding")).toBe("gzip");
+  expect(await response.text()).toContain('"served":[');
+});
+
 test("aborted requests don't block later ones", async () => {
   const long = (seed: number, ops: number) =>
     `/v1/labs/kv/digests?seed=${seed}&ops=${ops}&keys=9&workload=default&from=${ops - 10}`;
