@@ -1,6 +1,8 @@
-import { type ComponentProps, options, render } from "preact";
+import { options, render } from "preact";
+import { startSession } from "./engine/browser_session.ts";
 import { markReady } from "./engine/early_input.ts";
 import { App } from "./view/app.tsx";
+import { IS_LOCAL } from "./view/parts/copy.tsx";
 
 // Run effects right after a render, not after the next frame. Otherwise an outdated job could
 // deliver its result before its effect is cleaned up, overwriting the user's newer choice.
@@ -14,7 +16,8 @@ if (location.pathname === "/index.html") {
   void fetch("/", { method: "HEAD" }).then(({ ok }) => ok && location.replace(`/${location.hash}`));
 }
 if (page !== null && first) {
-  const data: ComponentProps<typeof App> = JSON.parse(first);
-  render(<App {...data} />, page);
+  const { labs, served = [] } = JSON.parse(first);
+  const controller = startSession({ labs, served, origin: IS_LOCAL ? null : location.origin });
+  render(<App controller={controller} />, page);
   markReady();
 }

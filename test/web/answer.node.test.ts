@@ -37,7 +37,7 @@ async function savedBy(page: Page, name: string): Promise<string> {
 /** Confirms a guessed scenario, or chooses another, in the report's dropdown. */
 async function confirm(page: Page, id: string): Promise<void> {
   await page.getByLabel("You ran").selectOption(id);
-  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.locator(".scenario-list button").click();
 }
 
 /** The copied text, and the text of the saved report. */

@@ -233,7 +233,7 @@ test("a match in an inferred scenario names it, and lets the user choose another
   expect(await overflowsWindow(page)).toBe(false);
   expect(await violations(page)).toEqual([]);
   await page.getByLabel("You ran").selectOption("A");
-  await page.getByRole("button", { name: "Confirm" }).click();
+  await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".verdict.mismatch").waitFor();
   expect(await page.getByLabel("You ran").count()).toBe(0);
   expect(await page.locator(".result:focus").count()).toBe(1);

@@ -1,6 +1,6 @@
 import type { HANDLERS } from "./engine.ts";
 import type { JobError, JobResponse, ProgressCallback } from "./protocol.ts";
-import { isModuleLoadError, reloadIfOutdated } from "./reload_after_deploy.ts";
+import { explainLoadFailure, isModuleLoadError } from "./reload_after_deploy.ts";
 
 type Handlers = typeof HANDLERS;
 
@@ -18,36 +18,66 @@ export class EngineError extends Error {
 }
 
 interface PendingJob {
+  readonly request: { readonly id: number; readonly name: JobName; readonly input: unknown };
   resolve(result: never): void;
   reject(error: EngineError): void;
   readonly onProgress: ProgressCallback | undefined;
+  readonly signal: AbortSignal | undefined;
 }
 
+/** How long a cancelled job may go on. Most end sooner than a new thread could start. */
+const GRACE_MS = 200;
+
+/** The thread runs these in order. */
 const pendingJobs = new Map<number, PendingJob>();
 let thread: Worker | null = null;
 let nextJobId = 0;
 
-/** Runs a job in the engine's thread. Rejects with an EngineError. */
+/**
+ * Runs a job in the engine's thread. Rejects with an EngineError. Once `signal` aborts, the promise
+ * may never settle.
+ */
 export function runJob<N extends JobName>(
   name: N,
   input: JobInput<N>,
   onProgress?: ProgressCallback,
+  signal?: AbortSignal,
 ): Promise<JobResult<N>> {
-  thread ??= start();
-  const id = nextJobId++;
-  thread.postMessage({ id, name, input });
-  return new Promise((resolve, reject) => pendingJobs.set(id, { resolve, reject, onProgress }));
+  return new Promise((resolve, reject) => {
+    if (signal?.aborted) return;
+    signal?.addEventListener("abort", stopCancelledJob);
+    post({ request: { id: nextJobId++, name, input }, resolve, reject, onProgress, signal });
+  });
 }
 
-/** Cancels all pending jobs by terminating the engine's thread. Their promises never settle. */
+/** Cancels the jobs that weren't started by the session's runner. */
 export function cancelJobs(): void {
-  if (pendingJobs.size > 0) stop();
+  if (pendingJobs.size > 0) for (const job of stop()) if (job.signal?.aborted === false) post(job);
 }
 
-function stop(): void {
+function post(job: PendingJob): void {
+  thread ??= start();
+  thread.postMessage(job.request);
+  pendingJobs.set(job.request.id, job);
+}
+
+/** If the running job is cancelled but goes on, moves the wanted jobs to a new thread. */
+function stopCancelledJob(): void {
+  const [running] = pendingJobs.values();
+  if (!running?.signal?.aborted) return;
+  setTimeout(() => {
+    if (!pendingJobs.has(running.request.id)) return;
+    for (const job of stop()) if (!job.signal?.aborted) post(job);
+  }, GRACE_MS);
+}
+
+/** Terminates the thread, and returns its unfinished jobs. */
+function stop(): PendingJob[] {
+  const jobs = [...pendingJobs.values()];
   thread?.terminate();
   thread = null;
   pendingJobs.clear();
+  return jobs;
 }
 
 function start(): Worker {
@@ -55,16 +85,16 @@ function start(): Worker {
   worker.addEventListener("message", ({ data }: MessageEvent<JobResponse>) => {
     const job = pendingJobs.get(data.id);
     if ("percent" in data) return job?.onProgress?.(data.percent);
-    if ("error" in data && data.error.items.some(({ detail }) => isModuleLoadError(detail))) {
-      return void discard(worker, data.error);
-    }
+    const failure =
+      "error" in data && data.error.items.find(({ detail }) => isModuleLoadError(detail));
+    if (failure) return void discard(worker, failure.detail);
     pendingJobs.delete(data.id);
+    stopCancelledJob();
     if ("error" in data) job?.reject(new EngineError(data.error));
     else job?.resolve(data.result as never);
   });
   worker.addEventListener("error", ({ message }) => {
-    const detail = `the engine crashed or couldn't start: ${message}`;
-    void discard(worker, { items: [{ detail }] });
+    void discard(worker, `the engine crashed or couldn't start${message ? `: ${message}` : ""}`);
   });
   return worker;
 }
@@ -73,10 +103,9 @@ function start(): Worker {
  * Stops a thread that crashed or couldn't load its code, and rejects its jobs unless the page
  * reloads. The next job starts a new thread, because a browser may never retry a failed import.
  */
-async function discard(worker: Worker, error: JobError): Promise<void> {
+async function discard(worker: Worker, failure: string): Promise<void> {
   if (worker !== thread) return;
-  const jobs = [...pendingJobs.values()];
-  stop();
-  if (await reloadIfOutdated()) return;
-  for (const { reject } of jobs) reject(new EngineError(error));
+  const jobs = stop();
+  const detail = await explainLoadFailure(failure);
+  for (const { reject } of jobs) reject(new EngineError({ items: [{ detail }] }));
 }

@@ -18,6 +18,13 @@ export function isModuleLoadError(detail: string): boolean {
   return MODULE_LOAD_ERROR.test(detail);
 }
 
+/** How browsers report a request without a response, and Vite a style sheet that didn't load. */
+const DOWNLOAD_ERROR = /^(Failed to fetch|NetworkError|Load failed|Unable to preload)/;
+
+export function isDownloadError(detail: string): boolean {
+  return DOWNLOAD_ERROR.test(detail) || isModuleLoadError(detail);
+}
+
 /** Identifies a build by its entry script, whose hashed name depends on all other scripts. */
 function buildOf(page: Document): string {
   return page.querySelector("script[type=module]")?.getAttribute("src") ?? "";
@@ -25,28 +32,37 @@ function buildOf(page: Document): string {
 
 let isReloading = false;
 
-/** Reloads the page if the server has another build. Resolves to whether the page is reloading. */
-export async function reloadIfOutdated(): Promise<boolean> {
+/**
+ * Words a failed download for the user. If the server has another build, reloads the page instead,
+ * and never resolves.
+ */
+export async function explainLoadFailure(detail: string): Promise<string> {
   const served = await fetchServedBuild();
-  if (served !== "" && served !== BUILD) isReloading ||= reloadOnce();
-  return isReloading;
+  if (served && served !== BUILD) isReloading ||= reloadOnce();
+  if (isReloading) return new Promise(() => {});
+  return served === null
+    ? `The oracle can't be reached. Check that it is running, then reload the page. (${detail})`
+    : detail;
 }
 
-/** Fetches the page that a reload would show, and returns its build; "" if that fails. */
-async function fetchServedBuild(): Promise<string> {
+/**
+ * Fetches the page that a reload would show, and returns its build. Returns "" if the response is
+ * another page, and null if there is no response.
+ */
+async function fetchServedBuild(): Promise<string | null> {
   try {
     // The server ignores the query, which distinguishes this request from a page load.
     const response = await fetch(`${location.pathname}?build-check`, {
       headers: { Accept: "text/html" },
       cache: "no-store",
       // A login page has scripts too, but isn't another build.
-      redirect: "error",
+      redirect: "manual",
       signal: AbortSignal.timeout(CHECK_TIMEOUT_MS),
     });
     if (!response.ok) return "";
     return buildOf(new DOMParser().parseFromString(await response.text(), "text/html"));
   } catch {
-    return "";
+    return null;
   }
 }
 

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { expandScenario, type LabNames, type NameFormatter } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
-import type { Subject } from "../../report/page_url.ts";
+import { defaultSubject, namesRun, type Subject } from "../../report/page_url.ts";
 
 /** Finds a scenario by name in any built-in suite. */
 export function scenarioNamed<Named extends { readonly id: string }>(
@@ -23,6 +23,19 @@ export interface SummaryNames extends LabNames {
 }
 
 type Run = Pick<Subject, "scenario" | "parameters">;
+
+/** The run that a URL names, or else the lab's first scenario. */
+export function subjectInLab(
+  lab: SummaryNames,
+  requested: Subject | null,
+): { readonly subject: Subject; readonly errors: readonly string[] } {
+  if (requested === null || !namesRun(requested)) {
+    const scenario = lab.scenarios[0]?.id ?? null;
+    return { subject: { ...defaultSubject(lab.id), scenario }, errors: [] };
+  }
+  const { errors, ...run } = expandLinkedRun(lab, requested);
+  return { subject: { ...requested, ...run }, errors };
+}
 
 /**
  * Like {@link expandRun}, for a link. A hand-written link may repeat its scenario's parameters, so

@@ -19,6 +19,22 @@ import { prefilledSubject } from "./unknown_run.ts";
 export interface Question {
   readonly recognised: RecognisedSubject | "unknown" | null;
   readonly guess: GuessedScenario | null;
+  /** Whether the user's own flags are likelier than the guess, and are asked for first. */
+  readonly leadsWithFlags?: boolean;
+}
+
+/** Few users have run a scenario that isn't published, so merely being the closest says little. */
+export function askAbout(
+  recognised: Question["recognised"],
+  guess: GuessedScenario | null,
+  labs: readonly LabPreview[],
+): Question {
+  if (guess === null || recognised === null || recognised === "unknown")
+    return { recognised, guess };
+  const { subject, is_fitting, healed } = recognised;
+  const published = labs.find(({ id }) => id === subject.lab)?.scenarios ?? [];
+  const leadsWithFlags = !is_fitting && !healed && !published.some(({ id }) => id === guess.id);
+  return { recognised, guess, leadsWithFlags };
 }
 
 /** What the user has entered in the form for a run. */
@@ -54,10 +70,10 @@ interface DraftContext {
   readonly sha256: string | null;
 }
 
-/** Preselects the guess if there is a question, and otherwise the run that is being checked. */
+/** Preselects a likely guess if there is a question, and otherwise the run that is being checked. */
 export function initialDraft(subject: Subject, question: Question | null): RunDraft {
-  const selected = question === null || question.guess !== null ? subject : null;
-  return draftOfSelection(subject.lab, selected);
+  const isSelected = question === null || (question.guess !== null && !question.leadsWithFlags);
+  return draftOfSelection(subject.lab, isSelected ? subject : null);
 }
 
 /** A selection clears the typed flags, so that the user's last choice wins. */

@@ -1,44 +1,6 @@
-import { useEffect, useState } from "preact/hooks";
-import { LIMITS } from "../../../base/limits.ts";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
-import type { RunLogFile } from "../../engine/protocol.ts";
 import { looseRoot, type Root } from "../../model/roots.ts";
-import { detectRunLog } from "../../model/run_log.ts";
-
-/** A submitted file: a dump, digests, an event log or a hash, or else why it was rejected. */
-export type FileContent =
-  | { readonly name: string; readonly dump: Uint8Array }
-  | RunLogFile
-  | { readonly hash: string }
-  | { readonly error: string };
-
-/** Matches the event logs that dumps.sh saves. */
-export const EVENTS_FILE = /\.events$/;
-
-export async function readSubmittedFile(file: File): Promise<FileContent> {
-  if (file.size > LIMITS.body_bytes) {
-    return {
-      error: `${file.name} is too large: ${file.size} bytes, and the limit is ${LIMITS.body_bytes}.`,
-    };
-  }
-  // Load these on demand, because the home page doesn't need them.
-  const [{ InputText }, { hashInFile }] = await Promise.all([
-    import("../../../base/text/input_text.ts"),
-    import("../../../base/text/sent_instead.ts"),
-  ]);
-  try {
-    const dump = new Uint8Array(await file.arrayBuffer());
-    const of = detectRunLog(new InputText(dump.subarray(0, LIMITS.event_line_bytes)));
-    if (of !== null) return { name: file.name, of, runLog: dump };
-    const hash = hashInFile(dump);
-    if (hash !== null) return { hash };
-    // Fall back on the file name: stray output may come first, or the run may have no events.
-    if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", runLog: dump };
-    return { name: file.name, dump };
-  } catch {
-    return { error: `${file.name} can't be read. Choose a file, not a folder.` };
-  }
-}
 
 /**
  * Accepts files dropped anywhere on the page, and returns whether files are being dragged over it.
@@ -46,7 +8,7 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
  */
 export function useDrop(onRoots: ((roots: readonly Root[]) => void) | null): boolean {
   const [isOver, setOver] = useState(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (onRoots === null) return;
     const buffered = takeEarlyFiles();
     if (buffered.length > 0) onRoots(buffered.map(looseRoot));

@@ -1,22 +1,11 @@
-import { useEffect, useState } from "preact/hooks";
-import { reloadIfOutdated } from "../../engine/reload_after_deploy.ts";
+import { type JobOutcome, jobKey } from "../../model/session/jobs.ts";
+import { useJob } from "./session.ts";
 
-/**
- * Loads a module when it is first needed, and returns null until it has loaded. `load` must not
- * change between renders.
- */
+/** Loads a module while it is needed. `name` must identify `load`. */
 export function useLazyModule<T>(
-  isNeeded: boolean,
+  name: string,
   load: () => Promise<T>,
-  onError: (detail: string) => void,
-): T | null {
-  const [loaded, setLoaded] = useState<{ readonly part: T } | null>(null);
-  useEffect(() => {
-    if (!isNeeded || loaded !== null) return;
-    load().then(
-      (part) => setLoaded({ part }),
-      async ({ message }: Error) => (await reloadIfOutdated()) || onError(message),
-    );
-  }, [isNeeded, loaded]);
-  return loaded?.part ?? null;
+  isNeeded = true,
+): JobOutcome<T> {
+  return useJob(isNeeded ? { key: jobKey("module", name), run: load, isKept: true } : null);
 }

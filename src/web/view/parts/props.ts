@@ -15,14 +15,6 @@ export interface ViewProps {
 /** Updates the state in the URL. `push` adds a browser history entry. */
 export type ChangeState = (changes: Partial<PageState>, how?: "push" | "replace") => void;
 
-/** A dump that was dropped, chosen or linked to. */
-export interface DumpFile {
-  readonly name: string;
-  readonly dump: Uint8Array;
-  /** Null until the dump has been hashed. */
-  readonly sha256: string | null;
-}
-
 /** Props for the Explore panels: a run with at least one step, and the selected step. */
 export interface RunProps {
   readonly lab: LabSummary;

@@ -2,9 +2,9 @@ import type { ComponentProps } from "preact";
 import { capitalise } from "../../../base/text/sentences.ts";
 import { describeCause } from "../../../report/blocks.ts";
 import { summarizeWithNextStep } from "../../../report/text.ts";
+import type { SubmissionCheck } from "../../model/session/check.ts";
 import type { Announcement } from "./report.tsx";
 import { describeVerdict } from "./result.tsx";
-import type { SubmissionCheck } from "./submission_check.ts";
 
 const labelOf = (verdict: string): string => `${capitalise(verdict).replaceAll("-", " ")}.`;
 const NO_ANNOUNCEMENT = { verdict: null, cause: null };

@@ -1,6 +1,6 @@
-import { useState } from "preact/hooks";
 import type { JobInput } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
+import { describeJobError } from "../../model/session/jobs.ts";
 import { useDebouncedJob } from "../explore/explore_hooks.ts";
 import { useLazyModule } from "../parts/lazy.ts";
 
@@ -8,10 +8,9 @@ const loadReplay = () => import("./replay.tsx");
 
 /** Simulates a cause, and shows that run beside the correct run, unless they are identical. */
 export function CauseReplay({ lab, input }: { lab: LabSummary; input: JobInput<"departure"> }) {
-  const [loadError, setLoadError] = useState<string | null>(null);
   const { result, error } = useDebouncedJob("departure", input);
-  const ReplayModule = useLazyModule(true, loadReplay, setLoadError);
-  const failed = error ?? loadError;
+  const { result: ReplayModule, error: loadError } = useLazyModule("replay", loadReplay);
+  const failed = error ?? describeJobError(loadError);
   if (failed !== null) return <p class="hint">Assay can't replay this cause ({failed}).</p>;
   if (result === null || ReplayModule === null) {
     return <p class="replay hint working">Comparing both runs…</p>;

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { Alert } from "../parts/alert.tsx";
 import { FilesButton } from "../parts/drop.tsx";
 
 /** A panel that asks for the dump of one run. */
@@ -27,11 +28,7 @@ export function FileDropPanel({
           Drop files here, or choose them
         </FilesButton>
         <p class="hint">Your files stay in your browser.</p>
-        {error !== null && (
-          <p class="error" role="alert">
-            {error}
-          </p>
-        )}
+        <Alert text={error} />
       </div>
       {children}
     </section>

@@ -1,6 +1,6 @@
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import type { JobError, LabSummary } from "../../engine/protocol.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
 import { ExampleLink } from "../parts/example_link.tsx";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { FileDropPanel } from "./drop_panel.tsx";
@@ -12,7 +12,6 @@ export function DumpPrompt({
   lab,
   subject,
   error,
-  jobError,
   onSubject,
   onFiles,
   onExample,
@@ -21,7 +20,6 @@ export function DumpPrompt({
   lab: LabSummary;
   subject: Subject;
   error: string | null;
-  jobError: JobError | null;
   onSubject(subject: Subject): void;
   onFiles(files: readonly File[]): void;
   onExample(): void;
@@ -34,7 +32,7 @@ export function DumpPrompt({
         <>
           <SubjectForm
             {...{ labs, lab, subject }}
-            error={jobError}
+            error={null}
             hasCommand={false}
             onChange={onSubject}
           />

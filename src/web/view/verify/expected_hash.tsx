@@ -1,18 +1,14 @@
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { runJob } from "../../engine/client.ts";
 import type { RunHash } from "../../engine/protocol.ts";
-import { useCurrentResult } from "../parts/async_result.ts";
+import { describeJobError, engineJob, type JobOutcome } from "../../model/session/jobs.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { withCourseLink } from "../parts/course_link.tsx";
-
-/** Delays the job until the previous view has closed, since closing cancels all pending jobs. */
-const AFTER_CLEANUP_MS = 1;
+import { useJob } from "../parts/session.ts";
 
 /** The expected hash of a run, and the command that writes its dump. */
 export function HashOfRun({ subject }: { subject: Subject }) {
-  const key = JSON.stringify(subject);
-  const answer = useCurrentResult(key, () => runJob("hash_of_run", { subject }), AFTER_CLEANUP_MS);
+  const answer = useJob(engineJob("hash_of_run", { subject }));
   return (
     <div class="run-hash" aria-live="polite">
       <HashAnswer {...answer} />
@@ -23,8 +19,8 @@ export function HashOfRun({ subject }: { subject: Subject }) {
   );
 }
 
-function HashAnswer({ result, error }: { result: RunHash | null; error: string | null }) {
-  if (error !== null) return <p class="error">{error}</p>;
+function HashAnswer({ result, error }: JobOutcome<RunHash>) {
+  if (error !== null) return <p class="error">{describeJobError(error)}</p>;
   return result === null ? (
     <p class="hint working">Finding the hash…</p>
   ) : (

@@ -2,6 +2,8 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import { isSameRun } from "../../../report/page_url.ts";
 import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
+import { submitLoggedHash } from "../../model/session/verify_inputs.ts";
+import { useSession } from "../parts/session.ts";
 
 const ASK_FOR_OUTPUT =
   "Paste your program's command, with the hash that it printed on the next line.";
@@ -9,8 +11,17 @@ const ASK_FOR_OUTPUT =
 /** A pasted hash is trimmed and may be in either case, so a later match would hide these bugs. */
 export const EXPECTED_HASH_ADVICE = `If your program printed the expected hash, it may have added a newline or used capitals. ${ASK_FOR_OUTPUT}`;
 
+/** Asks which hash of the pasted log to check, if that is open. */
+export function PastedHashChoices() {
+  const { hashChoices, dispatch } = useSession();
+  if (hashChoices === null) return null;
+  const submit = (hash: HashChoice) =>
+    dispatch(submitLoggedHash({ ...hash, kind: "log", isPicked: false }, hashChoices.context));
+  return <HashChoiceList choices={hashChoices.choices} onChoose={submit} />;
+}
+
 /** Lists the hashes of a pasted log for the user to choose from, or says that all are expected. */
-export function HashChoiceList({
+function HashChoiceList({
   choices: { hashes, omitted, runs, owners },
   onChoose,
 }: {

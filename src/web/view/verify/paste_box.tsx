@@ -1,15 +1,16 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
+import type { PasteAction } from "../../engine/resolve_paste.ts";
 import { hashCommand } from "../../model/oracle_commands.ts";
 import { chooseLabForText } from "../../model/run_command.ts";
-import { useCurrentResult } from "../parts/async_result.ts";
+import { type CallEngine, describeJobError, jobKey } from "../../model/session/jobs.ts";
+import { newId } from "../../model/session/store.ts";
+import { Alert } from "../parts/alert.tsx";
 import { CopyLine } from "../parts/copy.tsx";
+import { useJob, useSession, useTakeFiles } from "../parts/session.ts";
 import { ExpectedHashView } from "./expected_hash.tsx";
-import { HashChoiceList } from "./hash_choices.tsx";
+import { PastedHashChoices } from "./hash_choices.tsx";
 import { PasteField } from "./paste_field.tsx";
-import { interpretPaste, lookUpFlags } from "./pasted_text.ts";
-import { loadHomeText, saveHomeText } from "./saved_text.ts";
-import type { SubmissionProps } from "./submission.ts";
 
 /** Waits for a pause in typing, because half-typed flags would start simulations or show errors. */
 const TYPING_PAUSE_MS = 250;
@@ -19,52 +20,46 @@ const TYPING_PAUSE_MS = 250;
  * Entering another lab's program name selects that lab. Text that Back restored waits for a click,
  * or it would lead straight to its report again.
  */
-export function PasteBox({
-  lab,
-  labs,
-  onLab,
-  submission: { choices, error: rejection, takeFiles, takePaste, takeChoice, dismissPaste },
-}: SubmissionProps & {
-  lab: LabPreview | ServedPreview;
-  labs: readonly (LabPreview | ServedPreview)[];
-  onLab(id: string): void;
-}) {
-  const { text, isTyped, isRestored, edits, textarea } = useBoxText((next) => {
-    const named = chooseLabForText(next, lab, labs);
-    if (named !== lab) onLab(named.id);
-  });
-  const key = text.trim() === "" ? null : `${lab.id} ${edits}`;
-  const read = async () => {
+export function PasteBox({ lab }: { lab: LabPreview | ServedPreview }) {
+  const { session, alert, dispatch } = useSession();
+  const labs = [...session.site.served, ...session.site.labs];
+  const takeFiles = useTakeFiles();
+  const { id, text, isTyped, isRestored, textarea } = useBoxText(session.home.text, (next) =>
+    dispatch({ type: "typed", changes: { text: next, lab: chooseLabForText(next, lab, labs).id } }),
+  );
+  const read = async (engine: CallEngine) => {
+    await new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MS));
+    const { interpretPaste, lookUpFlags } = await import("../../model/session/readers.ts");
     const context = { labs, lab, isLabOpen: false, chosen: null, isTyped: isTyped && !isRestored };
-    const action = await interpretPaste(text, context);
-    return { action, expected: action.kind === "flags" ? await lookUpFlags(text, lab) : null };
+    const action = await interpretPaste(text, context, engine);
+    return {
+      action,
+      expected: action.kind === "flags" ? await lookUpFlags(text, lab, engine) : null,
+    };
   };
-  const { result, error } = useCurrentResult(key, read, TYPING_PAUSE_MS);
+  const submit = (action: PasteAction) => ({ type: "pasted", id: newId(), text, action }) as const;
+  const isWaiting = ({ kind }: PasteAction) => isRestored && kind !== "choices" && kind !== "flags";
+  const { result, error, isPending } = useJob(
+    text.trim() === ""
+      ? null
+      : {
+          key: jobKey("box", id, lab.id),
+          run: read,
+          toEvent: ({ action }) =>
+            action.kind === "flags" || isWaiting(action) ? null : submit(action),
+        },
+  );
   const { action = null, expected = null } = result ?? {};
-  useEffect(dismissPaste, [key]);
-  const isRead = key === null || result !== null || error !== null;
-  useEffect(() => {
-    if (isRead && edits > 0) saveHomeText(text);
-  }, [isRead, edits]);
-  const submit = action === null || expected !== null ? null : () => takePaste(action, text);
-  const isWaiting = isRestored && action?.kind !== "choices";
-  useEffect(() => {
-    if (!isWaiting) submit?.();
-  }, [action]);
   return (
     <PasteField
       {...{ lab, textarea }}
       isInvalid={error !== null}
       onFiles={takeFiles}
-      onCheck={isWaiting ? submit : null}
+      onCheck={action !== null && isWaiting(action) ? () => dispatch(submit(action)) : null}
     >
-      {rejection !== null && (
-        <p class="error" role="alert">
-          {rejection}
-        </p>
-      )}
-      {error !== null && <p class="error">{error}</p>}
-      {!isRead && <p class="hint working">Reading…</p>}
+      <Alert text={alert} />
+      {error !== null && <p class="error">{describeJobError(error)}</p>}
+      {isPending && <p class="hint working">Reading…</p>}
       {expected !== null && (
         <>
           <ExpectedHashView {...expected} />
@@ -77,17 +72,17 @@ export function PasteBox({
       {action?.kind === "flags" && action.isTableRow && (
         <p class="hint">To check your program's hash, put it on a line of its own.</p>
       )}
-      {choices !== null && <HashChoiceList choices={choices} onChoose={takeChoice} />}
+      <PastedHashChoices />
     </PasteField>
   );
 }
 
 /**
  * Tracks the box's text, and whether it was last changed by typing rather than pasting. Restored
- * text stays `isRestored` while the user edits it by hand.
+ * text stays `isRestored` while the user edits it by hand. `saved` is the session's text.
  */
-function useBoxText(onChange: (text: string) => void) {
-  const [state, setState] = useState({ text: "", isTyped: false, isRestored: false, edits: 0 });
+function useBoxText(saved: string, onChange: (text: string) => void) {
+  const [state, setState] = useState({ id: "", text: "", isTyped: false, isRestored: false });
   const ref = useRef<HTMLTextAreaElement>(null);
   const last = useRef({ isTyped: false, clipboard: "" });
   const onInput = () => {
@@ -95,22 +90,21 @@ function useBoxText(onChange: (text: string) => void) {
     const value = ref.current?.value ?? "";
     // A textarea turns CRLF into LF, which would change a text dump's bytes.
     const text = clipboard.replace(/\r\n?/g, "\n") === value ? clipboard : value;
-    setState(({ isRestored, edits }) => ({
+    setState(({ isRestored }) => ({
+      id: newId(),
       text,
       isTyped,
       isRestored: isRestored && isTyped && text !== "",
-      edits: edits + 1,
     }));
     onChange(text);
   };
   useEffect(() => {
-    const text = loadHomeText();
     // The box may have text that was pasted before the scripts loaded.
-    if (text === "" || ref.current?.value !== "") return onInput();
-    ref.current.value = text;
-    setState({ text, isTyped: false, isRestored: true, edits: 1 });
-    onChange(text);
-  }, []);
+    if (state.id === "" && ref.current?.value) return onInput();
+    if (saved === state.text || ref.current === null) return;
+    ref.current.value = saved;
+    setState({ id: newId(), text: saved, isTyped: false, isRestored: true });
+  }, [saved]);
   const onKeyDown = () => {
     last.current = { isTyped: true, clipboard: "" };
   };

@@ -2,9 +2,10 @@ import { plural } from "../../../base/text/plural.ts";
 import { isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
+import { type PasteSource, submitLoggedHash } from "../../model/session/verify_inputs.ts";
+import { chosenRunOf } from "../../model/session.ts";
+import { useSession } from "../parts/session.ts";
 import { EXPECTED_HASH_ADVICE, QuotedLines } from "./hash_choices.tsx";
-import type { PasteInput } from "./paste_input.ts";
-import type { PasteSource } from "./paste_source.ts";
 
 const RUN_SOURCES = {
   flags: "The scenario comes from the flags in your text.",
@@ -12,15 +13,9 @@ const RUN_SOURCES = {
 };
 
 /** Says what Assay extracted from the pasted text, and lists that text's other failures. */
-export function PasteSourceNote({
-  source,
-  subject,
-  onHash,
-}: {
-  source: PasteSource | null;
-  subject: Subject;
-  onHash: PasteInput["takeLoggedHash"];
-}) {
+export function PasteSourceNote({ subject }: { subject: Subject }) {
+  const { session, check, dispatch } = useSession();
+  const { source } = check;
   if (source === null) return null;
   if (source.kind === "listing") {
     return (
@@ -31,7 +26,8 @@ export function PasteSourceNote({
     );
   }
   const { isPicked, failures = null } = source;
-  // Sources are stored by hash, but a program may print the same hash in several scenarios.
+  const context = { chosen: chosenRunOf(session), likely: subject };
+  // A program may print the same hash in several scenarios.
   const failure = failures?.hashes.find(
     ({ sha256, run }) => sha256 === source.sha256 && isSameRun(run?.subject ?? null, subject),
   );
@@ -43,7 +39,7 @@ export function PasteSourceNote({
         <FailureList
           failures={failures}
           shown={failure}
-          onOpen={(hash) => onHash({ ...source, ...hash }, hash.run?.subject ?? null)}
+          onOpen={(hash) => dispatch(submitLoggedHash({ ...source, ...hash }, context))}
         />
       )}
       <QuotedLines {...shown} />

@@ -2,6 +2,7 @@ import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject } from "../../../report/page_url.ts";
 import { commandOfSelection, hasFlags, labOfDraft } from "../../model/run_draft.ts";
+import { nameSubmission, type SubmissionCheck } from "../../model/session/check.ts";
 import { parameterHints } from "../../model/unknown_run.ts";
 import { withoutFlagBreaks } from "../parts/flag_text.tsx";
 import { SubjectFields } from "../parts/subject_fields.tsx";
@@ -9,7 +10,6 @@ import { LabSelect, ScenarioSelect } from "../parts/subject_form.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { QUESTION_ID, RunQuestion } from "./question.tsx";
 import type { RunForm } from "./run_form.ts";
-import type { SubmissionCheck } from "./submission_check.ts";
 
 const NO_SCENARIOS = { scenarios: [], unlisted: [] };
 const ERRORS_ID = "run-errors";
@@ -32,11 +32,24 @@ export function RunChoice({
   const recognition = question?.recognised === "unknown" ? null : question?.recognised;
   const isRecognisedLab = recognition?.subject.lab === labId;
   // Only a dump's magic leaves no doubt about the lab.
-  const isLabCertain = isRecognisedLab && recognition.is_certain && check.what === "dump";
+  const isLabCertain = isRecognisedLab && recognition.is_certain && check.dump !== null;
   const command = lab && commandOfSelection(draft, lab, question);
   const hasParameters = selected?.scenario === null;
   const run = decision?.kind === "run" ? decision : null;
   const finalState = run?.finalState;
+  const leadsWithFlags = question?.leadsWithFlags === true;
+  const closest =
+    leadsWithFlags && isRecognisedLab && selected === null ? recognition.subject : null;
+  const flagsField = (
+    <FlagsField
+      label={`${leadsWithFlags ? "Paste" : "Or paste"} your program's flags`}
+      text={draft.flags}
+      isInvalid={isTyped && errors.length > 0}
+      isAnswer={question !== null}
+      onChange={form.setFlags}
+    />
+  );
+  const typedPlaceholder = `the flags ${leadsWithFlags ? "above" : "below"}`;
   return (
     <form
       ref={element}
@@ -50,12 +63,13 @@ export function RunChoice({
     >
       {question !== null && (
         <RunQuestion
-          what={check.what}
+          what={nameSubmission(check)}
           question={question}
           isListing={check.source?.kind === "listing"}
           report={check.ofDump.verified?.report ?? null}
         />
       )}
+      {leadsWithFlags && flagsField}
       {!isLabCertain && (
         <LabSelect labs={labs} value={labId} onChange={(next) => form.selectLab(next.lab)} />
       )}
@@ -63,19 +77,14 @@ export function RunChoice({
         lab={lab ?? NO_SCENARIOS}
         value={selected}
         guess={isRecognisedLab ? (question?.guess ?? null) : null}
-        placeholder={lab === null ? "Loading…" : isTyped ? "the flags below" : "Choose a scenario…"}
+        placeholder={lab === null ? "Loading…" : isTyped ? typedPlaceholder : "Choose a scenario…"}
         isDisabled={lab === null}
         onChange={form.selectScenario}
       />
       {command && (
         <code class={isTyped ? "command replaced" : "command"}>{withoutFlagBreaks(command)}</code>
       )}
-      <FlagsField
-        text={draft.flags}
-        isInvalid={isTyped && errors.length > 0}
-        isAnswer={question !== null}
-        onChange={form.setFlags}
-      />
+      {!leadsWithFlags && flagsField}
       <SubjectFields
         {...{ errors, hasParameters }}
         lab={lab}
@@ -88,8 +97,13 @@ export function RunChoice({
       />
       <p class="choices">
         <button type="submit" class="primary">
-          {run?.label ?? (isTyped || hasParameters ? "Check with these flags" : "Check")}
+          {run?.label ?? (isTyped || hasParameters || closest ? "Check with these flags" : "Check")}
         </button>
+        {closest !== null && (
+          <button type="button" onClick={() => form.send(closest)}>
+            Check as scenario {closest.scenario}
+          </button>
+        )}
         {finalState !== undefined && (
           <button type="button" onClick={() => form.send(finalState)}>
             Check the final state
@@ -106,11 +120,13 @@ export function RunChoice({
 }
 
 function FlagsField({
+  label,
   text,
   isInvalid,
   isAnswer,
   onChange,
 }: {
+  label: string;
   text: string;
   isInvalid: boolean;
   /** Whether the field answers a question. */
@@ -120,7 +136,7 @@ function FlagsField({
   const id = useId();
   return (
     <div class="field pasted">
-      <label for={id}>Or paste your program's flags</label>
+      <label for={id}>{label}</label>
       <textarea
         id={id}
         rows={2}

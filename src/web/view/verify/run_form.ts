@@ -1,9 +1,8 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, isSameRun, type Subject } from "../../../report/page_url.ts";
-import { runJob } from "../../engine/client.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
 import {
+  askAbout,
   decideRun,
   draftOfSelection,
   hasFlags,
@@ -13,11 +12,11 @@ import {
   type RunDecision,
   type RunDraft,
 } from "../../model/run_draft.ts";
+import { labJob } from "../../model/session/jobs.ts";
+import type { VerifyInputs } from "../../model/session/verify_inputs.ts";
 import { prefilledSubject } from "../../model/unknown_run.ts";
-import { useCurrentResult } from "../parts/async_result.ts";
+import { choseRun, useJob, useSession } from "../parts/session.ts";
 import { withScenario } from "../parts/subject_form.tsx";
-import type { SubmissionState } from "./submission.ts";
-import type { SubmissionCheck } from "./submission_check.ts";
 
 /** The form in which the user answers Assay's question about the run, or changes the run. */
 export interface RunForm {
@@ -48,12 +47,11 @@ export interface RunForm {
   send(subject: Subject): void;
 }
 
-interface FormState {
+/** Half-finished input. It applies only while Verify has the very same inputs. */
+interface FormState extends VerifyInputs {
   readonly draft: RunDraft;
   /** Stored because choosing a run ends the question, even if the engine then rejects that run. */
   readonly question: Question | null;
-  /** The state is discarded when the submission's `navigations` exceeds this. */
-  readonly lastNavigation: number;
   /** `submitted` lasts until the draft's lab has loaded. */
   readonly stage: "editing" | "submitted" | "rejected" | "sent";
   /** The run that was sent to the engine, in the `sent` stage. */
@@ -63,30 +61,23 @@ interface FormState {
 
 const EDITING = { stage: "editing", sent: null, errors: [] } as const;
 
-export function useRunForm({
-  labs,
-  lab: checkedLab,
-  subject,
-  submission: { hasSubmission, recognised, navigations, choose },
-  check,
-}: {
-  labs: readonly LabPreview[];
-  /** The lab of `subject`. */
-  lab: LabSummary;
-  /** The run that the submission is checked against. */
-  subject: Subject;
-  submission: SubmissionState;
-  check: SubmissionCheck;
-}): RunForm {
+/** `subject` is the run that the submission is checked against, and `checkedLab` is its lab. */
+export function useRunForm(checkedLab: LabSummary, subject: Subject): RunForm {
+  const { session, check, dispatch } = useSession();
+  const { labs } = session.site;
+  const { hasSubmission, recognised, guess, sha256 } = check;
   const [stored, setStored] = useState<FormState | null>(null);
   const isAnswered = stored?.stage === "sent" && isSameRun(stored.sent, subject);
-  const isObsolete = stored !== null && navigations > stored.lastNavigation;
+  const { run: currentRun, submission } = session.verify;
+  const isObsolete = stored?.run !== currentRun || stored.submission !== submission;
   const state = isObsolete || (isAnswered && check.result !== null) ? null : stored;
-  const isAsked = hasSubmission && check.run === "asked";
-  const question = state?.question ?? (isAsked ? { recognised, guess: check.guess } : null);
+  const asked = check.run === "asked" ? askAbout(recognised, guess, labs) : null;
+  const question = state?.question ?? asked;
   const draft = state?.draft ?? initialDraft(subject, question);
-  const { lab, loadError } = useLab(labOfDraft(draft, labs), checkedLab);
-  const sha256 = typeof check.submitted === "string" ? check.submitted : null;
+  const labId = labOfDraft(draft, labs);
+  const loaded = useJob(labId === checkedLab.id ? null : labJob(labId));
+  const lab = labId === checkedLab.id ? checkedLab : loaded.result;
+  const loadError = loaded.error?.items;
   const decision = useMemo(
     () => lab && decideRun(draft, { labs, lab, question, sha256 }),
     [draft, lab, question, sha256],
@@ -97,13 +88,14 @@ export function useRunForm({
   const parseErrors = decision?.kind === "unparsable" ? decision.errors : undefined;
   const errors: JobError["items"] = loadError ?? parseErrors ?? engineErrors ?? state?.errors ?? [];
 
-  const current: FormState = { ...EDITING, ...state, draft, question, lastNavigation: navigations };
+  const current: FormState = { ...EDITING, ...state, draft, question, ...session.verify };
   const edit = (next: RunDraft, changes: Partial<FormState> = {}) =>
     setStored({ ...current, ...EDITING, draft: next, ...changes });
   /** Checks a run, and keeps the form's state through the navigation that this causes. */
   const checkRun = (run: Subject, next: RunDraft, changes: Partial<FormState> = {}) => {
-    edit(next, { ...changes, lastNavigation: navigations + 1 });
-    choose(run);
+    const event = choseRun(run);
+    edit(next, { ...changes, run: event.run });
+    dispatch(event);
   };
   const send = (run: Subject) => checkRun(run, draft, { stage: "sent", sent: run });
   useLayoutEffect(() => {
@@ -156,14 +148,4 @@ function namesCheckedRun(
   if (sent !== null) return isSameRun(sent, subject);
   if (!hasFlags(draft) && isSameRun(draft.selected, subject)) return true;
   return decision?.kind === "run" && isSameRun(decision.subject, subject);
-}
-
-/** Loads a lab, unless it is the `loaded` one. */
-function useLab(id: string, loaded: LabSummary) {
-  const key = id === loaded.id ? null : id;
-  const { result, error } = useCurrentResult(key, () => runJob("lab", { lab: id }), 0);
-  return {
-    lab: key === null ? loaded : result,
-    loadError: error === null ? undefined : [{ detail: error }],
-  };
 }

@@ -1,68 +1,40 @@
-import { useEffect } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
-import {
-  defaultSubject,
-  EMPTY_STATE,
-  guessIn,
-  namesRun,
-  type Subject,
-} from "../../../report/page_url.ts";
+import { defaultSubject, namesRun, type Subject } from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
-import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
-import { runJob } from "../../engine/client.ts";
-import { setFilesToCompare } from "../compare/linked_files.ts";
+import { describeJobError, jobKey } from "../../model/session/jobs.ts";
+import { newId } from "../../model/session/store.ts";
+import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
 import { fetchRecordedDump } from "../compare/recorded_dumps.tsx";
+import { Alert } from "../parts/alert.tsx";
 import { CopyLine } from "../parts/copy.tsx";
-import type { DumpFile, ViewProps } from "../parts/props.ts";
+import { choseRun, useJob, useSession, useTakeFiles } from "../parts/session.ts";
 import { FileDropPanel } from "./drop_panel.tsx";
 import { ExpectedHashView } from "./expected_hash.tsx";
 import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
-import { findPasteSource } from "./paste_source.ts";
 import { Announcement, VerdictHeading } from "./report.tsx";
 import { DumpSet } from "./several_dumps.tsx";
-import type { SubmissionProps } from "./submission.ts";
-import { useResettingState } from "./verification.ts";
 
 /** The Verify tab for a custom lab. It shows the same text report as the API. */
-export function ServedView({
-  lab,
-  subject,
-  state,
-  change,
-  submission,
-}: Pick<ViewProps, "subject" | "state" | "change"> & SubmissionProps & { lab: ServedPreview }) {
-  const { held, runLog } = submission;
-  const submitted = held?.dump ?? state.sha256;
-  const isNamed = namesRun(subject);
-  const [result, setResult] = useServedReport(subject, isNamed ? submitted : null);
-  const report = result instanceof Error ? null : result;
+export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subject }) {
+  const { check, alert, dispatch } = useSession();
+  const { runLog, guess, source, ofCustom } = check;
+  const takeFiles = useTakeFiles();
+  const submitted = check.dump ?? check.sha256;
+  const report = ofCustom.result;
+  // The engine may have read the file as a hash.
+  const held = report?.actual.size_bytes === null ? null : check.dump;
   const scenario = report?.scenario ?? subject.scenario ?? "";
   const listed = lab.scenarios.find(({ id }) => id === scenario);
-  const guess = guessIn(state);
-  const source = findPasteSource(
-    held === null ? state.sha256 : (report?.actual.sha256 ?? null),
-    held !== null,
-  );
   const withheld = describeWithheld(source, report);
-  const showBytes = async ({ name, dump }: DumpFile) => {
-    const { bytes, ...rules } = await fetchRecordedDump(lab.id, scenario);
-    setFilesToCompare({
-      files: [
-        { name: `${lab.id}/${scenario}`, bytes },
-        { name, bytes: dump },
-      ],
-      ...rules,
-    });
-    change({ ...EMPTY_STATE, tab: "compare" }, "push");
-  };
   return (
     <div class="verify served">
       <h1 class="unseen">Verify a dump</h1>
       <FileDropPanel
         title={`Check a dump of ${lab.name}`}
-        error={result instanceof Error ? result.message : (submission.error ?? lab.error)}
-        onFiles={submission.takeFiles}
+        error={alert ?? describeJobError(ofCustom.error) ?? lab.error}
+        onFiles={takeFiles}
         before={
           <>
             <label>
@@ -70,7 +42,7 @@ export function ServedView({
               <select
                 value={scenario}
                 onChange={({ currentTarget: { value } }) =>
-                  submission.choose({ ...defaultSubject(lab.id), scenario: value })
+                  dispatch(choseRun({ ...defaultSubject(lab.id), scenario: value }))
                 }
               >
                 {!listed && <option value={scenario}>{scenario || "Choose…"}</option>}
@@ -88,12 +60,8 @@ export function ServedView({
           </>
         }
       />
-      <DumpSet
-        {...submission}
-        isBuiltIn={false}
-        shown={submission.set.find(({ dump }) => dump === submitted)}
-      />
-      <PasteSourceNote {...{ source, subject }} onHash={submission.takeLoggedHash} />
+      <DumpSet isBuiltIn={false} />
+      <PasteSourceNote subject={subject} />
       <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
       <div class="result">
         {runLog !== null && (
@@ -101,10 +69,10 @@ export function ServedView({
             For {lab.id}, the web UI checks only dumps and hashes. To check digests, run assay exam.
           </p>
         )}
-        {submitted !== null && !isNamed && (
+        {submitted !== null && !namesRun(subject) && (
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
         )}
-        {submitted !== null && isNamed && result === null && <p class="hint working">Comparing…</p>}
+        {ofCustom.isPending && <p class="hint working">Comparing…</p>}
         {source !== null && withheld !== null && (
           <WithheldVerdict source={source} sentence={withheld} />
         )}
@@ -116,11 +84,12 @@ export function ServedView({
             {guess !== null && <p>{describeGuess(guess)}</p>}
             <pre>{renderText(report)}</pre>
             {held !== null && report.expected.size_bytes !== null && (
-              <p>
-                <button type="button" onClick={() => showBytes(held).catch(setResult)}>
-                  Show the bytes
-                </button>
-              </p>
+              <ShowBytes
+                key={`${held.id} ${scenario}`}
+                lab={lab.id}
+                scenario={scenario}
+                file={held}
+              />
             )}
           </>
         )}
@@ -129,17 +98,44 @@ export function ServedView({
   );
 }
 
-/** Never returns an earlier submission's report, which would be shown as the new one's. */
-function useServedReport(subject: Subject, submission: Uint8Array | string | null) {
-  const [result, setResult] = useResettingState<Report | Error | null>(null, [subject, submission]);
-  useEffect(() => {
-    if (submission === null) return;
-    let isCurrent = true;
-    const settle = (next: Report | Error) => isCurrent && setResult(next);
-    runJob("verify_served", { subject, submission }).then(settle, settle);
-    return () => {
-      isCurrent = false;
-    };
-  }, [subject, submission]);
-  return [result, setResult] as const;
+/** Opens the dump beside the recorded one in Compare. */
+function ShowBytes({
+  lab,
+  scenario,
+  file,
+}: {
+  lab: string;
+  scenario: string;
+  file: SubmittedFile;
+}) {
+  const [id, setId] = useState<string | null>(null);
+  const { error } = useJob(
+    id === null
+      ? null
+      : {
+          key: jobKey("recorded dump", id),
+          run: () => fetchRecordedDump(lab, scenario),
+          toEvent: ({ bytes, ...rules }) => ({
+            type: "compare/opened",
+            id,
+            set: {
+              files: [
+                { name: `${lab}/${scenario}`, bytes },
+                { name: file.name, bytes: file.bytes },
+              ],
+              ...rules,
+            },
+          }),
+        },
+  );
+  return (
+    <>
+      <p>
+        <button type="button" onClick={() => setId(newId())}>
+          Show the bytes
+        </button>
+      </p>
+      <Alert text={describeJobError(error)} />
+    </>
+  );
 }

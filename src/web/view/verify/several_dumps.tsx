@@ -4,9 +4,10 @@ import { specificationOf } from "../../../report/diagnosis/specification_address
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
+import { newId } from "../../model/session/store.ts";
+import { type DumpInSet, hasRun } from "../../model/session/verify_inputs.ts";
 import { saveFile } from "../parts/copy.tsx";
-import { type DumpInSet, hasRun } from "./dropped_set.ts";
-import type { SubmissionState } from "./submission.ts";
+import { useSession } from "../parts/session.ts";
 
 export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
@@ -24,17 +25,34 @@ export function DumpScriptHint({ lab }: { lab: LabSummary }) {
   );
 }
 
+/** The dumps that were dropped with the submission, and the one whose result is shown. */
+export function useDumpSet() {
+  const { session, check, dispatch } = useSession();
+  const set = session.verify.submission?.set;
+  const dumps = set?.dumps ?? [];
+  const { lab, scenario } = check.page.subject ?? {};
+  return {
+    dumps,
+    // An event log has only its run in common with its dump.
+    shown: dumps.find((setDump) =>
+      check.dump === null
+        ? setDump.isSure && setDump.lab === lab && setDump.scenario === scenario
+        : setDump.dump === check.dump.bytes,
+    ),
+    open(dump: DumpInSet, opensEvents = false): void {
+      if (set) dispatch({ type: "opened in set", id: newId(), set, dump, opensEvents });
+    },
+  };
+}
+
 /** Says how many of the submitted dumps are correct, with a button to open each of the others. */
 export function DumpSet({
-  set: all,
-  open,
-  shown,
   isBuiltIn = true,
-}: Pick<SubmissionState, "set" | "open"> & {
-  shown: DumpInSet | undefined;
+}: {
   /** Only a built-in lab checks event logs, and asks which run wrote a dump. */
   isBuiltIn?: boolean;
 }) {
+  const { dumps: all, shown, open } = useDumpSet();
   const set = all.filter(hasRun);
   if (set.length === 0) return null;
   const failing = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
@@ -95,7 +113,7 @@ function describeCorrectCount(correct: number, total: number, hasUndecided: bool
 }
 
 /** Explains empty dumps by listing the flags that the program seems not to support. */
-function MissingFlags({ set }: Pick<SubmissionState, "set">) {
+function MissingFlags({ set }: { set: readonly DumpInSet[] }) {
   if (set.every(({ dump }) => dump.length === 0)) {
     return (
       <p class="missing-flags">

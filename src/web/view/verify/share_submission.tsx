@@ -1,5 +1,4 @@
 import type { ComponentChildren } from "preact";
-import { LIMITS } from "../../../base/limits.ts";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
@@ -19,8 +18,8 @@ import {
 } from "../../../report/text.ts";
 import { type Block, block, renderParagraphs } from "../../../report/text_parts/block.ts";
 import type { RunLogFile, RunLogReport, VerifyResult } from "../../engine/protocol.ts";
+import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
-import type { DumpFile } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
 
 /** The most characters of a run's parameters to put in a file name. */
@@ -30,29 +29,31 @@ interface CheckedSubmission {
   /** Null if the submission's run is unknown. */
   readonly subject: Subject | null;
   readonly state: PageState;
-  /** Whether the submission is too large for a link. */
-  readonly isTooLarge: boolean;
+}
+
+interface VerdictLink {
+  readonly url: string;
+  /** What the link contains. */
+  readonly holds: string;
 }
 
 /** Builds a link to the verdict on a dump or hash. */
 export function linkToVerdict(
-  { subject, state: { files, at, guess, beside } }: Pick<CheckedSubmission, "subject" | "state">,
-  held: DumpFile | null,
-  report: Report,
-): string {
-  if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess, beside });
-  if (subject === null) {
-    const dump = held !== null && fitsInLink(held) ? held.dump : null;
-    return addressOf({ ...EMPTY_STATE, sha256: report.actual.sha256, dump });
+  { subject, state: { dump, files, at, guess, beside } }: CheckedSubmission,
+  held: SubmittedFile | null,
+  { actual: { sha256 }, first_divergence }: Report,
+): VerdictLink {
+  if ((dump ?? files) !== null) {
+    const url = addressOf({ ...EMPTY_STATE, subject, dump, files, at, guess, beside });
+    return { url, holds: "your dump" };
   }
-  return pageUrl(location.origin, subject, {
-    sha256: report.actual.sha256,
-    dump: held?.dump ?? null,
-    finding: linkedFinding(report.first_divergence),
-    at,
-    guess,
-    beside,
-  });
+  if (subject === null)
+    return { url: addressOf({ ...EMPTY_STATE, sha256 }), holds: "only the hash" };
+  const finding = linkedFinding(first_divergence);
+  return {
+    url: pageUrl(location.origin, subject, { sha256, dump, finding, at, guess, beside }),
+    holds: `only the hash${held !== null && finding !== null ? " and the first difference" : ""}`,
+  };
 }
 
 export function ShareDump({
@@ -64,19 +65,18 @@ export function ShareDump({
   children,
   ...checked
 }: CheckedSubmission & {
-  held: DumpFile | null;
+  held: SubmittedFile | null;
   verified: VerifyResult;
-  link: string;
+  link: VerdictLink;
   dumpSetNote: string | null;
   isDiagnosing: boolean;
   children?: ComponentChildren;
 }) {
-  const holds = describeLinkContent(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? describeParameters(report);
   const guess = guessIn(checked.state);
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
-  const sharedReport = withLink(report, link);
+  const sharedReport = withLink(report, link.url);
   const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
   const summarize = () => summarizeWithNextStep(report, { isWeb: true });
   const text = () => {
@@ -95,10 +95,7 @@ export function ShareDump({
       import("../../model/saved_dumps.ts"),
       import("../../../report/diagnosis/rule_quote.ts"),
     ]);
-    const files = [
-      { name: "expected.bin", bytes: expected },
-      ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
-    ];
+    const files = [{ name: "expected.bin", bytes: expected }, ...(held === null ? [] : [held])];
     const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
     const finding = answer.isAmbiguous ? undefined : answer.causes[0]?.findings[0];
     const rule = finding === undefined ? null : quoteOfCause(lab, finding);
@@ -107,8 +104,8 @@ export function ShareDump({
   };
   return (
     <Share
-      link={holds === null ? null : link}
-      holds={holds ?? ""}
+      link={link.url}
+      holds={link.holds}
       name={`${lab}-${run.slice(0, MAX_NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
       // Offer no report if the run is unknown, since it might be for the wrong scenario.
       report={checked.subject === null ? null : html}
@@ -124,23 +121,13 @@ function guessBlock(state: PageState): Block {
   return block("scenario", guess && describeGuess(guess));
 }
 
-/** Describes what the link contains. Returns null while the dump is still being packed. */
-function describeLinkContent(
-  held: DumpFile | null,
-  { state, isTooLarge }: CheckedSubmission,
-): string | null {
-  if (held === null) return "only the hash";
-  if (fitsInLink(held) || state.files !== null) return "your dump";
-  return isTooLarge ? "only the hash and the first difference" : null;
-}
-
 export function ShareRunLog({
   runLog,
   reported: { verdict, sentence, report, blocks, answer },
   isDiagnosing,
   ...checked
 }: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport; isDiagnosing: boolean }) {
-  const { subject, state, isTooLarge } = checked;
+  const { subject, state } = checked;
   const guess = guessIn(state);
   const beside = renderParagraphs([[guessBlock(state)]]);
   const below = report.indexOf("\n") + 1;
@@ -157,17 +144,13 @@ export function ShareRunLog({
   return (
     <Share
       link={link}
-      holds={isTooLarge ? "Your file is too large for a link." : "your file"}
+      holds={link === null ? "Your file is too large for a link." : "your file"}
       name={`${subject?.lab}-${runLog.of}-report`}
       report={html}
       text={() => text}
       isDiagnosing={isDiagnosing}
     />
   );
-}
-
-function fitsInLink({ dump }: DumpFile): boolean {
-  return dump.length <= LIMITS.linked_dump_bytes;
 }
 
 function addressOf(state: PageState): string {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { SubmissionCheck } from "./submission_check.ts";
+import type { SubmissionCheck } from "../../model/session/check.ts";
 
 export interface ShownBytes {
   readonly areHidden: boolean;
@@ -9,17 +9,18 @@ export interface ShownBytes {
 
 /** Hides the byte view until the user asks for it, unless a byte is wrong or selected (`at`). */
 export function useShownBytes(
-  { submitted, claim, ofDump }: Pick<SubmissionCheck, "submitted" | "claim" | "ofDump">,
-  hasDump: boolean,
+  { dump, sha256, page, ofDump }: SubmissionCheck,
   at: string | null,
 ): ShownBytes {
-  const [bytesShownOf, showBytesOf] = useState<unknown>(null);
+  const submitted = dump?.id ?? sha256;
+  const [bytesShownOf, showBytesOf] = useState<string | null>(null);
   useLayoutEffect(() => {
     if (bytesShownOf !== null) goToBytes();
   }, [bytesShownOf]);
   // Neither a correct dump nor a bare hash has a wrong byte to show.
   const { verdict, rebuilt } = ofDump.verified?.report ?? {};
-  const hasWrongByte = verdict !== "match" && (hasDump || claim !== null || rebuilt !== undefined);
+  const hasWrongByte =
+    verdict !== "match" && (dump !== null || page.finding !== null || rebuilt !== undefined);
   return {
     areHidden: !hasWrongByte && at === null && bytesShownOf !== submitted,
     show: () => showBytesOf(submitted),

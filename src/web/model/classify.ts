@@ -1,0 +1,60 @@
+import type { LabPreview } from "../../report/exam/lab_previews.ts";
+import type { Subject } from "../../report/page_url.ts";
+import type { RunLogFile } from "../engine/protocol.ts";
+import type { Root } from "./roots.ts";
+import { labOfCommand } from "./run_command.ts";
+import { customLabOf, hasOwnFormat, type Site } from "./session/site.ts";
+
+/** Decides what dropped files are. The command line needs no such rules: its flags tell it. */
+
+/** A dropped file or folder. `text` is a short file's content, and otherwise "". */
+export type DroppedRoot = Root & { readonly text: string };
+
+export type DropKind =
+  /** Folders to compare with each other, or files that come with a layout. */
+  | { readonly kind: "comparison" }
+  /** The dumps of several scenarios, a folder that is one dump, or else files to compare. */
+  | { readonly kind: "several" }
+  /** A program's output, the command that ran it, or both. */
+  | { readonly kind: "output"; readonly file: File | null; readonly command: string | null };
+
+/** `run` is the run or lab that the user has selected, if any. */
+export function classify(roots: readonly DroppedRoot[], run: Subject | null, site: Site): DropKind {
+  const folders = roots.filter(({ isFolder }) => isFolder);
+  const hasLayout = roots.some(({ isFolder, name }) => !isFolder && /\.ksy$/i.test(name));
+  if (folders.length > 1 || hasLayout) return { kind: "comparison" };
+  const isOwnFormat = hasOwnFormat(site, run);
+  if (isOwnFormat && folders.length > 0) return { kind: "several" };
+  const command = isOwnFormat ? undefined : roots.find(({ text }) => labOfCommand(text, site.labs));
+  const files = roots.filter((root) => root !== command).flatMap((root) => root.files);
+  if (files.length > 1 || (files.length === 0 && folders.length > 0)) return { kind: "several" };
+  return { kind: "output", file: files[0]?.file ?? null, command: command?.text ?? null };
+}
+
+/** What a file's name and first bytes suggest that it is. */
+export type Appearance =
+  | { readonly kind: "dump" }
+  | { readonly kind: "hash"; readonly sha256: string }
+  | { readonly kind: "run log"; readonly of: RunLogFile["of"] };
+
+export const DUMP: Appearance = { kind: "dump" };
+
+/**
+ * Decides how to check a file in `run`. A custom lab's dump may look like anything, so the engine
+ * gets its bytes, and tells a hash from a dump as `assay verify` does.
+ */
+export function readAs(appearance: Appearance, run: Subject | null, site: Site): Appearance {
+  const isEngineDecision = appearance.kind === "hash" && customLabOf(site, run) !== undefined;
+  return isEngineDecision || hasOwnFormat(site, run) ? DUMP : appearance;
+}
+
+/** Whether a dump's magic bytes rule out the lab of `run`. */
+export function isOfOtherLab(dump: Uint8Array, run: Subject, site: Site): boolean {
+  const lab = site.labs.find((candidate) => startsWithMagic(dump, candidate));
+  if (lab === undefined || hasOwnFormat(site, run)) return false;
+  return lab.id !== (customLabOf(site, run)?.replaces ?? run.lab);
+}
+
+export function startsWithMagic(dump: Uint8Array, { magic }: LabPreview): boolean {
+  return magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
+}

@@ -1,0 +1,285 @@
+import {
+  defaultSubject,
+  EMPTY_STATE,
+  fragmentOf,
+  isSameRun,
+  namesRun,
+  type PageState,
+  parseFragment,
+} from "../../report/page_url.ts";
+import type { CompareEvent, CompareInputs } from "./compare_inputs.ts";
+import { checkInputs } from "./session/check.ts";
+import { chooserOf, type Entry, restoreInputs, saveSubmission } from "./session/entry.ts";
+import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
+import {
+  deriveWithJobs,
+  describeJobError,
+  IDLE,
+  type Job,
+  type JobResults,
+  type Need,
+  PENDING,
+} from "./session/jobs.ts";
+import type { Unrecognised } from "./session/recognition.ts";
+import { firstLab, isBuiltIn, type Site } from "./session/site.ts";
+import { hold, type Store } from "./session/store.ts";
+import {
+  type Chooser,
+  type Chose,
+  type ChosenRun,
+  type IntakeContext,
+  isLasting,
+  NO_INPUTS,
+  type Submitted,
+  type VerifyInputs,
+} from "./session/verify_inputs.ts";
+
+/**
+ * All that the user has given the web UI. It has no results: {@link derive} finds those under keys
+ * that spell out these inputs, so an outdated result can't be shown.
+ */
+export interface Session {
+  readonly site: Site;
+  /** The open tab and its settings. On Verify, the run and the submission come from `verify`. */
+  readonly page: PageState;
+  /** Who chose the run of `page`. */
+  readonly chooser: Chooser;
+  /** The URL's fragment if it is invalid, in which case `page` can't reproduce it. */
+  readonly invalidFragment: string | null;
+  /** Verify and Compare keep their inputs while another tab is open. */
+  readonly verify: VerifyInputs;
+  readonly compare: CompareInputs;
+  readonly home: { readonly lab: string; readonly text: string };
+  /** The user's last action, until it has been read and accepted. */
+  readonly intake: Intake | null;
+  /** What the last action refused or skipped. */
+  readonly notice: string | null;
+  /** Whether the page has just reloaded itself into a new version. */
+  readonly isReloaded: boolean;
+  readonly store: Store;
+}
+
+export type SessionEvent =
+  /** Back, Forward, or a URL that the user entered. */
+  | { readonly type: "navigated"; readonly entry: Entry }
+  /** A link from elsewhere that was pasted onto the page. */
+  | { readonly type: "linked"; readonly fragment: string }
+  /** A click on one of the page's own links. */
+  | { readonly type: "followed"; readonly fragment: string; readonly isTab?: boolean }
+  /** A change to the open tab's settings. */
+  | { readonly type: "changed"; readonly changes: Partial<PageState>; readonly isNew?: boolean }
+  | { readonly type: "typed"; readonly changes: Partial<Session["home"]> }
+  | { readonly type: "failed"; readonly notice: string }
+  /** Removes the submission, and all files from memory. */
+  | { readonly type: "forgot" }
+  | IntakeEvent
+  | Submitted
+  | Chose
+  | Unrecognised
+  | CompareEvent;
+
+export interface Step {
+  readonly session: Session;
+  readonly history: "push" | "replace" | null;
+}
+
+/** Every new submission, run or page ends the previous action, and clears its messages. */
+const SETTLED = { intake: null, notice: null, isReloaded: false, invalidFragment: null };
+
+export function createSession(
+  site: Site,
+  entry: Entry,
+  { store = new Map(), isReloaded = false }: Partial<Pick<Session, "store" | "isReloaded">>,
+): Session {
+  const empty: Session = {
+    ...SETTLED,
+    ...{ site, page: EMPTY_STATE, chooser: "link", verify: NO_INPUTS, compare: null },
+    ...{ home: { lab: firstLab(site), text: "" }, store },
+  };
+  return { ...openEntry(empty, entry), isReloaded };
+}
+
+/** `results` tell which run is on screen, if Assay recognised it. */
+export function step(session: Session, event: SessionEvent, results: JobResults): Step {
+  const push = (next: Session): Step => ({ session: next, history: "push" });
+  const replace = (next: Session): Step => ({ session: next, history: "replace" });
+  switch (event.type) {
+    case "navigated":
+      return replace(openEntry(session, event.entry));
+    case "linked":
+      return push(openEntry(session, { fragment: event.fragment, state: null }));
+    case "followed":
+      return push(follow(session, event.fragment, event.isTab ?? false, results));
+    case "changed": {
+      const page = { ...session.page, ...event.changes };
+      if (page.tab !== session.page.tab)
+        return push(follow(session, fragmentOf(page), false, results));
+      const chooser = isSameRun(page.subject, session.page.subject) ? session.chooser : "user";
+      const next = { ...session, page, chooser };
+      return event.isNew ? push({ ...next, ...SETTLED }) : replace(next);
+    }
+    case "typed": {
+      const home = { ...session.home, ...event.changes };
+      // Text that replaces a paste makes it obsolete, but files that are being read still count.
+      const intake = session.intake?.type === "pasted" ? null : session.intake;
+      return { session: { ...session, home, intake, notice: null }, history: null };
+    }
+    case "failed":
+      return { session: { ...session, notice: event.notice }, history: null };
+    case "dropped":
+    case "pasted":
+    case "opened in set":
+    case "example":
+    case "example of two files": {
+      const intake = { ...event, context: contextOf(session, event, results) };
+      return { session: { ...session, intake, notice: null }, history: null };
+    }
+    case "submitted": {
+      const { run, submission, notice = null } = event;
+      return push({ ...showInVerify(session, { run, submission }), notice });
+    }
+    case "chose":
+      return push(showInVerify(session, { ...session.verify, run: event.run }));
+    case "forgot": {
+      const verify = { run: chosenRunOf(session), submission: null };
+      return push(showInVerify({ ...session, store: new Map() }, verify));
+    }
+    case "unrecognised": {
+      const { id, name, bytes } = event.file;
+      const set = { files: [null, { name, bytes }], layouts: [] } as const;
+      const opened = { type: "compare/opened", id, set } as const;
+      // Replace the entry, because going back to it would only open Compare again.
+      return replace(step({ ...session, verify: NO_INPUTS }, opened, results).session);
+    }
+    case "compare/dropped":
+    case "compare/opened":
+      return push({
+        ...session,
+        ...SETTLED,
+        page: { ...EMPTY_STATE, tab: "compare" },
+        compare: event,
+      });
+  }
+}
+
+function showInVerify(session: Session, verify: VerifyInputs): Session {
+  const { content, set = null } = verify.submission ?? {};
+  const isHome = verify.run === null && verify.submission === null;
+  return {
+    ...session,
+    ...SETTLED,
+    page: EMPTY_STATE,
+    verify,
+    home: isHome ? session.home : { ...session.home, text: "" },
+    store: hold(session.store, set, content?.kind === "file" ? content.file : null),
+  };
+}
+
+/** Rebuilds the inputs of an entry's tab from that entry and the store. */
+function openEntry(session: Session, { fragment, state }: Entry): Session {
+  const page = parseFragment(fragment);
+  const chooser = chooserOf(page, state) ?? "guess";
+  const { lab = session.home.lab, text = "" } = state ?? {};
+  const isLab = [...session.site.served, ...session.site.labs].some(({ id }) => id === lab);
+  const opened = {
+    ...session,
+    ...SETTLED,
+    ...{ page, chooser, home: { lab: isLab ? lab : session.home.lab, text } },
+    invalidFragment: page.parseErrors.length > 0 ? fragment : null,
+  };
+  if (page.tab === "verify")
+    return { ...opened, verify: restoreInputs(page, state, session.store) };
+  // Another tab's URL may have a dump too, which becomes Verify's submission unless it already is.
+  const dumpOf = ({ dump, sha256 }: PageState) => fragmentOf({ ...EMPTY_STATE, dump, sha256 });
+  const current = deriveView(session, new Map()).check.page;
+  if ([EMPTY_STATE, current].map(dumpOf).includes(dumpOf(page))) return opened;
+  const isRecognised = chooser === "guess" && page.guess === null;
+  const saved = { ...state, chooser: isRecognised ? null : chooser };
+  return { ...opened, verify: restoreInputs({ ...page, files: null }, saved, session.store) };
+}
+
+function follow(session: Session, fragment: string, isTab: boolean, results: JobResults): Session {
+  const { tab, subject } = parseFragment(fragment);
+  const { page, check } = deriveView(session, results);
+  if (tab === "verify") {
+    if (isTab && check.hasSubmission) return showInVerify(session, session.verify);
+    return openEntry(session, { fragment, state: { chooser: "user" } });
+  }
+  // A link that Assay offers to another run only illustrates something.
+  const chooser = isSameRun(subject, page.subject)
+    ? (runOf(session)?.chooser ?? "guess")
+    : "example";
+  return { ...openEntry(session, { fragment, state: { chooser } }), verify: session.verify };
+}
+
+/** The open tab's run, unless Assay has to recognise it. */
+function runOf({ page: { tab, subject }, chooser, verify }: Session): ChosenRun | null {
+  return tab === "verify" ? verify.run : subject && { subject, chooser };
+}
+
+/** The run that a new submission is checked against; null if it has to be recognised. */
+export function chosenRunOf(session: Session): ChosenRun | null {
+  const run = runOf(session);
+  if (run === null || !isLasting(run)) return null;
+  // For a built-in lab without a run, Verify shows the first scenario as selected.
+  const hasDefault = session.page.tab === "verify" && isBuiltIn(session.site, run.subject);
+  return namesRun(run.subject) || hasDefault ? run : null;
+}
+
+function contextOf(session: Session, event: IntakeEvent, results: JobResults): IntakeContext {
+  if (event.type === "dropped" && event.subject !== undefined) {
+    const { subject } = event;
+    return { chosen: subject && { subject, chooser: "user" }, likely: subject, typed: null };
+  }
+  const { page, isHome } = deriveView(session, results);
+  const { lab, text } = session.home;
+  return isHome
+    ? { chosen: null, likely: defaultSubject(lab), typed: text }
+    : { chosen: chosenRunOf(session), likely: page.subject, typed: null };
+}
+
+/** Works out all that the page shows, and asks for the jobs that this takes. */
+function derive(session: Session, need: Need<SessionEvent>) {
+  const { site, page, verify, intake } = session;
+  const isVerify = page.tab === "verify";
+  const isValid = page.parseErrors.length === 0;
+  const check = checkInputs(verify, site, isVerify && isValid ? need : () => PENDING);
+  const reading = intake === null ? IDLE : need(intakeJob(intake, site));
+  return {
+    check,
+    /** The state of the open tab. */
+    page: isVerify ? { ...check.page, at: page.at, parseErrors: page.parseErrors } : page,
+    isHome: isVerify && isValid && verify.run === null && !check.hasSubmission,
+    isReading: reading.isPending,
+    /** The hashes of a pasted log, while the user has to choose one. */
+    hashChoices: reading.result?.type === "choices" ? reading.result : null,
+    /** What went wrong with the last action or the submission. */
+    alert: describeJobError(reading.error) ?? session.notice ?? check.failure,
+  };
+}
+
+export type SessionView = ReturnType<typeof derive>;
+
+export function deriveView(session: Session, results: JobResults): SessionView {
+  return deriveWithJobs(results, (need: Need<SessionEvent>) => derive(session, need)).value;
+}
+
+export function jobsOf(session: Session, results: JobResults): Job<unknown, SessionEvent>[] {
+  return deriveWithJobs(results, (need: Need<SessionEvent>) => derive(session, need)).jobs;
+}
+
+/** The history entry that reproduces the session's open tab. */
+export function entryOf(session: Session, results: JobResults): Entry {
+  const { page, check, isHome } = deriveView(session, results);
+  const { intake, home, verify, invalidFragment } = session;
+  // Leave out a guess that is in question, so that whoever opens the link is asked too.
+  const isAsking = page.tab === "verify" && check.run === "asked";
+  return {
+    fragment: invalidFragment ?? fragmentOf(isAsking ? { ...page, subject: null } : page),
+    state: {
+      chooser: runOf(session)?.chooser ?? null,
+      ...saveSubmission(verify.submission, check.sha256 !== null),
+      ...(isHome && { ...home, ...(intake?.type === "pasted" && { text: intake.text }) }),
+    },
+  };
+}

@@ -1,0 +1,77 @@
+import type { JobInput, JobName, JobResult } from "../../engine/client.ts";
+import type { JobError, ProgressCallback } from "../../engine/protocol.ts";
+
+/** Runs a handler in the engine's thread. Never settles if the calling job is cancelled. */
+export type CallEngine = <N extends JobName>(
+  name: N,
+  input: JobInput<N>,
+  onProgress?: ProgressCallback,
+) => Promise<JobResult<N>>;
+
+/** Asynchronous work whose result is a `T`. `E` is the type of event that it may cause. */
+export interface Job<T = unknown, E = never> {
+  /** Spells out every input, so that jobs with equal keys have equal results. */
+  readonly key: string;
+  run(engine: CallEngine, onProgress: ProgressCallback): Promise<T>;
+  /** Turns the result into an input of the session. Not called if the job is no longer wanted. */
+  toEvent?(result: T): E | null;
+  /** Like `toEvent`, for a job that failed. */
+  toFailureEvent?(error: JobError): E;
+  /** Keeps the result until the page closes. Only for a fixed set of keys, such as the labs. */
+  readonly isKept?: true;
+}
+
+export interface JobOutcome<T> {
+  readonly isPending: boolean;
+  /** Null while the job is pending, or if it failed. */
+  readonly result: T | null;
+  readonly error: JobError | null;
+  /** The progress that a pending job last reported. */
+  readonly percent: number | null;
+}
+
+export const PENDING: JobOutcome<never> = {
+  isPending: true,
+  result: null,
+  error: null,
+  percent: null,
+};
+/** The outcome where there is no job to run. */
+export const IDLE: JobOutcome<never> = { ...PENDING, isPending: false };
+
+/** The outcomes of the wanted jobs, by key. */
+export type JobResults = ReadonlyMap<string, JobOutcome<unknown>>;
+
+/**
+ * Asks for a job, and returns its outcome so far. A function that derives something through `need`
+ * thereby lists its jobs too, so it can never show the result of other inputs.
+ */
+export type Need<E = never> = <T>(job: Job<T, E>) => JobOutcome<T>;
+
+/** Builds a key from JSON values. Pass a file's id, never its bytes. */
+export function jobKey(name: string, ...inputs: readonly unknown[]): string {
+  return JSON.stringify([name, ...inputs]);
+}
+
+/** A job for one of the engine's handlers. The input must be plain JSON. */
+export function engineJob<N extends JobName>(name: N, input: JobInput<N>): Job<JobResult<N>> {
+  return { key: jobKey(name, input), run: (engine, onProgress) => engine(name, input, onProgress) };
+}
+
+export function labJob(lab: string): Job<JobResult<"lab">> {
+  return { ...engineJob("lab", { lab }), isKept: true };
+}
+
+/** Runs `derive` on the results so far, and returns its value and the jobs that it asked for. */
+export function deriveWithJobs<T, E = never>(results: JobResults, derive: (need: Need<E>) => T) {
+  const jobs: Job<unknown, E>[] = [];
+  const value = derive(<R>(job: Job<R, E>) => {
+    jobs.push(job);
+    return (results.get(job.key) ?? PENDING) as JobOutcome<R>;
+  });
+  return { value, jobs };
+}
+
+export function describeJobError(error: JobError | null): string | null {
+  return error === null ? null : error.items.map(({ detail }) => detail).join("; ");
+}

@@ -1,0 +1,5 @@
+/** The code that reads drops, pastes and links, which loads as one chunk after the home page. */
+export { readDrop } from "./read_drop.ts";
+export { holdFile, restoreFile, submitFile } from "./read_file.ts";
+export { openSetDump } from "./read_set.ts";
+export { interpretPaste, lookUpFlags, readText } from "./read_text.ts";

@@ -1,0 +1,74 @@
+import { defaultSubject, type GuessedScenario, type Subject } from "../../../report/page_url.ts";
+import type { RecognisedSubject } from "../../engine/protocol.ts";
+import { type CallEngine, type Job, jobKey } from "./jobs.ts";
+import { customLabOf, firstLab, inServedLab, isBuiltIn, type Site } from "./site.ts";
+import type { SubmittedFile } from "./verify_inputs.ts";
+
+export interface RecognisedRun {
+  readonly subject: Subject;
+  readonly guess: GuessedScenario | null;
+  /** What a built-in lab found out; `unknown` if none matches. */
+  readonly recognised: RecognisedSubject | "unknown";
+}
+
+/** A dump that belongs to no lab. Compare takes it, and waits for the expected file. */
+export interface Unrecognised {
+  readonly type: "unrecognised";
+  readonly file: SubmittedFile;
+}
+
+/** Finds the run that wrote a file or a hash. */
+export function recognitionJob(
+  submitted: SubmittedFile | string,
+  likely: Subject | null,
+  site: Site,
+): Job<RecognisedRun | null, Unrecognised> {
+  const isHash = typeof submitted === "string";
+  return {
+    key: jobKey("recognise", isHash ? submitted : submitted.id, likely),
+    run: (engine) => recognise(submitted, likely, site, engine),
+    toEvent: (run) => (run === null && !isHash ? { type: "unrecognised", file: submitted } : null),
+  };
+}
+
+/** Tries the custom labs, then the built-in ones, then the custom lab that the user had selected. */
+async function recognise(
+  submitted: SubmittedFile | string,
+  likely: Subject | null,
+  site: Site,
+  engine: CallEngine,
+): Promise<RecognisedRun | null> {
+  const found = (subject: Subject, recognised: RecognisedSubject | null = null): RecognisedRun => ({
+    subject,
+    guess:
+      subject.scenario === null ? null : { id: subject.scenario, others: recognised?.others ?? [] },
+    recognised: recognised ?? "unknown",
+  });
+  const labs = site.served.map(({ id }) => id);
+  const submission = typeof submitted === "string" ? submitted : submitted.bytes;
+  const custom = labs.length > 0 && (await engine("recognise_served", { labs, submission }));
+  if (custom) return found(custom);
+
+  const input = builtInInput(submitted);
+  const builtIn = isBuiltIn(site, likely) ? likely : null;
+  const recognised = await engine("recognise", { ...input, likely: builtIn });
+  if (recognised !== null) return found(inServedLab(site, recognised.subject), recognised);
+
+  const selected = customLabOf(site, likely);
+  if (selected !== undefined) {
+    const onlyCase = selected.total === 1 ? selected.scenarios[0]?.id : undefined;
+    return found({ ...defaultSubject(selected.id), scenario: onlyCase ?? null });
+  }
+  // The user can still say which run wrote a hash, digests or an event log.
+  if (input.dump !== null) return null;
+  return found(inServedLab(site, defaultSubject(builtIn?.lab ?? firstLab(site))));
+}
+
+function builtInInput(submitted: SubmittedFile | string) {
+  const none = { dump: null, sha256: null, runLog: null };
+  if (typeof submitted === "string") return { ...none, sha256: submitted };
+  const { appearance, bytes } = submitted;
+  if (appearance.kind === "hash") return { ...none, sha256: appearance.sha256 };
+  if (appearance.kind === "dump") return { ...none, dump: bytes };
+  return { ...none, runLog: { of: appearance.of, runLog: bytes } };
+}

@@ -1,0 +1,34 @@
+import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
+import type { Subject } from "../../../report/page_url.ts";
+
+/** What the oracle offers. It doesn't change while the page is open. */
+export interface Site {
+  readonly labs: readonly LabPreview[];
+  readonly served: readonly ServedPreview[];
+  /** The oracle's URL, for commands and links in reports; null on localhost. */
+  readonly origin: string | null;
+}
+
+/** The id of the lab that the home page selects at first. */
+export function firstLab({ labs, served }: Site): string {
+  return (served[0] ?? labs.find(({ example }) => example !== null) ?? labs[0])?.id ?? "";
+}
+
+export function isBuiltIn({ labs }: Site, run: Subject | null): boolean {
+  return labs.some(({ id }) => id === run?.lab);
+}
+
+export function customLabOf({ served }: Site, run: Subject | null): ServedPreview | undefined {
+  return served.find(({ id }) => id === run?.lab);
+}
+
+/** Whether the run is of a custom lab that has nothing in common with the built-in labs. */
+export function hasOwnFormat(site: Site, run: Subject | null): boolean {
+  return customLabOf(site, run)?.replaces === null;
+}
+
+/** Switches a subject to the custom lab that replaces its built-in lab, if there is one. */
+export function inServedLab({ served }: Site, subject: Subject): Subject {
+  const successor = served.find(({ replaces }) => replaces === subject.lab);
+  return successor ? { ...subject, lab: successor.id } : subject;
+}

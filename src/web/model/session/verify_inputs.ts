@@ -1,0 +1,132 @@
+import {
+  type GuessedScenario,
+  isSameRun,
+  type PageState,
+  type Subject,
+} from "../../../report/page_url.ts";
+import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
+import type { InputFile, SetDump } from "../../engine/protocol.ts";
+import type { Appearance } from "../classify.ts";
+import type { Held } from "./store.ts";
+
+/** What the user has given the Verify tab. Everything that it shows is derived from this. */
+export interface VerifyInputs {
+  /** Null if Assay has to recognise the submission's run. */
+  readonly run: ChosenRun | null;
+  readonly submission: UserSubmission | null;
+}
+
+export const NO_INPUTS: VerifyInputs = { run: null, submission: null };
+
+/** Who chose a run: a control, typed flags, a link from elsewhere, or else Assay itself. */
+export type Chooser = "user" | "flags" | "link" | "example" | "guess";
+
+export interface ChosenRun {
+  readonly subject: Subject;
+  readonly chooser: Chooser;
+  /** Set if the report has to say that the scenario is a guess. */
+  readonly guess?: GuessedScenario | null;
+}
+
+/** Whether the next submission is checked against this run too. Assay's own choices don't last. */
+export function isLasting({ chooser }: ChosenRun): boolean {
+  return chooser !== "example" && chooser !== "guess";
+}
+
+export interface UserSubmission {
+  readonly content: SubmittedContent;
+  /** Set if the content was extracted from pasted text. */
+  readonly source?: PasteSource | null;
+  /** The dumps that were dropped together, including this one. */
+  readonly set?: HeldSet | null;
+  /** The results of the set's other dumps, as in a link. */
+  readonly beside?: string | null;
+  /** The run or lab that was on screen when this was submitted. Recognition falls back on it. */
+  readonly likely?: Subject | null;
+}
+
+export type SubmittedContent =
+  | { readonly kind: "file"; readonly file: SubmittedFile }
+  | { readonly kind: "hash"; readonly sha256: string }
+  /** A file to unpack from the URL, or to look up by its hash in the browser's storage. */
+  | ({
+      readonly kind: "linked";
+      /** The user's own file, if it is no longer in memory; null for a link from elsewhere. */
+      readonly lost: Pick<SubmittedFile, "id" | "name"> | null;
+    } & Pick<PageState, "files" | "sha256" | "finding">);
+
+export interface SubmittedFile extends Held, InputFile {
+  readonly appearance: Appearance;
+  /** Null for a dump that fits in a link as it is. */
+  readonly sha256: string | null;
+  /** The file, compressed for a link; null if it is too large for one, or fits as it is. */
+  readonly packed: string | null;
+}
+
+/** Dumps of different scenarios in one lab, sorted by name. */
+export interface HeldSet extends Held {
+  readonly dumps: readonly DumpInSet[];
+}
+
+export interface DumpInSet extends SetDump {
+  readonly lab: string;
+  readonly dump: Uint8Array;
+  /** The same run's event log; null if none was submitted, or if the scenario is a guess. */
+  readonly events: File | null;
+  /** Whether the event log is wrong or unreadable. Checked only if all the dumps are correct. */
+  readonly hasWrongEvents?: boolean;
+}
+
+/** False if the dump is empty because the program seems to have rejected a scenario's flag. */
+export function hasRun({ lacks = [] }: SetDump): boolean {
+  return lacks.length === 0;
+}
+
+export interface LogSource extends Pick<HashChoice, "sha256" | "lines" | "run"> {
+  readonly kind: "log";
+  /** Whether Assay chose the hash, rather than the user. */
+  readonly isPicked: boolean;
+  readonly correctBeside?: HashChoice["correctBeside"];
+  /** All wrong hashes in the log, including this one, if Assay could tell their runs. */
+  readonly failures?: LoggedFailures | null;
+}
+
+export type PasteSource = LogSource | { readonly kind: "listing" };
+
+/** Replaces Verify's inputs. A refused file is a `submitted` event without a submission. */
+export interface Submitted extends VerifyInputs {
+  readonly type: "submitted";
+  /** What was refused or skipped. */
+  readonly notice?: string | null;
+}
+
+/** Checks the current submission, and later ones, against another run. */
+export interface Chose {
+  readonly type: "chose";
+  readonly run: ChosenRun;
+}
+
+/** What was on screen when the user dropped or pasted something. */
+export interface IntakeContext {
+  /** The run that a new submission is checked against; null if it has to be recognised. */
+  readonly chosen: ChosenRun | null;
+  /** The open run, or the lab that the home page has selected. */
+  readonly likely: Subject | null;
+  /** The text in the home page's box; null on other pages. */
+  readonly typed: string | null;
+}
+
+/** Submits a hash from a pasted log. Its run lasts only if the log's flags specify it. */
+export function submitLoggedHash(
+  source: LogSource,
+  { chosen, likely }: Omit<IntakeContext, "typed">,
+): Submitted {
+  const { sha256, run: logged } = source;
+  const isChosen = logged === null || (chosen && isSameRun(chosen.subject, logged.subject));
+  const chooser = logged?.source === "flags" ? "flags" : "guess";
+  return {
+    type: "submitted",
+    run: isChosen ? chosen : { subject: logged.subject, chooser },
+    submission: { content: { kind: "hash", sha256 }, source, likely },
+  };
+}
