@@ -230,7 +230,7 @@ describe("an MCP client", () => {
       "only the first of many wrong entries",
       "explain",
       { lab: "zab", observations: [{ digests: Array(1000).fill("0") }] },
-      /^.{0,400}digests\/0: .{0,100}$/,
+      /^.{0,400}digests\/0: .*64 hex digits.{0,100}$/,
     ],
     ["no submission", "verify", { lab: "zab", scenario: "A" }, /missing output; pass exactly/],
     [
@@ -240,7 +240,7 @@ describe("an MCP client", () => {
       /can't combine sha256 and dump_hex/,
     ],
     ["no scenario", "verify", { lab: "zab", sha256: "0".repeat(64) }, /missing scenario/],
-    ["half a byte", "verify", { lab: "zab", scenario: "A", dump_hex: "0" }, /dump_hex/],
+    ["half a byte", "verify", { lab: "zab", scenario: "A", dump_hex: "0" }, /dump_hex.*pairs/],
     ["invalid base64", "verify", { lab: "zab", scenario: "A", dump_base64: "*" }, /not base64/],
     [
       "a listing after a step",

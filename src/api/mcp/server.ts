@@ -33,6 +33,8 @@ function buildInstructions({ origin, builtInLabs }: McpOracle): string {
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
+/** The validator doesn't say what a pattern allows. */
+const PATTERNS = "match its pattern: 64 hex digits for a hash, or pairs of hex digits for a dump";
 
 /** Handles a Model Context Protocol request, in any revision, whose body is already parsed. */
 export async function handleMcp(request: Request, parsedBody: unknown, oracle: McpOracle) {
@@ -68,7 +70,7 @@ async function callTool(tool: Tool, args: Arguments, { labs, callApi }: McpOracl
   if (typeof lab === "string" && !labs.some(({ id }) => id === lab))
     return failure(describeUnknownLab(labs, lab));
   const checked = new CfWorkerJsonSchemaValidator().getValidator(withNamesListed(tool.input))(args);
-  if (!checked.valid) return failure(checked.errorMessage);
+  if (!checked.valid) return failure(checked.errorMessage.replace("match pattern", PATTERNS));
   try {
     const response = await callApi(tool.toRequest(args));
     const text = await textOf(response);
