@@ -130,36 +130,6 @@ describe("in a copy of the checkout", { tags: "deep" }, () => {
     expect(actual.kills).toEqual(expected.kills);
   });
 
-  test("generate refuses to drop an id, unless the lab's new hashes are accepted", async () => {
-    const { cwd, read, edit, node } = copyCheckout();
-    const IDS = "data/kv/released_ids.tsv";
-    edit("src/labs/kv/replica.ts", /if \(emptiesState\) (.*)/, "if (emptiesState) { $1 }");
-    edit(IDS, /^kv#heal\t.*/m, "$& removed");
-    const released = read(IDS);
-
-    const refused = node("scripts/generate/main.ts", "zab", "--accept-new-hashes");
-    expect(refused.status).toBe(1);
-    expect(refused.stderr).toMatch(
-      /^kv: replica\.Replica\.truncateAndReplay:\S+ is lost; .*\n {2}replica\.\S+: \w+: \S/m,
-    );
-    expect(refused.stderr).toContain("kv: kv#heal.removed is lost");
-    expect(refused.stderr).toContain("npm run generate -- kv --accept-new-hashes");
-    expect(read(IDS)).toBe(released);
-
-    // Stop at the first line about the lab's data, which would take minutes to regenerate.
-    const args = ["scripts/generate/main.ts", "kv", "--accept-new-hashes"];
-    const child = spawn(process.execPath, args, { cwd });
-    const exited = once(child, "exit");
-    let log = "";
-    for await (const chunk of child.stdout) {
-      log += chunk;
-      if (log.includes("] kv: ")) child.kill();
-    }
-    await exited;
-    expect(log).toContain("kv: kv#heal.removed is lost");
-    expect(read(IDS)).not.toContain("removed");
-  });
-
   test("interrupting `suites keep` leaves suites.json intact", async () => {
     const { cwd, read, edit } = copyCheckout();
     // A wrong hash makes the script print a line before it computes the suites. Kill it then.

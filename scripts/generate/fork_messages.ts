@@ -1,4 +1,4 @@
-/** The messages that `npm run generate` prints when hashes or ids change. */
+/** The messages that `npm run generate` prints when hashes change. */
 
 import { globSync } from "node:fs";
 import { joinList } from "../../src/base/text/lists.ts";
@@ -18,17 +18,6 @@ export function describeRefusal(changed: ReadonlyMap<string, readonly string[]>)
   return `${lines.join("\n")}
 Nothing was written. If you didn't mean to change the specification, the simulation or the layout has a bug.
 To accept the new hashes in a fork, run: npm run generate -- ${[...changed.keys()].join(" ")} --${ACCEPT}`;
-}
-
-/** `broken` maps each lab to one line for each of its lost or moved ids. */
-export function listBrokenIds(broken: ReadonlyMap<string, readonly string[]>): string {
-  return [...broken].flatMap(([lab, lines]) => lines.map((line) => `${lab}: ${line}`)).join("\n");
-}
-
-export function describeIdRefusal(broken: ReadonlyMap<string, readonly string[]>): string {
-  return `${listBrokenIds(broken)}
-Nothing was written, because users store these ids. To keep them, see "Keep ids stable" in CONTRIBUTING.md.
-To accept the new ids in a fork, run: npm run generate -- ${[...broken.keys()].join(" ")} --${ACCEPT}`;
 }
 
 /** Lists the files that a maintainer must supply for a lab with new hashes. */

@@ -1,8 +1,8 @@
 /**
  * `npm run generate -- [LAB]` updates the generated files: the data of one lab or all labs, the
  * golden reports, the manual and the pinned logs. It skips what is current, and writes nothing if a
- * released hash or id would change.
- *   --accept-new-hashes: writes the new hashes and ids after a change to the specification.
+ * released hash would change.
+ *   --accept-new-hashes: writes the new hashes after a change to the specification.
  *   --force: skips nothing. Use it after editing the code of a known bug or a misreading, which
  *     the fingerprints may miss.
  */
@@ -12,20 +12,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { buildMutants, publishNames } from "../../src/build/build_mutants.ts";
+import { buildMutants } from "../../src/build/build_mutants.ts";
 import { BuildStamp } from "../../src/build/build_stamp.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { type LabEntry, loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import {
-  ACCEPT,
-  describeIdRefusal,
-  describeRefusal,
-  describeRemainingWork,
-  listBrokenIds,
-} from "./fork_messages.ts";
+import { ACCEPT, describeRefusal, describeRemainingWork } from "./fork_messages.ts";
 import { describeStaleness, findChangedHashes } from "./lab_state.ts";
-import { checkReleasedIds, listCurrentIds, writeReleasedIds } from "./released_ids.ts";
 import { DOCS_STEP, dataSteps, goldenStep, LOGS_STEP, type StaleLab, type Step } from "./steps.ts";
 import { markFinished, markUnfinished, readUnfinished } from "./unfinished.ts";
 
@@ -64,16 +57,6 @@ async function findChangedLabs(): Promise<Map<string, string[]>> {
     if (ids.length > 0) changed.set(id, ids);
   }
   return changed;
-}
-
-/** Maps each lab to its lost or moved ids. Omits labs that have none. */
-async function findBrokenIds(): Promise<Map<string, string[]>> {
-  const broken = new Map<string, string[]>();
-  for (const { id, load } of REGISTRY) {
-    const lines = await checkReleasedIds(await load());
-    if (lines.length > 0) broken.set(id, lines);
-  }
-  return broken;
 }
 
 /** Exits if a known bug has no marker. The manual's step would fail too, but minutes later. */
@@ -131,7 +114,7 @@ async function runIfStale(step: Step, product: string, sources: readonly string[
 }
 
 const { labs, accepts, isForced } = readArguments();
-progress("comparing the released hashes and ids ...");
+progress("comparing the released hashes ...");
 await buildMutants();
 await requireBugMarkers();
 const changed = await findChangedLabs();
@@ -140,14 +123,6 @@ if (![...changed.keys()].every(isAccepted)) {
   console.error(describeRefusal(changed));
   process.exit(1);
 }
-const broken = await findBrokenIds();
-if (![...broken.keys()].every(isAccepted)) {
-  console.error(describeIdRefusal(broken));
-  process.exit(1);
-}
-if (broken.size > 0) progress(`accepting these changes to released ids:\n${listBrokenIds(broken)}`);
-for (const { id, load } of labs) writeReleasedIds(id, await listCurrentIds(await load()));
-await publishNames();
 
 const stale: StaleLab[] = [];
 for (const entry of labs) {

@@ -20,7 +20,6 @@ import { minifySync } from "vite";
 import {
   buildMutants,
   GENERATED_FOLDER,
-  publishNames,
   readMutationTable,
 } from "../../src/build/build_mutants.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
@@ -61,7 +60,6 @@ if (!isValidUsage) {
   process.exit(2);
 }
 
-if (command === "classify" || command === "update") await publishNames();
 await buildMutants();
 if (command === "measure") {
   for await (const [lab, mutations] of mutatedLabs(LABS)) await measure(lab, mutations);

@@ -1,5 +1,4 @@
 import { type AstNode, nameOf, ownField, unwrap } from "./ast.ts";
-import { asPublished } from "./published_names.ts";
 import { isShort, type Phrase, phrase, shareWord } from "./wording.ts";
 
 /** Replacement code for an expression: one possible mutation. */
@@ -130,7 +129,7 @@ function isRule(node: AstNode, { rules }: MutationSite): boolean {
 
 function isRuleName(node: AstNode, rules: ReadonlySet<string>): boolean {
   const name = nameOf(node);
-  return name !== null && rules.has(asPublished(name));
+  return name !== null && rules.has(name);
 }
 
 /** Nodes that give a value to a name. */
@@ -306,7 +305,7 @@ function isSameType(callee: AstNode, i: number, { signatures }: MutationSite): b
 
 /** Whether it is a named constant, such as `HI`. Swapping such arguments is an unlikely bug. */
 function isNamedConstant(node: AstNode): boolean {
-  return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
+  return /^[A-Z][A-Z0-9_]+$/.test(nameOf(node) ?? "");
 }
 
 function mutateLiteral(node: AstNode, site: MutationSite): Alternative[] {

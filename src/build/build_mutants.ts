@@ -17,13 +17,6 @@ import {
   signaturesOf,
 } from "./instrument.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
-import {
-  asCurrent,
-  type ModuleNames,
-  namesOf,
-  sharedRenamings,
-  withBothNames,
-} from "./published_names.ts";
 import { rulesModule } from "./rule_table.ts";
 import { Specification } from "./specification.ts";
 import { classesModule, columnModules, idRow, textRow } from "./write_columns.ts";
@@ -32,8 +25,6 @@ import { writeWhole } from "./write_whole.ts";
 const ROOT = join(import.meta.dirname, "../..");
 const SRC = join(ROOT, "src");
 const SPECIFICATION = "docs/specification";
-const PUBLISHED_NAMES = "data/published_names.json";
-const PUBLISHED_IDS = "data/published_ids.json";
 
 /** The folder of the instrumented simulations. They are generated and not committed. */
 export const GENERATED_FOLDER = join(SRC, "labs/mutations/generated");
@@ -52,14 +43,7 @@ export interface InstrumentedSources {
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED_FOLDER, "index.js");
   const tables = filesIn("data").filter((path) => /\/(changes|suites)\.json$/.test(path));
-  const folders = [
-    "src/base",
-    "src/build",
-    "src/dumps/layout",
-    SPECIFICATION,
-    PUBLISHED_NAMES,
-    PUBLISHED_IDS,
-  ];
+  const folders = ["src/base", "src/build", "src/dumps/layout", SPECIFICATION];
   const written = filesIn("src/labs").filter((path) => !path.includes("/generated/"));
   const stamp = new BuildStamp(index, ["package-lock.json", ...written, ...folders, ...tables]);
   if (stamp.isCurrent) return;
@@ -105,8 +89,9 @@ export function readMutationTable(lab: string): MutationTable | null {
   return existsSync(file) ? parseMutationTable(JSON.parse(readFileSync(file, "utf8"))) : null;
 }
 
-export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
-  const { simulation, sources } = await publishedSources(lab, read);
+export async function instrumentLab(lab: string): Promise<InstrumentedSources> {
+  const simulation = await declarationOf(lab);
+  const sources = modulesOf(simulation, lab);
   const state: InstrumentationState = {
     specification: new Specification(
       [`${lab}.md`, "kernel.md"].map((name) => ({
@@ -125,7 +110,6 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
     regions: 0,
     bodies: 0,
     ids: new Set(),
-    publishedIds: readJson(PUBLISHED_IDS)[lab] ?? {},
   };
   const copied = new Set(sources.keys());
   for (const entry of ENTRIES) copied.add(`labs/${lab}/${entry}`);
@@ -134,13 +118,9 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
   for (const path of copied) {
     const source = sources.get(path);
     const file = { path, only: simulation.only[path] };
-    const body = source === undefined ? read(path) : new Instrumenter(file, source, state).run();
-    const text = redirectImports(
-      `import { $ } from "SWITCH";\n${asCurrent(body)}`,
-      lab,
-      path,
-      copied,
-    );
+    const body =
+      source === undefined ? readSource(path) : new Instrumenter(file, source, state).run();
+    const text = redirectImports(`import { $ } from "SWITCH";\n${body}`, lab, path, copied);
     const { code } = transformSync(path, text, { lang: "ts", target: "esnext" });
     modules.set(outputOf(path), code);
   }
@@ -153,50 +133,6 @@ function readSource(path: string): string {
   return readFileSync(join(SRC, path), "utf8");
 }
 
-/** Loads a lab's simulation declaration and modules, writing renamed names as `new$was$old`. */
-export async function publishedSources(lab: string, read = readSource) {
-  const listed: Record<string, ModuleNames> = readJson(PUBLISHED_NAMES);
-  const listedIn = (path: string): ModuleNames => listed[`src/${path}`] ?? {};
-  const declaration = await declarationOf(lab);
-  const current = [...modulesOf(declaration, lab, read)];
-  const shared = sharedRenamings(current.map(([path, { program }]) => [program, listedIn(path)]));
-  // The declaration may list a name in its published or its current form.
-  const simulation: SimulationSources = JSON.parse(
-    JSON.stringify(declaration).replace(
-      /(?<=")\w+(?=")(?!":)/g,
-      (name) => shared.get(name) ?? name,
-    ),
-  );
-  const sources = new Map(
-    current.map(([path, { text }]) => [
-      path,
-      parse(path, withBothNames(path, text, shared, listedIn(path))),
-    ]),
-  );
-  return { simulation, sources };
-}
-
-function readJson(path: string) {
-  return JSON.parse(readFileSync(join(ROOT, path), "utf8"));
-}
-
-/**
- * Adds newly declared names to data/published_names.json. Renamed identifiers keep their published
- * names.
- */
-export async function publishNames(): Promise<void> {
-  const names: Record<string, ModuleNames> = {};
-  for (const lab of simulatedLabs()) {
-    const { sources } = await publishedSources(lab);
-    for (const [path, { program }] of sources) names[`src/${path}`] = namesOf(program);
-  }
-  const sorted = Object.entries(names).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  writeWhole(
-    join(ROOT, PUBLISHED_NAMES),
-    `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`,
-  );
-}
-
 function simulatedLabs(): string[] {
   return filesIn("src/labs").flatMap(
     (path) => /^src\/labs\/(\w+)\/simulation\.ts$/.exec(path)?.[1] ?? [],
@@ -204,17 +140,13 @@ function simulatedLabs(): string[] {
 }
 
 /** Parses a simulation's modules, by path. Each module comes after those that it imports. */
-export function modulesOf(
-  { cluster, apart }: SimulationSources,
-  lab: string,
-  read = readSource,
-): Map<string, Source> {
+export function modulesOf({ cluster, apart }: SimulationSources, lab: string): Map<string, Source> {
   const modules = new Map<string, Source>();
   const visited = new Set(apart);
   const visit = (path: string): void => {
     if (visited.has(path)) return;
     visited.add(path);
-    const source = parse(path, read(path));
+    const source = parse(path, readSource(path));
     // Sort the imports, because module order numbers the mutations and so breaks ties in reports.
     const imported = listModuleImports(source)
       .map((to) => join(dirname(path), to))

@@ -30,7 +30,6 @@ import {
   unwrap,
 } from "./ast.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
-import { asPublished } from "./published_names.ts";
 import { commentsBefore, type Specification } from "./specification.ts";
 import {
   clean,
@@ -39,6 +38,7 @@ import {
   phrase,
   shortHash,
   usesSpecificationTerms,
+  withoutComments,
 } from "./wording.ts";
 
 export interface InstrumentedMutation extends Mutation {
@@ -83,8 +83,6 @@ export interface InstrumentationState {
   /** How many function bodies have been emitted both with and without mutations. */
   bodies: number;
   readonly ids: Set<string>;
-  /** Maps computed ids to published ids, for the few whose published hash included a comment. */
-  readonly publishedIds: Readonly<Record<string, string>>;
 }
 
 /** Code that declares and calls the mutated copy of a function. */
@@ -97,15 +95,6 @@ interface Region {
   /** Null until the region gets its first mutation. */
   id: number | null;
 }
-
-/** Per-lab names for shared code, which keep ids stable and descriptions familiar. */
-const SHARED: Readonly<Record<string, string>> = {
-  cluster_loop: "cluster",
-  ClusterLoop: "Cluster",
-};
-
-const nameInLab = (name: string): string =>
-  (Object.hasOwn(SHARED, name) ? SHARED[name] : name) as string;
 
 /** The region for code that runs when modules load. */
 const EVERYWHERE: Region = { id: 0 };
@@ -146,11 +135,9 @@ export function signaturesOf({ program, text }: Source): [string, (string | null
 export function rulesOf({ program }: Source, name: string): string[] {
   const ruleNames: string[] = [];
   some(program, (node) => {
-    if (node.type !== "VariableDeclarator" || asPublished(node["id"].name ?? "") !== name)
-      return false;
+    if (node.type !== "VariableDeclarator" || node["id"].name !== name) return false;
     for (const property of unwrap(node["init"])["properties"] as AstNode[]) {
-      if (typeof property["value"]?.value === "boolean")
-        ruleNames.push(asPublished(property["key"].name));
+      if (typeof property["value"]?.value === "boolean") ruleNames.push(property["key"].name);
     }
     return true;
   });
@@ -164,7 +151,7 @@ function typeOf(node: AstNode, text: string): string | null {
   const first: AstNode | undefined = node["value"] ?? node["right"];
   const value = first && unwrap(first)["value"];
   if (typeof value === "number" || typeof value === "boolean") return typeof value;
-  return first !== undefined && /^-?[A-Z_]+$/.test(asPublished(text.slice(first.start, first.end)))
+  return first !== undefined && /^-?[A-Z_]+$/.test(text.slice(first.start, first.end))
     ? "number"
     : null;
 }
@@ -229,15 +216,9 @@ export class Instrumenter {
     return `let ${names};\n$.constant(() => { ${values} });`;
   }
 
-  /** Calls `write` in the scope of the function, class or constant `declaredName`. */
-  private inScope<T>(
-    declaredName: string,
-    node: AstNode,
-    write: () => T,
-    change: Partial<Scope> = {},
-  ): T {
+  /** Calls `write` in the scope of the function, class or constant `name`. */
+  private inScope<T>(name: string, node: AstNode, write: () => T, change: Partial<Scope> = {}): T {
     const { names, scope } = this;
-    const name = nameInLab(asPublished(declaredName));
     this.names = [...names, name];
     this.scope = {
       ...scope,
@@ -313,7 +294,7 @@ export class Instrumenter {
           fields: this.typesOfFields(node),
         });
       case "PropertyDefinition":
-        return this.state.beside.has(asPublished(nameOf(node["key"]) ?? ""))
+        return this.state.beside.has(nameOf(node["key"]) ?? "")
           ? this.withoutMutations(() => this.emitChildren(node))
           : this.inScope(nameOf(node["key"]) ?? "", node, () => this.emitChildren(node));
       case "MethodDefinition":
@@ -409,7 +390,7 @@ export class Instrumenter {
     for (const member of body.body as AstNode[]) {
       const name = member.type === "PropertyDefinition" ? nameOf(member["key"]) : null;
       const type = typeOf(member, this.source.text);
-      if (name === null || type === null || this.state.beside.has(asPublished(name))) continue;
+      if (name === null || type === null || this.state.beside.has(name)) continue;
       types.set(name, type);
     }
     return types;
@@ -574,7 +555,7 @@ export class Instrumenter {
   private isBookkeeping(statement: AstNode): boolean {
     const { beside } = this.state;
     const mentions = (node: AstNode): boolean =>
-      some(node, ({ type, name }) => type === "Identifier" && beside.has(asPublished(name)));
+      some(node, ({ type, name }) => type === "Identifier" && beside.has(name));
     switch (statement.type) {
       case "ThrowStatement":
         return true;
@@ -800,7 +781,7 @@ export class Instrumenter {
     const around = this.ancestors.at(-1);
     const shown = around?.type.endsWith("Expression") ? [node, around] : [node];
     return shown.some((subtree) =>
-      some(subtree, ({ type, name }) => type === "Identifier" && names.includes(asPublished(name))),
+      some(subtree, ({ type, name }) => type === "Identifier" && names.includes(name)),
     );
   }
 
@@ -814,10 +795,7 @@ export class Instrumenter {
     const { places, specification, rulesIn } = this.state;
     const module = this.file.path.replace(/^.*\//, "");
     const property = this.ancestors.findLast(({ type }) => type === "Property");
-    const rule =
-      where === rulesIn && property !== undefined
-        ? asPublished(nameOf(property["key"]) ?? "")
-        : null;
+    const rule = where === rulesIn && property !== undefined ? nameOf(property["key"]) : null;
     // Kernel function names are specific to Assay, so `places` lists kernel code only by module.
     const names = KERNEL_MODULES.includes(this.file.path) ? [module] : [rule, where, module];
     const place = names.find((name) => name !== null && Object.hasOwn(places, name)) ?? null;
@@ -826,7 +804,7 @@ export class Instrumenter {
     const isGuard = around.type === "IfStatement" && !around["alternate"];
     const call = isGuard ? around["consequent"] : node;
     const called = isCallStatement(call) ? nameOf(call["expression"]["callee"]) : null;
-    const missing = called === null ? null : specification.nameOf(asPublished(called));
+    const missing = called === null ? null : specification.nameOf(called);
     const blamesCallee = missing !== null && places[missing]?.isCalledByAll === undefined;
     return {
       breaks: blamesCallee && Object.hasOwn(places, missing) ? missing : (place ?? where),
@@ -846,15 +824,19 @@ export class Instrumenter {
   /** Derives a unique id from the function's name, the mutated code and its replacement. */
   private idOf(node: AstNode, mutator: string, text: string): string {
     const module = this.file.path.replace(/^.*\//, "").replace(/\.ts$/, "");
-    const around = this.ancestors.findLast(isStatement) ?? node;
+    // A rule's context is its property. Otherwise, all the `true` rules would get the same hash.
+    const around =
+      this.ancestors.findLast(isStatement) ??
+      this.ancestors.findLast(({ type }) => type === "Property") ??
+      node;
     const context = [headOf(around, this.source.text), this.slice(node), text]
       .map(clean)
       .join("\n");
-    const id = `${nameInLab(module)}.${this.names.join(".")}:${mutator}:${shortHash(context)}`;
+    const id = `${module}.${this.names.join(".")}:${mutator}:${shortHash(context)}`;
     let unique = id;
     for (let i = 2; this.state.ids.has(unique); i++) unique = `${id}-${i}`;
     this.state.ids.add(unique);
-    return this.state.publishedIds[unique] ?? unique;
+    return unique;
   }
 }
 
@@ -872,7 +854,7 @@ function headOf(node: AstNode, source: string): string {
     node["consequent"] ?? (isStatement(node) ? node["body"] : undefined);
   const head = source.slice(node.start, inner?.start ?? node.end);
   const text = inner === undefined ? head : head.replace(/^for \((const|let) (.*)\)\s*$/s, "$2");
-  return isShort(text) ? text : asPublished(text).slice(0, 200);
+  return isShort(text) ? text : withoutComments(text).slice(0, 200);
 }
 
 function coverageMarker({ id }: Region): string {

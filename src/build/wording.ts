@@ -1,9 +1,16 @@
 import { textHash } from "../labs/parts/mutation_table.ts";
-import { asPublished } from "./published_names.ts";
 
-/** Prepares code for a sentence: on one line, without types and `this`. */
+const COMMENT = String.raw`\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*`;
+/** Matches a string (captured, to keep it), a comment line with its newline, or a comment. */
+const COMMENTED = new RegExp(`("[^"\n]*")|^[ ]*(?:${COMMENT})\n|[ ]*(?:${COMMENT})`, "gm");
+
+export function withoutComments(code: string): string {
+  return code.replace(COMMENTED, "$1");
+}
+
+/** Prepares code for a sentence or an id: on one line, without comments, types and `this`. */
 export function clean(code: string): string {
-  let text = asPublished(code)
+  let text = withoutComments(code)
     .replace(/\s+/g, " ")
     .replace(/ as [A-Za-z]\w*(\[\])?/g, "")
     .replace(/\bthis\./g, "")
@@ -49,7 +56,7 @@ export function snake(name: string): string {
 
 /** Splits a camelCase or snake_case name into lower-case words. */
 export function wordsOf(name: string): readonly string[] {
-  return snake(asPublished(name)).split("_");
+  return snake(name).split("_");
 }
 
 export function shareWord(a: string, b: string): boolean {

@@ -15,7 +15,7 @@ import { MisreadCluster } from "../../src/labs/kv/misread_cluster.ts";
 import { resolve as resolveKv } from "../../src/labs/kv/parameters.ts";
 import { protocolBugs } from "../../src/labs/kv/protocol_bugs.ts";
 import type { Replica } from "../../src/labs/kv/replica.ts";
-import { RIGHT as KV, RULES_OF_RUN } from "../../src/labs/kv/rules.ts";
+import { RIGHT as KV } from "../../src/labs/kv/rules.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { rulesWith } from "../../src/labs/parts/bug.ts";
 import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
@@ -150,7 +150,7 @@ test.each(Object.keys(RIGHT))(
  */
 function isBugOfCluster({ id }) {
   const rules = rulesWith(KV, protocolBugs, [{ bug: id, variant: 0 }]);
-  return Object.keys(RULES_OF_RUN).every((name) => rules[name] === KV[name]);
+  return rules.callsPropose && rules.healCopiesLog && rules.delRemovesKey;
 }
 
 const KV_BUGS = findLab("kv")

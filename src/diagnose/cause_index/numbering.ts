@@ -21,7 +21,7 @@ export async function numberingOf(lab: Lab): Promise<IndexNumbering> {
   const ofKind = (kind: string) => bugs.filter(({ part }) => part.of === kind);
   const searched = [...ofKind("encoding"), ...ofKind("rules"), ...changes];
   const hypotheses = searched.toSorted((a, b) => (a.id < b.id ? -1 : 1));
-  // Mutation ids contain a hash of the mutated code, ignoring comments and renames. Including them
+  // Mutation ids contain a hash of the mutated code, ignoring comments. Including them
   // makes an edit to the simulation invalidate the index.
   const mutations = await mutationsOf(lab);
   const code = Array.from({ length: mutations?.count ?? 0 }, (_, i) =>

@@ -12,7 +12,7 @@ import { PROGRAM_TRANSPORT_BUGS } from "../transport/transports.ts";
 import { type InjectedChange, type MutationRunOptions, MutationRuns } from "./mutation_runs.ts";
 
 export interface MutationDescription {
-  /** A stable id, made of the location and the kind of change. */
+  /** Made of the location and the kind of change. */
   readonly id: string;
   /**
    * The change applies to the simulation, the dump's layout, the parameters, or a rule that the lab
@@ -37,7 +37,7 @@ export interface MutationDescription {
  * mutation. It is tested by simulation.
  */
 export interface Hypothesis {
-  /** A stable id: `bug:ID/VARIANT`, or the mutation's id. */
+  /** `bug:ID/VARIANT`, or the mutation's id. */
   readonly id: string;
   /** The known bugs that this hypothesis is a variant of, or is equivalent to in all suites. */
   readonly bugs: readonly Bug[];

@@ -1,4 +1,3 @@
-// Mutation ids come from this code. Before you edit it, read "Keep ids stable" in CONTRIBUTING.md.
 import type { KeySlots } from "./key_slots.ts";
 import type { OperationLog } from "./operation_log.ts";
 import { StateMachine } from "./state_machine.ts";

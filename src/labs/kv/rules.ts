@@ -46,9 +46,6 @@ export interface Rules {
   readonly delRemovesKey: boolean;
 }
 
-/** The rules that run.ts and replica_states.ts implement, outside the mutated cluster code. */
-export const RULES_OF_RUN = { callsPropose: true, healCopiesLog: true, delRemovesKey: true };
-
 export const RIGHT: Rules = {
   firstMultiplierLow: FIRST_MULTIPLIER_LOW,
   generatorAddsFirst: true,
@@ -56,6 +53,7 @@ export const RIGHT: Rules = {
   kindIsHighBits: true,
   firstDeletingKind: 3,
   valueIsReduced: true,
+  callsPropose: true,
   commitsOwnEntry: true,
   snapshotShowsCommit: true,
   gapIsRepaired: true,
@@ -64,5 +62,6 @@ export const RIGHT: Rules = {
   healReplays: true,
   healReplaysToLeader: true,
   replayEmptiesState: true,
-  ...RULES_OF_RUN,
+  healCopiesLog: true,
+  delRemovesKey: true,
 };

@@ -12,7 +12,7 @@ import { INSTRUMENTED_SLOWDOWN, MAX_FUEL, MutantAborted, MutantRun } from "./run
 export interface Mutation {
   /** Counts from 1, and is only valid within one build. */
   readonly number: number;
-  /** An id that survives edits to other code: `node.Node.resetTimer:constant-plus-one:1x2y3z4`. */
+  /** Derived from the mutated code: `node.Node.resetTimer:constant-plus-one:1x2y3z4`. */
   readonly id: string;
   /** The source file, relative to src/, and the line. */
   readonly file: string;

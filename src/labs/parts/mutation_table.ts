@@ -103,7 +103,7 @@ export function mutationKey(id: string): string {
   return key;
 }
 
-/** Computes 32-bit FNV-1a over UTF-16 units. Don't change it: stored ids and keys depend on it. */
+/** Computes 32-bit FNV-1a over UTF-16 units. */
 export function textHash(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

@@ -86,7 +86,6 @@ export interface Rules extends NetworkRules {
   readonly acceptsAreRepeated: boolean;
 }
 
-/** Add new rules at the end: the id of the mutation that flips a rule depends on its position. */
 export const RIGHT: Rules = {
   ...NETWORK_RULES,
   linksAreFifo: false,

@@ -7,7 +7,6 @@ export const simulation = clusterSources("paxos", {
     ...["releaseProposals", "releaseLatest", "trim", "trimmed", "withRoom", "grow"],
     ...["tell", "roundOf", "campaigned", "promiseCounted", "elected"],
     ...["steppedDown", "noOpProposed", "decided"],
-    ...["acceptWrongly", "SkippingNode"],
   ],
   beside: ["witness", "changes", "no_ops", "release", "learnedSlots"],
 });

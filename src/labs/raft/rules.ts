@@ -95,7 +95,6 @@ export interface Rules extends NetworkRules {
   readonly noOps: "when-needed" | "never" | "at-elections-too";
 }
 
-/** Add new rules at the end: the id of the mutation that flips a rule depends on its position. */
 export const RIGHT: Rules = {
   ...NETWORK_RULES,
   delayKey: "tick",

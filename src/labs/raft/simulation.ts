@@ -5,16 +5,11 @@ export const simulation = clusterSources("raft", {
     "hidden",
     ...["ROOT", "releaseJumps", "NO_OP", "FOLLOWER", "CANDIDATE", "LEADER"],
     ...["elected", "noOpAppended", "payload"],
-    ...["voteWithoutReset", "resumeCandidacy", "lowerCommit"],
-    ...["appendWithLateReset", "commitUnchecked", "WrongVotes", "returnsEarly", "jumpBack"],
   ],
   beside: [
-    "timerFired",
-    "elected",
-    "noOpAppended",
-    "wrongLogOrder",
-    "WrongVotes",
-    "returnsEarly",
-    "jumpBack",
+    ...["timerFired", "elected", "noOpAppended"],
+    // Rules that guard code which only a known bug runs
+    ...["wrongLogOrder", "refusedAppendResetsTimer", "emptyAppendIsAnswered"],
+    ...["commitFollowsCheck", "commitIsKept", "refusalGoesBackOne"],
   ],
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "../../../src/build/ast.ts";
-import { instrumentLab, publishedSources } from "../../../src/build/build_mutants.ts";
+import { declarationOf, instrumentLab, modulesOf } from "../../../src/build/build_mutants.ts";
 import {
   type InstrumentationState,
   type InstrumentedMutation,
@@ -32,7 +32,6 @@ function instrumented(text: string): { mutations: readonly InstrumentedMutation[
     regions: 0,
     bodies: 0,
     ids: new Set(),
-    publishedIds: {},
   };
   const code = new Instrumenter({ path: "labs/some/node.ts" }, source, state).run();
   return { mutations: state.mutations, code };
@@ -127,6 +126,16 @@ test("sentences show code without types and extra parentheses", () => {
   expect(clean("f(this.a as number, b)")).toBe("f(a, b)");
 });
 
+test.each([
+  ["a comment", "function f() { g(); h(); }", "function f() { g(); /* Why. */ h(); }"],
+  ["another rule", "const RIGHT = { b: true };", "const RIGHT = { a: true, b: true };"],
+])("adding %s changes no mutation's id or sentence", (_, before, after) => {
+  const described = (text: string) =>
+    instrumented(text).mutations.map(({ id, sentence }) => `${id} ${sentence}`);
+  expect(described(before)).not.toEqual([]);
+  expect(described(after)).toEqual(expect.arrayContaining(described(before)));
+});
+
 test.each(LABS)("the mutations of $id have unique ids", async (lab) => {
   const mutations = (await mutationsOf(lab)) as Mutations;
   const ids = Array.from({ length: mutations.count }, (_, i) => mutations.idOf(i + 1));
@@ -136,7 +145,8 @@ test.each(LABS)("the mutations of $id have unique ids", async (lab) => {
 });
 
 test.each(LABS)("all names that $id excludes exist", async ({ id }) => {
-  const { simulation: declared, sources: modules } = await publishedSources(id);
+  const declared = await declarationOf(id);
+  const modules = modulesOf(declared, id);
   const text = [...modules.values()].map((source) => source.text).join("\n");
   const names = [declared.except, declared.beside, ...Object.values(declared.only)].flat();
   expect(names.filter((name) => !new RegExp(`\\b${name}\\b`).test(text))).toEqual([]);
