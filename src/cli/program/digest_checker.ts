@@ -62,7 +62,12 @@ export class DigestChecker {
       if (check.verdict === "mismatch") this.reports.set(check, report);
       return { execution: stream.execution, output: checkedDigests(check) };
     } catch (error) {
-      return { execution: stream.execution, output: uncomparedOutput(error, stream) };
+      const { execution, sha256 } = stream;
+      const output = uncomparedOutput(error, stream);
+      // The suite's hash still decides, even if the oracle can't locate the difference.
+      if (output.kind === "skipped" && expected_sha256 !== null && sha256 !== null)
+        return { execution, output: digestsByHash(expected_sha256, sha256) };
+      return { execution, output };
     }
   }
 

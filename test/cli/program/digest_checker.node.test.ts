@@ -5,6 +5,7 @@ import { type ExamConfig, examine } from "../../../src/cli/exam/examine_scenario
 import { type Fingerprint, fingerprintFailure, isAlike } from "../../../src/cli/exam/shrink.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
+import { OracleError } from "../../../src/cli/usage.ts";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
@@ -97,6 +98,14 @@ describe("a program with the correct hash", () => {
       outcome: "failed",
       listing: { verdict: "mismatch", first_step: 7, agrees_again: 9 },
     });
+  });
+
+  test("and wrong digests fails even if the oracle refuses to compare them", async () => {
+    const exam = programOf("refused.sh", await printing("refused", [7]));
+    const oracle = { onDigests: () => Promise.reject(new OracleError("HTTP 400")) };
+    const digestChecker = new DigestChecker(exam, oracle);
+    const result = await examine({ ...exam, digestChecker }, { name: "x", scenario: A });
+    expect(result).toMatchObject({ outcome: "failed", listing: { verdict: "mismatch" } });
   });
 
   test("and wrong digests gets their expected hash, even if no suite lists it", async () => {
