@@ -48,9 +48,11 @@ function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
   return (
     <li key={id}>
       <details>
-        <summary>{title}</summary>
+        <summary>
+          {title} <code>{id}</code>
+        </summary>
         <p>
-          <code>{id}</code> {description} {effect}
+          {description} {effect}
         </p>
         <p>
           <b>{difference ? "To match" : "Fix"}:</b> {fix}
