@@ -39,6 +39,14 @@ test.each([
   expect(await compareRuns("raft", id, bug)).toMatchObject({ noun });
 });
 
+test.each([
+  ["zab", "A", "no-vote-reply", { message: 3, state: 4 }],
+  ["raft", "E", "append-no-reset:0", { message: 491, state: 491 }],
+  ["kv", "A", "nothing-proposed", { message: null, state: 0 }],
+])("the first wrong message and state of %s %s with %s", async (lab, id, bug, firstWrong) => {
+  expect(await divergence(lab, id, bug)).toMatchObject({ firstWrong });
+});
+
 describe("where two runs diverge", () => {
   test.each([
     ["raft", "A", "append-no-reset", /^Node 0's election_deadline is 469\./, /is 425/],

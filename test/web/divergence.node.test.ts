@@ -175,8 +175,9 @@ describe("from the verdict to the run", () => {
     tags: "deep",
   }, async () => {
     const page = await open("#explore?lab=raft&scenario=E&bug=append-no-reset:0");
-    const name = "The bug takes effect in tick 244, and first shows in tick 491";
+    const name = "The bug takes effect in tick 244";
     await page.getByRole("heading", { name }).waitFor();
+    await page.getByText("First wrong message: tick 491. First wrong state: tick 491.").waitFor();
     await side(page, "With the bug")
       .getByText(/node \d's election_deadline is 491/i)
       .waitFor();
@@ -208,7 +209,7 @@ describe("from the verdict to the run", () => {
       new RegExp(`cause does to the run.*Tick ${tick}.*[Nn]ode 0`),
     );
     await way.click();
-    await page.getByRole("heading", { name: `The bug first shows in tick ${tick}` }).waitFor();
+    await page.getByRole("heading", { name: `The bug takes effect in tick ${tick}` }).waitFor();
     await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("departure");
     const [right, wrong] = [side(page, "The correct run"), side(page, "With the bug")];
     await settled(page);

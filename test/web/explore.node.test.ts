@@ -134,6 +134,77 @@ test("a cut of the scenario is shown at its node and in the command, and can be 
   await expect.poll(frames).toContain("the link 1 -> 2 is cut, 300 to 499");
 });
 
+describe("a changed flag", () => {
+  const FLAGS = "#explore?lab=zab&seed=42&nodes=3&rounds=1000&proposals=5&tick=300";
+  const seed = (page: Page) => page.getByRole("textbox", { name: "seed" });
+  const link = (page: Page, ends: string) => page.getByRole("button", { name: `Link ${ends}` });
+  const tickOf = (page: Page) => page.getByRole("textbox", { name: "Go to tick" }).inputValue();
+
+  /** Types a seed without committing it, and holds the engine's jobs until `resume` is called. */
+  async function typeSeed(text: string) {
+    const page = await open(FLAGS);
+    await page.getByRole("button", { name: "Change the flags" }).click();
+    await settled(page);
+    const gate = await page.evaluateHandle(() => {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const { postMessage } = Object.getPrototypeOf(Worker.prototype);
+      Object.getPrototypeOf(Worker.prototype).postMessage = function (job: unknown) {
+        void promise.then(() => postMessage.call(this, job));
+      };
+      return { resolve };
+    });
+    await seed(page).fill(text);
+    const resume = async () => {
+      await gate.evaluate(({ resolve }) => resolve());
+      await settled(page);
+    };
+    return { page, resume };
+  }
+
+  const opacityOf = (page: Page) =>
+    page.locator(".run").evaluate((run) => Number(getComputedStyle(run).opacity));
+
+  test("dims the old run, keeps the tick, and gets the cuts made meanwhile", async () => {
+    const { page, resume } = await typeSeed("7");
+    for (const ends of ["0–2", "0–1"]) await link(page, ends).press("Enter");
+    await expect.poll(() => opacityOf(page)).toBeLessThan(1);
+    await resume();
+    const outage = "300,1000,0,2,300,1000,2,0,300,1000,0,1,300,1000,1,0";
+    const query = `seed=7&nodes=3&rounds=1000&proposals=5&outage=${outage}`;
+    const hash = await fetch(`${ORACLE}/v1/labs/zab/expected?${query}&format=text`);
+    await page
+      .locator(".further")
+      .getByText(await hash.text())
+      .waitFor();
+    expect(await textOf(page.locator(".flags code"))).toContain("--seed 7");
+    expect([await tickOf(page), await opacityOf(page)]).toEqual(["300", 1]);
+  });
+
+  test("opens at a tick that is selected while it loads", { tags: "deep" }, async () => {
+    const { page, resume } = await typeSeed("7");
+    await seed(page).press("Enter");
+    await page.getByRole("slider").fill("500");
+    await resume();
+    await page.waitForFunction(() => /seed=7&.*tick=500/.test(location.hash));
+    await page.getByRole("combobox", { name: "Scenario" }).selectOption("B");
+    await expect.poll(async () => Number(await tickOf(page))).toBeLessThan(10);
+  });
+
+  test("clears the previous run's errors at once", { tags: "deep" }, async () => {
+    const page = await open(FLAGS);
+    await page.getByRole("button", { name: "Change the flags" }).click();
+    await seed(page).fill("x");
+    await link(page, "0–2").press("Enter");
+    const errors = page.getByText(/seed is "x"/);
+    await expect.poll(() => errors.count()).toBe(2);
+    await seed(page).fill("7");
+    await seed(page).press("Enter");
+    await expect.poll(() => errors.count()).toBe(0);
+    await settled(page);
+    expect(await tickOf(page)).toBe("300");
+  });
+});
+
 describe("a run", () => {
   const episodes = (page: Page) => page.getByRole("region", { name: "What happens in this run" });
 
@@ -281,7 +352,7 @@ describe("a run", () => {
   const node = (page: Page, id: number) =>
     page.locator(".stage").getByRole("button", { name: new RegExp(`^node ${id}, `) });
   const act = async (page: Page, id: number, action: string) => {
-    // The picture ignores edits while the previous edit is being simulated.
+    // The menu has fewer actions while the previous edit is being simulated.
     await settled(page);
     await node(page, id).press("Enter");
     await page

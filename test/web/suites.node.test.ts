@@ -34,11 +34,11 @@ test("a bug's name opens its description, and links lead to runs with and withou
     "#explore?lab=zab&scenario=B",
   );
   const bug = page.getByRole("listitem").filter({ hasText: "The quorum is one too small" }).first();
-  await bug.locator("summary").click();
+  await bug.getByText("quorum-minus-one", { exact: true }).click();
   await bug.getByText("Fix: quorum = nodes/2 + 1").waitFor();
   expect(await violations(page)).toEqual([]);
   await bug.getByRole("link", { name: "A", exact: true }).press("Enter");
-  await page.getByRole("heading", { name: /^The bug .*shows in/ }).waitFor();
+  await page.getByRole("heading", { name: /^The bug takes effect in/ }).waitFor();
   await page.getByRole("region", { name: "With the bug", exact: true }).waitFor();
   expect(page.url()).toContain("#explore?lab=zab&scenario=A&bug=quorum-minus-one");
 });

@@ -11,6 +11,7 @@ import { describeMutation } from "../../report/diagnosis/mutation_messages.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import { describeHarm } from "../../report/runs/effect_messages.ts";
 import { compareRunsAt } from "./compared_step.ts";
+import { findFirstWrongSteps } from "./first_wrong_steps.ts";
 import type { BugComparison, ComparedStep, RunInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
@@ -44,6 +45,7 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
         isWithin: true,
       }),
       first: departure.first,
+      firstWrong: await findFirstWrongSteps(scenario, simulated),
     },
     harm: harm && shownHarm(lab, subject, harm),
   };

@@ -1,101 +1,91 @@
-import { useMemo, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
+import { runJob } from "../../engine/client.ts";
 import { firstActiveStep } from "../../model/moment.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
+import { useCurrentResult } from "../parts/async_result.ts";
 import { CopyLine, CopyLink } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
+import { ExpectedHashView } from "../verify/expected_hash.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
 import { Diagram } from "./explore_diagram.tsx";
-import { type BugRun, DivergenceHeader, useBugRun } from "./explore_divergence.tsx";
+import { DivergenceHeader } from "./explore_divergence.tsx";
 import { BothDumps, LinkedByte } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
-import {
-  type LoadedRun,
-  useFocusRecovery,
-  useMoment,
-  useNarrow,
-  useTimeline,
-} from "./explore_hooks.ts";
+import { DEBOUNCE_MS, useFocusRecovery, useMoment, useNarrow } from "./explore_hooks.ts";
 import { StepSlider } from "./explore_player.tsx";
 import { StoryView } from "./explore_story.tsx";
+import { type LoadedRun, useLoadedRun } from "./loaded_run.ts";
 import { Overview } from "./overview.tsx";
 
 /** Shows a scenario's run step by step, beside a buggy run if the URL names a bug. */
 export function ExploreView({ labs, lab, state, subject: requestedSubject, change }: ViewProps) {
   const key = JSON.stringify({ ...requestedSubject, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
-  const { run: loadedRun, error } = useTimeline(subject, state.unplugged);
-  // For one render after the lab changes, the run is still from the previous lab.
-  const run = loadedRun?.subject.lab === lab.id ? loadedRun : null;
-  const { bug } = state;
-  const { run: suspected, error: bugError } = useBugRun(subject, bug);
+  const { bug, unplugged } = state;
+  const { run, isStale, error } = useLoadedRun({ subject, unplugged, bug });
   const [isFolded, setFolded] = useState(true);
+  const editor = useCutEditor({ subject, unplugged }, change, setFolded);
+  const shownTick = useRef<number | null>(null);
   const root = useFocusRecovery<HTMLDivElement>();
-  const isComplete = bug === null || suspected !== null || bugError !== null;
+  const isLoading = isStale && error === null;
+  const choose = (next: Subject) => {
+    setFolded(next.scenario !== null);
+    const kept = next.lab === lab.id ? { unplugged, bug } : { unplugged: null, bug: null };
+    const hasNewFlags = next.lab === lab.id && next.scenario === null && run !== null;
+    const tick = hasNewFlags ? shownTick.current : null;
+    change({ subject: next, ...NO_MOMENT, ...kept, tick }, "push");
+  };
   return (
-    <div class="explore" ref={root}>
+    <div class={isLoading ? "explore loading" : "explore"} ref={root}>
       <h1 class="unseen">Explore a scenario</h1>
       <SubjectForm
-        labs={labs}
-        lab={lab}
-        subject={subject}
-        error={error}
+        {...{ labs, lab, subject, error, isFolded }}
         hasAfter={false}
         hasCommand={false}
-        isFolded={isFolded}
-        onChange={(next) => {
-          setFolded(next.scenario !== null);
-          const unplugged = next.lab === lab.id ? state.unplugged : null;
-          change(
-            { subject: next, ...NO_MOMENT, unplugged, bug: next.lab === lab.id ? bug : null },
-            "push",
-          );
-        }}
+        onChange={choose}
       />
-      {run === null && error === null && <p class="hint working">Simulating…</p>}
+      {run === null && isLoading && <p class="hint working">Simulating…</p>}
       {run?.timeline.steps === 0 && <p class="hint">The run has no {lab.step_name}s.</p>}
-      {bugError !== null && (
+      {!isStale && run?.bugError && (
         <p class="error" role="alert">
-          {bugError}
+          {run.bugError}
         </p>
       )}
-      {run !== null && !isComplete && <p class="hint working">Simulating both runs…</p>}
-      {run !== null && run.timeline.steps > 0 && isComplete && (
+      {run !== null && run.timeline.steps > 0 && (
         <RunPanels
-          key={bug}
+          key={run.bug}
           {...run}
-          {...{ lab, state, change, suspected, setFolded }}
-          isStale={run.subject !== subject}
+          {...{ lab, state, change, editor, isStale, shownTick }}
+          requested={subject}
         />
       )}
     </div>
   );
 }
 
-interface RunPanelsProps
-  extends LoadedRun,
-    Pick<ViewProps, "lab" | "state" | "change">,
-    Pick<CutProps, "isStale"> {
-  /** The run with the bug that the URL names; null if it names none. */
-  suspected: BugRun | null;
-  setFolded(isFolded: boolean): void;
+interface RunPanelsProps extends LoadedRun, CutProps, Pick<ViewProps, "lab" | "state" | "change"> {
+  /** Differs from `subject` until the new run has loaded. */
+  requested: Subject;
+  /** Receives the selected step, which the URL gets only after a delay. */
+  shownTick: { current: number | null };
 }
 
 /** All panels of the Explore tab. They show the same moment of the run. */
 function RunPanels(props: RunPanelsProps) {
-  const { timeline, cuts, lab, subject, state, change, isStale, suspected, setFolded } = props;
+  const { timeline, cuts, lab, subject, state, change, editor, isStale, suspected } = props;
   const comparison = suspected?.comparison ?? null;
   const other = suspected?.timeline ?? null;
   const first = useMemo(
     () => comparison?.divergence?.step ?? firstActiveStep(timeline),
     [timeline, comparison],
   );
-  const [{ tick, event }, goTo] = useMoment(timeline, first, isStale, { state, change });
+  const [{ tick, event }, goTo] = useMoment(timeline, first, props, { state, change });
+  props.shownTick.current = tick;
   const run = { timeline, lab, subject, tick, goTo };
-  const editor = useCutEditor(subject, state.unplugged, cuts, change, setFolded);
   const isNarrow = useNarrow();
   const head = comparison !== null && (
     <DivergenceHeader
@@ -155,13 +145,21 @@ function RunPanels(props: RunPanelsProps) {
           {cuts !== null && (
             <div class="flags">
               <CopyLine text={cuts.command} label="the command line" />
-              <button type="button" onClick={editor.open}>
+              <button type="button" onClick={() => editor.open(tick)}>
                 Change the flags
               </button>
             </div>
           )}
+          <RunHash subject={subject} />
         </div>
       </div>
     </>
   );
+}
+
+/** The hash that the run's command must print. */
+function RunHash({ subject }: { subject: Subject }) {
+  const find = () => runJob("hash_of_run", { subject });
+  const { result } = useCurrentResult(JSON.stringify(subject), find, DEBOUNCE_MS);
+  return result && <ExpectedHashView {...result} />;
 }

@@ -6,6 +6,7 @@ import { stepsWithChanges } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { BothSides } from "./both_sides.tsx";
+import { listFirstWrongSteps } from "./explore_divergence.tsx";
 import { useDebouncedJob } from "./explore_hooks.ts";
 import { Player, StepSlider } from "./explore_player.tsx";
 
@@ -30,7 +31,8 @@ export function BothRuns({
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
   const stops = useMemo(() => {
-    const keySteps = [divergence.step, divergence.first, timeline.steps - 1];
+    const firstWrong = listFirstWrongSteps(comparison).map(({ step }) => step);
+    const keySteps = [divergence.step, divergence.first, ...firstWrong, timeline.steps - 1];
     return [...stepsWithChanges(timeline), ...stepsWithChanges(other), ...keySteps].sort(
       (a, b) => a - b,
     );
@@ -76,17 +78,16 @@ function NotableSteps({
   tick,
   goTo,
   divergence: { step, first },
-  comparison: { bug, harm },
+  comparison,
 }: RunProps & { readonly divergence: DivergentStep; readonly comparison: BugComparison }) {
-  const earlier = first < step ? "The runs differ temporarily." : null;
+  const { bug, harm } = comparison;
   const rows = [
     {
       step,
       words: first > step ? "A hidden value begins to differ." : "The runs begin to differ.",
     },
-    ...(first === step
-      ? []
-      : [{ step: first, words: earlier ?? "The difference becomes visible." }]),
+    ...(first < step ? [{ step: first, words: "The runs differ temporarily." }] : []),
+    ...listFirstWrongSteps(comparison).map(({ step, name }) => ({ step, words: `${name}.` })),
     ...(harm?.isHere ? [{ step: harm.tick, words: harm.sentence }] : []),
     { step: timeline.steps - 1, words: "The run ends." },
   ].sort((a, b) => a.step - b.step);

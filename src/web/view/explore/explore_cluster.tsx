@@ -1,7 +1,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { nounWithIds } from "../../../base/text/lists.ts";
 import { capitalise } from "../../../base/text/sentences.ts";
-import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
 import {
   cutLinks,
   cutStep,
@@ -43,13 +42,9 @@ export function ClusterView(props: ClusterProps) {
   const next = cutStep(tick, steps, at !== null && hasMessages);
   const pressed = (node: number, other: number | null) =>
     pressedState(cut, unplugged, nodes, node, other);
-  const unlessStale = (change: () => void) => () => {
-    if (!isStale) change();
-  };
-  const switchTo = (change: CutSwitch) => unlessStale(() => editor.switchCut(change))();
   const toggleCut = (node: number, other: number | null) => {
     const isCut = pressed(node, other) !== true;
-    switchTo({ node, other, isCut, at: isCut ? next : tick });
+    editor.switchCut({ node, other, isCut, at: isCut ? next : tick });
   };
   const close = (isBack: boolean) => {
     if (isBack) stage.current?.querySelector<SVGElement>("[aria-expanded=true]")?.focus();
@@ -93,14 +88,16 @@ export function ClusterView(props: ClusterProps) {
     const side = minorityFrom(node, nodes);
     if (cuts?.of === "links" && side.length > 1) {
       const split = `Split off ${nounWithIds(scope.row_name, side)}`;
-      actions.push([split, () => switchTo({ side, at: next })]);
+      actions.push([split, () => editor.switchCut({ side, at: next })]);
     }
+    // The other actions depend on the node's role and timer, which may differ in the new run.
+    if (isStale) return actions;
     if (isLeading && tick + 1 < steps && cuts !== null && valueAt(cuts.recipients, tick) === node) {
-      actions.push(["Send it a request", unlessStale(() => editor.request(tick + 1))]);
+      actions.push(["Send it a request", () => editor.request(tick + 1)]);
     }
     if (!isLeading && deadline > next && deadline < steps && cuts?.of === "links") {
       const silence = () => editor.silence(node, { from: next, until: deadline });
-      actions.push(["Block its messages until it times out", unlessStale(silence)]);
+      actions.push(["Block its messages until it times out", silence]);
     }
     return actions;
   };

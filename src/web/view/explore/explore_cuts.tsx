@@ -1,16 +1,19 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { CutSwitch, EditedScenario } from "../../../labs/parts/cut_plan.ts";
-import type { Subject } from "../../../report/page_url.ts";
 import { type EngineError, type JobResult, runJob } from "../../engine/client.ts";
 import type { StepSpan } from "../../model/timeline.ts";
 import type { ViewProps } from "../parts/props.ts";
+import type { RequestedRun } from "./loaded_run.ts";
 
 type PlannedCuts = JobResult<"cuts">;
 
 /** Clears the selected moment from the URL when switching to another run. */
 export const NO_MOMENT = { at: null, tick: null, event: null, from: null, until: null };
 
-/** Edits the network cuts of a scenario. Each edit opens the run of a new scenario. */
+/**
+ * Edits the network cuts of a scenario. Each edit opens the run of a new scenario. It applies to
+ * the requested run, which the picture may not show yet.
+ */
 export interface CutEditor {
   /** Disconnects or reconnects a node or link, starting at a given step. */
   switchCut(change: CutSwitch): void;
@@ -19,8 +22,8 @@ export interface CutEditor {
   /** Schedules another client command for step `at`. */
   request(at: number): void;
   /** Shows the parameters of the scenario, so that the user can change them. */
-  open(): void;
-  /** Why the last change failed. */
+  open(tick: number): void;
+  /** Why the last change to this run failed. */
   readonly error: string | null;
 }
 
@@ -32,44 +35,74 @@ export interface CutProps {
   readonly isStale: boolean;
 }
 
+type EditedRun = Pick<RequestedRun, "subject" | "unplugged">;
+
+interface Edit {
+  /** The step at which the edited run opens. */
+  readonly tick: number;
+  apply(run: EditedRun): Promise<EditedScenario>;
+}
+
 export function useCutEditor(
-  subject: Subject,
-  unplugged: string | null,
-  cuts: PlannedCuts | null,
+  { subject, unplugged }: EditedRun,
   change: ViewProps["change"],
   setFolded: (isFolded: boolean) => void,
 ): CutEditor {
+  // Edits queue up, so that each applies to the result of the one before.
+  const [edits, setEdits] = useState<readonly Edit[]>([]);
   const [error, setError] = useState<string | null>(null);
-  const goTo = ({ parameters, unplugged }: EditedScenario, tick: number | null) => {
-    const next = { lab: subject.lab, scenario: null, parameters, after: null };
-    change({ subject: next, unplugged, ...NO_MOMENT, tick }, "push");
-  };
-  const show = (recut: EditedScenario, tick: number) => {
-    setError(null);
-    if (subject.scenario !== null) setFolded(true);
-    goTo(recut, tick);
-  };
-  const recut = (pendingEdit: Promise<EditedScenario>, tick: number) =>
-    pendingEdit.then(
-      (recut) => show(recut, tick),
-      ({ message }: EngineError) => setError(message),
+  const [edit] = edits;
+  useEffect(() => setError(null), [subject]);
+  useEffect(() => {
+    if (edit === undefined) return;
+    let isPending = true;
+    const finish = (show: () => void) => {
+      if (!isPending) return;
+      isPending = false;
+      show();
+      setEdits((all) => all.slice(1));
+    };
+    const open = ({ parameters, unplugged }: EditedScenario) => {
+      const next = { lab: subject.lab, scenario: null, parameters, after: null };
+      change({ subject: next, unplugged, ...NO_MOMENT, tick: edit.tick }, "push");
+    };
+    edit.apply({ subject, unplugged }).then(
+      (edited) => finish(() => open(edited)),
+      ({ message }: EngineError) => finish(() => setError(message)),
     );
+    return () => {
+      // The user has opened another run, which these edits weren't meant for.
+      if (isPending) setEdits([]);
+      isPending = false;
+    };
+  }, [edit, subject]);
+  const add = (tick: number, apply: Edit["apply"], isFolded = subject.scenario !== null) => {
+    if (isFolded) setFolded(true);
+    setEdits((all) => [...all, { tick, apply }]);
+  };
   return {
-    switchCut: (to) => recut(runJob("switched", { subject, unplugged, change: to }), to.at),
-    silence(node, { from, until }) {
-      const retained = [...(cuts?.planned ?? []).keys()];
-      const added = { node, other: null, way: "to", from, until: until + 1 } as const;
-      recut(runJob("recut", { subject, unplugged, retained, added }), until);
-    },
-    request(at) {
-      const request = [cuts?.parameters["request"] ?? [], at].flat().join();
-      show({ parameters: { ...cuts?.parameters, request }, unplugged }, at);
-    },
-    open() {
+    switchCut: (to) => add(to.at, (run) => runJob("switched", { ...run, change: to })),
+    silence: (node, { from, until }) =>
+      add(until, async (run) => {
+        const retained = [...(await runJob("cuts", run)).planned.keys()];
+        const added = { node, other: null, way: "to", from, until: until + 1 } as const;
+        return runJob("recut", { ...run, retained, added });
+      }),
+    request: (at) =>
+      add(at, async (run) => {
+        const { parameters } = await runJob("cuts", run);
+        const request = [parameters["request"] ?? [], at].flat().join();
+        return { parameters: { ...parameters, request }, unplugged: run.unplugged };
+      }),
+    open(tick) {
       setFolded(false);
       // Focus the form to scroll it into view, since it is far above the button.
       document.querySelector<HTMLElement>(".explore .subject select")?.focus();
-      if (cuts !== null) goTo({ parameters: cuts.parameters, unplugged }, null);
+      const unchanged = async (run: EditedRun) => {
+        const { parameters } = await runJob("cuts", run);
+        return { parameters, unplugged: run.unplugged };
+      };
+      add(tick, unchanged, false);
     },
     error,
   };

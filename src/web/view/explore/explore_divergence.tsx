@@ -1,32 +1,11 @@
 import { useEffect, useRef } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
-import type { Subject } from "../../../report/page_url.ts";
-import { runJob } from "../../engine/client.ts";
 import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
-import type { Timeline } from "../../model/timeline.ts";
 import { useAsyncResult } from "../parts/async_result.ts";
 import { CopyLink } from "../parts/copy.tsx";
 import { ruleOfCause } from "../parts/read_rule.tsx";
 import { RuleText, SectionLink } from "../parts/rule_text.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
-
-/** The run with a bug, and where it first differs from the correct run. */
-export interface BugRun {
-  readonly comparison: BugComparison;
-  /** Null if the buggy run is identical to the correct run. */
-  readonly timeline: Timeline | null;
-}
-
-/** Simulates the scenario with `bug`. Both results are null while loading, or without a bug. */
-export function useBugRun(subject: Subject, bug: string | null) {
-  const requestKey = bug === null ? null : JSON.stringify([subject, bug]);
-  const { key, result, error } = useAsyncResult(requestKey, async (): Promise<BugRun> => {
-    const comparison = await runJob("departure", { subject, bug: bug as string, sha256: null });
-    if (comparison.divergence === null) return { comparison, timeline: null };
-    return { comparison, timeline: await runJob("timeline", { subject, bug: comparison.bug }) };
-  });
-  return key === requestKey ? { run: result, error } : { run: null, error: null };
-}
 
 function describeDivergence(
   { kind, noun, steps, divergence }: BugComparison,
@@ -36,9 +15,7 @@ function describeDivergence(
   if (divergence !== null) {
     const [at, { first, step }] = [`in ${step_name}`, divergence];
     if (kind === "scenario") return `${run} first differs ${at} ${first}`;
-    if (step < first)
-      return `The ${noun} takes effect ${at} ${step}, and first shows ${at} ${first}`;
-    if (step === first) return `The ${noun} first shows ${at} ${step}`;
+    if (step <= first) return `The ${noun} takes effect ${at} ${step}`;
     return `${run} stays wrong from ${step_name} ${step} on`;
   }
   if (steps !== null) {
@@ -47,6 +24,15 @@ function describeDivergence(
   return kind === "written"
     ? `${run} is correct, but its dump is written differently`
     : `${run} is correct in this scenario`;
+}
+
+/** Names the steps of the first wrong message and the first wrong state, if there are any. */
+export function listFirstWrongSteps({ kind, divergence }: BugComparison) {
+  const adjective = kind === "scenario" ? "different" : "wrong";
+  return (["message", "state"] as const).flatMap((what) => {
+    const step = divergence?.firstWrong[what] ?? null;
+    return step === null ? [] : [{ step, name: `First ${adjective} ${what}` }];
+  });
 }
 
 /** Explains the bug, and names the first step in which its run differs. */
@@ -92,6 +78,7 @@ export function DivergenceHeader({
       </div>
       <p>
         <RuleText>{words}</RuleText>
+        {listFirstWrongSteps(comparison).map(({ name, step }) => ` ${name}: ${step_name} ${step}.`)}
       </p>
       <details>
         <summary>

@@ -1,8 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import type { JobInput, JobName, JobResult } from "../../engine/client.ts";
-import { cancelJobs, type EngineError, runJob } from "../../engine/client.ts";
-import type { JobError } from "../../engine/protocol.ts";
+import { type JobInput, type JobName, runJob } from "../../engine/client.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import { useAsyncResult } from "../parts/async_result.ts";
@@ -14,71 +12,41 @@ import type { RunProps, ViewProps } from "../parts/props.ts";
  */
 export const DEBOUNCE_MS = 150;
 
-export interface LoadedRun {
-  readonly subject: Subject;
-  readonly timeline: Timeline;
-  /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading failed. */
-  readonly cuts: JobResult<"cuts"> | null;
-}
-
 /**
- * Simulates a run. While it loads, returns the previous run if that is from the same lab, so that
- * the controls stay in place.
+ * Runs a job once its input has been unchanged for DEBOUNCE_MS. Until it ends, returns the previous
+ * result, but not the previous error.
  */
-export function useTimeline(subject: Subject, unplugged: string | null) {
-  type TimelineState = { run: LoadedRun | null; error: JobError | null };
-  const [state, setState] = useState<TimelineState>({ run: null, error: null });
-  useEffect(() => {
-    let isCurrent = true;
-    let isDone = false;
-    setState(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, error: null }));
-    const cuts = runJob("cuts", { subject, unplugged }).catch(() => null);
-    Promise.all([runJob("timeline", { subject, bug: null }), cuts]).then(
-      ([timeline, cuts]) => {
-        isDone = true;
-        if (isCurrent) setState({ run: { subject, timeline, cuts }, error: null });
-      },
-      ({ error }: EngineError) => {
-        isDone = true;
-        // The last run stays while the user corrects the parameters.
-        if (isCurrent) setState(({ run }) => ({ run, error }));
-      },
-    );
-    return () => {
-      isCurrent = false;
-      if (!isDone) cancelJobs();
-    };
-  }, [subject, unplugged]);
-  return state;
-}
-
-/** Runs a job once its input has been unchanged for DEBOUNCE_MS. */
 export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> | null) {
   const key = input === null ? null : JSON.stringify([name, input]);
   const answer = useAsyncResult(key, () => runJob(name, input as JobInput<N>), DEBOUNCE_MS);
-  return { ...answer, isFresh: answer.key === key };
+  const isFresh = answer.key === key;
+  return { result: answer.result, error: isFresh ? answer.error : null, isFresh };
 }
 
 /**
  * Keeps the selected event in sync with the URL. URL updates are debounced, because browsers
- * rate-limit them. `first` is the step to open at if the URL has none.
+ * rate-limit them. `first` is the step to open at if the URL has none. `requested` is the
+ * URL's run, which `timeline` doesn't show yet if `isStale` is set.
  */
 export function useMoment(
   timeline: Timeline,
   first: number,
-  isStale: boolean,
+  { requested, isStale }: { readonly requested: Subject; readonly isStale: boolean },
   { state, change }: Pick<ViewProps, "state" | "change">,
 ): [Moment, RunProps["goTo"]] {
   const address = [state.tick, state.event].join();
   const linked = () => momentOf(timeline.steps, state.tick ?? state.from ?? first, state.event);
   const [moment, setMoment] = useState(linked);
   const known = useRef({ address, timeline });
-  const [wanted, setWanted] = useState<Moment | null>(null);
+  const [wanted, setWanted] = useState<(Moment & { readonly of: Subject }) | null>(null);
   useEffect(() => {
     // While a new run loads, ignore the URL, which already describes that run.
     if (isStale) return;
     if (address === known.current.address && timeline === known.current.timeline) return;
+    const isNewRun = timeline !== known.current.timeline;
     known.current = { address, timeline };
+    // Keep a step that the user selected while this run was loading.
+    if (isNewRun && wanted?.of === requested) return;
     setWanted(null);
     setMoment(linked);
   }, [address, timeline, isStale]);
@@ -95,7 +63,7 @@ export function useMoment(
   const goTo = (step: number, event = 0) => {
     const next = momentOf(timeline.steps, step, event);
     setMoment(next);
-    setWanted(next);
+    setWanted({ ...next, of: requested });
   };
   // Clamp the step, which may be out of range for one render after the run changes.
   return [momentOf(timeline.steps, moment.tick, moment.event), goTo];

@@ -1,0 +1,74 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Subject } from "../../../report/page_url.ts";
+import { cancelJobs, type EngineError, type JobResult, runJob } from "../../engine/client.ts";
+import type { BugComparison, JobError } from "../../engine/protocol.ts";
+import type { Timeline } from "../../model/timeline.ts";
+
+/** The run that the URL and the form describe. */
+export interface RequestedRun {
+  readonly subject: Subject;
+  readonly unplugged: string | null;
+  readonly bug: string | null;
+}
+
+/** The run with a bug, and where it first differs from the correct run. */
+interface BugRun {
+  readonly comparison: BugComparison;
+  /** Null if the buggy run is identical to the correct run. */
+  readonly timeline: Timeline | null;
+}
+
+export interface LoadedRun extends RequestedRun {
+  readonly timeline: Timeline;
+  /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading failed. */
+  readonly cuts: JobResult<"cuts"> | null;
+  /** Null if there is no bug, or if `bugError` says why it can't be simulated. */
+  readonly suspected: BugRun | null;
+  readonly bugError: string | null;
+}
+
+async function loadRun(requested: RequestedRun, engine: typeof runJob): Promise<LoadedRun> {
+  const { subject, unplugged, bug } = requested;
+  const [cuts, timeline] = await Promise.all([
+    engine("cuts", { subject, unplugged }).catch(() => null),
+    engine("timeline", { subject, bug: null }),
+  ]);
+  const run = { ...requested, cuts, timeline, suspected: null, bugError: null };
+  if (bug === null) return run;
+  try {
+    const comparison = await engine("departure", { subject, bug, sha256: null });
+    const other =
+      comparison.divergence && (await engine("timeline", { subject, bug: comparison.bug }));
+    return { ...run, suspected: { comparison, timeline: other } };
+  } catch (error) {
+    return { ...run, bugError: (error as EngineError).message };
+  }
+}
+
+/**
+ * Simulates a run. While it loads, or if it is invalid, `run` is the lab's previous run, so that
+ * the controls stay in place, and `isStale` is set.
+ */
+export function useLoadedRun(requested: RequestedRun) {
+  const key = JSON.stringify(requested);
+  const [last, setLast] = useState<{ key: string; run: LoadedRun } | null>(null);
+  const [failure, setFailure] = useState<{ key: string; error: JobError } | null>(null);
+  useEffect(() => {
+    let [isCurrent, isDone] = [true, false];
+    loadRun(requested, runJob)
+      .finally(() => {
+        isDone = true;
+      })
+      .then(
+        (run) => isCurrent && setLast({ key, run }),
+        ({ error }: EngineError) => isCurrent && setFailure({ key, error }),
+      );
+    return () => {
+      isCurrent = false;
+      if (!isDone) cancelJobs();
+    };
+  }, [key]);
+  const run = last?.run.subject.lab === requested.subject.lab ? last.run : null;
+  const isStale = last?.key !== key;
+  return { run, isStale, error: isStale && failure?.key === key ? failure.error : null };
+}
