@@ -1,12 +1,12 @@
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import { runJob } from "../../engine/client.ts";
 import { firstActiveStep } from "../../model/moment.ts";
+import { engineJob } from "../../model/session/jobs.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
-import { useCurrentResult } from "../parts/async_result.ts";
 import { CopyLine, CopyLink } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
+import { useJob } from "../parts/session.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { ExpectedHashView } from "../verify/expected_hash.tsx";
 import { BothRuns } from "./explore_both.tsx";
@@ -15,7 +15,7 @@ import { Diagram } from "./explore_diagram.tsx";
 import { DivergenceHeader } from "./explore_divergence.tsx";
 import { BothDumps, LinkedByte } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
-import { DEBOUNCE_MS, useFocusRecovery, useMoment, useNarrow } from "./explore_hooks.ts";
+import { useFocusRecovery, useMoment, useNarrow } from "./explore_hooks.ts";
 import { StepSlider } from "./explore_player.tsx";
 import { StoryView } from "./explore_story.tsx";
 import { type LoadedRun, useLoadedRun } from "./loaded_run.ts";
@@ -159,7 +159,6 @@ function RunPanels(props: RunPanelsProps) {
 
 /** The hash that the run's command must print. */
 function RunHash({ subject }: { subject: Subject }) {
-  const find = () => runJob("hash_of_run", { subject });
-  const { result } = useCurrentResult(JSON.stringify(subject), find, DEBOUNCE_MS);
+  const { result } = useJob(engineJob("hash_of_run", { subject }));
   return result && <ExpectedHashView {...result} />;
 }

@@ -10,7 +10,7 @@ import type { RunProps, ViewProps } from "../parts/props.ts";
  * How long a step must stay selected before it is loaded and written to the URL. This skips the
  * steps passed while dragging the slider.
  */
-export const DEBOUNCE_MS = 150;
+const DEBOUNCE_MS = 150;
 
 /**
  * Runs a job once its input has been unchanged for DEBOUNCE_MS. Until it ends, returns the previous

@@ -1,8 +1,10 @@
-import { useEffect, useState } from "preact/hooks";
+import { useRef } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import { cancelJobs, type EngineError, type JobResult, runJob } from "../../engine/client.ts";
-import type { BugComparison, JobError } from "../../engine/protocol.ts";
+import type { EngineError, JobResult } from "../../engine/client.ts";
+import type { BugComparison } from "../../engine/protocol.ts";
+import { type CallEngine, jobKey } from "../../model/session/jobs.ts";
 import type { Timeline } from "../../model/timeline.ts";
+import { useJob } from "../parts/session.ts";
 
 /** The run that the URL and the form describe. */
 export interface RequestedRun {
@@ -27,7 +29,7 @@ export interface LoadedRun extends RequestedRun {
   readonly bugError: string | null;
 }
 
-async function loadRun(requested: RequestedRun, engine: typeof runJob): Promise<LoadedRun> {
+async function loadRun(requested: RequestedRun, engine: CallEngine): Promise<LoadedRun> {
   const { subject, unplugged, bug } = requested;
   const [cuts, timeline] = await Promise.all([
     engine("cuts", { subject, unplugged }).catch(() => null),
@@ -50,25 +52,12 @@ async function loadRun(requested: RequestedRun, engine: typeof runJob): Promise<
  * the controls stay in place, and `isStale` is set.
  */
 export function useLoadedRun(requested: RequestedRun) {
-  const key = JSON.stringify(requested);
-  const [last, setLast] = useState<{ key: string; run: LoadedRun } | null>(null);
-  const [failure, setFailure] = useState<{ key: string; error: JobError } | null>(null);
-  useEffect(() => {
-    let [isCurrent, isDone] = [true, false];
-    loadRun(requested, runJob)
-      .finally(() => {
-        isDone = true;
-      })
-      .then(
-        (run) => isCurrent && setLast({ key, run }),
-        ({ error }: EngineError) => isCurrent && setFailure({ key, error }),
-      );
-    return () => {
-      isCurrent = false;
-      if (!isDone) cancelJobs();
-    };
-  }, [key]);
-  const run = last?.run.subject.lab === requested.subject.lab ? last.run : null;
-  const isStale = last?.key !== key;
-  return { run, isStale, error: isStale && failure?.key === key ? failure.error : null };
+  const { result, error } = useJob({
+    key: jobKey("explore", requested),
+    run: (engine) => loadRun(requested, engine),
+  });
+  const last = useRef(result);
+  last.current = result ?? last.current;
+  const run = last.current?.subject.lab === requested.subject.lab ? last.current : null;
+  return { run, isStale: result === null, error };
 }
