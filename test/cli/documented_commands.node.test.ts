@@ -12,10 +12,7 @@ import {
   write,
 } from "./support.ts";
 
-/**
- * Released command lines, and the output that users' scripts may read. Only add rows: if one fails,
- * the change breaks somebody's script.
- */
+/** The commands that the manual shows, and the output that scripts read. Change both together. */
 
 const folder = temporaryFolder();
 const at = (name: string): string => join(folder, name);

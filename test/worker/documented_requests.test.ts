@@ -1,10 +1,7 @@
 import { expect, test } from "vitest";
 import { call } from "./client.ts";
 
-/**
- * Requests that worked in a release, with the parts of each response that scripts rely on. Only add
- * rows: a failing row means that a change breaks somebody's script.
- */
+/** The requests that the manual shows, and what scripts read from them. Change both together. */
 
 const ZAB = "/v1/labs/zab";
 const HASH_OF_A = "16af5aa6dbd5ce09b259755f3339d6cf23966ce115b0e30d9c2990487783047d";
@@ -163,7 +160,7 @@ test("If-None-Match gets 304, and a gzipped dump gets an Assay-Verdict header", 
   expect(verified.headers.get("Assay-Verdict")).toBe("match");
 });
 
-test("MCP still lists every released tool", async () => {
+test("MCP lists its tools", async () => {
   const body = '{"jsonrpc": "2.0", "id": 1, "method": "tools/list"}';
   const text = await (await call("/mcp", { method: "POST", body, headers: MCP })).text();
   for (const name of ["list_labs", "expected", "verify", "explain", "trace"]) {
