@@ -1,3 +1,4 @@
+import { text as streamText } from "node:stream/consumers";
 import type { Locator, Page, Route } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { dropFile, dropFiles } from "../../scripts/support/browser.ts";
@@ -207,6 +208,7 @@ describe("two files", () => {
     await page.getByLabel("Compare only").fill("hp");
     await page.keyboard.press("Enter");
     await said(page, "MISMATCH b.json, byte 16: hp is 30, expected 20");
+    expect(await page.locator("input:focus").inputValue()).toBe("hp");
     await page.waitForFunction((before) => location.hash !== before, hash);
     const other = await open(new URL(page.url()).hash);
     await said(other, "MISMATCH b.json, byte 16: hp is 30, expected 20");
@@ -354,7 +356,6 @@ enums: { mode: { 1: steady, 2: blinking } }`;
 
   test("of two folders are compared in pairs; a click opens a pair", { tags: "deep" }, async () => {
     const page = await openCompare();
-    // Files from the file picker include their folder's path, like dropped files.
     await dropFiles(page, {
       "right/1.bin": RIGHT,
       "right/2.bin": RIGHT,
@@ -362,17 +363,31 @@ enums: { mode: { 1: steady, 2: blinking } }`;
       "new/2.bin": WRONG,
       "new/3.bin": WRONG,
     });
+    const difference = "new/2.bin, byte 7 (0x07) is 0xfb, expected 0xfa";
     await page.getByRole("heading", { name: "right and new: 3 pairs, 2 differ" }).waitFor();
     await expect
       .poll(() => page.locator(".folders td").allInnerTexts())
-      .toEqual(["the same", "2.bin, byte 7 (0x07) is 0xfb, expected 0xfa", "is only in new"]);
+      .toEqual([difference, "is only in new", "the same"]);
+    await said(page, `MISMATCH ${difference}`);
     expect(await violations(page)).toEqual([]);
-    await page.getByRole("button", { name: "2.bin" }).click();
-    await said(page, "MISMATCH 2.bin, byte 7 (0x07) is 0xfb, expected 0xfa");
     await dropFiles(page, {
       "t.ksy": bytes("meta: {id: t}\nseq: [{id: cells, type: u1, repeat: eos}]"),
     });
-    await expect.poll(() => page.locator(".folders td").nth(1).textContent()).toContain("cells[7]");
+    await page.locator(".folders td").first().getByText("cells[7]").waitFor();
+    await page.getByRole("button", { name: "1.bin" }).click();
+    await said(page, "MATCH new/1.bin: all 11 bytes agree");
+
+    // Neither the report nor the link of this pair passes for the result of the folders.
+    const saved = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save report" }).click();
+    const report = await streamText(await (await saved).createReadStream());
+    const other = await open(new URL(page.url()).hash);
+    await said(other, "These two files agree, but the comparison as a whole didn't.");
+    for (const shown of [report, await textOf(other.locator("main"))]) {
+      expect(shown).toContain("right and new: 3 pairs, 2 differ");
+      expect(shown).not.toMatch(/\bMATCH\b/);
+    }
+    expect(await violations(other)).toEqual([]);
   });
 
   test("are recognised as dumps of a lab, whichever lab was selected before", {

@@ -8,6 +8,7 @@ import { raft } from "../../src/labs/raft/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { labPreviews } from "../../src/report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../src/report/page_url.ts";
+import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { looseRoot } from "../../src/web/model/roots.ts";
 import { newId } from "../../src/web/model/session/store.ts";
 import type { SessionEvent } from "../../src/web/model/session.ts";
@@ -37,6 +38,7 @@ const FILES = {
   "run.sh": D.command,
   "empty.bin": "",
   "notes.txt": "no dump",
+  "own.ksy": "meta: {id: own}\nseq: [{id: letters, type: u1, repeat: eos}]",
 };
 
 const run = (scenario: string, lab = "zab") => ({ ...defaultSubject(lab), scenario });
@@ -54,10 +56,52 @@ const openTab = (tab: string) => (browser: FakeBrowser) => {
   browser.dispatch({ type: "followed", fragment, isTab: true });
 };
 
+const save = (clock: number, hp: number) => JSON.stringify({ clock, hp });
+const FOLDERS = {
+  host: { "1.json": save(1, 5), "2.json": save(1, 5), "3.json": save(1, 5) },
+  client: { "1.json": save(1, 5), "2.json": save(2, 5), "3.json": save(2, 6) },
+  partial: { "1.json": save(1, 5) },
+  crashed: {},
+};
+const dropFolders = (...names: (keyof typeof FOLDERS)[]) => {
+  const roots = names.map((name) => ({
+    ...{ name, isFolder: true, emptyFolders: [] },
+    files: Object.entries(FOLDERS[name]).map(([path, text]) => ({
+      path,
+      file: new File([text], path),
+    })),
+  }));
+  return send({ type: "dropped", roots });
+};
+/** Uses one of Compare's controls, if that tab is open. */
+const inCompare = (event: SessionEvent) => (browser: FakeBrowser) =>
+  browser.view.page.tab === "compare" && send(event)(browser);
+
+const COMPARE_ACTIONS: Record<string, Action> = {
+  compare: openTab("compare"),
+  pair: drop("zab-A.bin", "wrong.bin"),
+  "large pair": drop("zab-A.bin", "large.bin"),
+  peers: drop("zab-A.bin", "wrong.bin", "zab-A.bin"),
+  folders: dropFolders("host", "client"),
+  "partial folder": dropFolders("host", "partial"),
+  "empty folder": dropFolders("host", "crashed"),
+  "three folders": dropFolders("host", "client", "partial"),
+  "two files": send({ type: "compare/opened", set: exampleFiles() }),
+  "open 1.json": inCompare({ type: "compare/selected", open: "1.json" }),
+  "ignore clock": inCompare({ type: "compare/options", options: { ignore: ["clock"] } }),
+  "ignore both": inCompare({ type: "compare/options", options: { ignore: ["clock", "hp"] } }),
+  "remove layout": inCompare({ type: "compare/layouts", layouts: [] }),
+  swap: inCompare({ type: "compare/swapped" }),
+  clear: inCompare({ type: "compare/cleared" }),
+  "old link": send({ type: "linked", fragment: "#compare?dump=AAEC&dump_b=AAED" }),
+  "cut link": send({ type: "linked", fragment: "#compare?files=7Y8x" }),
+  "own link": (browser) => browser.dispatch({ type: "linked", fragment: browser.entry.fragment }),
+};
+
 const ACTIONS: Record<string, Action> = {
   ...Object.fromEntries(Object.keys(FILES).map((name) => [name, drop(name)])),
   set: drop("zab-A.bin", "zab-D.bin"),
-  pair: drop("zab-A.bin", "wrong.bin"),
+  ...COMPARE_ACTIONS,
   example: send({ type: "example", subject: run("A") }),
   "choose A": send({ type: "chose", run: { subject: run("A"), chooser: "user" } }),
   "choose Raft": send({ type: "chose", run: { subject: run("D", "raft"), chooser: "user" } }),
@@ -81,8 +125,20 @@ const ACTIONS: Record<string, Action> = {
   reload: (browser) => browser.reload(),
 };
 
-/** Sums up what Verify shows. */
-function verdictOf({ view: { page, check, isHome } }: FakeBrowser): string {
+/** Sums up what Compare shows: the whole result, the open pair's, and the layouts. */
+function comparisonOf({ view: { comparison }, controller }: FakeBrowser): string {
+  const { error, whole, set, compared } = comparison;
+  const { verdict, first_divergence: first } = compared?.report ?? {};
+  const names = set?.files.flatMap((file) => file?.name ?? []) ?? [];
+  const { layouts } = controller.session.compare.choices;
+  const parts = [error, whole && `${whole.verdict} overall`, ...names, first?.field ?? verdict];
+  return ["compare", ...parts, ...layouts.map(({ name }) => name)].filter(Boolean).join(" ");
+}
+
+/** Sums up what the page shows. */
+function verdictOf(browser: FakeBrowser): string {
+  const { page, check, isHome } = browser.view;
+  if (page.tab === "compare") return comparisonOf(browser);
   if (page.tab !== "verify") return page.tab;
   if (page.parseErrors.length > 0) return "invalid link";
   if (!check.hasSubmission) return isHome ? "home" : "prompt";
@@ -105,7 +161,7 @@ async function browse(actions: string): Promise<FakeBrowser> {
 test.each([
   ["own.bin", "own.bin asked"],
   ["zab-A.bin", "zab-A.bin match A?"],
-  ["notes.txt", "compare"],
+  ["notes.txt", "compare notes.txt"],
   // Assay's own choices don't choose the next dump's run.
   ["example, own.bin", "own.bin asked"],
   ["example, reload, own.bin", "own.bin asked"],
@@ -160,6 +216,47 @@ test.each([
   }
 });
 
+const OLD_PAIR = "a.bin b.bin @0x02";
+const FIRST_PAIR = "mismatch overall host/2.json client/2.json clock";
+
+test.each([
+  // Options apply to all files, and the first pair that differs is open.
+  ["folders", FIRST_PAIR],
+  ["folders, ignore clock", "mismatch overall host/3.json client/3.json hp"],
+  ["folders, ignore both", "match overall"],
+  ["folders, ignore both, folders", FIRST_PAIR],
+  ["folders, swap", "mismatch overall client/2.json host/2.json clock"],
+  // A link that lacks some files has the whole result.
+  ["folders, open 1.json, own link", "mismatch overall host/1.json client/1.json match"],
+  ["partial folder, reload", "mismatch overall"],
+  ["peers, reload", expect.stringMatching(/^mismatch overall zab-A.bin wrong.bin /)],
+  // The user's layout outlasts the files, but an example's doesn't.
+  ["own.ksy, old link, back, folders", expect.stringMatching(/letters\[9\] own.ksy$/)],
+  ["own.ksy, home, notes.txt", "notes.txt own.ksy"],
+  ["two files, folders", FIRST_PAIR],
+  // Every entry keeps its own result.
+  ["old link, folders, back", OLD_PAIR],
+  ["old link, clear, back", OLD_PAIR],
+  ["old link, explore, compare", OLD_PAIR],
+  ["old link, folders, back, forward", FIRST_PAIR],
+  ["folders, three folders", expect.stringMatching(/^Can't compare .* or two folders.$/)],
+  ["folders, three folders, back", FIRST_PAIR],
+  ["old link, empty folder", expect.stringContaining("crashed is empty")],
+  ["old link, cut link", expect.stringMatching(/^The files in this link .* incomplete.$/)],
+  ["large pair, reload", expect.stringContaining("no longer has zab-A.bin and large.bin")],
+])("after %s, Compare shows: %s", async (actions, shown) => {
+  expect(verdictOf(await browse(actions)).replace("compare ", "")).toEqual(shown);
+});
+
+test.each([
+  ["own.ksy, folders, two files", ["host", "client", "own.ksy"]],
+  ["old link, notes.txt", ["b.bin"]],
+  ["old link, own.ksy", []],
+])("after %s, Compare says that it replaced %j", async (actions, names) => {
+  const { session } = (await browse(actions)).controller;
+  expect(session.compare.choices.replaced).toEqual(names);
+});
+
 test("a failed job runs again after the next action", async () => {
   const browser = await browse("choose A");
   const { engine } = browser;
@@ -178,6 +275,7 @@ const MOVE = fc.tuple(
   fc.oneof(
     fc.constantFrom(...Object.keys(ACTIONS)),
     fc.constantFrom(...Object.keys(FILES), "back"),
+    fc.constantFrom(...Object.keys(COMPARE_ACTIONS)),
   ),
   fc.array(fc.nat(5), { maxLength: 6 }),
 );
@@ -199,14 +297,27 @@ sampled("after any events, the verdict is that of a fresh session", 300, (sample
       await fresh.settle();
       expect(verdictOf(fresh)).toBe(verdictOf(browser));
       expect(fresh.entry.fragment).toBe(browser.entry.fragment);
+      // Whoever opens the link has no files in memory, but must not see a match that wasn't one.
+      const visitor = new FakeBrowser(SITE, { fragment: browser.entry.fragment, state: null });
+      await visitor.settle();
+      if (isMatchInCompare(visitor)) expect(isMatchInCompare(browser)).toBe(true);
       expect(browser.entries.filter(({ fragment }) => fragment.includes("secret"))).toEqual([]);
     }),
     samples,
   ),
 );
 
-/** Even for a moment, no report may be about another submission or run. */
-function expectCurrentReport({ view: { check } }: FakeBrowser): void {
+function isMatchInCompare({ view: { comparison } }: FakeBrowser): boolean {
+  return (comparison.whole ?? comparison.compared?.report)?.verdict === "match";
+}
+
+/** Even for a moment, no report may be about another submission, run or pair of files. */
+function expectCurrentReport({ view: { check, comparison } }: FakeBrowser): void {
+  const { expected, actual } = comparison.compared?.report ?? {};
+  if (expected !== undefined) {
+    const hashes = comparison.set.files.map(({ bytes }) => hash("sha256", bytes));
+    expect([expected.sha256, actual.sha256].sort()).toEqual(hashes.sort());
+  }
   const report = check.ofDump.verified?.report;
   if (report === undefined) return;
   const { lab, scenario } = check.page.subject;

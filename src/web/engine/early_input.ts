@@ -1,11 +1,10 @@
 /**
  * Files and clicks that arrived before the web UI was ready. An inline script collects them,
- * because modules load too late. Later, that script also buffers files dropped while no view
- * accepts them.
+ * because modules load too late.
  */
 interface EarlyInput {
   readonly files: File[];
-  /** Whether a view accepts dropped files. */
+  /** Whether the web UI accepts dropped files. */
   isTaken: boolean;
   /** Whether the buttons work yet. */
   isReady: boolean;
@@ -22,18 +21,9 @@ export function markReady(): void {
   if (early.clicked?.isConnected) early.clicked.click();
 }
 
-/** Buffers files for the next view that accepts files. */
-export function bufferFiles(files: readonly File[]): void {
-  early.files.push(...files);
-}
-
 /** Removes and returns the buffered files. From then on, the caller handles drops. */
 export function takeEarlyFiles(): File[] {
   early.isTaken = true;
   delete document.documentElement.dataset["kept"];
   return early.files.splice(0);
-}
-
-export function resumeBuffering(): void {
-  early.isTaken = false;
 }

@@ -9,13 +9,14 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../engine/files/compare_options.ts";
+import type { FolderVerdict } from "../../engine/files/folder_verdict.ts";
 import type { InputFile, InputLayout } from "../engine/protocol.ts";
 
 /**
  * The options stored in a link's header. The layout is excluded, because it has its own editor and
  * is stored after the files.
  */
-type LinkedOptions = Omit<CompareOptions, "layout">;
+export type LinkedOptions = Omit<CompareOptions, "layout">;
 export const LINKED_OPTIONS = COMPARE_OPTIONS.filter(
   ({ name }) => name !== "layout",
 ) as readonly (CompareOption & { readonly name: keyof LinkedOptions })[];
@@ -28,10 +29,28 @@ export interface FileSet extends LinkedOptions {
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 
+/** The result of comparing more files than a link or a report can hold. */
+export interface WholeResult extends Pick<FolderVerdict, "verdict"> {
+  /** A headline, and then the details. */
+  readonly lines: readonly string[];
+}
+
+export interface PackedLink {
+  /** Null if there is nothing to link to, or too much. */
+  readonly text: string | null;
+  readonly hasFiles: boolean;
+}
+
+export interface LinkedSet extends FileSet {
+  /** Set if the files are only a part of the comparison. */
+  readonly whole?: WholeResult | undefined;
+}
+
 /** The first line of the packed data, as JSON. The files' bytes follow it. */
 interface LinkHeader extends LinkedOptions {
-  /** The version of this format. */
-  readonly assay: 1;
+  /** The format's version. It is 2 with `whole`, so that no reader can overlook that field. */
+  readonly assay: 1 | 2;
+  readonly whole?: WholeResult | undefined;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
   /** Whether each file is pasted text. Absent if neither is. */
   readonly pasted?: readonly boolean[];
@@ -40,8 +59,18 @@ interface LinkHeader extends LinkedOptions {
   readonly is_second_xored: boolean;
 }
 
+/** Packs a comparison. If only a part of it fits, that is the result of the whole. */
+export async function packLink(set: LinkedSet): Promise<PackedLink> {
+  const { files, layouts, whole } = set;
+  const hasFiles = files.some((file) => file !== null);
+  const hasContent = hasFiles || (layouts.length > 0 && whole === undefined);
+  const text = hasContent ? await packFiles(set) : null;
+  if (text !== null || whole === undefined) return { text, hasFiles };
+  return { text: await packFiles({ ...NO_FILES, whole }), hasFiles: false };
+}
+
 /** Compresses the files into a string for a link. Returns null if it would be too long. */
-export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<string | null> {
+export async function packFiles({ files, layouts, ...rules }: LinkedSet): Promise<string | null> {
   const [a, b] = files;
   if ((a?.bytes.length ?? 0) + (b?.bytes.length ?? 0) > LIMITS.shown_dump_bytes) return null;
   const texts = layouts.map(({ name, text }) => ({ name, bytes: utf8Bytes(text) }));
@@ -50,7 +79,7 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
   const packed = await Promise.all(
     [true, false].map(async (is_second_xored) => {
       const head: LinkHeader = {
-        assay: 1,
+        assay: rules.whole === undefined ? 1 : 2,
         files: files.map((file) => file && sized(file)),
         ...(pasted.includes(true) && { pasted }),
         layouts: texts.map(sized),
@@ -70,13 +99,13 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
 }
 
 /** Unpacks the files of a link. Throws if the text is damaged or incomplete. */
-export async function unpackFiles(text: string): Promise<FileSet> {
+export async function unpackFiles(text: string): Promise<LinkedSet> {
   const packed = fromBase64Url(text);
   if (packed === null) throw new Error("no base64url");
   const all = await transformBytes(new DecompressionStream("deflate-raw"), packed);
   const end = all.indexOf(0x0a);
   const head: LinkHeader = JSON.parse(new TextDecoder().decode(all.subarray(0, end)));
-  if (head.assay !== 1) throw new Error("another version");
+  if (head.assay !== 1 && head.assay !== 2) throw new Error("another version");
   let at = end + 1;
   const take = ([name, size]: readonly [string, number]): InputFile => {
     const bytes = all.slice(at, at + size);
@@ -96,7 +125,13 @@ export async function unpackFiles(text: string): Promise<FileSet> {
   const options = optionsFrom(({ name, kind }) =>
     name === "layout" || head[name] === undefined ? undefined : coerceOption(kind, head[name]),
   );
-  return { files: [a, b], layouts, ...options };
+  const whole = head.assay === 2 && { whole: coerceWhole(head.whole as WholeResult) };
+  return { files: [a, b], layouts, ...options, ...whole };
+}
+
+function coerceWhole({ verdict, lines }: WholeResult): WholeResult {
+  const isKnown = verdict === "match" || verdict === "mismatch";
+  return { verdict: isKnown ? verdict : "no verdict", lines: lines.map(String) };
 }
 
 /** Coerces a value from an untrusted link to the option's type. Throws if a list isn't an array. */

@@ -7,8 +7,16 @@ import {
   type PageState,
   parseFragment,
 } from "../../report/page_url.ts";
-import type { CompareEvent, CompareInputs } from "./compare_inputs.ts";
+import {
+  type CompareEvent,
+  type CompareInputs,
+  isNewEntry,
+  NO_COMPARE_INPUTS,
+  stepCompare,
+} from "./compare_inputs.ts";
+import { type CompareOutcome, deriveCompare } from "./comparison.ts";
 import { checkInputs } from "./session/check.ts";
+import { restoreComparison, saveComparison } from "./session/compare_entry.ts";
 import { chooserOf, type Entry, restoreInputs, saveSubmission } from "./session/entry.ts";
 import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
 import {
@@ -93,7 +101,7 @@ export function createSession(
 ): Session {
   const empty: Session = {
     ...SETTLED,
-    ...{ site, page: EMPTY_STATE, chooser: "link", verify: NO_INPUTS, compare: null },
+    ...{ site, page: EMPTY_STATE, chooser: "link", verify: NO_INPUTS, compare: NO_COMPARE_INPUTS },
     ...{ home: { lab: firstLab(site), text: "" }, store },
   };
   return { ...openEntry(empty, entry), isReloaded };
@@ -112,8 +120,6 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
       return push(follow(session, event.fragment, event.isTab ?? false, results));
     case "changed": {
       const page = { ...session.page, ...event.changes };
-      if (page.tab !== session.page.tab)
-        return push(follow(session, fragmentOf(page), false, results));
       const chooser = isSameRun(page.subject, session.page.subject) ? session.chooser : "user";
       const next = { ...session, page, chooser };
       return event.isNew ? push({ ...next, ...SETTLED }) : replace(next);
@@ -131,6 +137,9 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
     case "opened in set":
     case "example":
     case "example of two files": {
+      // Compare takes its own drops, unless it sends a file to Verify.
+      if (event.type === "dropped" && session.page.tab === "compare" && event.subject === undefined)
+        return stepInCompare(session, { ...event, type: "compare/dropped" });
       const intake = { ...event, context: contextOf(session, event, results) };
       return { session: { ...session, intake, notice: null }, history: null };
     }
@@ -149,17 +158,32 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
       const set = { files: [null, { name, bytes }], layouts: [] } as const;
       const opened = { type: "compare/opened", id, set } as const;
       // Replace the entry, because going back to it would only open Compare again.
-      return replace(step({ ...session, verify: NO_INPUTS }, opened, results).session);
+      return replace(stepInCompare({ ...session, verify: NO_INPUTS }, opened).session);
     }
-    case "compare/dropped":
-    case "compare/opened":
-      return push({
-        ...session,
-        ...SETTLED,
-        page: { ...EMPTY_STATE, tab: "compare" },
-        compare: event,
-      });
+    default:
+      return stepInCompare(session, event);
   }
+}
+
+function stepInCompare(session: Session, event: CompareEvent): Step {
+  const { page, compare: before } = session;
+  const compare = stepCompare(before, event);
+  const isOpen = page.tab === "compare" && page.parseErrors.length === 0;
+  const isSamePair =
+    compare.choices.link !== null ||
+    (compare.sources === before.sources && compare.choices.open === before.choices.open);
+  const next = {
+    ...withCompare(session, compare),
+    ...(event.type !== "compare/arrived" && SETTLED),
+    page: isOpen ? { ...page, at: isSamePair ? page.at : null } : COMPARE_PAGE,
+  };
+  return { session: next, history: isNewEntry(before, event) ? "push" : "replace" };
+}
+
+const COMPARE_PAGE: PageState = { ...EMPTY_STATE, tab: "compare" };
+
+function withCompare(session: Session, compare: CompareInputs): Session {
+  return { ...session, compare, store: hold(session.store, compare.sources, compare.choices) };
 }
 
 function showInVerify(session: Session, verify: VerifyInputs): Session {
@@ -189,6 +213,12 @@ function openEntry(session: Session, { fragment, state }: Entry): Session {
   };
   if (page.tab === "verify")
     return { ...opened, verify: restoreInputs(page, state, session.store) };
+  if (page.tab === "compare") {
+    const compare = restoreComparison(page, state?.compare, session.store, session.compare);
+    // Whatever files the URL has are now among Compare's inputs.
+    const { subject, at, parseErrors } = page;
+    return withCompare({ ...opened, page: { ...COMPARE_PAGE, subject, at, parseErrors } }, compare);
+  }
   // Another tab's URL may have a dump too, which becomes Verify's submission unless it already is.
   const dumpOf = ({ dump, sha256 }: PageState) => fragmentOf({ ...EMPTY_STATE, dump, sha256 });
   const current = deriveView(session, new Map()).check.page;
@@ -245,10 +275,15 @@ function derive(session: Session, need: Need<SessionEvent>) {
   const isValid = page.parseErrors.length === 0;
   const check = checkInputs(verify, site, isVerify && isValid ? need : () => PENDING);
   const reading = intake === null ? IDLE : need(intakeJob(intake, site));
+  const isCompare = page.tab === "compare" && isValid;
+  const comparison: CompareOutcome = isCompare ? deriveCompare(session.compare, site, need) : {};
+  const files = session.compare.choices.link ?? comparison.link?.text ?? null;
+  const inOtherTab = isCompare ? { ...page, files } : page;
   return {
     check,
+    comparison,
     /** The state of the open tab. */
-    page: isVerify ? { ...check.page, at: page.at, parseErrors: page.parseErrors } : page,
+    page: isVerify ? { ...check.page, at: page.at, parseErrors: page.parseErrors } : inOtherTab,
     isHome: isVerify && isValid && verify.run === null && !check.hasSubmission,
     isReading: reading.isPending,
     /** The hashes of a pasted log, while the user has to choose one. */
@@ -279,6 +314,7 @@ export function entryOf(session: Session, results: JobResults): Entry {
     state: {
       chooser: runOf(session)?.chooser ?? null,
       ...saveSubmission(verify.submission, check.sha256 !== null),
+      ...(page.tab === "compare" && { compare: saveComparison(session.compare) }),
       ...(isHome && { ...home, ...(intake?.type === "pasted" && { text: intake.text }) }),
     },
   };

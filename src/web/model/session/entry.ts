@@ -1,6 +1,7 @@
 import { toBase64Url } from "../../../base/base64.ts";
 import type { PageState, Subject } from "../../../report/page_url.ts";
 import { DUMP } from "../classify.ts";
+import type { SavedComparison } from "./compare_entry.ts";
 import { recall, type Store } from "./store.ts";
 import type {
   Chooser,
@@ -33,6 +34,7 @@ export interface EntryState {
   /** The home page's selected lab and text. */
   readonly lab?: string;
   readonly text?: string;
+  readonly compare?: SavedComparison;
 }
 
 /** `isHash` says whether the submission is checked as a hash. */

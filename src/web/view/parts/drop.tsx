@@ -1,15 +1,14 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
+import { takeEarlyFiles } from "../../engine/early_input.ts";
 import { looseRoot, type Root } from "../../model/roots.ts";
 
 /**
  * Accepts files dropped anywhere on the page, and returns whether files are being dragged over it.
- * Pass null if another component handles drops.
+ * Only the first `onRoots` is used.
  */
-export function useDrop(onRoots: ((roots: readonly Root[]) => void) | null): boolean {
+export function useDrop(onRoots: (roots: readonly Root[]) => void): boolean {
   const [isOver, setOver] = useState(false);
   useLayoutEffect(() => {
-    if (onRoots === null) return;
     const buffered = takeEarlyFiles();
     if (buffered.length > 0) onRoots(buffered.map(looseRoot));
     const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") ?? false;
@@ -32,20 +31,9 @@ export function useDrop(onRoots: ((roots: readonly Root[]) => void) | null): boo
     addEventListener("dragover", over, { signal: listening.signal });
     addEventListener("dragleave", leave, { signal: listening.signal });
     addEventListener("drop", drop, { signal: listening.signal });
-    return () => {
-      resumeBuffering();
-      listening.abort();
-    };
-  }, [onRoots]);
+    return () => listening.abort();
+  }, []);
   return isOver;
-}
-
-/** The paths of files from dropped folders, such as `rust/case1.bin`. */
-const paths = new WeakMap<File, string>();
-
-/** Returns a file's relative path if it came from a folder, otherwise its name. */
-export function droppedFilePath(file: File): string {
-  return paths.get(file) ?? (file.webkitRelativePath || file.name);
 }
 
 async function listRoots(data: DataTransfer | null): Promise<Root[]> {
@@ -70,7 +58,6 @@ async function listFolder(root: FileSystemDirectoryEntry): Promise<Root> {
       const file = await new Promise<File>((...done) =>
         (entry as FileSystemFileEntry).file(...done),
       );
-      paths.set(file, `${root.name}/${path}`);
       files.push({ path, file });
       return;
     }
