@@ -232,7 +232,10 @@ test("a match in an inferred scenario names it, and lets the user choose another
   expect(banner).not.toContain("correct");
   expect(await overflowsWindow(page)).toBe(false);
   expect(await violations(page)).toEqual([]);
+  const command = page.locator(".scenario-list code");
+  expect(await command.count()).toBe(1);
   await page.getByLabel("You ran").selectOption("A");
+  expect(await command.count()).toBe(0);
   await page.getByRole("button", { name: "Check as scenario A" }).click();
   await page.locator(".verdict.mismatch").waitFor();
   expect(await page.getByLabel("You ran").count()).toBe(0);

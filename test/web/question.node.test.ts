@@ -89,6 +89,21 @@ test("without a guess, no scenario is preselected, and an empty answer is no err
   await page.locator(".verdict.mismatch").getByText("2500, expected 2000").waitFor();
 });
 
+test("if the closest scenario isn't published, the flags come first and that scenario second", async () => {
+  const parameters = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
+  const page = await ask({ lab: "raft", parameters });
+  expect(await page.locator(".question + * textarea:focus").count()).toBe(1);
+  expect(await page.locator(".choices button").allInnerTexts()).toEqual([
+    "Check with these flags",
+    expect.stringMatching(/^Check as scenario [A-Z]\d+$/),
+  ]);
+  await page.keyboard.press("Enter");
+  await page.getByText("Choose a scenario, or enter your flags.").waitFor();
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole("button", { name: "Check as scenario" }).click();
+  expect(await verdict(page).innerText()).toBe("MISMATCH");
+});
+
 test("a healed state matches, and its final state is the other choice", async () => {
   const page = await ask(HEALED);
   await button(page).click();

@@ -70,6 +70,14 @@ testRows(1, [
   expect(countLoads()).toBe(1);
 });
 
+test("the page says if the oracle can't be reached, until the user moves on", async () => {
+  const { page } = await openWithout("explore", abort, abort);
+  await page.getByRole("alert").getByText("The oracle can't be reached").waitFor();
+  await page.getByRole("link", { name: "Suites" }).click();
+  await page.getByRole("heading", { name: "Suites", exact: true }).waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
+});
+
 test("the oracle responds to the build check with the web UI", async () => {
   const response = await fetch(`${ORACLE}/?build-check`, { headers: { Accept: "text/html" } });
   expect(await response.text()).toBe(PAGE);

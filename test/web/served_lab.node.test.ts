@@ -81,3 +81,26 @@ test("two and three dumps of a replaced lab get their field and row", {
     expect(text).not.toMatch(/agrees? with Assay's specification|expected dump/);
   }
 });
+
+test("the home page checks an output that nothing recognises against the selected custom lab", async () => {
+  const output = (height: number) => Buffer.from(`{"kind": "oak", "height": ${height}}\n`);
+  const oak = { flags: "--days 95", size_bytes: output(47).length, sha256: sha256Of(output(47)) };
+  const files = new Map([
+    ["cases.tsv", "--days 95\toak\n"],
+    ["golden/manifest.json", JSON.stringify({ assay: 1, cases: { oak } })],
+    ["golden/oak.bin", output(47).toString()],
+  ]);
+  const oracle = await startOracle({ labs: assetsOf(files) });
+  onTestFinished(() => oracle.stop());
+  const { page } = await openPage({ context }, oracle.url);
+  await dropFile(page, "wrong.out", output(48));
+  await page.getByRole("heading", { name: "MISMATCH wrong.out, checked as ours oak" }).waitFor();
+  expect(await page.locator(".result pre").innerText()).toMatch(/height is 48/);
+  await dropFile(page, "right.out", output(47));
+  await page.getByRole("heading", { name: /^MATCH right.out/ }).waitFor();
+
+  await page.getByRole("link", { name: "Assay", exact: true }).click();
+  await page.getByRole("button", { name: "ZAB", exact: true }).click();
+  await dropFile(page, "notes.txt", Buffer.from("no dump"));
+  await page.waitForURL(/#compare/);
+});
