@@ -90,12 +90,12 @@ test("without a guess, no scenario is preselected, and an empty answer is no err
 });
 
 test("if the closest scenario isn't published, the flags come first and that scenario second", async () => {
-  const parameters = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
+  const parameters = { seed: "5", nodes: "3", rounds: "1500", proposals: "12" };
   const page = await ask({ lab: "raft", parameters });
   expect(await page.locator(".question + * textarea:focus").count()).toBe(1);
   expect(await page.locator(".choices button").allInnerTexts()).toEqual([
     "Check with these flags",
-    expect.stringMatching(/^Check as scenario [A-Z]\d+$/),
+    "Check as scenario T04",
   ]);
   await page.keyboard.press("Enter");
   await page.getByText("Choose a scenario, or enter your flags.").waitFor();
