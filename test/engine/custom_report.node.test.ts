@@ -111,6 +111,62 @@ test("assay diff still leads with the extra element, and calls the row a hint", 
   expect(renderText(report)).toMatch(/byte 18: bids\[4\].*\n +hint +Remove filled bids/);
 });
 
+const SHIFTED = 'Row "bids[].price" covers this offset, but the fields have shifted';
+const SUMMED = BOOK.replace("types:", "  - {id: sum, type: u2}\ntypes:");
+const BIDS = [900, 10, 700, 2, 500, 3, 300, 4];
+const WITH_SUM = { layout: SUMMED, correct: words(4, ...BIDS, 1) };
+const padded = (value: number, i: number) => (i % 2 === 0 ? [value] : [value, 0x7171]);
+
+test.for<[string, Uint8Array, Setup, string, string | undefined]>([
+  ["a wide count", words(4, 0, ...BIDS), {}, "num_bids is 4 bytes wide, expected 2", SHIFTED],
+  [
+    "a wide count and a checksum",
+    words(4, 0, ...BIDS, 2),
+    WITH_SUM,
+    "num_bids is written as u4le, not as u2le",
+    SHIFTED,
+  ],
+  [
+    "an extra field",
+    words(4, 0x7171, ...BIDS, 2),
+    WITH_SUM,
+    "2 bytes (71 71) were inserted before bids[0]",
+    SHIFTED,
+  ],
+  [
+    "padding that can't be located",
+    words(4, ...BIDS.flatMap(padded), 2),
+    WITH_SUM,
+    "bids[1].price is 29041, expected 700",
+    undefined,
+  ],
+  [
+    "a wrong value before a shift",
+    words(4, 901, ...BIDS.slice(1), 1, 0),
+    WITH_SUM,
+    "bids[0].price is 901, expected 900",
+    'Row "bids[].price": The best bid comes first.',
+  ],
+  [
+    "a count that is too high",
+    words(5, ...BIDS, 2),
+    WITH_SUM,
+    "num_bids is 5, expected 4",
+    'Row "num_bids": Remove filled bids.',
+  ],
+])("a report on %s blames no correct field", async ([, dump, setup, verdict, row]) => {
+  const text = renderText(await check(dump, setup));
+  expect(text).toContain(`: ${verdict}`);
+  expect(/^ {2}runbook +(.*)/m.exec(text)?.[1]).toBe(row);
+  expect(text).not.toContain("  differs ");
+});
+
+test("a layout that describes only a header keeps its row and its counts", async () => {
+  const layout = "seq: [{id: a, type: u2}, {id: b, type: u2, -assay-culprit: Mind b.}]";
+  const text = renderText(await check(words(4, 1, 2), { layout }));
+  expect(text).toMatch(/Mind b\..* differs /s);
+});
+
 test("a missing element gets its runbook row's advice", async () => {
   const setup = { layout: listLayout("u2"), correct: words(1, 2, 3, 4, 5) };
   expect(renderText(await check(words(1, 3, 4, 5), setup))).toContain("Count every lot.");

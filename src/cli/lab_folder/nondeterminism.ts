@@ -41,8 +41,10 @@ export async function detectNondeterminism(
     const changed = await changedBetween(lab.layout, dump, again, settings);
     const output = printedHashOf(testCase, dump) === null ? "dump" : "hash";
     const command = suspect.dumpCommand(withOnlyOutput(output, testCase));
-    if (changed !== null)
-      return describeNondeterminism(who, output === "hash" ? "the hash" : changed.what, command);
+    if (changed !== null) {
+      const hasFields = output === "dump" && !(suspect === program && isMisread(result));
+      return describeNondeterminism(who, hasFields ? changed.what : `the ${output}`, command);
+    }
     if (
       suspect === program &&
       (await hasTurnedCorrect(result, printedHashOf(testCase, dump) ?? dump))
@@ -64,6 +66,12 @@ export async function detectNondeterminism(
       );
   }
   return null;
+}
+
+/** Whether the layout misreads a case's dump, and so would name the wrong fields. */
+function isMisread({ report, cross }: Case): boolean {
+  const reports = [report, ...(cross?.differences ?? []).map((difference) => difference.report)];
+  return reports.some((compared) => compared?.files?.is_misread || compared?.files?.is_shifted);
 }
 
 /**

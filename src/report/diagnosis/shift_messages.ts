@@ -108,8 +108,9 @@ export function wrongWidthIn({ first_divergence: first, alignment }: ShiftSource
 /** Whether the first wrong byte is in a field that has only moved, or is missing. */
 export function hasMoved(report: ShiftSource): boolean {
   const { first_divergence: first, files } = report;
-  if (first === null || files !== undefined) return false;
-  return first.shift !== undefined || (wrongWidthIn(report) ?? first).field !== first.field;
+  if (first === null) return false;
+  if (first.shift !== undefined || files?.is_shifted) return true;
+  return (wrongWidthIn(report) ?? first).field !== first.field;
 }
 
 /**

@@ -110,7 +110,7 @@ function chooseRunbookExtent(
   rivals: Rivals,
 ): RunbookExtent {
   // No simulation can rule out a custom lab's advice.
-  if (hasCustomLayout(report)) return "advice";
+  if (hasCustomLayout(report)) return hasMoved(report) ? "shifted" : "advice";
   if (hasOnlyMoved(report)) return "shifted";
   const row = listRunbookRows(report).at(-1);
   if (hasReversedField(report) && !explainsByteOrder(summary)) return "advice";

@@ -5,6 +5,7 @@ import type { LayoutFindings } from "../../files/diff/layout/layout_findings.ts"
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { buildPairReport } from "../common_fields.ts";
 import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
+import { hasMoved } from "../diagnosis/shift_messages.ts";
 import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../text_parts/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_messages.ts";
@@ -89,7 +90,9 @@ export function reportOfFiles(
       ...(findings.differing_runs ? { differing_runs: findings.differing_runs } : {}),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
-      is_misfit: isMisread(parseResults?.[0].unread ?? null, first),
+      ...(findings.layout?.isMisread && { is_misread: true as const }),
+      ...(findings.layout?.isShifted && { is_shifted: true as const }),
+      is_misfit: isMisnamed(parseResults?.[0].unread ?? null, first),
       notes: [
         ...(binary ? binaryNotes(binary) : [...formatNotes(text), ...recurringNotes(findings)]),
         ...doubts.map(describeNote),
@@ -97,6 +100,10 @@ export function reportOfFiles(
       ],
     },
   } satisfies Report;
+  if (first !== null && hasMoved(report)) {
+    const files = { ...report.files, doc: null };
+    return { ...report, first_divergence: { ...first, culprit: null }, files };
+  }
   const hint = binary || findings.observation ? null : describeOffByOne(report, text);
   return hint === null ? report : { ...report, files: { ...report.files, hint } };
 }
@@ -106,7 +113,7 @@ export function reportOfFiles(
  * at `unread`. Earlier fields are trusted, unless they are unnamed, in the same element, or hold
  * control characters.
  */
-function isMisread(unread: string | null, first: Report["first_divergence"]): boolean {
+function isMisnamed(unread: string | null, first: Report["first_divergence"]): boolean {
   if (unread === null || first === null) return false;
   const { field, expected_value } = first;
   const elementOf = (path: string): string => path.slice(0, path.lastIndexOf("]") + 1);

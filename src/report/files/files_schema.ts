@@ -226,6 +226,14 @@ export const filesSchema = z.strictObject({
   notes: z
     .array(z.string())
     .describe("Where a file doesn't fit the layout, and what was compared less closely"),
+  is_misread: z
+    .literal(true)
+    .optional()
+    .describe("The layout reads a file at the wrong offsets, so correct fields may seem to differ"),
+  is_shifted: z
+    .literal(true)
+    .optional()
+    .describe("The first wrong field has only moved, because of the bytes before it"),
   is_misfit: z
     .boolean()
     .optional()

@@ -32,6 +32,7 @@ import { byteChanges, byteRangeOf } from "./layout_changes.ts";
 import { compareFields } from "./layout_diff.ts";
 import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
 import type { LayoutFindings, LayoutParseResult } from "./layout_findings.ts";
+import { areMisread, isDisplaced, isShifted } from "./misread_fields.ts";
 import { readAndCompare } from "./read_and_compare.ts";
 import { reportedFields } from "./reported_fields.ts";
 import { findResizedField } from "./resized_field.ts";
@@ -101,6 +102,17 @@ export function* compareByLayout(
   const resized =
     !isFit && !isGuessed && "skipped" in alignment ? findResizedField(differences) : null;
   const isReported = isFit && !isGuessed && first !== null;
+  const isMisread = !isFit && areMisread(expectedFields, actualFields);
+  // Too much differs to tell whether the first wrong field has only moved.
+  const mayHaveMoved =
+    isMisread &&
+    !isGuessed &&
+    resized === null &&
+    "skipped" in alignment &&
+    expected.length !== actual.length &&
+    first?.verdict === "mismatch" &&
+    divergence?.last_agreeing_field != null &&
+    divergence.offset === divergence.field_offset;
   const counted =
     (explained.widths ?? resized)?.differences ??
     (isFit ? differences : yield* recompareAtExpectedOffsets(differences, explained.cause));
@@ -118,7 +130,16 @@ export function* compareByLayout(
     text: null,
     layout: {
       // Drop the field's hint if the field was shifted or lost rather than wrong.
-      wrong: wrong && { ...wrong, culprit: isShifted(alignment) ? null : wrong.culprit },
+      wrong: wrong && {
+        ...wrong,
+        ...(isDisplaced(alignment) && { culprit: null }),
+        ...(mayHaveMoved && { culprit: null, runbookRow: null }),
+      },
+      isMisread,
+      isShifted:
+        first?.verdict === "mismatch" &&
+        divergence !== null &&
+        isShifted(divergence, explained, isFit ? null : alignment),
       ...explained,
       extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
       has_ignored: kinds.hasIgnored,
@@ -230,7 +251,7 @@ function comparisonOf(
     differing_fields: isCut ? 0 : fields,
     differing_bytes: isCut
       ? 0
-      : Math.min(bytes, size === otherSize ? countDifferences(expected.dump, actual.dump) : bytes),
+      : Math.min(bytes, size === otherSize ? countDifferences(expected.dump, actual.dump) : Math.max(size, otherSize)),
     missing_bytes:
       verdict === "truncated"
         ? size - (first?.expected_offset ?? 0)
@@ -255,13 +276,6 @@ function parseResultOf(fields: ParsedDump): LayoutParseResult {
     unread: unread < 0 ? null : fields.path(unread),
     violations: violations.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
   };
-}
-
-/** Whether the first differing field is missing, or has bytes inserted before it. */
-function isShifted(alignment: Alignment | NoAlignment): boolean {
-  if ("skipped" in alignment || alignment.reordered.length > 0) return false;
-  const what = alignment.edits[0]?.detail.what ?? "";
-  return /^inserted-beside$|missing$/.test(what) && what !== "part-missing";
 }
 
 type FieldsAndDump = readonly [fields: ParsedDump, dump: Uint8Array];

@@ -21,6 +21,10 @@ export interface LayoutParseResult {
 export interface LayoutFindings extends Omit<FilesExplanation, "moved"> {
   /** The first wrong field as the layout reads it; null where no field has a name. */
   readonly wrong: WrongField | null;
+  /** Whether a dump was parsed at the wrong offsets from some field on. */
+  readonly isMisread: boolean;
+  /** Whether the first wrong field has only moved. */
+  readonly isShifted: boolean;
   /**
    * The fields or elements that the layout reads after the expected end; null if those bytes may be
    * other output.
