@@ -76,7 +76,13 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
   const isElsewhere =
     topFailure?.is_example && violation?.case && violation.case !== topFailure.name;
   const broken = isElsewhere ? null : violation;
-  const facts = { ...findings, summary: eligible, broken, publishedCase: fixedFailure?.name };
+  const facts = {
+    ...findings,
+    summary: eligible,
+    broken,
+    publishedCase: fixedFailure?.name,
+    hasExample: fixedFailure?.is_example,
+  };
   const { kind, layout, pattern, next } = chooseLead(facts);
   const hasCauses = hasPart(layout, "causes");
   const hasDivergence = hasPart(layout, "divergence");

@@ -43,6 +43,8 @@ export interface LeadFacts {
   readonly broken?: InvariantFinding | null;
   /** The name of the case that the log shows, if it is published or a random example. */
   readonly publishedCase?: string | undefined;
+  /** Whether that case is a random example. */
+  readonly hasExample?: boolean | undefined;
   readonly cross?: Readonly<Record<"hasOddLead" | "hasDifferingLogs" | "hasSplit", boolean>>;
 }
 
@@ -181,7 +183,9 @@ const LEADS: readonly LeadRow[] = [
     arrange: (facts) => ({
       first: [],
       later:
-        isStateOfBrokenRun(facts) || isWrongFromStart(findWrongState(facts))
+        isStateOfBrokenRun(facts) ||
+        needsWrongStep(facts) ||
+        isWrongFromStart(findWrongState(facts))
           ? ["broken", ...DIVERGENCE_PARTS]
           : ["broken"],
     }),
@@ -258,7 +262,8 @@ function layOutLikelyCause(facts: LeadFacts): LeadLayout {
   // A cause that reproduces all output explains the wrong state too, so don't show a second run.
   const isOtherRun =
     publishedCase !== undefined && isExplained(summary) && state?.case !== publishedCase;
-  const hasState = state !== null && !isEncodingOrTransport(summary) && !isOtherRun;
+  const hasState =
+    state !== null && !isEncodingOrTransport(summary) && (!isOtherRun || needsWrongStep(facts));
   const rest: LeadPart[] = hasState ? ["divergence", "runs", "broken"] : ["broken"];
   // A partial cause that doesn't reproduce the published hashes is supported only by shorter runs,
   // so print it after the failed case.
@@ -266,6 +271,11 @@ function layOutLikelyCause(facts: LeadFacts): LeadLayout {
   return finding?.gives === "part" && !finding.gives_published && !hasCaseCause
     ? { first: [], later: ["also", "causes", ...rest] }
     : { first: ["causes"], later: ["also", ...rest] };
+}
+
+/** A random example that has only a hash shows no step, so the log keeps that of another run. */
+function needsWrongStep(facts: LeadFacts): boolean {
+  return facts.hasExample === true && findWrongState(facts)?.shorter_runs !== undefined;
 }
 
 function hasWrongEvent({ summary: { divergence }, cross }: LeadFacts): boolean {
