@@ -1,6 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { isText } from "../../base/pasted/contents.ts";
 import { DumpParseError } from "../../files/formats/kaitai/expressions/dump_expressions.ts";
+import type { LayoutField, LayoutType } from "../../files/formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
 import type { ParsedField } from "../../files/formats/kaitai/walk/parsed_field.ts";
 import { DumpWalk } from "../../files/formats/kaitai/walk/walk_dump.ts";
@@ -13,6 +14,8 @@ export interface FieldSpan {
   readonly type: "hex" | "text" | `${"u" | "s"}${"le" | "be"}`;
   readonly path: string;
   readonly hint: string;
+  /** If the field is a list's count, the least size of an element. */
+  readonly elementSize?: number | undefined;
 }
 
 /** How many surplus bytes a test shows. */
@@ -48,6 +51,7 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
         type: typeOf(parsedField),
         path: parsedField.path(),
         hint: hintOf(parsedField),
+        elementSize: findElementSize(parsedField, layout),
       };
       const last = spans.at(-1);
       // Merge bit fields that share a byte, since an offset can't tell them apart.
@@ -63,6 +67,29 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
     if (!(error instanceof DumpParseError)) throw error;
   }
   return spans.filter(({ start, end }) => start < end);
+}
+
+function findElementSize({ field, holder, type }: ParsedField, layout: LayoutFile) {
+  if (holder === null || type.kind !== "integer") return undefined;
+  const list = holder.type.fields.find(
+    ({ repeat }) =>
+      repeat?.kind === "count" && repeat.rule.kind === "name" && repeat.rule.name === field?.id,
+  );
+  return list && Math.max(1, leastSize(list, holder.type, layout));
+}
+
+/** Counts bytes that every value of a field has, in types nested up to `depth` levels. */
+function leastSize(field: LayoutField, holder: LayoutType, layout: LayoutFile, depth = 3): number {
+  const { type } = field;
+  if ("bytes" in type) return type.bytes;
+  if (type.kind === "contents") return type.expected.length;
+  const size = "extent" in type ? type.extent?.size : null;
+  if (size?.kind === "value") return Number(size.value);
+  if (type.kind !== "own" || depth === 0) return 0;
+  const inner = layout.names.typeOf(type.path, holder, field);
+  return inner.fields
+    .filter(({ condition, repeat }) => condition === null && repeat === null)
+    .reduce((sum, part) => sum + leastSize(part, inner, layout, depth - 1), 0);
 }
 
 function typeOf(parsedField: ParsedField): FieldSpan["type"] {

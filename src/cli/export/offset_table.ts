@@ -11,8 +11,10 @@
  *     rejection-code  CODE                                  from lab.yaml
  *     beyond-course   NAME                                  course-based programs may differ here
  *     course          TEXT                                  for the log, if only such cases fail
+ *     verify          OPTIONS                               of assay verify, for the next row's case
  *     case            NAME  EXPECTED  INPUT  URL  FLAG...   no EXPECTED file: the program must fail
  *     field           START  END  TYPE  PATH  HINT          for the case above; HINT is a row index
+ *                     [SIZE]                                for a list's count, an element's least size
  *     total           COUNT                                 of case and missing rows; the last row
  *
  * Tests skip unknown kinds of rows, so one that doesn't know `missing` falls short of the total and
@@ -45,7 +47,11 @@ import {
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
 import { BEYOND_COURSE } from "../../report/course/course_messages.ts";
-import { DEFAULT_PORT } from "../../report/text_parts/local_commands.ts";
+import {
+  DEFAULT_PORT,
+  parameterOptions,
+  quotedOption,
+} from "../../report/text_parts/local_commands.ts";
 import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { notice } from "../usage.ts";
@@ -76,12 +82,13 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
   }
   const builtIn = cases.at(-1)?.scenario ? cases.map(({ scenario }) => scenario) : null;
   const hints = new Map<string, number>();
-  const fieldRow = ({ start, end, type, path, hint }: FieldSpan): Row => {
+  const fieldRow = ({ start, end, type, path, hint, elementSize }: FieldSpan): Row => {
     const hintRow = hints.get(hint) ?? hints.size + 1;
     hints.set(hint, hintRow);
-    return ["field", start, end, type, path, hintRow];
+    return ["field", start, end, type, path, hintRow, ...(elementSize ? [elementSize] : [])];
   };
   const caseRows = cases.flatMap((exportedCase, i) => [
+    ["verify", verifyOptionsOf(exportedCase, builtIn?.[i] ?? null)],
     caseRow(exportedCase, requestOf(lab, exportedCase, builtIn?.[i] ?? null)),
     ...exportedCase.fields.map(fieldRow),
   ]);
@@ -192,6 +199,12 @@ function encodeForUrl(text: string): string {
 function requestOf(lab: RecordedLab, { name }: TestCase, builtIn: Scenario | null): string {
   if (builtIn === null) return `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(name)}`;
   return `${builtIn.lab.id}/verify?${builtIn.query.map((pair) => pair.join("=")).join("&")}`;
+}
+
+/** Like {@link requestOf}. For a custom lab, the test adds --lab, since only it knows the path. */
+function verifyOptionsOf({ name }: TestCase, builtIn: Scenario | null): string {
+  if (builtIn === null) return quotedOption("scenario", name);
+  return parameterOptions([["lab", builtIn.lab.id], ...builtIn.query]);
 }
 
 /** A case as a scenario of a built-in lab. Null unless its dump matches the simulation. */

@@ -106,8 +106,7 @@ test.for(LANGUAGES)(
       put("a.in.actual", bytes);
       const log = await failure();
       expect(log).toContain(`: first divergence at ${words}`);
-      const [, saved = ""] =
-        /curl -sS --data-binary '@(.+?)' \S+\/labs\/lab\/verify/.exec(log) ?? [];
+      const [, saved = ""] = /assay verify --lab '\/\S+\/lab' --scenario a '(.+?)'/.exec(log) ?? [];
       expect(readFileSync(saved, "latin1")).toBe(bytes);
     }
     rmSync(join(lab, "a.in.actual"));

@@ -64,7 +64,7 @@ async function builtTest({ language, file, build }: Compiler, source?: string) {
     }
     const env = { TMPDIR: cwd, RUST_BACKTRACE: "0" };
     const { code, stdout } = await run("./test", [], { cwd, env });
-    const afterCause = stdout.slice(stdout.lastIndexOf("cause  curl"));
+    const afterCause = stdout.slice(stdout.lastIndexOf("cause  assay verify"));
     return {
       passes: code === 0,
       hint: /hint {3}(.*)/.exec(stdout)?.[1],
@@ -94,6 +94,13 @@ const FAILURES: readonly (readonly [Damage, unknown, boolean])[] = [
   [() => new Uint8Array(0), HINTS.short, false],
   [(dump) => Uint8Array.of(...dump, 10), expect.stringMatching(/newline.*nodes\[2\]/), false],
   [flip(7), expect.stringMatching(/^The magic/), false],
+  // One more node explains the size, but a count that inserted bytes have displaced doesn't.
+  [
+    (dump) => Uint8Array.of(...dump, ...dump.subarray(12)).with(NODE_COUNT, 4),
+    expect.not.stringContaining(HINTS.moved),
+    true,
+  ],
+  [splice(NODE_COUNT, 0, 4, 0, 0, 0), expect.stringContaining(HINTS.moved), false],
   // A count of 0 also starts with a NUL, but must not be reported as an inserted byte.
   [(dump) => dump.subarray(0, 12).with(NODE_COUNT, 0), expect.stringContaining("--nodes"), true],
 ];
