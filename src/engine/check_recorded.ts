@@ -14,14 +14,13 @@ import {
   ONLY_HASHES,
   type ReferenceDump,
 } from "../labs/any_lab.ts";
-import type { Bug } from "../labs/parts/bug.ts";
 import { ENGINE_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
 import { CONFIG_FILE } from "../recorded/lab_files.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
 import { buildHashFields } from "../report/common_fields.ts";
-import { withRunbookAndDamage } from "../report/files/custom_lab_report.ts";
+import { type Damage, withRunbookAndDamage } from "../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 
@@ -45,6 +44,12 @@ export interface DumpSource {
    */
   readonly isSubmitted?: boolean;
 }
+
+const PRINTED_HASH: Damage = {
+  id: "printed-hash",
+  title: "The program prints the correct hash instead of its dump",
+  fix: `Write the dump's bytes. If your programs print only a hash, set "output: hash" in ${CONFIG_FILE}.`,
+};
 
 /** Compares a program's dump with the expected dump. `reproduce` has the rerun commands. */
 export async function checkRecorded(
@@ -88,7 +93,10 @@ export async function checkRecorded(
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
   const report = reportOfFiles(findings, names, reproduce.program);
-  const damage = report.verdict === "match" ? null : await findDamage(findings, source);
+  let damage: Damage | null = null;
+  if (report.verdict !== "match")
+    damage =
+      hashInFile(dump) === expected.sha256 ? PRINTED_HASH : await findDamage(findings, source);
   return {
     ...withRunbookAndDamage(report, findings, damage),
     lab: lab.id,
@@ -107,7 +115,7 @@ export async function checkRecorded(
 async function findDamage(
   findings: FilesFindings,
   { isSubmitted = false }: DumpSource,
-): Promise<Bug | null> {
+): Promise<Damage | null> {
   const [expected, actual] = [findings.expected.bytes, findings.actual.bytes];
   // Skip dumps of equal size, since corruption changes the size. An empty dump isn't evidence of
   // corruption.

@@ -1,6 +1,7 @@
+import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { describeFileName } from "../base/text/sent_instead.ts";
-import type { ReferenceDump } from "../labs/any_lab.ts";
+import { expectedDumpSize, type ReferenceDump } from "../labs/any_lab.ts";
 import { saveStateCommand, withDumpPath } from "../recorded/case_output.ts";
 import { inputHref, printedCopyName, queryValue } from "../recorded/input_cases.ts";
 import {
@@ -45,7 +46,7 @@ export async function checkServed(
   runContext?: RunContext,
 ): Promise<Report> {
   const { lab, testCase } = served;
-  const reproduce = commandsFor(served);
+  const reproduce = commandsFor(served, expectedDumpSize(expected) ?? 0);
   if (typeof submission === "string")
     return checkRecordedHash(lab, testCase, expected, submission, reproduce);
   const settings = await labSettings(lab, runContext);
@@ -66,7 +67,7 @@ export async function checkServed(
   return report;
 }
 
-function commandsFor(served: ServedCase): Report["reproduce"] {
+function commandsFor(served: ServedCase, size: number): Report["reproduce"] {
   const { origin, lab, testCase } = served;
   const named = findNamedFiles([], lab.cases);
   const dump = chooseFileName(DUMP_FILE, named);
@@ -75,7 +76,7 @@ function commandsFor(served: ServedCase): Report["reproduce"] {
     program: testCase.input
       ? `curl -fsS -o ${printedCopyName(testCase.input, named)} '${origin}${inputHref(lab.id, testCase.input)}' && ${command} > ${dump}`
       : saveStateCommand("PROGRAM", testCase, dump),
-    curl: postCommand(dump, caseUrl(served, "verify")),
+    curl: size > LIMITS.recorded_body_bytes ? null : postCommand(dump, caseUrl(served, "verify")),
     expected_dump: `curl -sS -o ${chooseFileName(EXPECTED_FILE, named)} '${caseUrl(served, "expected")}&format=dump'`,
     page: null,
   };

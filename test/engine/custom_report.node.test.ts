@@ -4,6 +4,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { hashInsteadOf } from "../../src/base/text/sent_instead.ts";
 import { checkRecorded } from "../../src/engine/check_recorded.ts";
+import { checkServed } from "../../src/engine/check_served.ts";
 import { compareInMemory } from "../../src/engine/files/compare_bytes.ts";
 import { openRecordedLab, recordedCase } from "../../src/recorded/recorded_lab.ts";
 import { certaintyLabel, isSure } from "../../src/report/cause.ts";
@@ -270,6 +271,28 @@ test("if narrower integers give the same bytes as curl -d, neither is certain an
   });
   expect(summarizeReport(report).causes.map(certaintyLabel)).toEqual(["likely", "likely"]);
   expect(report.first_divergence?.culprit?.id).toBe("lots[]");
+});
+
+test("a program that prints the correct hash instead of its dump fails, and is told so", async () => {
+  const causesOf = async (hashed: Uint8Array) => {
+    const report = await check(Buffer.from(`${await sha256Hex(hashed)}\n`), { isSubmitted: false });
+    expect(report.verdict).toBe("mismatch");
+    return summarizeReport(report).causes.map(({ id }) => id);
+  };
+  expect(await causesOf(CORRECT)).toEqual(["printed-hash"]);
+  expect(await causesOf(REVERSED)).toEqual([]);
+});
+
+test.for([
+  [LIMITS.recorded_body_bytes, "Submit the dump", true],
+  [LIMITS.recorded_body_bytes + 1, "/expected?scenario=small&format=dump", false],
+] as const)("a wrong hash of %i bytes gets the advice %j", async ([size, advice, isPosted]) => {
+  const lab = await openLab(null);
+  const served = { origin: "http://oracle.test", lab, testCase: recordedCase(lab, "small") };
+  const expected = { dump: new Uint8Array(size), sha256: "0".repeat(64), provenance: "recorded" };
+  const text = renderText(await checkServed(served, expected, "1".repeat(64)));
+  expect(text).toContain(advice);
+  expect(text.includes("--data-binary")).toBe(isPosted);
 });
 
 test("a dump of 32 bytes in hex isn't taken for a hash", () => {

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../base/limits.ts";
 import { textSha256 } from "../../base/sha256.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { needsDumpFlag, requiredOutput, withOnlyOutput } from "../../recorded/case_output.ts";
@@ -362,9 +363,13 @@ class CaseReader {
       `${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(testCase.name)}`;
     const dump = chooseFileName(DUMP_FILE, this.namedFiles);
     const expected = chooseFileName(EXPECTED_FILE, this.namedFiles);
+    const size = Math.max(
+      this.known.get(testCase.name)?.size_bytes ?? 0,
+      this.context.posted.find(request.name)?.output?.size ?? 0,
+    );
     return {
       program: `${this.commandOf(request)}${request.readsFile ? "" : ` > ${dump}`}`,
-      curl: postCommand(dump, urlOf("verify")),
+      curl: size > LIMITS.recorded_body_bytes ? null : postCommand(dump, urlOf("verify")),
       expected_dump: !this.hasDump(testCase)
         ? null
         : `curl -sS -o ${expected} '${urlOf("expected")}&format=dump'`,

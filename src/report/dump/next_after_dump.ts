@@ -2,7 +2,11 @@ import { AUTO } from "../../labs/parts/auto_data.ts";
 import { isEncodingOrTransport, isSure } from "../cause.ts";
 import { IF_SPECIFICATION } from "../course/course_messages.ts";
 import { describeDecidingScenario } from "../diagnosis/diagnosis_messages.ts";
-import { lacksExpectedDump, suggestExpectedDump } from "../files/unknown_byte.ts";
+import {
+  lacksExpectedDump,
+  suggestComparingDump,
+  suggestExpectedDump,
+} from "../files/unknown_byte.ts";
 import { suggestConfirmingGuess } from "../guessed_report.ts";
 import {
   isExplained,
@@ -56,7 +60,7 @@ export function suggestAfterDump(
   if (!isFromBuiltInLab(report)) {
     const mayLocate =
       divergence === null && report.expected.size_bytes !== null && !reader.bisected;
-    return mayLocate ? textStep("Submit the dump itself to see the first wrong field.") : null;
+    return mayLocate ? suggestComparingDump(report) : null;
   }
 
   // Suggest nothing after an encoding bug: it corrupts every dump, so it must be fixed first.

@@ -5,6 +5,9 @@ import type { Report } from "../schema.ts";
 import { isDamaged } from "./custom_lab.ts";
 import { orderDocument } from "./order_messages.ts";
 
+/** What turned the correct dump into the actual one. */
+export type Damage = Pick<Bug, "id" | "title" | "fix">;
+
 /**
  * Adapts a file comparison's report to a custom lab. The lab's runbook row replaces Assay's generic
  * advice, unless the dump was damaged in transit.
@@ -12,7 +15,7 @@ import { orderDocument } from "./order_messages.ts";
 export function withRunbookAndDamage(
   report: Report,
   findings: FilesFindings,
-  damage: Bug | null,
+  damage: Damage | null,
 ): Report {
   const { first_divergence: first } = report;
   if (first === null || report.files === undefined) return report;
@@ -32,7 +35,7 @@ export function withRunbookAndDamage(
   return { ...report, first_divergence: { ...first, culprit }, files };
 }
 
-function damageDocument({ id, title, fix }: Bug, { expected, actual }: FilesFindings) {
+function damageDocument({ id, title, fix }: Damage, { expected, actual }: FilesFindings) {
   const withoutNuls = expected.bytes.filter((byte) => byte !== 0);
   const lacksOnlyNuls = areEqual(withoutNuls, actual.bytes);
   return { bug: id, title, fix, ...(lacksOnlyNuls && { lacks_only_nuls: true as const }) };

@@ -64,7 +64,9 @@ export const filesSchema = z.strictObject({
     .describe("A single bug that is enough to reproduce the actual file exactly"),
   damage: z
     .strictObject({
-      bug: z.string().describe("The id of a transport bug, as in the built-in labs"),
+      bug: z
+        .string()
+        .describe("The id of a transport bug, as in the built-in labs, or `printed-hash`"),
       title: z.string(),
       fix: z.string(),
       lacks_only_nuls: z
