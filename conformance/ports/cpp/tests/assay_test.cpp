@@ -82,7 +82,7 @@ static std::string value(const std::string& all, std::size_t start, std::size_t 
 }
 
 // Clears may_follow_course if the difference points to an encoding bug.
-static std::string describe(const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected, bool& may_follow_course) {
+static std::string describe(const std::string& lab, const std::vector<Words>& rows, std::size_t i, const std::string& actual, const std::string& expected, bool& may_follow_course) {
     std::size_t at = 0;
     while (at < actual.size() && at < expected.size() && actual[at] == expected[at]) ++at;
     const auto field_at = [&](std::size_t offset) {
@@ -99,6 +99,10 @@ static std::string describe(const std::vector<Words>& rows, std::size_t i, const
     const auto rest = static_cast<std::ptrdiff_t>(std::min(actual.size(), expected.size()) - at);
     const bool is_spliced = std::equal(actual.end() - rest, actual.end(), expected.end() - rest);
     if (at < magic_end || is_spliced) may_follow_course = false;
+    const std::string got = value(actual, start, end, field[3]), want = value(expected, start, end, field[3]);
+    // The field is a list's count, and the dump grew or shrank by at least that many elements.
+    const double growth = static_cast<double>(actual.size()) - static_cast<double>(expected.size());
+    const bool is_counted = field.size() > 6 && end <= actual.size() && growth / (std::stod(got) - std::stod(want)) >= std::stod(field[6]);
     if (actual.size() == expected.size()) {
         const std::string bytes = actual.substr(start, end - start);
         if ((field[3][0] == 'u' || field[3][0] == 's') && std::string(bytes.rbegin(), bytes.rend()) == expected.substr(start, end - start)) {
@@ -108,7 +112,7 @@ static std::string describe(const std::vector<Words>& rows, std::size_t i, const
     } else if (magic.at(3) == "text" && magic_end <= at && actual.rfind(expected.substr(0, at + 1).insert(magic_end, 1, '\0'), 0) == 0) {
         hint = "strcpy also copies a string's NUL, and there seems to be one after " + magic.at(4) + '.';
         may_follow_course = false;
-    } else if (at < expected.size()) {
+    } else if (at < expected.size() && !is_counted) {
         const std::string other = at < actual.size() && hint != "none" ? " Otherwise: " + hint : "";
         hint = at == actual.size() ? "The dump ends too early: it was truncated, or bytes were lost."
                                    : "The sizes differ, so bytes may have been inserted or lost here.";
@@ -116,12 +120,14 @@ static std::string describe(const std::vector<Words>& rows, std::size_t i, const
         hint += other;
     }
     const auto saved = std::filesystem::temp_directory_path() / ("assay-" + checksum(actual) + ".bin");
+    std::string options = rows.at(i - 1).at(1);
+    if (options.rfind("--lab ", 0) != 0) options = "--lab '" + std::filesystem::absolute(lab).string() + "' " + options;
     std::ostringstream out;
     out << "first divergence at 0x" << std::hex << at << std::dec << ", " << field.at(4) << " is "
-        << value(actual, start, end, field[3]) << ", expected " << value(expected, start, end, field[3])
+        << got << ", expected " << want
         << "\nsize   " << actual.size() << " bytes, expected " << expected.size()
         << "\nhint   " << hint
-        << "\ncause  curl -sS --data-binary '@" << saved.string() << "' " << rows[i][4];
+        << "\ncause  assay verify " << options << " '" << saved.string() << '\'';
     if (!(std::ofstream(saved, std::ios::binary) << actual)) out << "\ncan't write " << saved;
     return out.str();
 }
@@ -216,7 +222,7 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
             const std::string actual = input.empty() ? run_case(run, flags) : run(flags);
             const std::string expected = file.empty() ? "" : read_file(lab + '/' + file);
             if (file.empty()) failure = "accepted, but it must be rejected";
-            else if (actual != expected) failure = describe(rows, i, actual, expected, may_follow_course);
+            else if (actual != expected) failure = describe(lab, rows, i, actual, expected, may_follow_course);
         } catch (const std::exception& error) {
             if (!file.empty()) failure = std::string("threw ") + error.what();
             else success = std::string("rejected: ") + error.what();

@@ -125,7 +125,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 				t.Fatalf("%s: %v", name, err)
 			}
 			if expected := assayRead(t, lab+"/"+file); !slices.Equal(actual, expected) {
-				isWellFormed = assayDescribe(t, rows, i, actual, expected)
+				isWellFormed = assayDescribe(t, lab, rows, i, actual, expected)
 			}
 		})
 		mayFollowCourse = mayFollowCourse && (passed || isWellFormed && has("beyond-course", name))
@@ -139,7 +139,7 @@ func assayCheck(t *testing.T, lab string, dump func([]string) ([]byte, error)) {
 }
 
 // assayDescribe fails the case in row i. It returns false if the difference points to an encoding bug.
-func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte) bool {
+func assayDescribe(t *testing.T, lab string, rows [][]string, i int, actual, expected []byte) bool {
 	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
 	fieldAt := func(at int) []string {
 		return rows[i+1+slices.IndexFunc(rows[i+1:], func(f []string) bool { return number(f[1]) <= at && at < number(f[2]) })]
@@ -154,6 +154,10 @@ func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte
 	// One dump is the other with bytes inserted in a single place.
 	rest := min(len(actual), len(expected)) - at
 	isSpliced := slices.Equal(actual[len(actual)-rest:], expected[len(expected)-rest:])
+	got, want := assayValue(actual, start, end, field[3]), assayValue(expected, start, end, field[3])
+	// The field is a list's count, and the dump grew or shrank by at least that many elements.
+	more := number(got) - number(want)
+	isCounted := len(field) > 6 && end <= len(actual) && more != 0 && (len(actual)-len(expected))/more >= number(field[6])
 	hint, isWellFormed := rows[number(field[5])][1], magicEnd <= at && !isSpliced
 	if len(actual) == len(expected) {
 		reversed := slices.Clone(actual[start:end])
@@ -163,7 +167,7 @@ func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte
 		}
 	} else if magic[3] == "text" && magicEnd <= at && strings.HasPrefix(string(actual[magicEnd:]), "\x00"+string(expected[magicEnd:min(at+1, len(expected))])) {
 		hint, isWellFormed = "strcpy also copies a string's NUL, and there seems to be one after "+magic[4]+".", false
-	} else if at < len(expected) {
+	} else if at < len(expected) && !isCounted {
 		words := "The sizes differ, so bytes may have been inserted or lost here."
 		if at == len(actual) {
 			words = "The dump ends too early: it was truncated, or bytes were lost."
@@ -177,9 +181,12 @@ func assayDescribe(t *testing.T, rows [][]string, i int, actual, expected []byte
 		hint = words
 	}
 	saved := fmt.Sprintf("%s/assay-%d.bin", os.TempDir(), assayChecksum(actual))
-	t.Errorf("%s: first divergence at 0x%x, %s is %s, expected %s\nsize   %d bytes, expected %d\nhint   %s\ncause  curl -sS --data-binary '@%s' %s",
-		rows[i][1], at, field[4], assayValue(actual, start, end, field[3]), assayValue(expected, start, end, field[3]),
-		len(actual), len(expected), hint, saved, rows[i][4])
+	options := rows[i-1][1]
+	if folder, _ := filepath.Abs(lab); !strings.HasPrefix(options, "--lab ") {
+		options = "--lab '" + folder + "' " + options
+	}
+	t.Errorf("%s: first divergence at 0x%x, %s is %s, expected %s\nsize   %d bytes, expected %d\nhint   %s\ncause  assay verify %s '%s'",
+		rows[i][1], at, field[4], got, want, len(actual), len(expected), hint, options, saved)
 	if err := os.WriteFile(saved, actual, 0o600); err != nil {
 		t.Error(err)
 	}

@@ -90,7 +90,7 @@ fn check(lab: &str, dump: fn(&[String]) -> Result<Vec<u8>, String>) {
             Err(_) if file.is_empty() && may_panic => continue,
             Ok(Ok(_)) if file.is_empty() => ("accepted, but it must be rejected".into(), false),
             Ok(Ok(actual)) if actual == read(file) => continue,
-            Ok(Ok(actual)) => describe(&rows, i, &actual, &read(file)),
+            Ok(Ok(actual)) => describe(lab, &rows, i, &actual, &read(file)),
             Ok(Err(error)) => (error, false),
             Err(_) => ("panicked".into(), false),
         };
@@ -160,7 +160,13 @@ fn matches(part: &[u8], name: &[u8]) -> bool {
 }
 
 /// Describes the first difference. The flag is false if it points to an encoding bug.
-fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> (String, bool) {
+fn describe(
+    lab: &str,
+    rows: &[Vec<&str>],
+    case: usize,
+    actual: &[u8],
+    expected: &[u8],
+) -> (String, bool) {
     let number = |text: &str| text.parse::<usize>().unwrap();
     let pairs = actual.iter().zip(expected);
     let at = pairs.take_while(|(a, b)| a == b).count();
@@ -177,6 +183,11 @@ fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> 
     // One dump is the other with bytes inserted in a single place.
     let rest = actual.len().min(expected.len()) - at;
     let is_spliced = actual.ends_with(&expected[expected.len() - rest..]);
+    // The field is a list's count, and the dump grew or shrank by at least that many elements.
+    let is_counted = field.len() > 6 && end <= actual.len() && {
+        let more = got.parse::<f64>().unwrap() - want.parse::<f64>().unwrap();
+        (actual.len() as f64 - expected.len() as f64) / more >= number(field[6]) as f64
+    };
     let mut is_well_formed = magic_end <= at && !is_spliced;
     if actual.len() == expected.len() {
         let reversed = actual[start..end].iter().rev();
@@ -185,7 +196,7 @@ fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> 
         }
     } else if magic[3] == "text" && magic_end <= at && has_nul(actual, expected, magic_end, at) {
         (hint, is_well_formed) = (format!("{NUL} {}.", magic[4]), false);
-    } else if at < expected.len() {
+    } else if at < expected.len() && !is_counted {
         let mut words = String::from(if at == actual.len() { SHORT } else { MOVED });
         if field_start > 0 {
             words += &format!(" {WIDTHS} {}.", field_at(field_start - 1)[4]);
@@ -197,11 +208,15 @@ fn describe(rows: &[Vec<&str>], case: usize, actual: &[u8], expected: &[u8]) -> 
     }
     let saved = std::env::temp_dir().join(format!("assay-{}.bin", checksum(actual)));
     std::fs::write(&saved, actual).unwrap_or_else(|error| println!("{saved:?}: {error}"));
-    let (saved, url) = (saved.display(), rows[case][4]);
+    let mut options = rows[case - 1][1].to_string();
+    if !options.starts_with("--lab ") {
+        let folder = std::env::current_dir().unwrap().join(lab);
+        options = format!("--lab '{}' {options}", folder.display());
+    }
     let text = format!("first divergence at {at:#x}, {path} is {got}, expected {want}\n")
         + &format!("size   {} bytes, expected {}", actual.len(), expected.len())
         + &format!("\nhint   {hint}\n")
-        + &format!("cause  curl -sS --data-binary '@{saved}' {url}");
+        + &format!("cause  assay verify {options} '{}'", saved.display());
     (text, is_well_formed)
 }
 
