@@ -9,9 +9,11 @@ import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { chooseAnswer } from "../../../src/report/answer/choose_answer.ts";
+import { chooseLead } from "../../../src/report/answer/leads.ts";
 import { mergeAnswers } from "../../../src/report/answer/merged_answer.ts";
 import { type Exam, examSchema } from "../../../src/report/exam/exam.ts";
 import { renderExamText } from "../../../src/report/exam/exam_text.ts";
+import { plainCause } from "../../../src/report/report_summary.ts";
 import { crossing, reported } from "../cross/support.ts";
 import { BRIEF } from "../efforts.ts";
 import { servePrograms } from "../served_programs.ts";
@@ -152,6 +154,18 @@ test("a tick from another run follows the example, and says so", {
   const args = ["--lab=zab", "--count=6", `${HASHES_ONLY},request`, `--program=${program}`];
   const { stdout } = await reported("random", ...args);
   expect(stdout).toMatch(/^FAILED .*^also +The next finding comes from another run\.\nwrong /ms);
+  expect(stdout).toMatch(/^passes .*\nfails /m);
+});
+
+test.each([
+  [true, ["also", "divergence", "runs", "broken"]],
+  [false, ["also", "broken"]],
+])("only a random example keeps another run's tick beside a cause: %s", (hasExample, later) => {
+  const causes = [{ ...plainCause("bug", "A bug", "reproduces"), isOnly: false }];
+  const divergence = { section: null, rule: null, shorter_runs: { step: 7 } };
+  const summary = { causes, divergence };
+  const lead = chooseLead({ summary, patterns: {}, publishedCase: "shown", hasExample });
+  expect(lead).toMatchObject({ kind: "likely-cause", layout: { later } });
 });
 
 test("a cause that fits only short runs is left to --details", { tags: "deep" }, async () => {
