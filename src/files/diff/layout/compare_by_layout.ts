@@ -251,7 +251,12 @@ function comparisonOf(
     differing_fields: isCut ? 0 : fields,
     differing_bytes: isCut
       ? 0
-      : Math.min(bytes, size === otherSize ? countDifferences(expected.dump, actual.dump) : Math.max(size, otherSize)),
+      : Math.min(
+          bytes,
+          size === otherSize
+            ? countDifferences(expected.dump, actual.dump)
+            : Math.max(size, otherSize),
+        ),
     missing_bytes:
       verdict === "truncated"
         ? size - (first?.expected_offset ?? 0)
