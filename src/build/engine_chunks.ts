@@ -42,5 +42,9 @@ export function engineChunks(): Rolldown.CodeSplittingGroup[] {
     if (!reached.has(id)) return null;
     return LAB_CHUNKS.find(({ folder }) => id.startsWith(folder))?.name ?? "engine";
   };
-  return [{ name: chunkOf, includeDependenciesRecursively: false }];
+  return [
+    { name: chunkOf, includeDependenciesRecursively: false },
+    // Compare's job, with everything else that it imports at once.
+    { name: "comparer", test: idOf("web/engine/compare_files.ts") },
+  ];
 }

@@ -11,11 +11,11 @@ import { testRows } from "../support/deep.ts";
 import { context, ORACLE } from "./pages.ts";
 
 testRows(1, [
-  ...LABS.map((lab) => [`a wrong dump of ${lab.id}`, verifyWrongDump(lab)] as const),
-  ["two files", compareTwoFiles] as const,
-])("the first verdict takes at most 15 rounds and 650 kB: %s", async (_, visit) => {
+  ...LABS.map((lab) => [`a wrong dump of ${lab.id}`, 15, verifyWrongDump(lab)] as const),
+  ["two files", 18, compareTwoFiles] as const,
+])("the first verdict on %s takes at most %i rounds and 650 kB", async (_, maxRounds, visit) => {
   const { rounds, bytes } = await trafficOf(visit, context.browser() as Browser, ORACLE);
-  expect(rounds.length, rounds.join("\n")).toBeLessThanOrEqual(15);
+  expect(rounds.length, rounds.join("\n")).toBeLessThanOrEqual(maxRounds);
   expect(bytes).toBeLessThanOrEqual(650_000);
 });
 
