@@ -228,7 +228,7 @@ test("files that are too large to show whole show the part at their first differ
   expect([sides.isExcerpt, from % 16, from < at, until > at]).toEqual([true, 0, true, true]);
   // Nothing outside the excerpt can be selected or found.
   expect([fieldAt(sides.fields, from - 1), fieldAt(sides.fields, until)]).toEqual([null, null]);
-  const look = (query: Parameters<typeof find>[2]) => find(sides, new Set(), query, -1, 1)?.offset;
+  const look = (query: Parameters<typeof find>[2]) => find(sides, [], query, -1, 1)?.offset;
   expect(look({ kind: "offset", offset: 5 })).toBeUndefined();
   expect(look({ kind: "bytes", bytes: LARGE.subarray(from, from + 3) })).toBe(from);
 });

@@ -35,13 +35,3 @@ export function useAsyncResult<T>(
   }, [key]);
   return state;
 }
-
-/** Like {@link useAsyncResult}, but hides an outdated result, so that nobody copies it. */
-export function useCurrentResult<T>(
-  key: string | null,
-  find: () => Promise<T>,
-  delay: number,
-): AsyncResult<T> {
-  const latest = useAsyncResult(key, find, delay);
-  return latest.key === key ? latest : { key, result: null, error: null };
-}
