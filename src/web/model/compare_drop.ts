@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { InputText } from "../../base/text/input_text.ts";
+import { joinList } from "../../base/text/lists.ts";
 import { describeEmptyFolder } from "../../engine/files/folder_dump.ts";
 import { DESKTOP_METADATA, pairNames } from "../../files/diff/paired_names.ts";
 import type { FolderFile, InputFile, InputFolder, InputLayout } from "../engine/protocol.ts";
@@ -50,7 +51,7 @@ function arrange(
   const files = roots.flatMap((root) => [...toFolder(root).files.values()]);
   // A folder stands for its file if it has just one, as when each program wrote its own folder.
   if (roots.some((root) => toFolder(root).files.size !== 1)) {
-    const names = roots.map(({ name }) => name).join(", ");
+    const names = joinList(roots.map(({ name }) => name));
     throw new Error(`Can't compare ${names} at once. Drop either files, or two folders.`);
   }
   const folders = files.length > 2 ? pairByWord(files) : null;
