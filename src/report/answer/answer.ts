@@ -33,6 +33,11 @@ export interface Answer {
    * Whether `failure` has a wrong published hash. If so, only `layout.first` is printed above it.
    */
   readonly isPublished: boolean;
+  /**
+   * `failure`, if it has a wrong published hash or is the example of random runs. The log shows it
+   * even if the lead was found in another run.
+   */
+  readonly publishedOrExample: SummarizedCase | undefined;
   /** Whether every failed case has the correct final state. */
   readonly isOnlyDigests: boolean;
   /** The kind of lead (the log's main finding); null if the log shows only the failed case. */

@@ -51,12 +51,11 @@ export function chooseAnswer(exam: Exam, name = "", programs: Programs = []): An
 function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): Answer {
   const [topFailure] = rankFailures(exam.cases, exam);
   const publishedFailure = topFailure && hasWrongPublishedHash(topFailure) ? topFailure : undefined;
-  // The log shows a published failure or a random run's example, whichever run the lead is about.
-  const fixedFailure = topFailure?.is_example ? topFailure : publishedFailure;
+  const publishedOrExample = topFailure?.is_example ? topFailure : publishedFailure;
   const caseCauses = topFailure ? reportSummaryOf(topFailure).causes : [];
   const findings = collectFindings(exam, topFailure);
   const { summary, doubtful, hasCaseCause } = findings;
-  const brokenDump = findBrokenDump(exam, fixedFailure);
+  const brokenDump = findBrokenDump(exam, publishedOrExample);
   const courseFacts = collectCourseFacts(exam, { ...findings, broken: brokenDump });
   const causes = hasCaseCause ? caseCauses : summary.causes;
   const judgedSummary = withCourseVerdict(summary, courseFacts, causes);
@@ -80,8 +79,8 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     ...findings,
     summary: eligible,
     broken,
-    publishedCase: fixedFailure?.name,
-    hasExample: fixedFailure?.is_example,
+    publishedOrExample: publishedOrExample?.name,
+    hasExample: publishedOrExample?.is_example,
   };
   const { kind, layout, pattern, next } = chooseLead(facts);
   const hasCauses = hasPart(layout, "causes");
@@ -103,14 +102,15 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
   // Show the published failure or the example, or else the case that the lead is about.
   const leadCase = kind === "invariant" ? broken?.case : (pattern?.case ?? lead.divergence?.case);
   const failure =
-    findFailedCase(fixedFailure?.name ?? leadCase) ?? findFailedCase(topFailure?.name);
+    findFailedCase(publishedOrExample?.name ?? leadCase) ?? findFailedCase(topFailure?.name);
   // A rebuilt dump shows more than its shortened run, of which only the hash is known.
   const isRebuiltShown =
     failure?.report?.rebuilt &&
     failure.name === lead.divergence?.case &&
     !lead.divergence?.shorter_runs?.report &&
     hasPart(layout, "runs");
-  const shorterRuns = fixedFailure || isRebuiltShown ? undefined : lead.divergence?.shorter_runs;
+  const shorterRuns =
+    publishedOrExample || isRebuiltShown ? undefined : lead.divergence?.shorter_runs;
   const badCases = cases.filter(({ outcome }) => isBad(outcome));
   const troubled = cases.filter(({ outcome }) => outcome === "trouble");
   const answer = {
@@ -125,6 +125,7 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
       : failure?.name,
     trouble: troubled.find((testCase) => testCase.name === pattern?.case) ?? troubled[0],
     isPublished: publishedFailure !== undefined,
+    publishedOrExample: publishedOrExample && failure,
     isOnlyDigests: badCases.length > 0 && badCases.every(isDigestsFailure),
     leadKind: kind,
     layout,

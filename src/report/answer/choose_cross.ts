@@ -17,7 +17,7 @@ type ChoosePlainAnswer = (exam: Exam, name: string) => Answer;
 
 /** Extends `plain`, which already has `failure` and `trouble`, with the cross exam's findings. */
 export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer): Answer {
-  const { exam } = plain;
+  const { exam, publishedOrExample } = plain;
   const {
     logs = [],
     splits = [],
@@ -26,11 +26,8 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
     ignored_flags,
   } = exam.cross ?? {};
   const odd = chooseOddAnswers(exam, choosePlain);
-  const published = plain.isPublished ? plain.failure : undefined;
   const example = plain.failure?.is_example ? plain.failure : undefined;
-  const pair = example
-    ? example.cross?.differences[0]
-    : (published?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference);
+  const pair = publishedOrExample?.cross?.differences[0] ?? logs[0] ?? splits[0]?.difference;
   const broken = findBrokenPort(exam, example ? [example] : exam.cases);
   const log = logs.find((candidate) => pair && candidate.name === pair.name);
   const hasDifferingLogs = log !== undefined && log.line !== null;
@@ -78,26 +75,26 @@ export function chooseCrossAnswer(plain: Answer, choosePlain: ChoosePlainAnswer)
   // The lead already tells the user what to do, so omit the event logs and the split.
   if (next !== "investigate") {
     const isCited = ({ name, outcome }: Case) => outcome === "failed" && name === pattern?.case;
-    const failure = published ?? example ?? exam.cases.find(isCited) ?? plain.failure;
+    const failure = publishedOrExample ?? exam.cases.find(isCited) ?? plain.failure;
     return { ...answer, failure, shownCase: failure?.name, next: failure ? [] : plain.next };
   }
 
   const isLogged = ({ cross, outcome }: Case) =>
     outcome === "failed" && log !== undefined && log.flags === cross?.flags;
-  const failure = published ?? example ?? exam.cases.find(isLogged) ?? plain.failure;
+  const failure = publishedOrExample ?? exam.cases.find(isLogged) ?? plain.failure;
   const hasEncodingBug = wrong_ports.some(
     ({ names, encoding_bugs }) =>
       encoding_bugs && names.some((name) => name === pair?.from || name === pair?.name),
   );
   // The shown case's differing event logs, or its encoding bug, say more than a split in another
   // run.
-  const fixedFailure = published ?? example;
-  const isOtherRun = fixedFailure !== undefined && pairSplit?.case !== fixedFailure.name;
+  const isOtherRun =
+    publishedOrExample !== undefined && pairSplit?.case !== publishedOrExample.name;
   const split = isOtherRun && (hasDifferingLogs || hasEncodingBug) ? undefined : pairSplit;
   // Show the split instead of the failed case, unless that case is published or the example, or its
   // note would be lost.
   const isFailureShown =
-    fixedFailure !== undefined ||
+    publishedOrExample !== undefined ||
     split === undefined ||
     (!hasDifferingLogs && failure?.note != null);
   const isSplit = ({ cross }: Case) => cross?.flags === split?.flags;

@@ -33,11 +33,6 @@ import { hasPart, type LeadPart } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
 
-/** Whether the log shows its failure even if the lead was found in another run. */
-function hasFixedFailure({ isPublished, failure }: Answer): boolean {
-  return isPublished || failure?.is_example === true;
-}
-
 /** Introduces a finding from a run other than the failed published case or the example. */
 export function otherRunBlock({ isPublished }: Answer, { divergence }: ReportSummary): Block {
   const doubt =
@@ -98,12 +93,12 @@ function digestRuleBlock(
 }
 
 function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<LeadPart, Block[]> {
-  const { leadKind, layout, pattern, lead, failure } = answer;
+  const { leadKind, layout, pattern, lead, failure, publishedOrExample } = answer;
   const { divergence } = lead;
   const causes = lead.causes.length === 0 ? [] : shownCauseBlocks(answer, renderOptions);
   // Without a published failure or an example, the log shows the run with the divergence.
-  const isFixed = hasFixedFailure(answer);
-  const isSameRun = divergence?.case === failure?.name || (!isFixed && leadKind !== "foundation");
+  const isSameRun =
+    divergence?.case === failure?.name || (!publishedOrExample && leadKind !== "foundation");
   // The short log gives a second run's commands only if the lead was found in that run.
   const isCauseOfOtherRun = layout.later.includes("causes");
   const hasCommands =
@@ -124,7 +119,7 @@ function buildLeadParts(answer: Answer, renderOptions: RenderOptions): Record<Le
     ],
     divergence: divergenceBlocks(lead, answer, hasCommands),
     broken: [brokenBlock(answer, causes)],
-    also: isFixed && isFromOtherRun ? [otherRunBlock(answer, lead)] : [],
+    also: publishedOrExample && isFromOtherRun ? [otherRunBlock(answer, lead)] : [],
     runs: answer.isFailureShown && hasCommands ? runBlocks(lead) : [],
   };
 }
@@ -254,7 +249,7 @@ function detailParagraphs(answer: Answer, renderOptions: RenderOptions): string[
   if (details.divergence === null) return [causes];
   // Pass in the lead's causes: if one explains all output, the divergence lists no suspects.
   const summary = { ...details, causes: lead.causes };
-  const isOtherRun = hasFixedFailure(answer) && details.divergence.case !== failure?.name;
+  const isOtherRun = answer.publishedOrExample && details.divergence.case !== failure?.name;
   const also = isOtherRun ? [otherRunBlock(answer, details)] : [];
   return [
     causes,

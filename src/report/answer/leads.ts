@@ -42,7 +42,7 @@ export interface LeadFacts {
   readonly isBelowProtocol?: boolean | undefined;
   readonly broken?: InvariantFinding | null;
   /** The name of the case that the log shows, if it is published or a random example. */
-  readonly publishedCase?: string | undefined;
+  readonly publishedOrExample?: string | undefined;
   /** Whether that case is a random example. */
   readonly hasExample?: boolean | undefined;
   readonly cross?: Readonly<Record<"hasOddLead" | "hasDifferingLogs" | "hasSplit", boolean>>;
@@ -257,11 +257,11 @@ function layOutPattern(facts: LeadFacts, isCauseRelevant: boolean): LeadLayout {
 }
 
 function layOutLikelyCause(facts: LeadFacts): LeadLayout {
-  const { summary, publishedCase, hasCaseCause } = facts;
+  const { summary, publishedOrExample, hasCaseCause } = facts;
   const state = findWrongState(facts);
   // A cause that reproduces all output explains the wrong state too, so don't show a second run.
   const isOtherRun =
-    publishedCase !== undefined && isExplained(summary) && state?.case !== publishedCase;
+    publishedOrExample !== undefined && isExplained(summary) && state?.case !== publishedOrExample;
   const hasState =
     state !== null && !isEncodingOrTransport(summary) && (!isOtherRun || needsWrongStep(facts));
   const rest: LeadPart[] = hasState ? ["divergence", "runs", "broken"] : ["broken"];

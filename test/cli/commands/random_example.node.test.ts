@@ -164,7 +164,7 @@ test.each([
   const causes = [{ ...plainCause("bug", "A bug", "reproduces"), isOnly: false }];
   const divergence = { section: null, rule: null, shorter_runs: { step: 7 } };
   const summary = { causes, divergence };
-  const lead = chooseLead({ summary, patterns: {}, publishedCase: "shown", hasExample });
+  const lead = chooseLead({ summary, patterns: {}, publishedOrExample: "shown", hasExample });
   expect(lead).toMatchObject({ kind: "likely-cause", layout: { later } });
 });
 
