@@ -113,11 +113,11 @@ async function bisectByDigests(
     ...(again === null ? [] : [`step ${again} is correct again`]),
     ...(isFinalDumpCorrect ? ["the final dump is correct"] : []),
   ];
-  const text: BisectResult["text"] = (paint, isDetailed, exam) => {
+  const text: BisectResult["text"] = (paint, isDetailed, reader) => {
     const shown = isFinalDumpCorrect
       ? []
-      : [renderText(report, paint, isDetailed, { bisected: exam }).trimEnd()];
-    const advice = adviceOnStates(exam, folderInfoOf(context), testCase.name);
+      : [renderText(report, paint, isDetailed, reader).trimEnd()];
+    const advice = adviceOnStates(reader.bisected, folderInfoOf(context), testCase.name);
     const head = paint("verdict", paint("prose", sentence.join("; ")));
     return paragraphs([[head], shown, renderBlocks([advice], { paint })]);
   };

@@ -1,4 +1,5 @@
 import { nextFinding } from "../../labs/digests/search.ts";
+import type { Reader } from "../../report/dump/next_after_dump.ts";
 import type { Case, Exam, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
@@ -56,9 +57,11 @@ interface FinalOutput extends Pick<Case, "listing"> {
     Partial<Pick<BisectResult, "note" | "text">>;
 }
 
+type BisectReader = Reader & { readonly bisected: Exam };
+
 /** Without `text`, the result is printed like an exam. */
 export interface BisectResult extends UnnamedCase {
-  readonly text?: (paint: Paint, isDetailed: boolean | undefined, exam: Exam) => string;
+  readonly text?: (paint: Paint, isDetailed: boolean | undefined, reader: BisectReader) => string;
 }
 
 /** Finds the first wrong step: by the digests if it can, else by the dumps. */
@@ -131,9 +134,9 @@ export function mismatchResult(
   report: Report,
   more: (paint: Paint) => string = () => "",
 ): BisectResult {
-  const text: BisectResult["text"] = (paint, isDetailed, exam) => {
+  const text: BisectResult["text"] = (paint, isDetailed, reader) => {
     const head = `${paint("verdict", paint("prose", note))}\n`;
-    const parts = [head, renderText(report, paint, isDetailed, { bisected: exam }), more(paint)];
+    const parts = [head, renderText(report, paint, isDetailed, reader), more(paint)];
     return parts.filter((part) => part !== "").join("\n");
   };
   return { outcome: "failed", command, report, trouble: null, note, text };

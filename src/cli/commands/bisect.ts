@@ -95,11 +95,13 @@ function write(
   const facts = { ...invocationFields(commandLine), program, lab, suite: BISECTION, versions };
   const result = { name: `${lab}/${name}`, seconds: null, ...bisection };
   const exam = buildExam(facts, [result], [], { ...more, artifact: findArtifact(program) });
+  // The other formats show this text, with or without --details.
+  const answer = text?.(UNPAINTED, false, { bisected: exam, hidesDetailsHints: true });
   writeOutputs(
     commandLine,
-    { ...exam, ...(text && { answer: text(UNPAINTED, false, exam) }) },
+    { ...exam, ...(answer && { answer }) },
     (paint, isDetailed) =>
-      text?.(paint, isDetailed, exam) ?? renderExamText(exam, { paint, isDetailed }),
+      text?.(paint, isDetailed, { bisected: exam }) ?? renderExamText(exam, { paint, isDetailed }),
   );
   return exitCodeOf(exam);
 }

@@ -32,13 +32,15 @@ import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./
  */
 
 /**
- * Where the report is shown. If neither field is set, the report's commands indicate whether the
- * user has `assay` or only curl.
+ * Where the report is shown. Outside the web UI and `bisect`, the report's commands indicate
+ * whether the user has `assay` or only curl.
  */
 export interface Reader {
   readonly isWeb?: boolean;
   /** The program, if the report is the result of `assay bisect`. */
   readonly bisected?: ProgramUnderTest | undefined;
+  /** Whether the text goes into a format that ignores `--details`. */
+  readonly hidesDetailsHints?: boolean;
 }
 
 /** Suggests the next step; null if none is needed, e.g. after a match or a clear fix. */
