@@ -70,7 +70,7 @@ export function isOutranked(report: Report, whole: WholeResult | undefined): boo
 function describeLink(hasFiles: boolean, hasLayout: boolean, whole?: WholeResult): string {
   if (whole === undefined) return `both files${hasLayout ? " and the layout" : ""}`;
   if (!hasFiles) return "only the overall result";
-  return `this pair${hasLayout ? " and its layout" : ""}, with the overall result`;
+  return `this pair${hasLayout ? " with its layout" : ""} plus the overall result`;
 }
 
 function withWhole(report: Report, whole: WholeResult | undefined): Report {
