@@ -98,6 +98,11 @@ const COMPARE_ACTIONS: Record<string, Action> = {
   "own link": (browser) => browser.dispatch({ type: "linked", fragment: browser.entry.fragment }),
 };
 
+const inExplore = (how: string) => (browser: FakeBrowser) => {
+  browser.dispatch({ type: "followed", fragment: "#explore" });
+  browser.dispatch({ type: "changed", changes: { subject: run("A") }, how });
+};
+
 const ACTIONS: Record<string, Action> = {
   ...Object.fromEntries(Object.keys(FILES).map((name) => [name, drop(name)])),
   set: drop("zab-A.bin", "zab-D.bin"),
@@ -120,6 +125,8 @@ const ACTIONS: Record<string, Action> = {
   home: send({ type: "followed", fragment: "#verify" }),
   explore: openTab("explore"),
   verify: openTab("verify"),
+  "explore A": inExplore("push"),
+  "cut a link": inExplore("experiment"),
   back: (browser) => browser.go(-1),
   forward: (browser) => browser.go(1),
   reload: (browser) => browser.reload(),
@@ -169,6 +176,7 @@ test.each([
   ["example, explore, own.bin", "own.bin asked"],
   ["example, explore, reload, verify, own.bin", "own.bin asked"],
   ["zab-A.bin, reload, zab-D.bin", "zab-D.bin match D?"],
+  ["cut a link, zab-D.bin", "zab-D.bin match D?"],
   ["guessed link, zab-D.bin", "zab-D.bin match D?"],
   ["set, zab-D.bin", "zab-D.bin match D?"],
   ["paste log, zab-D.bin", "zab-D.bin match D?"],
@@ -179,6 +187,7 @@ test.each([
   ["type flags, paste nonsense, own.bin", "own.bin match flags"],
   ["type flags, type nonsense, own.bin", "own.bin asked"],
   ["paste hash, reload, zab-D.bin", "zab-D.bin mismatch A"],
+  ["explore A, zab-D.bin", "zab-D.bin mismatch A"],
   ["link, zab-D.bin", "zab-D.bin mismatch A"],
   ["example, link, zab-D.bin", "zab-D.bin mismatch A"],
   ["choose A, example, zab-D.bin", "zab-D.bin mismatch A"],

@@ -50,11 +50,6 @@ export function runJob<N extends JobName>(
   });
 }
 
-/** Cancels the jobs that weren't started by the session's runner. */
-export function cancelJobs(): void {
-  if (pendingJobs.size > 0) for (const job of stop()) if (job.signal?.aborted === false) post(job);
-}
-
 function post(job: PendingJob): void {
   thread ??= start();
   thread.postMessage(job.request);

@@ -67,6 +67,9 @@ export interface Session {
   readonly store: Store;
 }
 
+/** `push` adds a history entry. So does `experiment`, but its run isn't one that the user ran. */
+export type ChangeKind = "replace" | "push" | "experiment";
+
 export type SessionEvent =
   /** Back, Forward, or a URL that the user entered. */
   | { readonly type: "navigated"; readonly entry: Entry }
@@ -75,9 +78,12 @@ export type SessionEvent =
   /** A click on one of the page's own links. */
   | { readonly type: "followed"; readonly fragment: string; readonly isTab?: boolean }
   /** A change to the open tab's settings. */
-  | { readonly type: "changed"; readonly changes: Partial<PageState>; readonly isNew?: boolean }
+  | {
+      readonly type: "changed";
+      readonly changes: Partial<PageState>;
+      readonly how?: ChangeKind | undefined;
+    }
   | { readonly type: "typed"; readonly changes: Partial<Session["home"]> }
-  | { readonly type: "failed"; readonly notice: string }
   /** Removes the submission, and all files from memory. */
   | { readonly type: "forgot" }
   | IntakeEvent
@@ -119,10 +125,11 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
     case "followed":
       return push(follow(session, event.fragment, event.isTab ?? false, results));
     case "changed": {
-      const page = { ...session.page, ...event.changes };
+      const { changes, how = "replace" } = event;
+      const page = { ...session.page, ...changes };
       const chooser = isSameRun(page.subject, session.page.subject) ? session.chooser : "user";
-      const next = { ...session, page, chooser };
-      return event.isNew ? push({ ...next, ...SETTLED }) : replace(next);
+      if (how === "replace") return replace({ ...session, page, chooser });
+      return push({ ...session, ...SETTLED, page, chooser: how === "push" ? chooser : "example" });
     }
     case "typed": {
       const home = { ...session.home, ...event.changes };
@@ -130,8 +137,6 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
       const intake = session.intake?.type === "pasted" ? null : session.intake;
       return { session: { ...session, home, intake, notice: null }, history: null };
     }
-    case "failed":
-      return { session: { ...session, notice: event.notice }, history: null };
     case "dropped":
     case "pasted":
     case "opened in set":

@@ -64,7 +64,7 @@ export function useCutEditor(
     };
     const open = ({ parameters, unplugged }: EditedScenario) => {
       const next = { lab: subject.lab, scenario: null, parameters, after: null };
-      change({ subject: next, unplugged, ...NO_MOMENT, tick: edit.tick }, "push");
+      change({ subject: next, unplugged, ...NO_MOMENT, tick: edit.tick }, "experiment");
     };
     edit.apply({ subject, unplugged }).then(
       (edited) => finish(() => open(edited)),

@@ -1,10 +1,11 @@
 import { useEffect, useRef } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
-import { useAsyncResult } from "../parts/async_result.ts";
+import { jobKey } from "../../model/session/jobs.ts";
 import { CopyLink } from "../parts/copy.tsx";
 import { ruleOfCause } from "../parts/read_rule.tsx";
 import { RuleText, SectionLink } from "../parts/rule_text.tsx";
+import { useJob } from "../parts/session.ts";
 import { isFocusFree } from "../parts/view_focus.ts";
 
 function describeDivergence(
@@ -53,10 +54,11 @@ export function DivergenceHeader({
   const words = isKnown ? `${title}.` : explanation;
   const { step_name } = lab;
   // Prefer the known bug's rule, as Verify does, over the first wrong event's rule.
-  const { key, result: marked } = useAsyncResult(bug, () =>
-    ruleOfCause(lab.id, { bug: id, changes: [] }),
-  );
-  const rule = key !== bug ? null : (marked?.section ?? comparison.divergence?.section ?? null);
+  const { result: marked, isPending } = useJob({
+    key: jobKey("rule", lab.id, id),
+    run: () => ruleOfCause(lab.id, { bug: id, changes: [] }),
+  });
+  const rule = isPending ? null : (marked?.section ?? comparison.divergence?.section ?? null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // Focus the heading, because the link that led here had focus and is now gone.

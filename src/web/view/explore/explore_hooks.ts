@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import { type JobInput, type JobName, runJob } from "../../engine/client.ts";
+import { type JobInput, type JobName, type JobResult, runJob } from "../../engine/client.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
+import { describeJobError, jobKey } from "../../model/session/jobs.ts";
 import type { Timeline } from "../../model/timeline.ts";
-import { useAsyncResult } from "../parts/async_result.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
+import { useJob } from "../parts/session.ts";
 
 /**
  * How long a step must stay selected before it is loaded and written to the URL. This skips the
@@ -14,13 +15,23 @@ const DEBOUNCE_MS = 150;
 
 /**
  * Runs a job once its input has been unchanged for DEBOUNCE_MS. Until it ends, returns the previous
- * result, but not the previous error.
+ * result, but not the previous error. It is never cancelled, since a new thread for each step would
+ * cost more than it saves.
  */
 export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> | null) {
-  const key = input === null ? null : JSON.stringify([name, input]);
-  const answer = useAsyncResult(key, () => runJob(name, input as JobInput<N>), DEBOUNCE_MS);
-  const isFresh = answer.key === key;
-  return { result: answer.result, error: isFresh ? answer.error : null, isFresh };
+  const key = input === null ? null : jobKey(name, input);
+  const run = () => runJob(name, input as JobInput<N>);
+  const [due, setDue] = useState<string | null>(null);
+  useEffect(() => {
+    const timer = setTimeout(() => setDue(key), DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [key]);
+  const isDue = key !== null && key === due;
+  const { result, error, isPending } = useJob(isDue ? { key, run } : null);
+  const isFresh = isDue && !isPending;
+  const last = useRef<JobResult<N> | null>(null);
+  if (isFresh) last.current = result;
+  return { result: last.current, error: describeJobError(error), isFresh };
 }
 
 /**

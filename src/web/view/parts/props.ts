@@ -1,6 +1,7 @@
 import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
 import type { PageState, Subject } from "../../../report/page_url.ts";
 import type { LabName, LabSummary } from "../../engine/protocol.ts";
+import type { ChangeKind } from "../../model/session.ts";
 import type { Timeline } from "../../model/timeline.ts";
 
 export interface ViewProps {
@@ -12,8 +13,8 @@ export interface ViewProps {
   readonly change: ChangeState;
 }
 
-/** Updates the state in the URL. `push` adds a browser history entry. */
-export type ChangeState = (changes: Partial<PageState>, how?: "push" | "replace") => void;
+/** Updates the open tab's state in the URL. */
+export type ChangeState = (changes: Partial<PageState>, how?: ChangeKind) => void;
 
 /** Props for the Explore panels: a run with at least one step, and the selected step. */
 export interface RunProps {

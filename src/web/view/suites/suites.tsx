@@ -7,11 +7,12 @@ import {
   IF_COURSE,
   IF_SPECIFICATION,
 } from "../../../report/course/course_messages.ts";
-import { runJob } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { crossLine, examLine } from "../../model/exam_line.ts";
-import { useAsyncResult } from "../parts/async_result.ts";
+import { describeJobError, engineJob } from "../../model/session/jobs.ts";
+import { Alert } from "../parts/alert.tsx";
 import { withCourseLink } from "../parts/course_link.tsx";
+import { useJob } from "../parts/session.ts";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
@@ -24,8 +25,7 @@ const MAX_OPEN = 12;
 /** The lab's suites: their scenarios, and the known bugs that each scenario catches. */
 export function SuitesView({ labs, lab: { program }, subject, change }: ViewProps) {
   const { lab } = subject;
-  const loaded = useAsyncResult(lab, () => runJob("suites", { lab }));
-  const { result: suites, error } = loaded.key === lab ? loaded : { result: null, error: null };
+  const { result: suites, error } = useJob(engineJob("suites", { lab }));
   return (
     <div class="suites">
       <h1>Suites</h1>
@@ -36,11 +36,7 @@ export function SuitesView({ labs, lab: { program }, subject, change }: ViewProp
       <div class="subject">
         <LabSelect labs={labs} value={lab} onChange={(next) => change({ subject: next }, "push")} />
       </div>
-      {error !== null && (
-        <p class="error" role="alert">
-          The suites could not be loaded: {error}
-        </p>
-      )}
+      <Alert text={error && `The suites could not be loaded: ${describeJobError(error)}`} />
       <section class="recommended" aria-labelledby="recommended">
         <h2 id="recommended">{capitalise(AUTO)} (recommended)</h2>
         <p>
