@@ -2,12 +2,12 @@
 export type Statement =
   | { readonly what: "nothing" | "space" | "line" | "recurring" }
   | {
-      readonly what: "value";
+      readonly what: "value" | "width";
       readonly path: string;
       readonly actual: string;
       readonly expected: string;
     }
-  | { readonly what: "missing" | "added"; readonly path: string }
+  | { readonly what: "missing" | "added" | "moved"; readonly path: string }
   | { readonly what: "inserted"; readonly bytes: string; readonly path: string }
   | { readonly what: "lost"; readonly path: string; readonly until: string }
   | { readonly what: "order"; readonly path: string; readonly isSame: boolean }
@@ -111,6 +111,11 @@ const FORMS: readonly Reader[] = [
     /^\d+ (elements|lines) (of .+ )?are there, but not expected; the first is (?<path>.+?)(: .*)?$/,
     ({ path = "" }) => ({ what: "added", path }),
   ],
+  [
+    /^(?<path>\S+) is (?<actual>\d+) bytes? wide, expected (?<expected>\d+)$/,
+    ({ path = "", actual = "", expected = "" }) => ({ what: "width", path, actual, expected }),
+  ],
+  [/^(?<path>\S+) has moved$/, ({ path = "" }) => ({ what: "moved", path })],
   [
     /^(?<path>.+?) is there, but not expected(: .*)?$/,
     ({ path = "" }) => ({ what: "added", path }),

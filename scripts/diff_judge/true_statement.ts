@@ -56,6 +56,12 @@ export function isStatementTrue(
       const isMore = countOf(has, statement.path) > countOf(lacks, statement.path);
       return isMore || first.actual?.kind === null;
     }
+    case "width":
+      return hasWidths(statement, answer, files);
+    case "moved":
+      return (
+        isWithin(place, statement.path) && isElsewhere(leafNamed(expected, statement.path), files)
+      );
     case "order":
       return (
         isWithin(place, statement.path) && isReordered(answer, statement.path, statement.isSame)
@@ -67,6 +73,30 @@ export function isStatementTrue(
     default:
       return true;
   }
+}
+
+/** Whether a number has the stated widths, and the same bytes apart from zeros and sign bits. */
+function hasWidths(
+  statement: { readonly path: string; readonly expected: string; readonly actual: string },
+  { expected, actual }: CorrectAnswer,
+  files: readonly [Uint8Array, Uint8Array],
+): boolean {
+  const leaf = leafNamed(expected, statement.path);
+  if (leaf === null || leaf.end - leaf.start !== Number(statement.expected)) return false;
+  const { start } = leafNamed(actual, statement.path) ?? leaf;
+  const [inExpected, inActual] = [
+    files[0].subarray(leaf.start, leaf.end),
+    files[1].subarray(start, start + Number(statement.actual)),
+  ].map((bytes) => String(bytes.filter((byte) => byte !== 0 && byte !== 0xff)));
+  return statement.actual !== statement.expected && (!isCompared(leaf) || inExpected === inActual);
+}
+
+/** Whether the actual file has an expected field at another offset. An ignored one may differ. */
+function isElsewhere(leaf: Leaf | null, files: readonly [Uint8Array, Uint8Array]): boolean {
+  if (leaf === null) return false;
+  const bytes = files[0].subarray(leaf.start, leaf.end);
+  const isAt = (offset: number) => bytes.every((byte, i) => files[1][offset + i] === byte);
+  return !isCompared(leaf) || files[1].some((_, offset) => offset !== leaf.start && isAt(offset));
 }
 
 function isQuoted(leaf: Leaf | null, text: string): boolean {

@@ -19,10 +19,12 @@ export function areMisread(expected: ParsedDump, actual: ParsedDump): boolean {
  * layout fits both dumps, since inserted bytes are then whole elements.
  */
 export function isShifted(
-  { leaf, offset }: Divergence,
+  { leaf, offset, expected }: Divergence,
   { cause, widths }: Pick<FilesExplanation, "cause" | "widths">,
   misalignment: Alignment | NoAlignment | null,
 ): boolean {
+  // A field that the expected file lacks has no place to move from.
+  if (expected.length === 0) return false;
   const isOther = (fields: readonly string[]) => !fields.includes(leaf?.kind ?? "");
   if (widths !== null) return widths.offset <= offset && isOther(widths.fields);
   if (cause?.kind === "width" || (cause?.kind === "nul" && !cause.isCounted))
