@@ -166,7 +166,7 @@ test("a program that dumps its initial state is told so, with no cause or rule",
   const { code, stdout } = await assay("exam", "--lab=zab", "--program", program);
   expect([code, ...["wrong", "rule", "cause"].map((label) => linesAt(label, stdout))]).toEqual([
     1,
-    [expect.stringContaining("each one dumps the initial state")],
+    [expect.stringContaining("each run dumps the initial state")],
     [],
     [],
   ]);
