@@ -8,6 +8,7 @@ import { tryScenario } from "../../src/labs/define.ts";
 import { computeDigests } from "../../src/labs/digests/digests.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import { confirmsGuess } from "../../src/report/confirm_guess.ts";
 import { withGuess } from "../../src/report/guessed_report.ts";
 import { renderText } from "../../src/report/text.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
@@ -66,7 +67,8 @@ async function checkLog(run: Scenario, of: "events" | "digests", text: string): 
   if (subject.lab !== run.lab.id) return [`recognised as ${subject.lab}`];
   if (subject.scenario === null) return [];
   const reported = await HANDLERS[of]({ subject, runLog, diagnoses: true });
-  const isShown = runStatusOfLog(recognised, reported, false) === "known";
+  const isConfirmed = confirmsGuess({ verdict: reported.verdict, causes: reported.answer.causes });
+  const isShown = runStatusOfLog(recognised, isConfirmed, false) === "known";
   return isShown && reported.verdict !== "match" ? [reported.verdict] : [];
 }
 

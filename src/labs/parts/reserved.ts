@@ -15,6 +15,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "from",
   "until",
   "stride",
+  "step",
   "mark",
   "changes",
   "events",

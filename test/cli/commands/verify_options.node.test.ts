@@ -115,9 +115,9 @@ async function verify(options: Options): Promise<string> {
 }
 
 test("every option and query parameter has a row", () => {
-  // help.node.test.ts checks that the help lists exactly the accepted options.
+  // help.node.test.ts checks that the help lists the accepted options, apart from the global one.
   const options = formatHelp("verify").match(/(?<=^ {2}--)[\w-]+/gm);
-  expect(new Set(Object.keys(ROWS))).toEqual(new Set(options));
+  expect(new Set(Object.keys(ROWS))).toEqual(new Set([...options, "color"]));
   expect(new Set(Object.keys(QUERY_ROWS))).toEqual(new Set(Object.keys(verifyEndpoint.query)));
 });
 
