@@ -94,13 +94,16 @@ describe.each(PROGRAM_KINDS)("a program with %s", (kind) => {
         asKind(kv, wrong, kind),
         route === "job" ? "auto" : "published",
       );
-      const [wrongLine, place] = ["wrong", kind === "everything" ? "rule" : "shows in"].map(
-        (label) => linesAt(label, stdout)[0],
-      );
+      const [placeLabel, words] = {
+        hash: ["shows in", "commit_to"],
+        dump: ["check", "a Put replaces the old value"],
+        everything: ["rule", "commit_to"],
+      }[kind];
+      const [wrongLine, place] = ["wrong", placeLabel].map((label) => linesAt(label, stdout)[0]);
       expect([code, wrongLine, place], stdout).toEqual([
         1,
         expect.stringMatching(/^After operation \d+, .*\.value /),
-        expect.stringContaining("commit_to"),
+        expect.stringContaining(words),
       ]);
       const event = kind === "everything" ? wrongLine : linesAt("events", stdout)[1];
       expect(event).toContain("Put ");
