@@ -59,7 +59,7 @@ async function startRoundProxy(oracle: string) {
   return { server, traffic, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-/** What a user does to get a verdict, starting at the URL `home`. */
+/** Opens the URL `home`, and takes a user's steps to get a verdict. */
 type Visit = (page: Page, home: string) => Promise<void>;
 
 /** Drops a dump of scenario A with the lab's first protocol bug that changes it. */

@@ -9,7 +9,7 @@ import { published } from "../support/scenarios.ts";
 import { paste } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 
-/** What a history entry must show, and the scenario that its next dump is checked against. */
+/** A history entry's expected result, and the scenario for checking its next dump. */
 interface Expected {
   readonly shown: string;
   readonly chosen: string | null;

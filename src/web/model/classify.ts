@@ -31,7 +31,7 @@ export function classify(roots: readonly DroppedRoot[], run: Subject | null, sit
   return { kind: "output", file: files[0]?.file ?? null, command: command?.text ?? null };
 }
 
-/** What a file's name and first bytes suggest that it is. */
+/** A file's likely kind, judging by its name and first bytes. */
 export type Appearance =
   | { readonly kind: "dump" }
   | { readonly kind: "hash"; readonly sha256: string }

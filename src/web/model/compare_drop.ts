@@ -10,7 +10,7 @@ import { filesOfRoots, type Root } from "./roots.ts";
 /** What the user chose files for: side A or B, or an option. Null for a drop on the page. */
 export type Slot = 0 | 1 | "layout" | "proto" | null;
 
-/** What a drop adds to Compare. It has either `files` or `folders`. */
+/** The inputs that a drop adds to Compare. It never has both `files` and `folders`. */
 export interface ComparedDrop {
   readonly files: readonly InputFile[];
   readonly folders: readonly [InputFolder, InputFolder] | null;

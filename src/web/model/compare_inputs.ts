@@ -24,7 +24,7 @@ interface Choices {
   readonly isPreset: boolean;
   /** The label of the pair that the user opened among several; null for the first that differs. */
   readonly open: string | null;
-  /** What is still being read, oldest first. There is no result until it has arrived. */
+  /** The inputs that are still being read, oldest first. Compare shows no result meanwhile. */
   readonly incoming: readonly Incoming[];
   /** Why the last files were refused. It hides the result, but the earlier files stay. */
   readonly refusal: string | null;

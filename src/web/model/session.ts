@@ -43,8 +43,8 @@ import {
 } from "./session/verify_inputs.ts";
 
 /**
- * All that the user has given the web UI. It has no results: {@link derive} finds those under keys
- * that spell out these inputs, so an outdated result can't be shown.
+ * The user's inputs to the web UI. Results are stored separately, under keys built from these
+ * inputs, so {@link derive} can't pick up a result for older inputs.
  */
 export interface Session {
   readonly site: Site;

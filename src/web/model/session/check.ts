@@ -52,7 +52,7 @@ export interface SubmissionCheck extends Interpreted {
   /** The run, the submission and its guess, as a link has them. */
   readonly page: PageState;
   readonly source: PasteSource | null;
-  /** What was recognised; `unknown` if nothing matches; null if the run was given. */
+  /** The recognised run; `unknown` if none matches; null if the run was specified. */
   readonly recognised: RecognisedSubject | "unknown" | null;
   readonly guess: GuessedScenario | null;
   /** The check of a dump or hash, with `guess` added to its report. */

@@ -10,7 +10,7 @@ import {
 } from "../compare_inputs.ts";
 import { recall, type Store } from "./store.ts";
 
-/** What a history entry has of Compare's inputs: their ids in the store. */
+/** A history entry refers to Compare's inputs by their ids in the store. */
 export interface SavedComparison {
   readonly sources: string;
   readonly choices: string;

@@ -20,9 +20,9 @@ export interface Entry {
   readonly state: EntryState | null;
 }
 
-/** What an entry needs besides its URL. Pasted text may be private, so it belongs here. */
+/** An entry's `history.state`. Pasted text may be private, so it goes here, not in the URL. */
 export interface EntryState {
-  /** Who chose the URL's run; null if Assay recognised it from the submission. */
+  /** How the URL's run was chosen; null if Assay recognised it from the submission. */
   readonly chooser?: Chooser | null;
   readonly file?: Pick<SubmittedFile, "id" | "name"> | null;
   /** Whether the user submitted the URL's hash itself, rather than a dump. */

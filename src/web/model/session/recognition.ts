@@ -7,7 +7,7 @@ import type { SubmittedFile } from "./verify_inputs.ts";
 export interface RecognisedRun {
   readonly subject: Subject;
   readonly guess: GuessedScenario | null;
-  /** What a built-in lab found out; `unknown` if none matches. */
+  /** The details of a match with a built-in lab; `unknown` if there is no such match. */
   readonly recognised: RecognisedSubject | "unknown";
 }
 

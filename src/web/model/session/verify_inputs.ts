@@ -18,7 +18,7 @@ export interface VerifyInputs {
 
 export const NO_INPUTS: VerifyInputs = { run: null, submission: null };
 
-/** Who chose a run: a control, typed flags, a link from elsewhere, or else Assay itself. */
+/** How a run was chosen. `user` means a form control, and `link` a link from outside the page. */
 export type Chooser = "user" | "flags" | "link" | "example" | "guess";
 
 export interface ChosenRun {
@@ -96,7 +96,7 @@ export type PasteSource = LogSource | { readonly kind: "listing" };
 /** Replaces Verify's inputs. A refused file is a `submitted` event without a submission. */
 export interface Submitted extends VerifyInputs {
   readonly type: "submitted";
-  /** What was refused or skipped. */
+  /** A message about files that were refused or skipped. */
   readonly notice?: string | null;
 }
 
@@ -106,7 +106,7 @@ export interface Chose {
   readonly run: ChosenRun;
 }
 
-/** What was on screen when the user dropped or pasted something. */
+/** The page's state at the time of a drop or paste. */
 export interface IntakeContext {
   /** The run that a new submission is checked against; null if it has to be recognised. */
   readonly chosen: ChosenRun | null;

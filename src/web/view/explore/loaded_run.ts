@@ -24,7 +24,7 @@ export interface LoadedRun extends RequestedRun {
   readonly timeline: Timeline;
   /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading failed. */
   readonly cuts: JobResult<"cuts"> | null;
-  /** Null if there is no bug, or if `bugError` says why it can't be simulated. */
+  /** Null if no bug is selected, or if simulating it failed with `bugError`. */
   readonly suspected: BugRun | null;
   readonly bugError: string | null;
 }
