@@ -4,6 +4,7 @@ import { firstActiveStep } from "../../model/moment.ts";
 import { engineJob } from "../../model/session/jobs.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
+import { Alert } from "../parts/alert.tsx";
 import { CopyLine, CopyLink } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { useJob } from "../parts/session.ts";
@@ -50,11 +51,7 @@ export function ExploreView({ labs, lab, state, subject: requestedSubject, chang
       />
       {run === null && isLoading && <p class="hint working">Simulating…</p>}
       {run?.timeline.steps === 0 && <p class="hint">The run has no {lab.step_name}s.</p>}
-      {!isStale && run?.bugError && (
-        <p class="error" role="alert">
-          {run.bugError}
-        </p>
-      )}
+      {!isStale && run?.bugError && <Alert text={run.bugError} />}
       {run !== null && run.timeline.steps > 0 && (
         <RunPanels
           key={run.bug}

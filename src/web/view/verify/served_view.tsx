@@ -65,9 +65,9 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
       <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
       <div class="result">
         {runLog !== null && (
-          <p class="error" role="alert">
-            For {lab.id}, the web UI checks only dumps and hashes. To check digests, run assay exam.
-          </p>
+          <Alert
+            text={`For ${lab.id}, the web UI checks only dumps and hashes. To check digests, run assay exam.`}
+          />
         )}
         {submitted !== null && !namesRun(subject) && (
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
