@@ -1,10 +1,18 @@
 import { LabFileError } from "./lab_files.ts";
 
-const MARKER = /^(?:<{7}|>{7})(?: |$)/m;
+/** A marker has seven characters, unless git's `conflict-marker-size` attribute asks for more. */
+const MARKER = /^(?:<{7,}|>{7,})(?= |$)/m;
 
-/** A conflict in git's `merge` style, or in its `diff3` style, which adds the common ancestor. */
-const CONFLICT =
-  /^<{7}(?: .*)?\n(?<ours>[\s\S]*?)^(?:\|{7}(?: .*)?\n[\s\S]*?^)?={7}\n(?<theirs>[\s\S]*?)^>{7}(?: .*)?$/gm;
+/**
+ * Matches a conflict in git's `merge` style, or in its `diff3` style, which adds the common ancestor.
+ * The markers must have exactly this size, because a conflict within the ancestor has longer ones.
+ */
+function conflictPattern(size: number): RegExp {
+  return new RegExp(
+    String.raw`^<{${size}}(?: .*)?\n(?<ours>[\s\S]*?)^(?:\|{${size}}(?: .*)?\n[\s\S]*?^)?={${size}}\n(?<theirs>[\s\S]*?)^>{${size}}(?: .*)?$`,
+    "gm",
+  );
+}
 
 export const UNRESOLVED = "unresolved git merge conflict";
 
@@ -24,5 +32,6 @@ export function requireNoConflict(file: string, text: string): void {
 
 /** Resolves every conflict in favour of one side. Incomplete conflicts keep their markers. */
 export function takeSide(text: string, side: "ours" | "theirs"): string {
-  return text.replace(CONFLICT, `$<${side}>`);
+  const [marker] = MARKER.exec(text) ?? [];
+  return marker === undefined ? text : text.replace(conflictPattern(marker.length), `$<${side}>`);
 }

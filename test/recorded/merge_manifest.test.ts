@@ -17,10 +17,19 @@ test.each([
   ["an empty side", conflict("", entry("b")), "b", []],
   ["respelled flags", conflict(entry("a"), entry("a", "0", "-n '1'")), "a", []],
   ["different hashes", conflict(entry("a"), `${entry("a", "1")}, ${entry("b")}`), "a b", ["a"]],
-])("a conflict with %s is merged", (_, cases, names, disputed) => {
-  const merged = mergeManifest(manifest(cases));
-  expect([[...merged.cases.keys()].sort().join(" "), merged.disputed]).toEqual([names, disputed]);
-});
+])(
+  "a conflict with %s is merged, whatever the size of its markers",
+  (_, cases, names, disputed) => {
+    const withLongerMarkers = cases.replace(/^[<|=>]/gm, (sign) => sign.repeat(26));
+    for (const text of [cases, withLongerMarkers]) {
+      const merged = mergeManifest(manifest(text));
+      expect([[...merged.cases.keys()].sort().join(" "), merged.disputed]).toEqual([
+        names,
+        disputed,
+      ]);
+    }
+  },
+);
 
 test("a table is inferred if either side says so", () => {
   const line = '"table": "inferred",';

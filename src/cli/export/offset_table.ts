@@ -131,7 +131,7 @@ export async function renewOffsetTable(folder: string, golden: GoldenFolder): Pr
  * {@link HEADING}, or only an error, even if it is truncated or has conflict markers.
  */
 export function isForeignTable(text: string): boolean {
-  return !/assay export --test|^(# .*\s*)?$|^<{7} /.test(text);
+  return !/assay export --test|^(# .*\s*)?$|^<{7,} /.test(text);
 }
 
 export async function hasDigests({ files, cases }: RecordedLab): Promise<boolean> {
