@@ -27,6 +27,22 @@ export function searchedPatterns({ input, expected, rejected }: CasePatterns) {
   return [...input, ...expected, ...rejected];
 }
 
+/** Whether a lab would use a new file at this path, or report that it lacks an input. */
+export function wouldPickUp(patterns: CasePatterns, path: string): boolean {
+  // With a list, the lab uses no file until the user adds it there.
+  if (patterns.list !== null || !canBeCaseFile(patterns, path)) return false;
+  const names = [path, ...pairInputs([path], patterns).map(({ name }) => name)];
+  const isSkipped = names.some((name) => matchesAny(patterns.skip, name));
+  return !isSkipped && matchesAny(searchedPatterns(patterns), path);
+}
+
+function canBeCaseFile({ expected, list }: CasePatterns, path: string): boolean {
+  return (
+    ![CONFIG_FILE, OFFSET_TABLE, list].includes(path) &&
+    (expected.length > 0 || !path.startsWith("golden/"))
+  );
+}
+
 /**
  * Selects a lab's input files. Throws a LabFileError if a pattern matches nothing, a file is
  * missing, or no case is left.
@@ -37,14 +53,13 @@ export async function chooseInputs(
   patterns: CasePatterns,
   manifest: Manifest | null,
 ): Promise<ChosenInputs> {
-  const { expected, rejected, skip, list } = patterns;
-  const isSuiteFile = (path: string) =>
-    ![CONFIG_FILE, OFFSET_TABLE, list].includes(path) &&
-    (expected.length > 0 || !path.startsWith("golden/"));
+  const { rejected, skip, list } = patterns;
+  const isSuiteFile = (path: string) => canBeCaseFile(patterns, path);
   const matches = listing.paths.filter(isSuiteFile).toSorted();
   checkPatterns(matches, patterns);
   const existing = new Set(matches);
-  const listed = list === null ? null : await readList(files, list, existing, patterns);
+  const { listed, absent } =
+    list === null ? { listed: null, absent: [] } : await readList(files, list, existing, patterns);
   // A recorded case is named after its whole path if names would clash without their extensions.
   const isListedOrRecorded = ({ name, input }: PairedInput) =>
     Boolean(listed?.has(input) || manifest?.cases.has(name) || manifest?.cases.has(input));
@@ -77,6 +92,8 @@ export async function chooseInputs(
       (link) => !matchesAny(skip, `${link}/*/*`),
     ),
   }).map((issue) => `${issue}; ${remedy}`);
+  for (const issue of warningsOn(absent, `an entry in ${list} that names no file`))
+    missingInputs.push(`${issue}; give the input's path with its extension, or remove the line`);
   const warnings = describe({
     "not a case, but nearly matches a pattern": listing.nearMisses.filter(isSuiteFile),
     "listed, but matches no pattern": [...(listed ?? [])].filter((path) => !existing.has(path)),
@@ -100,30 +117,50 @@ function checkPatterns(
   }
 }
 
-/** Reads one path per line, relative to the list's folder or else to the lab's. */
+/**
+ * Reads one path per line, relative to the list's folder or else to the lab's. `absent` has the
+ * entries that match no pattern and name no file.
+ */
 async function readList(
   files: LabFiles,
   list: string,
   existing: ReadonlySet<string>,
   patterns: CasePatterns,
-): Promise<Set<string>> {
+): Promise<{ listed: ReadonlySet<string>; absent: readonly string[] }> {
   const bytes = await files.read(list);
   if (bytes === null) throw new LabFileError(`${list}: no such file (named in ${CONFIG_FILE})`);
   checkFileSize(list, bytes.length, LIMITS.case_list_bytes);
   const folder = list.slice(0, list.lastIndexOf("/") + 1);
   const searched = searchedPatterns(patterns);
   const listed = new Set<string>();
+  const absent: string[] = [];
   for (const [i, line] of new InputText(bytes).text.split("\n").entries()) {
     const path = line.trim().replace(/^\.\//, "");
     if (path === "" || path.startsWith("#")) continue;
-    const meanings = [folder + path, path].filter((candidate) => matchesAny(searched, candidate));
+    const candidates = [folder + path, path];
+    const meanings = candidates.filter((candidate) => matchesAny(searched, candidate));
     const meant = meanings.find((candidate) => existing.has(candidate)) ?? meanings[0];
     if (meant !== undefined && !existing.has(meant) && !matchesAny(patterns.skip, meant)) {
       throw new LabFileError(`${list}:${i + 1}: ${meant}: no such file`);
     }
-    listed.add(meant ?? folder + path);
+    const entry = meant ?? (await findOtherFile(files, candidates, patterns));
+    if (entry === null) absent.push(path);
+    else listed.add(entry);
   }
-  return listed;
+  return { listed, absent };
+}
+
+/** Returns the first path that is skipped or names a file. Shared lists have such entries. */
+async function findOtherFile(
+  files: LabFiles,
+  paths: readonly string[],
+  { skip }: CasePatterns,
+): Promise<string | null> {
+  for (const path of paths) {
+    // Reading a folder or a broken link throws.
+    if (matchesAny(skip, path) || (await files.read(path).catch(() => null)) !== null) return path;
+  }
+  return null;
 }
 
 const SHOWN_PATHS = 3;

@@ -46,6 +46,13 @@ export function findLabFolder(words: readonly string[]): string | null {
     : labFolderOf(lab);
 }
 
+/** Every value of `--lab` that is a folder. Unlike {@link findLabFolder}, it never throws or warns. */
+export function findLabFolders(words: readonly string[]): string[] {
+  return optionValues(words, "lab").filter(
+    (lab) => !REGISTRY.some(({ id }) => id === lab) && isFolder(lab),
+  );
+}
+
 const LABS_PATH = "/v1/labs/";
 
 /** Whether `--lab` is the URL of a served lab: `https://assay.example.org/v1/labs/orchard`. */

@@ -1,6 +1,7 @@
-import { accessSync, constants, statSync } from "node:fs";
-import { dirname, normalize } from "node:path";
+import { accessSync, constants, realpathSync, statSync } from "node:fs";
+import { dirname, join, normalize, relative, sep } from "node:path";
 import { isAbsent } from "../files.ts";
+import { findLabFolders } from "../lab_folder/lab_option.ts";
 import type { CommandLine } from "../options.ts";
 import { UsageError } from "../usage.ts";
 import { fileIdentity } from "./file_identity.ts";
@@ -9,8 +10,8 @@ import { findStream } from "./streams.ts";
 /** Checks the files of `--output` before anything runs. Nothing here changes the disk. */
 
 /**
- * Throws a UsageError if an output is also an input, or can't be written. `files` are the
- * positional inputs.
+ * Throws a UsageError if an output is also an input, would become one, or can't be written. `files`
+ * are the positional inputs.
  */
 export async function checkOutputFiles(
   args: readonly string[],
@@ -26,7 +27,25 @@ export async function checkOutputFiles(
       if (role !== undefined) throw inputConflict(output, role);
     }
   }
-  for (const output of outputs) checkWritable(output);
+  for (const output of outputs) {
+    checkWritable(output);
+    for (const folder of findLabFolders(args)) await checkOutsideCases(output, folder);
+  }
+}
+
+async function checkOutsideCases(output: string, labFolder: string): Promise<void> {
+  const parent = findExistingFolder(output);
+  const realOutput = join(realpathSync(parent), relative(parent, output));
+  // Try both spellings, because a link may lead into the lab, or be one of its folders.
+  const paths = [relative(labFolder, output), relative(realpathSync(labFolder), realOutput)]
+    .map((path) => path.replaceAll(sep, "/"))
+    .filter((path) => !path.startsWith("../"));
+  if (paths.length === 0) return;
+  const { picksUpAny } = await import("./lab_inputs.ts");
+  if (!(await picksUpAny(labFolder, paths))) return;
+  throw new UsageError(
+    `--output ${output} matches a pattern in the lab's lab.yaml, so later exams would read it as part of a case; choose another file, or add it to skip`,
+  );
 }
 
 /** Throws if an output would overwrite an input that was found later, such as a layout's import. */

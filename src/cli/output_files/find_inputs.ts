@@ -1,8 +1,7 @@
 import { COMPARE_OPTIONS } from "../../engine/files/compare_options.ts";
 import { suiteById } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { isFolder } from "../files.ts";
-import { endOfOptions, optionValues } from "../lab_folder/lab_option.ts";
+import { endOfOptions, findLabFolders, optionValues } from "../lab_folder/lab_option.ts";
 import { fileIdentity } from "./file_identity.ts";
 import { findPathsIn, findProgramPaths } from "./program_files.ts";
 import { isOldReport } from "./recognise_report.ts";
@@ -36,7 +35,7 @@ export async function findInputs(
   }
   const programFlags = args.slice(endOfOptions(args) + 1);
   add("named in the flags after --", withoutNames(programFlags.flatMap(findPathsIn)));
-  for (const folder of optionValues(args, "lab").filter(isLabFolder)) {
+  for (const folder of findLabFolders(args)) {
     const { findLabInputs } = await import("./lab_inputs.ts");
     const lab = await findLabInputs(folder);
     const matches = lab.matches.filter((path) => !isOldReport(path));
@@ -51,10 +50,6 @@ export async function findInputs(
  */
 export function withoutNames(words: readonly string[]): string[] {
   return [...new Set(words)].filter((word) => !(/^[\w-]+$/.test(word) && isOldReport(word)));
-}
-
-function isLabFolder(lab: string): boolean {
-  return !REGISTRY.some(({ id }) => id === lab) && isFolder(lab);
 }
 
 /** The values of `--suite`, except the lab's own suites, which win over files of the same name. */

@@ -1,7 +1,15 @@
 import { join } from "node:path";
 import { folderFiles } from "../../build/folder_files.ts";
 import { walkFolder } from "../../build/walk_folder.ts";
-import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles } from "../../recorded/lab_files.ts";
+import { wouldPickUp } from "../../recorded/choose_inputs.ts";
+import { readConfig } from "../../recorded/lab_config.ts";
+import {
+  CONFIG_FILE,
+  LAYOUT_FILE,
+  LabFileError,
+  type LabFiles,
+  readLabText,
+} from "../../recorded/lab_files.ts";
 import { mergeManifest } from "../../recorded/merge_manifest.ts";
 import { CASES_FILE, type CasesOverride, openRecordedLab } from "../../recorded/recorded_lab.ts";
 import { isFolder } from "../files.ts";
@@ -49,6 +57,18 @@ export async function findLabInputs(folder: string): Promise<LabInputs> {
     if (!(error instanceof LabFileError)) throw error;
     // The command will report the broken lab. Meanwhile, protect every match as a possible input.
     return { files: [...paths, ...matches].map(locate), matches: [], flags: [] };
+  }
+}
+
+/** Whether the lab's patterns would pick up a new file at one of these paths in its folder. */
+export async function picksUpAny(folder: string, paths: readonly string[]): Promise<boolean> {
+  try {
+    const { patterns } = readConfig(await readLabText(folderFiles(folder), CONFIG_FILE));
+    return patterns !== null && paths.some((path) => wouldPickUp(patterns, path));
+  } catch (error) {
+    // The command will report the broken lab.
+    if (error instanceof LabFileError) return false;
+    throw error;
   }
 }
 

@@ -1,7 +1,8 @@
-import { cpSync, linkSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { cpSync, existsSync, linkSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { splitWords } from "../../../src/base/text/split_words.ts";
+import { writeLab } from "../lab_folder/input_lab.ts";
 import {
   BIN_COMMAND,
   COMPILE_CACHE_ENV,
@@ -185,6 +186,30 @@ test.each([
   expect(await assay(cwd, command)).toMatchObject({ code: 0 });
   expect(await assay(cwd, command)).toMatchObject({ code: 0 });
 });
+
+test.each([
+  ["", "json/report.json", 2],
+  ["", "json/new/report.conf", 2],
+  ["", "link/report.json", 2],
+  ["", "report.json", 0],
+  ["", "json/report.xml", 0],
+  ["", "json/.reports/report.json", 0],
+  ["skip: report.json", "json/report.json", 0],
+  ["list: v1", "json/report.json", 0],
+])(
+  "with %j in lab.yaml, --output %s exits with %i, and later exams pass",
+  async (more, output, code) => {
+    const config = `input: "**/*.conf"\nexpected: "**/*.json"\n${more}`;
+    const cwd = dirname(writeLab(config, { "a.conf": "a", "a.json": "a", v1: "a.conf" }, "json"));
+    symlinkSync("json", join(cwd, "link"));
+    const exam = "exam --lab json --program 'touch ran; cat'";
+    const stderr = code === 0 ? "" : expect.stringContaining("matches a pattern");
+    expect(await assay(cwd, `${exam} --output ${output}`)).toMatchObject({ code, stderr });
+    expect(existsSync(join(cwd, "ran"))).toBe(code === 0);
+    expect(await assay(cwd, `${exam} --output ${output}`)).toMatchObject({ code });
+    expect(await assay(cwd, exam)).toMatchObject({ code: 0 });
+  },
+);
 
 test("a dump on standard input is an input too", async () => {
   const cwd = newProject();
