@@ -90,7 +90,7 @@ async function recordIn(
   };
   const requested = new Set(selectCasesByPattern(all, { scenario: commandLine.text("scenario") }));
   // Record the disputed cases even with --scenario, or one side's entry would stay unchecked.
-  const disputed = new Set(lab.manifest?.disputed);
+  const disputed = new Set(golden.lab.manifest?.disputed);
   const selected = all.filter(
     (testCase) => requested.has(testCase) || disputed.has(testCase.recordedCase.name),
   );

@@ -22,6 +22,7 @@ import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
 import { type Recorder, type Recording, refusalOf } from "./recording.ts";
+import type { Rename } from "./renamed_cases.ts";
 import { updateCommand } from "./update_command.ts";
 
 export interface RecordedCases {
@@ -73,6 +74,7 @@ async function runAndStore(
   const notes = [
     ...(summarizeTally(decided.tally).notes ?? []),
     ...notesOnMissingFlags(outputs, decided),
+    ...notesOnRenames(golden.renames),
     ...notesOnRemovals(changes),
     ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),
     ...notesOnPublishedHashes(lab, cases, recordings),
@@ -179,6 +181,12 @@ function notesOnMissingFlags(
   return [isNamed && `the program doesn't support ${lacks.join(" or ")}`, remark].flatMap(
     (note) => note || [],
   );
+}
+
+function notesOnRenames([first, ...others]: readonly Rename[]): string[] {
+  if (first === undefined) return [];
+  const more = others.length > 0 ? ` (and ${plural(others.length, "more renamed case")})` : "";
+  return [`${first.name} is treated as a new name for ${first.formerName}${more}`];
 }
 
 const LOSSES = [
