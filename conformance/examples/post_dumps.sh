@@ -473,12 +473,15 @@ stop_start() {
 
 # Runs in the background: shows progress, and kills a run that takes too long or writes too much.
 watch_starts() {
-  local pid began name label shown=$SECONDS
+  local pid name label timed='' seconds last shown=$SECONDS
   while kill -0 $$ 2>/dev/null; do
     sleep 0.05 2>/dev/null || sleep 1
-    read -r pid began name label <"$work/running"
+    read -r pid name label <"$work/running"
     [ -n "$pid" ] || continue
-    if ((SECONDS - began > max_seconds)); then
+    [ "$pid" = "$timed" ] || timed=$pid seconds=0 last=$SECONDS
+    # Count at most one second per round, so that a pause of the whole machine hardly counts.
+    ((SECONDS == last)) || seconds=$((seconds + 1)) last=$SECONDS
+    if ((seconds > max_seconds)); then
       stop_start "$pid" $TIMED_OUT \
         "timed out after $max_seconds s (raise TIMEOUT to allow longer) in $label"
     elif is_too_large "$work/outputs/$name" "$max_mib" ||
@@ -486,8 +489,8 @@ watch_starts() {
       stop_start "$pid" $TOO_LARGE "more than $max_mib MiB of output in $label"
     elif ((SECONDS - shown >= 10)); then
       shown=$SECONDS
-      if ((SECONDS - began >= 5)); then
-        say "$((SECONDS - began)) s into $label"
+      if ((seconds >= 5)); then
+        say "$seconds s into $label"
       else
         say "${label%%:*}"
       fi
@@ -517,6 +520,79 @@ set_running() {
   printf '%s\n' "$1" 1<>"$work/running"
 }
 
+# may_hold PID FILE...: whether a process has one of the files open, other than as stdin, or hides
+# its descriptors.
+may_hold() {
+  local descriptor file
+  [ -r "/proc/$1/fd" ] || return 0
+  for descriptor in "/proc/$1"/fd/[1-9]*; do
+    for file in "${@:2}"; do
+      [[ ! $descriptor -ef $file ]] || return 0
+    done
+  done
+  return 1
+}
+
+# read_stat FILE: sets `fields` to a process's or thread's state, parent, group and so on.
+read_stat() {
+  local line
+  read -r line <"$1" && read -r -a fields <<<"${line##*) }"
+}
+
+# sample_writers GROUP FILE...: finds the `members` that hold one of the files, and those that they
+# may be waiting for: their children, and whatever writes to their stdin. Sets `writers`, `is_busy`,
+# and their CPU time in `centiseconds`.
+sample_writers() {
+  local pid thread fields known=none channels=("${@:2}")
+  writers='' centiseconds=0
+  if [ ! -e /proc/self/stat ]; then
+    writers=$(lsof -t -a -g "$1" -- "${@:2}")
+    ! ps -o stat= -p "${writers//$'\n'/,}" | grep -q '^ *[RTUD]' || is_busy=yes
+    return
+  fi
+  while [ "$writers" != "$known" ]; do
+    known=$writers
+    for pid in ${members//[!0-9]/ }; do
+      read_stat "/proc/$pid/stat" || continue
+      [[ $writers != *" $pid "* && ${fields[0]} != Z ]] || continue
+      [[ $writers == *" ${fields[1]} "* ]] || may_hold "$pid" "${channels[@]}" || continue
+      writers+=" $pid "
+      [ ! -p "/proc/$pid/fd/0" ] || channels+=("/proc/$pid/fd/0")
+      centiseconds=$((centiseconds + fields[11] + fields[12] + fields[13] + fields[14]))
+      # The main thread of a Go or JVM process sleeps while the others work.
+      for thread in "/proc/$pid"/task/*/stat; do
+        ! read_stat "$thread" || [[ ${fields[0]} == [SIZX] ]] || is_busy=yes
+      done
+    done
+  done
+}
+
+# await_writers GROUP OUTPUT CODE: lets the children of a program that has exited finish its output,
+# as tee must. Doesn't wait for a daemon: half a second without any work or output ends the wait.
+await_writers() (
+  set +f
+  is_busy=yes sizes='' used=0
+  until [ -e "$work/stopped.$1" ]; do
+    # Listing all processes is slow, so do it only twice a second.
+    members=$(grep -l -E "[)] . [0-9]+ $1 " /proc/[0-9]*/stat)
+    kill -0 -- "-$1" || return
+    sample_writers "$1" "$2" "$work/stderr"
+    before=$sizes sizes=${writers:+$(wc -c "$2" "$work/stderr")}
+    [[ -n $is_busy || $sizes != "$before" ]] || ((centiseconds - used >= 5)) || return
+    is_busy='' used=$centiseconds
+    # If a program exits without the output that it needs, a sleeping child may still provide it.
+    [[ -z $writers || $3 != 0 || -s $2 || $input != /dev/null || -e $work/dump.bin ]] || is_busy=yes
+    for ((round = 0; round < 10 && ${#writers} > 0; round++)); do
+      sleep 0.05 || sleep 1
+      sample_writers "$1" "$2" "$work/stderr"
+    done
+    [ -n "$writers" ] || sizes=
+  done
+  [ "$(<"$work/stopped.$1")" != $TIMED_OUT ] || printf '\npost_dumps.sh: %s\n' \
+    "the program exited, but a child holds its output open; redirect its stdout and stderr" \
+    >>"$work/stderr"
+)
+
 # start_program NAME PERTURBATION ARGUMENT...: returns the program's exit code.
 start_program() {
   local pid code label="run $((++started)) of $planned: $program ${*:3}"
@@ -529,9 +605,12 @@ start_program() {
   } &
   pid=$!
   set +m
-  set_running "$pid $SECONDS $1 ${label:0:300}"
+  set_running "$pid $1 ${label:0:300}"
   wait "$pid"
   code=$?
+  if kill -0 -- "-$pid" && [ ! -e "$work/stopped.$pid" ]; then
+    await_writers "$pid" "$work/outputs/$1" "$code"
+  fi
   set_running ''
   kill -KILL -- "-$pid"
   if [ -e "$work/stopped.$pid" ]; then
@@ -864,7 +943,7 @@ write_report() {
 
 remove_work() {
   local pid label
-  read -r pid _ _ label <"$work/running"
+  read -r pid _ label <"$work/running"
   [ -z "$pid" ] || say "interrupted during $label"
   # shellcheck disable=SC2046,SC2086 # Each is a list of numbers.
   set -- $pid $awaited $(list_strays)

@@ -14,6 +14,7 @@ import {
 } from "./launcher_process.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { defineProcessGroups, processGroups } from "./process_groups.ts";
+import { TimeLimit } from "./time_limit.ts";
 import { IS_WINDOWS } from "./windows_command.ts";
 import { killWindowsTree } from "./windows_process.ts";
 
@@ -41,7 +42,6 @@ const MINIMAL_NODE_FLAGS = [
 
 /** How long to wait for a step that takes no time unless it has failed silently. */
 const STALL_MILLISECONDS = 5_000;
-const TICK_MILLISECONDS = 50;
 
 /** The launcher has died. */
 export class LauncherError extends Error {
@@ -69,23 +69,15 @@ function systemError(message: string, code?: string): Error {
   return Object.assign(new Error(message), { code });
 }
 
-/**
- * Awaits `step`, or else throws the result of `stalled`. Counts ticks instead of reading the time,
- * so that being too busy to notice the step's end doesn't count as a stall.
- */
+/** Awaits `step`, or else throws the result of `stalled`. */
 function unlessStalled<T>(
   step: Promise<T>,
   milliseconds: number,
   stalled: () => Error,
 ): Promise<T> {
   return new Promise((resolve, reject) => {
-    let ticks = Math.ceil(milliseconds / TICK_MILLISECONDS);
-    const timer = setInterval(() => {
-      if (--ticks > 0) return;
-      clearInterval(timer);
-      reject(stalled());
-    }, TICK_MILLISECONDS);
-    step.then(resolve, reject).finally(() => clearInterval(timer));
+    const timeLimit = new TimeLimit(milliseconds, () => reject(stalled()));
+    step.then(resolve, reject).finally(() => timeLimit.cancel());
   });
 }
 
@@ -118,6 +110,8 @@ export class StartedProgram {
   readonly group: number;
   readonly stdout: Socket;
   readonly stderr: Socket;
+  /** The paths of both streams, if they are named pipes. */
+  readonly pipes: readonly string[] | null;
   /** `ended` resolves when the process exits, `closed` when its output has been read as well. */
   readonly ended: Promise<ProcessEnd>;
   readonly closed: Promise<ProcessEnd>;
@@ -127,10 +121,12 @@ export class StartedProgram {
   constructor(
     group: number,
     streams: readonly [Socket, Socket],
+    pipes: readonly (string | null)[],
     ended: Deferred<ProcessEnd>,
     controls: ProgramControls,
   ) {
     this.group = group;
+    this.pipes = pipes.every((path) => path !== null) ? pipes : null;
     this.controls = controls;
     [this.stdout, this.stderr] = streams;
     this.giveUp = () => ended.resolve({ code: null, signal: "SIGKILL" });
@@ -143,6 +139,11 @@ export class StartedProgram {
       (stream) => stream.closed || new Promise((resolve) => stream.once("close", resolve)),
     );
     this.closed = Promise.all([this.ended, ...closed]).then(([ending]) => ending);
+  }
+
+  /** Whether both streams have ended. */
+  get isClosed(): boolean {
+    return this.stdout.destroyed && this.stderr.destroyed;
   }
 
   /** Kills the program and its background processes. */
@@ -249,7 +250,7 @@ class Launcher {
         // Node silently drops a connection if it has no descriptor for it.
         return systemError("a connection was lost", "EMFILE");
       });
-      const program = new StartedProgram(group, streams, pending.ending, { kill, forget });
+      const program = new StartedProgram(group, streams, pipes, pending.ending, { kill, forget });
       this.programs.set(id, program);
       if (id <= this.lastCancelledId) abortPrograms([program]);
       return program;

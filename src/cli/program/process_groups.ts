@@ -1,11 +1,15 @@
 import * as childProcess from "node:child_process";
 import * as fs from "node:fs";
 
-interface ListedProcess {
+export interface ListedProcess {
   readonly pid: number;
   readonly parent: number;
   readonly group: number;
   readonly isSessionLeader: boolean;
+  /** Starts with a letter such as R for runnable, or S for asleep. */
+  readonly state: string;
+  /** The CPU time of the process and of the children it has waited for. 0 without /proc. */
+  readonly centiseconds: number;
 }
 
 /**
@@ -16,11 +20,12 @@ export function defineProcessGroups(
   { readdirSync, readFileSync }: typeof fs,
   { spawnSync }: typeof childProcess,
 ) {
-  function signalGroup(group: number, signal: NodeJS.Signals): void {
+  /** Returns false if the group has ended. The signal 0 checks only that. */
+  function signalGroup(group: number, signal: NodeJS.Signals | 0): boolean {
     try {
-      process.kill(-group, signal);
-    } catch {
-      // The group has already ended.
+      return process.kill(-group, signal);
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === "EPERM";
     }
   }
 
@@ -61,8 +66,13 @@ export function defineProcessGroups(
    * neither, the list is empty.
    */
   function listProcesses(procFolder = "/proc"): ListedProcess[] {
-    const processes = listPids(procFolder).flatMap((pid) => readProcess(procFolder, pid) ?? []);
+    const processes = readProcesses(procFolder);
     return processes.length > 0 ? processes : listWithPs();
+  }
+
+  /** Reads the processes in /proc, or the threads in /proc/PID/task. */
+  function readProcesses(procFolder: string): ListedProcess[] {
+    return listPids(procFolder).flatMap((pid) => readProcess(procFolder, pid) ?? []);
   }
 
   function listPids(procFolder: string): string[] {
@@ -82,12 +92,15 @@ export function defineProcessGroups(
       return null;
     }
     // The fields follow the program's name, which may itself contain spaces and parentheses.
-    const [_state, parent, group, session] = stat.slice(stat.lastIndexOf(") ") + 2).split(" ");
+    const fields = stat.slice(stat.lastIndexOf(") ") + 2).split(" ");
+    const [state = "", parent, group, session] = fields;
     return {
       pid: Number(pid),
       parent: Number(parent),
       group: Number(group),
       isSessionLeader: session === pid,
+      state,
+      centiseconds: fields.slice(11, 15).reduce((sum, time) => sum + Number(time), 0),
     };
   }
 
@@ -100,10 +113,12 @@ export function defineProcessGroups(
       parent: Number(parent),
       group: Number(group),
       isSessionLeader: state.includes("s"),
+      state,
+      centiseconds: 0,
     }));
   }
 
-  return { signalGroup, killWithDescendants, findDescendantGroups, listProcesses };
+  return { signalGroup, killWithDescendants, findDescendantGroups, listProcesses, readProcesses };
 }
 
 export const processGroups = defineProcessGroups(fs, childProcess);

@@ -10,6 +10,7 @@ import { describeEntryError, readRegularFile } from "../files.ts";
 import { readFolderDump } from "../folder_dump.ts";
 import { isOutOfDescriptors } from "../usage.ts";
 import { areProgramsStopped } from "./launcher.ts";
+import { TimeLimit } from "./time_limit.ts";
 
 /** The work of listing or reading one entry of a folder. */
 const ENTRY_UNITS = 100;
@@ -24,14 +25,14 @@ export async function readWrittenDump(
 ): Promise<Buffer | RunFailure> {
   const work = readFileOrFolder(path);
   const counter = new YieldCounter();
-  const deadline = performance.now() + timeoutMilliseconds;
+  const timeLimit = new TimeLimit(timeoutMilliseconds);
   try {
     for (;;) {
       const { done, value } = work.next();
       if (done) return value ?? badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
       if (!counter.shouldYieldAfter(ENTRY_UNITS)) continue;
       await setImmediate();
-      if (performance.now() < deadline && !areProgramsStopped()) continue;
+      if (!timeLimit.hasPassed && !areProgramsStopped()) continue;
       const message = `the folder at ${DUMP_PLACEHOLDER} wasn't read within ${timeoutMilliseconds / 1000} s; use --timeout to raise the limit`;
       return { kind: "timed-out", message, stderr: "" };
     }
@@ -39,6 +40,8 @@ export async function readWrittenDump(
     if (!(error instanceof EntryError)) throw error;
     if (isOutOfDescriptors(error.cause)) throw error.cause;
     return badOutput(describeEntryError(DUMP_PLACEHOLDER, error));
+  } finally {
+    timeLimit.cancel();
   }
 }
 

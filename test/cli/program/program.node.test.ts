@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { programEnvironment, runProgram } from "../../../src/cli/program/program.ts";
@@ -27,11 +28,11 @@ function timed(program: string, timeoutMilliseconds = PATIENCE) {
   return { program, timeoutMilliseconds, without: [] };
 }
 
-const HOUR = 3_600_000;
+const MINUTE = 60_000;
 
 /** Fakes the timers, so that a program times out only when the test advances them. */
 function stopClock(): void {
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
 }
 
@@ -39,10 +40,10 @@ function stopClock(): void {
 async function timeOut(body: string) {
   stopClock();
   const folder = temporaryFolder();
-  const running = runProgram(timed(script(folder, "p.sh", body), HOUR), `${folder}/pid`);
+  const running = runProgram(timed(script(folder, "p.sh", body), MINUTE), `${folder}/pid`);
   const pid = await waitForPid(`${folder}/pid`);
   await eventually(() => expect(vi.getTimerCount()).toBeGreaterThan(0));
-  await vi.advanceTimersByTimeAsync(2 * HOUR);
+  await vi.advanceTimersByTimeAsync(2 * MINUTE);
   return { result: await running, pid };
 }
 
@@ -212,8 +213,8 @@ describe("a program whose output is read while it runs", () => {
   test("may print any amount, and isn't timed while it waits for the reader", async () => {
     let bytes = 0;
     stopClock();
-    const taken = runProgram(timed("yes | head -c 3000000 #", HOUR), "", async (chunk) => {
-      if (bytes === 0) vi.advanceTimersByTime(2 * HOUR);
+    const taken = runProgram(timed("yes | head -c 3000000 #", MINUTE), "", async (chunk) => {
+      if (bytes === 0) vi.advanceTimersByTime(2 * MINUTE);
       bytes += chunk.length;
     });
     expect(await taken).toMatchObject({ kind: "output", size: 3_000_000 });
@@ -222,9 +223,18 @@ describe("a program whose output is read while it runs", () => {
 
   test("times out if it prints without end, although it is always waiting for the reader", async () => {
     stopClock();
-    const read = async () => void vi.advanceTimersByTime(HOUR);
-    const result = await runProgram(timed("yes #", HOUR), "", read);
+    const read = async () => void vi.advanceTimersByTime(MINUTE);
+    const result = await runProgram(timed("yes #", MINUTE), "", read);
     expect(result).toMatchObject({ trouble: { kind: "timed-out" } });
+  });
+
+  test("loses nothing if it has exited while the reader takes over half a second", async () => {
+    let bytes = 0;
+    await runProgram(timed("printf a; sleep 0.1; printf b #"), "", async (chunk) => {
+      if (bytes === 0) await setTimeout(1500);
+      bytes += chunk.length;
+    });
+    expect(bytes).toBe(2);
   });
 
   test("is ended if the reader throws", async () => {
@@ -241,6 +251,12 @@ describe("a program whose output is read while it runs", () => {
 test("a program whose children keep its output open may also fail", async () => {
   const result = await runProgram(timed("sleep 60 & exit 3; :"), "");
   expect(result).toMatchObject({ trouble: { kind: "crashed" } });
+});
+
+test("a daemon doesn't hold up a program that writes its dump to a file", async () => {
+  const paths = { "{dump}": join(temporaryFolder(), "dump") };
+  const result = await runProgram({ ...timed("sleep 60 & printf x > {dump}"), paths }, "");
+  expect(result.kind).toBe("output");
 });
 
 test("a program ends when assay is killed", async () => {
@@ -289,7 +305,6 @@ describe("a program that times out", () => {
     ["the shell's child sleeps", "sleep 60; :"],
     ["it ignores SIGTERM, SIGINT and SIGHUP", "trap '' TERM INT HUP; sleep 60; sleep 60"],
     ["it has a grandchild in the background", "(sleep 60; touch alive) & sleep 60"],
-    ["a grandchild that may still print keeps its standard output open", "sleep 60 & :"],
     ["it writes to standard error without end", "exec yes >&2"],
   ])("is ended even if %s", async (_, body) => {
     const command = script(temporaryFolder(), "p.sh", body);
@@ -301,6 +316,12 @@ describe("a program that times out", () => {
         message: "the program didn't finish within 0.15 s; use --timeout to raise the limit",
       },
     });
+  });
+
+  test("may have exited silently, leaving a child that could still print", async () => {
+    const { trouble } = await runProgram(timed("sleep 60 & :", 3000), "");
+    expect(trouble.kind).toBe("timed-out");
+    expect(trouble.message).toContain("a child still holds its output open");
   });
 
   test("leaves no process of its group", async () => {
