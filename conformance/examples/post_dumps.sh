@@ -102,12 +102,16 @@ SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^==[0-9]+==ABORTING
 [.](c|cc|cpp|cxx|h|hh|hpp|tcc|ipp|inl):[0-9]+:[0-9]+: runtime error: 
 /include/[cg][+][+][A-Za-z0-9_./-]*/[a-z0-9_]+:[0-9]+:[0-9]+: runtime error: 
-^WARNING: DATA RACE"
+^WARNING: DATA RACE
+^==[0-9:. ]+== (ERROR SUMMARY: [1-9]|Invalid (read|write|free)|Mismatched |Syscall param )
+^==[0-9:. ]+== (Conditional jump |Use of uninitialised |Jump to the invalid |Possible data race)
+^==[0-9:. ]+== (Source and destination overlap|Argument .* fishy |.* are definitely lost in )"
 PANIC_LINES="^panic: 
 ^goroutine [0-9]+ (gp=.*)?[[]
 ^thread '.*' ([(][0-9]+[)] )?panicked at 
 thread '.{0,99}' ([(][0-9]+[)] )?panicked at "
 EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
+[^ A-Za-z0-9] Traceback [(]most recent call last[)] [^ A-Za-z0-9]
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
 Traceback [(]most recent call last[)]:$
 Exception in thread .main. [a-z]+[.]

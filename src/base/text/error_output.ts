@@ -15,6 +15,10 @@ export const CRASH_LINES = {
     "[.](c|cc|cpp|cxx|h|hh|hpp|tcc|ipp|inl):[0-9]+:[0-9]+: runtime error: ",
     "/include/[cg][+][+][A-Za-z0-9_./-]*/[a-z0-9_]+:[0-9]+:[0-9]+: runtime error: ",
     "^WARNING: DATA RACE",
+    // valgrind, which prints no summary with -q. A stack alone may belong to reachable memory.
+    "^==[0-9:. ]+== (ERROR SUMMARY: [1-9]|Invalid (read|write|free)|Mismatched |Syscall param )",
+    "^==[0-9:. ]+== (Conditional jump |Use of uninitialised |Jump to the invalid |Possible data race)",
+    "^==[0-9:. ]+== (Source and destination overlap|Argument .* fishy |.* are definitely lost in )",
   ],
   panic: [
     "^panic: ",
@@ -26,6 +30,8 @@ export const CRASH_LINES = {
   exception: [
     // Python and Lua.
     "^(Traceback [(]most recent call last[)]|stack traceback):",
+    // Python's Rich draws a box. Its characters aren't spelled out, since searches run on bytes.
+    "[^ A-Za-z0-9] Traceback [(]most recent call last[)] [^ A-Za-z0-9]",
     // The JVM, .NET and OCaml.
     "^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )",
     // Python and the JVM after an unfinished line. A message that repeats them may match too.

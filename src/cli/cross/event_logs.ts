@@ -104,11 +104,8 @@ async function saveLog(
       if (left < 0) throw new LogIsFull();
     });
     const failure = execution.kind === "trouble" ? execution.trouble : null;
-    // After a timeout, skip the check: its extra runs would time out too.
-    const isLacking =
-      failure?.kind !== "timed-out" &&
-      (await answersAsWithoutFlag((more) => program.executeWith(testCase, more), FLAG, execution));
-    if (isLacking) return { kind: "lacking" };
+    const runWith = (more: string) => program.executeWith(testCase, more);
+    if (await answersAsWithoutFlag(runWith, FLAG, execution)) return { kind: "lacking" };
     if (failure === null) return { kind: "saved", file, isWhole: true };
     return { kind: "failed", note: `${name}: with ${FLAG}, ${failure.message}` };
   } catch (error) {

@@ -23,7 +23,8 @@ import {
 /** How many failure groups are shrunk and reported for each program. All are counted. */
 const MAX_REPORTED_GROUPS = 5;
 
-const REJECTED_NOTE = "the reference rejects these flags, so the program should too";
+const REJECTED_NOTE =
+  "the reference rejects these flags, so the program should exit with an error too";
 
 /** Builds one program's exam, with a shrunk case for each reported failure group. */
 export async function examOfRuns(

@@ -8,7 +8,7 @@ import {
   type FailedExecution,
   uncheckedOutput,
 } from "../../engine/verdict/outputs.ts";
-import { failsOnRejectedFlags } from "../../engine/verdict/rejected_flags.ts";
+import { rejectsFlags } from "../../engine/verdict/rejected_flags.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { expectedFrom } from "../../recorded/recorded_lab.ts";
@@ -192,7 +192,7 @@ function drawNewFlags(
 interface RandomRun {
   readonly outputs: CaseOutputs;
   readonly referenceFailure: RunFailure | null;
-  /** Whether the program crashed or hung where the reference rejected the flags. */
+  /** Whether the reference rejected the flags, and the program gave neither a dump nor an error exit. */
   readonly failsToReject?: boolean;
 }
 
@@ -246,8 +246,9 @@ async function collectUnchecked(
   reference: FailedExecution,
 ): Promise<RandomRun> {
   const { outputs, executions } = await collectCase(program, testCase, { wantsDigests: false });
-  const execution = executions[decideCase(outputs).shownBy ?? "dump"]?.execution;
-  const failsToReject = failsOnRejectedFlags(reference, execution);
+  const { trouble, shownBy } = decideCase(outputs);
+  const execution = executions[shownBy ?? "dump"]?.execution;
+  const failsToReject = trouble !== null && rejectsFlags(reference) && !rejectsFlags(execution);
   return { outputs, referenceFailure: reference.trouble, failsToReject };
 }
 

@@ -1,4 +1,8 @@
-import { answersAsWithoutFlag, isBinary } from "../../engine/verdict/unsupported_flags.ts";
+import {
+  answersAsWithoutFlag,
+  hasTimedOut,
+  isBinary,
+} from "../../engine/verdict/unsupported_flags.ts";
 import type { DumpTrace, Scenario } from "../../labs/lab.ts";
 import { bareFlagsOf } from "../../labs/scenario_flags.ts";
 import { describeMissingDumpAfter } from "../program/collect_scenario.ts";
@@ -30,10 +34,9 @@ export async function chooseDumpSource(
   const flags = bareFlagsOf(scenario);
   const oneStepFlags = bareFlagsOf(rerun(scenario, 1));
   const probes = new DumpProbes(timed);
-  if (isTimedOut(await probes.run(`${flags} ${FIRST_DUMP}`))) {
-    await probes.requireInTime(`${oneStepFlags} --dump`);
-  }
+  const isTooSlow = hasTimedOut(await probes.run(`${flags} ${FIRST_DUMP}`));
   const hasDumpAfter =
+    !isTooSlow &&
     !(await probes.lacksFlag(flags, FIRST_DUMP)) &&
     !(await printsOnlyFinalDump(probes, flags, scenario.steps, oneStepFlags));
   if (hasDumpAfter) {
@@ -45,9 +48,10 @@ export async function chooseDumpSource(
       "the program doesn't support --dump, which a trace needs; add a --dump flag that prints the dump's bytes instead of its hash",
     );
   }
+  const reason = isTooSlow ? "--dump-after timed out" : describeMissingDumpAfter(timed);
   return {
     argsAfter: (step) => `${rerun(scenario, step + 1).flags} --dump`,
-    note: `Assay reruns the program for each ${scenario.lab.step_name}, ${rerun_summary}, because ${describeMissingDumpAfter(timed)}.`,
+    note: `Assay reruns the program for each ${scenario.lab.step_name}, ${rerun_summary}, because ${reason}.`,
   };
 }
 
@@ -64,7 +68,7 @@ class DumpProbes {
   async run(args: string): Promise<ProgramResult> {
     const isNew = !this.results.has(args);
     const result = await this.runSilently(args);
-    if (isNew && isTimedOut(result)) {
+    if (isNew && hasTimedOut(result)) {
       const { program, timeoutMilliseconds } = this.timed;
       notice(
         `assay trace: a probe timed out after ${timeoutMilliseconds / 1000} s: ${program} ${args}`,
@@ -76,7 +80,7 @@ class DumpProbes {
   /** Throws a StepFailure if this run of the first step times out. */
   async requireInTime(args: string): Promise<void> {
     const result = await this.runSilently(args);
-    if (result.kind === "trouble" && isTimedOut(result)) {
+    if (result.kind === "trouble" && hasTimedOut(result)) {
       throw new StepFailure(result.trouble, 0, `${this.timed.program} ${args}`);
     }
   }
@@ -92,10 +96,6 @@ class DumpProbes {
     this.results.set(args, result);
     return result;
   }
-}
-
-function isTimedOut(result: ProgramResult): boolean {
-  return result.kind === "trouble" && result.trouble.kind === "timed-out";
 }
 
 /**

@@ -10,7 +10,7 @@ import type { Capabilities } from "../verdict/capabilities.ts";
 import { lacks } from "../verdict/capabilities.ts";
 import { locateWrongDigests } from "../verdict/printed_digests.ts";
 import { readHash, readOptionalDump } from "../verdict/read_outputs.ts";
-import { isBinary } from "../verdict/unsupported_flags.ts";
+import { hasTimedOut, isBinary } from "../verdict/unsupported_flags.ts";
 import { verify } from "../verify.ts";
 import { verifyDigests } from "../verify_digests.ts";
 import { verifyEvents } from "../verify_events.ts";
@@ -135,7 +135,9 @@ export function createPostedProbe(
       const request = requestFor(numbered(scenario), "events");
       // Event logs are large, so check how the execution ended before requesting the upload.
       const execution = posted.execute(request);
-      if (execution === undefined || toExecution(execution).kind === "trouble") return "none";
+      if (execution === undefined) return "none";
+      const result = toExecution(execution);
+      if (result.kind === "trouble") return hasTimedOut(result) ? null : "none";
       const firstEvent = await posted.analyseOnce(request, async (events) => {
         const whole = { from: 0, until: scenario.steps, stride: 1 };
         const report = await unlessUnreadable(

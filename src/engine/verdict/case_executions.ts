@@ -17,6 +17,7 @@ import {
   sizeOfOutput,
 } from "./outputs.ts";
 import {
+  hasTimedOut,
   isBinary,
   isPlainError,
   isPlainRefusal,
@@ -156,7 +157,7 @@ export function deriveCaseOutputs(
       }
     : {
         ...outputs,
-        refusesFlags: refusesFlags(executions, flags, hash),
+        refusesFlags: refusesFlags(testCase, executions, flags, hash),
         assayFlags: testCase.scenario ? assayFlagsOf(testCase.scenario) : [],
         assumesDumpFlag: testCase.assumesDumpFlag,
       };
@@ -181,7 +182,7 @@ export function isDoubtful(
   name: OutputName,
 ): boolean {
   const { execution, output } = executions[name] ?? {};
-  if (execution === undefined) return false;
+  if (execution === undefined || hasTimedOut(execution)) return false;
   if (name === "hash") {
     const isOptional = testCase.required === "either" || testCase.isLarge === true;
     return isOptional && isPlainError(execution) && !isPlainRefusal(execution);
@@ -216,7 +217,7 @@ function answersAsToUnknownFlag(
 ): boolean {
   const [result, unknown] = [executions[name], probed?.unknown?.execution];
   if (!result || !probed || !unknown) return false;
-  if (isSameAnswer(result.execution, `--${name}`, unknown)) return true;
+  if (isSameAnswer(result.execution, `--${name}`, unknown, testCase.flags)) return true;
   if (testCase.scenario !== undefined)
     return (
       isSameOutput(result.execution, executions.hash?.execution) &&
@@ -302,6 +303,7 @@ function withRefusedSize(executions: CaseExecutions, name: OutputName, output: O
  * it also fails without them.
  */
 function refusesFlags(
+  testCase: PlannedCase,
   executions: CaseExecutions,
   flags: readonly string[],
   hash: Output | undefined,
@@ -322,7 +324,8 @@ function refusesFlags(
     const { execution } = result;
     return flags.some(
       (flag) =>
-        isPlainRefusal(execution) || (unknown && isSameAnswer(execution, `--${flag}`, unknown)),
+        isPlainRefusal(execution) ||
+        (unknown && isSameAnswer(execution, `--${flag}`, unknown, testCase.flags)),
     );
   };
   const mayLackHash = !executions.hash || isDeclined(hash);

@@ -50,8 +50,6 @@ const SIGNALS: Readonly<Record<string, number>> = {
 
 /** The exit codes that reject an input, unless the lab lists its own. */
 const DEFAULT_REJECTION_CODES = [1, 2];
-/** The highest exit code that `rejection-codes` can list. */
-const MAX_EXIT_CODE = 0xff;
 
 /** Says why a process gave no output to compare; null if it succeeded. */
 export function classifyRunFailure(
@@ -78,7 +76,7 @@ export function classifyRunFailure(
     if (code === USAGE_EXIT_CODE && crashIn(stderr) === null) {
       return failure("refused", `the program rejected its flags (exit code ${USAGE_EXIT_CODE})`);
     }
-  } else if (isRejection(outer, stderr, caseKind)) {
+  } else if (isRejection(end, stderr, caseKind)) {
     const what = caseKind.isRejected ? "the input" : "a valid input";
     return failure(
       "rejected",
@@ -93,12 +91,10 @@ export function classifyRunFailure(
   return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);
 }
 
-/** A lab's `rejection-codes` may list the program's exit code, or that of its wrapper. */
-function isRejection(outer: ProcessEnd, stderr: string, { rejectionCodes }: CaseKind): boolean {
-  const inner = unwrapEnd(outer, stderr);
-  if (rejectionCodes === undefined)
-    return DEFAULT_REJECTION_CODES.includes(shellCodeOf(inner)) && isErrorExit(outer, stderr);
-  return [outer, inner].some((end) => rejectionCodes.includes(shellCodeOf(end)));
+/** `end` is the program's own. A wrapper exits with the same code after a crash. */
+function isRejection(end: ProcessEnd, stderr: string, { rejectionCodes }: CaseKind): boolean {
+  if (rejectionCodes !== undefined) return rejectionCodes.includes(shellCodeOf(end));
+  return DEFAULT_REJECTION_CODES.includes(shellCodeOf(end)) && crashIn(stderr) === null;
 }
 
 /**
@@ -133,18 +129,18 @@ export function describeProcessEnd({ code, signal }: ProcessEnd): string {
   return name === undefined ? `exited with code ${code}` : `was killed by ${name}`;
 }
 
-/** Says what a rejection is. Unless a signal ended the program, also says how to allow its exit. */
+/**
+ * Says how to reject an input. Never suggests a value for `rejection-codes`, because a crash may
+ * exit with the same code.
+ */
 function describeRejection(end: ProcessEnd, stderr: string, { rejectionCodes }: CaseKind): string {
   const crash = crashIn(stderr);
   const codes = (rejectionCodes ?? DEFAULT_REJECTION_CODES).join(" or ");
-  const expected =
-    crash !== null && rejectionCodes === undefined
-      ? `expected a rejection, not ${crash === "panic" ? "a panic" : "an uncaught exception"}`
-      : `expected a rejection, with exit code ${codes}`;
-  const code = shellCodeOf(end);
-  if (!hasErrorCode(end) || code > MAX_EXIT_CODE) return expected;
-  const line = `rejection-codes: [${[...(rejectionCodes ?? []), code].join(", ")}]`;
-  return `${expected}. If this is how it rejects input, put this line in lab.yaml: ${line}`;
+  const remedy = `Catch the error and exit with code ${codes}`;
+  if (crash !== null)
+    return `expected a rejection, not ${crash === "panic" ? "a panic" : "an uncaught exception"}. ${remedy}`;
+  const alternative = hasErrorCode(end) ? ", or see rejection-codes in the manual" : "";
+  return `expected a rejection. ${remedy}${alternative}`;
 }
 
 /** The exit code as a POSIX shell would report it. */

@@ -12,7 +12,7 @@ import {
   REPEATS,
 } from "./case_executions.ts";
 import { type CaseOutputs, hasState, isDeclined } from "./outputs.ts";
-import { UNKNOWN_FLAG } from "./unsupported_flags.ts";
+import { hasTimedOut, UNKNOWN_FLAG } from "./unsupported_flags.ts";
 
 /**
  * Plans the executions that a case needs. The CLI runs them, and the Worker turns them into
@@ -110,8 +110,7 @@ function* followingExecutions(
 
 function hasHung(result: ExecutionResult | null | undefined): boolean {
   const execution = result?.execution;
-  if (execution?.kind !== "trouble") return false;
-  return execution.trouble.kind === "timed-out" || execution.isOverlong === true;
+  return execution?.kind === "trouble" && (hasTimedOut(execution) || execution.isOverlong === true);
 }
 
 /**

@@ -19,7 +19,8 @@ export function enforceKnownResults(result: Case, isStrict = false): Case {
       cross: { ...cross, invariants },
     };
   }
-  if (baseline === undefined || !contradictsKnownHash(baseline, cross)) return result;
+  const isWrong = cross.groups.flat().every((name) => contradictsKnownHash(cross, name));
+  if (baseline === undefined || !isWrong) return result;
   return {
     ...result,
     outcome: "failed",
@@ -27,12 +28,11 @@ export function enforceKnownResults(result: Case, isStrict = false): Case {
   };
 }
 
-function contradictsKnownHash(
-  { provenance, is_listed, sha256, agreeing }: NonNullable<Cross["baseline"]>,
-  { outputs = [] }: Cross,
-): boolean {
-  if (provenance !== "published" && !is_listed) return false;
+/** Whether a program's final state contradicts a published hash, or one in `cases.tsv`. */
+export function contradictsKnownHash({ baseline, outputs }: Cross, program: string): boolean {
+  if (baseline?.provenance !== "published" && !baseline?.is_listed) return false;
   // A program may agree despite another hash, in ignored fields. It may also disagree despite the
   // same hash, in its digests.
-  return agreeing.length === 0 && outputs.every((output) => output.sha256 !== sha256);
+  const output = outputs?.find(({ name }) => name === program);
+  return !baseline.agreeing.includes(program) && output?.sha256 !== baseline.sha256;
 }

@@ -3,8 +3,8 @@ import type { CaseVerdict, ProgramTraits } from "./decide_case.ts";
 import { type CaseOutputs, givenOutput } from "./outputs.ts";
 
 /**
- * Suggests --without if a program seems to use one of Assay's flag names for something else. This
- * never changes a verdict.
+ * Suggests --without if a program seems to use one of Assay's flag names for something else, or to
+ * lack it without saying so. This never changes a verdict.
  */
 
 /** Finds the flags that never work, although the program works without them. */
@@ -55,5 +55,5 @@ function isWrongByCourse(verdict: CaseVerdict | undefined): boolean {
 
 export function adviseWithout(names: readonly string[]): string {
   const flags = joinList(names.map((name) => `--${name}`));
-  return `if your program uses ${flags} for something else, pass --without ${names} (in the curl job: WITHOUT=${names})`;
+  return `if your program uses ${flags} for something else or not at all, pass --without ${names} (in the curl job: WITHOUT=${names})`;
 }

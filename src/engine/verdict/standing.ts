@@ -3,6 +3,7 @@ import { sharedFaultOf } from "../../report/exam/shared_fault.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { chooseFilesFinding } from "../../report/exam/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
+import { contradictsKnownHash } from "./known_results.ts";
 
 /**
  * Says how each program did in a case, which is what a known-failing list is checked against. A
@@ -126,6 +127,7 @@ class Peers {
     return (
       !this.compared.includes(name) ||
       own_failures.some((failure) => failure.name === name) ||
+      contradictsKnownHash(this.cross, name) ||
       sharedFaultOf(this.cross) !== undefined
     );
   }

@@ -1,8 +1,8 @@
 import { isText } from "../../base/pasted/contents.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
-import { crashIn, errorSummary } from "../../base/text/error_output.ts";
+import { crashIn, errorSummary, plainLines, withoutColours } from "../../base/text/error_output.ts";
 import { describeProcessEnd, isErrorExit } from "./ending.ts";
-import { type Execution, HEAD_BYTES, sizeOfOutput } from "./outputs.ts";
+import { type Execution, type FailedExecution, HEAD_BYTES, sizeOfOutput } from "./outputs.ts";
 import { unwrapEnd, withoutWrapperLines } from "./wrappers.ts";
 
 /**
@@ -20,7 +20,7 @@ const NAMES_A_FLAG = /--\w|\b(flag|option|argument)/i;
 const NAMES_SOMETHING_ELSE = /un(supported|implemented) +\w/i;
 
 /** Whether the program exited with an error, without crashing or starting its output. */
-export function isPlainError(execution: Execution): boolean {
+export function isPlainError(execution: Execution): execution is FailedExecution {
   if (execution.kind === "output" || execution.ending === undefined) return false;
   return isErrorExit(execution.ending, execution.trouble.stderr) && !hasPartOfOutput(execution);
 }
@@ -87,17 +87,31 @@ export function isSameOutput(a: Execution, b: Execution | undefined): boolean {
   return sizeOfOutput(a) === sizeOfOutput(b) && outputHead(a) === outputHead(b);
 }
 
+/** A timeout may come from a busy machine, so it never shows that a flag is unsupported. */
+export function hasTimedOut(execution: Execution): boolean {
+  return execution.kind === "trouble" && execution.trouble.kind === "timed-out";
+}
+
 /**
- * Whether an execution with `flag` has the same exit code, output and panic line as the one with
- * {@link UNKNOWN_FLAG}, apart from the flag names.
+ * Whether an execution with `flag` has the same exit code, output and error as the one with
+ * {@link UNKNOWN_FLAG}, apart from the flag names. An error may also repeat any of `args`, the
+ * other arguments of both executions.
  */
-export function isSameAnswer(execution: Execution, flag: string, unknown: Execution): boolean {
+export function isSameAnswer(
+  execution: Execution,
+  flag: string,
+  unknown: Execution,
+  args = "",
+): boolean {
+  if (hasTimedOut(execution)) return false;
   // Mask the names without their dashes, because Go's `flag` package prints only one.
   const mask = (text: string) =>
     text.replaceAll(UNKNOWN_FLAG.slice(2), "FLAG").replaceAll(flag.slice(2), "FLAG");
   if (mask(describeAnswer(execution)) !== mask(describeAnswer(unknown))) return false;
-  // A usage message may repeat the arguments, so only the exit code counts.
-  if (isPlainError(execution) && isPlainError(unknown)) return true;
+  if (isPlainError(execution) && isPlainError(unknown)) {
+    const echoed = `${flag} ${UNKNOWN_FLAG} ${args}`;
+    return callsFlagUnknown(execution, flag) || isSameError(execution, unknown, echoed);
+  }
 
   const [size, unknownSize] = [sizeOfOutput(execution) ?? 0, sizeOfOutput(unknown) ?? 0];
   const mentions = (unknownSize - size) / (UNKNOWN_FLAG.length - flag.length);
@@ -113,6 +127,46 @@ export function isSameAnswer(execution: Execution, flag: string, unknown: Execut
   );
 }
 
+const UNKNOWN = "(unknown|unrecogni[sz]ed|unexpected|invalid|undefined|unsupported)";
+const FLAG_NOUN = "(flag|option|argument|arg|parameter|switch)s?";
+
+/** True for `unknown option '--dump'`, but not for `--dump: invalid state`. */
+function callsFlagUnknown(execution: FailedExecution, flag: string): boolean {
+  const name = String.raw`\b${flag.slice(2)}(?![\w-])`;
+  const phrases = [
+    String.raw`${UNKNOWN}( [\w-]+)? ${FLAG_NOUN}\W+${name}`,
+    String.raw`${UNKNOWN}\W+-${name}\W*$`,
+    String.raw`-${name}\W+(is )?(an? )?${UNKNOWN}( flag| option|\W*$)`,
+  ];
+  const pattern = new RegExp(phrases.join("|"), "i");
+  const lines = [execution.trouble.stderr, outputHead(execution)].flatMap(plainLines);
+  return lines.some((line) => pattern.test(line));
+}
+
+/** Whether two errors have the same words, apart from digits, flags and the words in `args`. */
+function isSameError(a: FailedExecution, b: FailedExecution, args: string): boolean {
+  const echoed = new Set(listWords(args));
+  const normalize = (text: string) =>
+    listWords(text.replace(/--[\w-]+/g, ""))
+      .filter((word) => !echoed.has(word))
+      .join(" ");
+  if (normalize(a.trouble.stderr) !== normalize(b.trouble.stderr)) return false;
+  // Only the start of stdout is known, and arguments of different lengths shift where it is cut.
+  const isCutShort = (execution: Execution) => (sizeOfOutput(execution) ?? 0) > HEAD_BYTES;
+  const readHead = (execution: Execution) => {
+    const head = outputHead(execution);
+    return normalize(isCutShort(execution) ? head.replace(/[\p{L}-]+$/u, "") : head);
+  };
+  const isStartOf = (part: Execution, whole: Execution) =>
+    isCutShort(part) && readHead(part) !== "" && readHead(whole).startsWith(readHead(part));
+  return readHead(a) === readHead(b) || isStartOf(a, b) || isStartOf(b, a);
+}
+
+function listWords(text: string): string[] {
+  const plain = withoutColours(text).replace(VARYING, "");
+  return plain.match(/\p{L}+(-\p{L}+)*/gu) ?? [];
+}
+
 /**
  * Whether an execution with `flag` that gave no usable output shows that the flag is unsupported.
  * `run` reruns the same case with the given extra flags, if any. It returns undefined if a job has
@@ -124,9 +178,10 @@ export async function answersAsWithoutFlag(
   execution: Execution,
 ): Promise<boolean> {
   if (isPlainRefusal(execution)) return true;
+  if (hasTimedOut(execution)) return false;
   const [name = "", ...value] = flag.split(" ");
   const unknown = await run([UNKNOWN_FLAG, ...value].join(" "));
-  if (unknown !== undefined && isSameAnswer(execution, name, unknown)) return true;
+  if (unknown !== undefined && isSameAnswer(execution, name, unknown, flag)) return true;
   return execution.kind === "output" && isSameOutput(execution, await run(""));
 }
 

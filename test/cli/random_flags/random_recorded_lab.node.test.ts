@@ -107,6 +107,7 @@ describe("random flags", () => {
     segfaults: "kill -SEGV $$",
     panics: "printf 'panic: boom\\n\\ngoroutine 1 [running]:\\n' >&2; exit 2",
     "times out": "exit 124",
+    returns: "echo too many >&2; exit 0",
   };
   const compare = (expected, actual, ...more) => {
     const plain = writeLab("", { "cases.tsv": "--days 1\tone\n" });
@@ -125,6 +126,7 @@ describe("random flags", () => {
     ["errs", "segfaults", 1],
     ["rejects", "panics", 1],
     ["rejects", "times out", 1],
+    ["rejects", "returns", 1],
   ])(
     "on which the reference %s and the program %s exit with %i",
     async (expected, actual, code) => {

@@ -43,6 +43,7 @@ const traceback = (why: string) => ({
 const UNKNOWN: Answers = {
   "exit code 2": ({ flag }) => ({ code: 2, stderr: `unknown flag ${flag}\n` }),
   "usage and exit code 1": () => ({ code: 1, stdout: USAGE }),
+  "all arguments and exit code 1": ({ args }) => ({ code: 1, stderr: `bad usage: ${args}\n` }),
   "the flag, then usage": ({ flag }) => ({ stdout: `unknown option: ${flag}\n${USAGE}` }),
   "usage, then the flag": ({ flag }) => ({ stdout: `${USAGE}not defined: ${flag.slice(1)}\n` }),
   "the hash": ({ hash }) => ({ stdout: hash }),
@@ -69,6 +70,7 @@ const FAULTS: Answers = {
     stdout: Buffer.from(right).fill(right[20] === 48 ? 49 : 48, 20, 21),
   }),
   "an internal error": () => ({ code: 5, stderr: "internal error: no leader\n" }),
+  "an internal error with exit code 1": () => ({ code: 1, stderr: "invariant violated\n" }),
   "a signal": () => ({ code: 139 }),
   "a panic in Go": () => goPanic("index out of range"),
   "a panic in Rust": () => rustPanic("attempt to add with overflow"),

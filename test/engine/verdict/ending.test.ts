@@ -46,6 +46,17 @@ test.each([
   [1, OVERFLOW, [1], "crashed"],
   [0, "a.cpp:3:9: runtime error: signed integer overflow", undefined, "crashed"],
   [0, RUST_PANIC, undefined, undefined],
+  [1, "╭─── Traceback (most recent call last) ───╮\nIndexError\n", undefined, "crashed"],
+  [1, "+--- Traceback (most recent call last) ---+\nIndexError\n", undefined, "crashed"],
+  [1, "no Traceback (most recent call last) here", undefined, "rejected"],
+  [1, "==7== Invalid write of size 1\n", [1], "crashed"],
+  [0, "==00:00:00:00.379 7== Use of uninitialised value of size 8\n", undefined, "crashed"],
+  [1, "==7== 8 bytes in 1 blocks are definitely lost in loss record 1 of 1", undefined, "crashed"],
+  [1, "==7== ERROR SUMMARY: 10 errors from 1 contexts\n", undefined, "crashed"],
+  [1, "==7== ERROR SUMMARY: 0 errors from 0 contexts\n", undefined, "rejected"],
+  [1, "==7== 8 bytes are still reachable\n==7==    at 0x48: malloc\n", undefined, "rejected"],
+  [1, "==7==    definitely lost: 0 bytes in 0 blocks\n", undefined, "rejected"],
+  [1, "Invalid read of the header\n", undefined, "rejected"],
 ])(
   "exit code %i with %j and the rejection codes %j is %s",
   (code, stderr, rejectionCodes, kind) => {
@@ -131,24 +142,23 @@ test.each([
   expect(classifyRunFailure(endOf(end), "", { input: {}, rejectionCodes })?.kind).toBe(kind);
 });
 
+const [CATCH, MANUAL] = ["Catch the error and exit with code", "see rejection-codes in the manual"];
+
 test.each([
-  [65, "", undefined, "[65]"],
-  [1, "exit status 65\n", undefined, "[65]"],
-  [101, RUST_PANIC, undefined, "[101]"],
-  [1, traceback("ValueError"), undefined, "[1]"],
-  [1, "", [65, 70], "[65, 70, 1]"],
-  ["SIGSEGV", "", undefined, undefined],
-  [134, RUST_PANIC, undefined, undefined],
-  [1, "signal: killed\n", undefined, undefined],
-  [124, "", undefined, undefined],
-  [23, OVERFLOW, undefined, undefined],
-  [1000, "", undefined, undefined],
-])("after %j with %j and the codes %j, the advice is to list %s", (end, stderr, codes, list) => {
-  const classify = (rejectionCodes) =>
-    classifyRunFailure(endOf(end), stderr, { input: {}, isRejected: true, rejectionCodes });
-  expect(classify(codes).message.split("rejection-codes: ")[1]).toBe(list);
-  if (list) expect(classify(JSON.parse(list)).kind).toBe("rejected");
-});
+  [65, "", undefined, `${CATCH} 1 or 2, or ${MANUAL}`],
+  [1, "", [65, 70], `${CATCH} 65 or 70, or ${MANUAL}`],
+  [101, RUST_PANIC, undefined, `${CATCH} 1 or 2`],
+  [1, traceback("ValueError"), undefined, `${CATCH} 1 or 2`],
+  [1, traceback("ValueError"), [65], `${CATCH} 65`],
+  ["SIGSEGV", "", undefined, `${CATCH} 1 or 2`],
+  [1, "signal: killed\n", undefined, `${CATCH} 1 or 2`],
+])(
+  "after %j with %j and the codes %j, the advice is: %s",
+  (end, stderr, rejectionCodes, advice) => {
+    const testCase = { input: {}, isRejected: true, rejectionCodes };
+    expect(classifyRunFailure(endOf(end), stderr, testCase).message.split(". ")[1]).toBe(advice);
+  },
+);
 
 test("rejection codes don't apply to a case without an input file", () => {
   expect(classifyRunFailure(endOf(3), "", { rejectionCodes: [3] })?.kind).toBe("crashed");

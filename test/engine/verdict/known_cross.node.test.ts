@@ -234,3 +234,18 @@ test.each([
   const result = enforceKnownResults({ ...agreed, cross });
   expect(applyList(list, ["a", "b"], result)).toMatchObject({ outcome, correction: null });
 });
+
+test.each([
+  [{ provenance: "published" }, "c:one\n", "failed"],
+  [{ provenance: "recorded", is_listed: true }, "c:one\n", "failed"],
+  [{ provenance: "published" }, "a:one\nb:one\nc:one\n", "known-failing"],
+  [{ provenance: "computed" }, "c:one\n", "known-failing"],
+  [{ provenance: "published", agreeing: ["a", "b"] }, "c:one\n", "known-failing"],
+])(
+  "if a and b agree on another hash than %j, the list %j gives %s",
+  async (known, list, outcome) => {
+    const split = await decide({ a: "111", b: "111", c: "211" });
+    const cross = { ...split.cross, baseline: { sha256: "333", agreeing: [], ...known } };
+    expect(applyList(list, ["a", "b", "c"], { ...split, cross })).toMatchObject({ outcome });
+  },
+);

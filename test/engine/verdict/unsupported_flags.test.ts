@@ -170,7 +170,7 @@ test.each([
   ["the same crash", exited(139), exited(139), true],
   ["another signal", exited(139), exited(134), false],
   ["another exit code", exited(1), exited(3), false],
-  ["the same error, in other words", exited(1, "no --dump here"), exited(1, USAGE), true],
+  ["the same error, in other words", exited(1, "no --dump here"), exited(1, USAGE), false],
   ["the same error, after output", exited(1, DUMP), exited(1, USAGE), false],
   ["a crash, and a silent success", exited(139), exited(0), false],
   ["other logs", exited(139, "", "tick 1"), exited(139, "", "tick 2"), true],
@@ -178,7 +178,8 @@ test.each([
   ["another panic", panicked("nil map"), panicked(`bad flag ${UNKNOWN_FLAG}`), false],
   ["other ids", panicked("(12) ==34== 0x5a"), panicked("(567) ==890== 0xbcd"), true],
   ["other numbers", panicked("index 1"), panicked("index 2"), false],
-  ["two timeouts", stopped("timed-out"), stopped("timed-out"), true],
+  ["two timeouts", stopped("timed-out"), stopped("timed-out"), false],
+  ["two timeouts in the job", exited(124), exited(124), false],
   ["a timeout, and too much output", stopped("timed-out"), stopped("bad-output"), false],
 ])(
   "--dump counts as unknown only if the program responds as to an unknown flag: %s",
@@ -187,10 +188,38 @@ test.each([
   },
 );
 
+test.each([
+  ["12:00:07 [812] bad call: --stop heal --dump", true],
+  ["error: unexpected argument '--dump' found\n  tip: try '--jump'", true],
+  ["Unrecognized option: dump", true],
+  ["--dump: unknown option", true],
+  ["--dump is undefined", true],
+  ["unknown: --dump", true],
+  ["invariant violated", false],
+  ["", false],
+  ["--dump failed", false],
+  ["--dump: invalid state", false],
+  ["--dump: Invalid argument", false],
+  ["unexpected message type in --dump", false],
+  ["invalid value for --dump", false],
+  ["unknown option --dump-after", false],
+  ["invalid index\nusage: kvctl --dump", false],
+])("with the exit code of an unknown flag, %j declines --dump: %s", (message, isSame) => {
+  const unknown = `11:59:58 [79] bad call: ${UNKNOWN_FLAG} 1`;
+  for (const print of [(text) => exited(1, "", text), (text) => exited(1, text)])
+    expect(isSameAnswer(print(message), "--dump", print(unknown), "--stop heal")).toBe(isSame);
+});
+
+test("a long usage message on stdout may repeat the arguments", () => {
+  const [dump, unknown] = alike((flag) => truncated(exited(1, `bad call: ${flag}\n${USAGE}`)));
+  expect(isSameAnswer(dump, "--dump", unknown)).toBe(true);
+});
+
 const [UNKNOWN, PLAIN] = [`${UNKNOWN_FLAG} 3`, ""];
 
 test.each([
   ["a refusal", exited(2), {}, true],
+  ["a timeout", stopped("timed-out"), {}, false],
   ["the crash of an unknown flag", exited(139), { [UNKNOWN]: exited(139) }, true],
   ["the error of an unknown flag", exited(1), { [UNKNOWN]: exited(1) }, true],
   ["an error of its own", exited(1), { [UNKNOWN]: exited(2) }, false],

@@ -52,7 +52,10 @@ test.each([
 test.each([
   [2, made("Error 3"), [3], "rejected"],
   [2, `bad input${made("Error 3")}`, [3], "rejected"],
-  [2, made("Error 1"), [2], "rejected"],
+  [2, made("Error 1"), [2], "crashed"],
+  [2, made("Segmentation fault"), [1, 2], "crashed"],
+  [1, "panic: boom\nexit status 2\n", [1], "crashed"],
+  [1, "exit status 1\n", [1], "rejected"],
   [2, made("Error 1"), [3], "crashed"],
   [2, made("Aborted"), [134], "rejected"],
   [2, made("Segmentation fault"), [134], "crashed"],
