@@ -153,7 +153,11 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<R
     const lab = await openRecordedLab(id, { ...files, read });
     await check?.(lab);
     if (lab.hasInputs) write(FILE_LIST, fileListText(lab));
-    for (const { path } of filesOfCases(lab.cases)) await read(path);
+    for (const { path } of filesOfCases(lab.cases)) {
+      const piece = lab.pieces?.get(path);
+      if (piece === undefined) await read(path);
+      else write(path, piece);
+    }
     for (const testCase of lab.cases) {
       if (!needsRecording(testCase) || lab.manifest?.cases.has(testCase.name) !== true) continue;
       await readGoldenDump(lab, testCase);

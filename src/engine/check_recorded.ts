@@ -16,9 +16,9 @@ import {
 } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, type Versions } from "../labs/version.ts";
 import { printedHashOf } from "../recorded/case_output.ts";
-import { CONFIG_FILE } from "../recorded/lab_files.ts";
+import { CONFIG_FILE, type ListedFile } from "../recorded/lab_files.ts";
 import type { RecordedCase } from "../recorded/read_cases.ts";
-import { goldenFile, type RecordedLab } from "../recorded/recorded_lab.ts";
+import { goldenFile, type RecordedLab, readListedFile } from "../recorded/recorded_lab.ts";
 import { buildHashFields } from "../report/common_fields.ts";
 import { type Damage, withRunbookAndDamage } from "../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
@@ -81,18 +81,27 @@ export async function checkRecorded(
   const named = testCase.expected && {
     fileNames: [testCase.expected.path, testCase.expected.path] as const,
   };
-  const findings = await compareLabDumps(
-    [expected.dump, dump],
-    layout,
-    { ...settings, ...named },
-    runContext,
-  );
+  const compare = (dumps: TwoFiles) =>
+    compareLabDumps(dumps, layout, { ...settings, ...named }, runContext);
+  let findings = await compare([expected.dump, dump]);
+  let name = expected.name ?? expectedDumpName(testCase, expected);
+  if (findings.comparison.verdict !== "match" && testCase.otherAnswers) {
+    const answer = await findRightAnswer(lab, testCase, dump, compare);
+    // A dump from another program, as with --cross, must be a right answer too.
+    const isOwn = expected.provenance === "recorded";
+    if (answer && (isOwn || (await findRightAnswer(lab, testCase, expected.dump, compare))))
+      ({ findings, name } = answer);
+  }
   const names = {
-    expected: expected.name ?? expectedDumpName(testCase, expected),
+    expected: name,
     actual: source.name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
   const report = reportOfFiles(findings, names, reproduce.program);
+  if (report.verdict !== "match" && testCase.otherAnswers && expected.provenance === "recorded") {
+    const count = testCase.otherAnswers.length + 1;
+    report.files?.notes.push(`none of the ${count} right answers matches; this shows the first`);
+  }
   let damage: Damage | null = null;
   if (report.verdict !== "match")
     damage =
@@ -106,6 +115,20 @@ export async function checkRecorded(
     versions: recordedVersions(lab),
     reproduce,
   };
+}
+
+/** Finds the first of a case's right answers that a dump matches; null if there is none. */
+async function findRightAnswer(
+  { files }: RecordedLab,
+  { expected, otherAnswers = [] }: RecordedCase,
+  dump: Uint8Array,
+  compare: (dumps: TwoFiles) => Promise<FilesFindings>,
+): Promise<{ findings: FilesFindings; name: string } | null> {
+  for (const answer of [expected as ListedFile, ...otherAnswers]) {
+    const findings = await compare([await readListedFile(files, answer), dump]);
+    if (findings.comparison.verdict === "match") return { findings, name: answer.path };
+  }
+  return null;
 }
 
 /**

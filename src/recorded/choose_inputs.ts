@@ -106,9 +106,10 @@ export async function chooseInputs(
 
 function checkPatterns(
   paths: readonly string[],
-  { input, expected, rejected }: CasePatterns,
+  { input, expected, rejected, shape }: CasePatterns,
 ): void {
-  for (const [key, patterns] of Object.entries({ input, expected, rejected })) {
+  const byKey = shape ? { files: input } : { input, expected, rejected };
+  for (const [key, patterns] of Object.entries(byKey)) {
     const idle = patterns.find((pattern) => !paths.some((path) => pattern.matches(path)));
     if (idle === undefined) continue;
     throw new LabFileError(

@@ -3,6 +3,7 @@ import type { CasePatterns } from "./lab_config.ts";
 import {
   CONFIG_FILE,
   FILE_LIST,
+  type FolderListing,
   LabFileError,
   type LabFiles,
   type ListedFile,
@@ -12,6 +13,7 @@ import type { Manifest } from "./manifest.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 import { chooseFileName, type NamedFiles } from "./printed_files.ts";
 import type { RecordedCase } from "./read_cases.ts";
+import { casesOfPieces } from "./suite_pieces.ts";
 
 export interface FoundCases {
   /** Whether reading `cases.tsv` literally would give different cases. */
@@ -25,6 +27,8 @@ export interface FoundCases {
   readonly missingInputs: readonly string[];
   /** Warnings about the lab's files, such as inputs that seem to have been missed. */
   readonly warnings: readonly string[];
+  /** The inputs and answers that were split from JSON files on disk, by path. */
+  readonly pieces?: ReadonlyMap<string, string> | undefined;
 }
 
 /** Whether a recorded case that the lab doesn't list may return, so its recording must stay. */
@@ -34,7 +38,10 @@ export function mayHideCases({ leftOut, missingInputs }: FoundCases): boolean {
 
 const NO_VALID_INPUT = `the lab has no valid input, so any broken program would pass; add one that matches input in ${CONFIG_FILE}, and check skip and list`;
 
-/** Creates a case for each input file. Throws a LabFileError if files are missing. */
+/**
+ * Creates a case for each input file, or for each case inside JSON files. Throws a LabFileError if
+ * files are missing.
+ */
 export async function findInputCases(
   files: LabFiles,
   patterns: CasePatterns,
@@ -42,18 +49,37 @@ export async function findInputCases(
 ): Promise<FoundCases> {
   const listing = files.list?.(searchedPatterns(patterns));
   if (listing !== undefined) {
-    const { chosen, ...others } = await chooseInputs(files, listing, patterns, manifest);
-    const missingInputs = others.missingInputs.concat(
-      chosen.every(({ isRejected }) => isRejected) ? NO_VALID_INPUT : [],
-    );
-    return { cases: casesOf(chosen, listing.describe), ...others, missingInputs };
+    const found = await findCasesOnDisk(files, listing, patterns, manifest);
+    const hasValidInput = found.cases.some(({ isRejected }) => !isRejected);
+    return {
+      ...found,
+      missingInputs: found.missingInputs.concat(hasValidInput ? [] : NO_VALID_INPUT),
+    };
   }
-  // A served lab's file list is already filtered by `skip` and `list`.
+  // A served lab's file list is already split, and filtered by `skip` and `list`.
   const { byPath, ...others } = await readFileList(files);
-  const chosen = pairInputs([...byPath.keys()].sort(), patterns);
-  if (chosen.length === 0) refuseFileList();
-  const cases = casesOf(chosen, (path) => byPath.get(path) ?? refuseFileList());
+  const describe = (path: string) => byPath.get(path) ?? refuseFileList();
+  const cases = patterns.shape
+    ? casesOfPieces(byPath.values())
+    : casesOf(pairInputs([...byPath.keys()].sort(), patterns), describe);
+  if (cases.length === 0) refuseFileList();
   return { cases, ...others, warnings: [] };
+}
+
+async function findCasesOnDisk(
+  files: LabFiles,
+  listing: FolderListing,
+  patterns: CasePatterns,
+  manifest: Manifest | null,
+): Promise<FoundCases> {
+  const { chosen, ...others } = await chooseInputs(files, listing, patterns, manifest);
+  const { shape, skip } = patterns;
+  if (shape === undefined) return { ...others, cases: casesOf(chosen, listing.describe) };
+  const paths = new Set(chosen.map(({ input }) => input));
+  const sources = { paths: [...paths], skipped: listing.paths.filter((path) => !paths.has(path)) };
+  const { splitSuite } = await import("./split_suite.ts");
+  const { pieces, texts, leftOut } = await splitSuite(files, sources, shape, skip);
+  return { ...others, cases: casesOfPieces(pieces), leftOut, pieces: texts };
 }
 
 function casesOf(
@@ -73,7 +99,9 @@ function casesOf(
 
 /** Lists the cases' inputs and expected outputs, without duplicates. */
 export function filesOfCases(cases: readonly RecordedCase[]): ListedFile[] {
-  const all = cases.flatMap(({ input, expected }) => [input, expected]).filter((file) => !!file);
+  const all = cases
+    .flatMap(({ input, expected, otherAnswers = [] }) => [input, expected, ...otherAnswers])
+    .filter((file) => !!file);
   return [...new Map(all.map((file) => [file.path, file])).values()];
 }
 

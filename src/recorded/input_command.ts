@@ -1,4 +1,5 @@
 import { fileWord, shellWord } from "../base/text/shell_word.ts";
+import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { printedCopyName } from "./input_cases.ts";
 import type { NamedFiles } from "./printed_files.ts";
 import type { CaseInput } from "./read_cases.ts";
@@ -39,12 +40,24 @@ export function withPath(command: string, path: string): string {
 
 /** Builds a command that the user can paste to run the program on this input. */
 export function commandWithInput(command: string, input: CaseInput, named?: NamedFiles): string {
-  const { file = input.path, download } = input;
+  const { file = input.path, text, download } = input;
   const copy = printedCopyName(input, named);
+  if (text !== undefined)
+    return `printf -- ${printfFormat(text)} > ${copy} && ${withInputFile(command, copy)}`;
   if (download)
     return `curl -fsS -o ${copy} ${shellWord(download.url)} && ${withInputFile(command, copy)}`;
   if (canSubstitutePath(command, file)) return withInputFile(command, file);
   return `cp ${fileWord(file)} ${copy} && ${withInputFile(command, copy)}`;
+}
+
+/** Quotes a text as a format for printf, on one line. */
+function printfFormat(text: string): string {
+  const octal = (byte: number) => `\\${byte.toString(8).padStart(3, "0")}`;
+  const escaped = text
+    .replaceAll(/[\\%]/g, "$&$&")
+    .replaceAll("\n", "\\n")
+    .replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, (sign) => Array.from(utf8Bytes(sign), octal).join(""));
+  return shellWord(escaped);
 }
 
 export function withInputFile(command: string, path: string): string {

@@ -18,11 +18,12 @@ import type { OutputTraits } from "./case_output.ts";
 import { FilePattern } from "./file_pattern.ts";
 import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
 import { requireNoConflict } from "./merge_conflict.ts";
+import { readSuiteShape, type SuiteShape } from "./suite_shape.ts";
 
 /** The version of the format. Raise it when an older Assay would misread the file. */
 const FORMAT = "1";
 
-const CASE_KEYS = ["input", "expected", "rejected", "skip", "list"];
+const CASE_KEYS = ["files", "cases", "name", "input", "expected", "rejected", "skip", "list"];
 const CODES_KEY = "rejection-codes";
 const KEYS = [
   "assay",
@@ -41,6 +42,8 @@ export interface CasePatterns {
   readonly skip: readonly FilePattern[];
   /** The file that lists the inputs to use; null for all. */
   readonly list: string | null;
+  /** Set if the cases are inside JSON files. `input` then matches those files. */
+  readonly shape: SuiteShape | undefined;
 }
 
 export interface LabConfig {
@@ -104,13 +107,14 @@ function readEntries(text: string): Entries {
 }
 
 function readPatterns(entries: Entries): CasePatterns | null {
-  const input = readPatternList(entries, "input");
-  const expected = readExpected(entries, input);
-  const rejected = readPatternList(entries, "rejected");
+  const shape = readSuiteShape(entries);
+  const input = readPatternList(entries, shape ? "files" : "input");
+  const expected = shape ? [] : readExpected(entries, input);
+  const rejected = shape ? [] : readPatternList(entries, "rejected");
   const list = entries.get("list");
   if (input.length + rejected.length > 0) {
     const skip = readPatternList(entries, "skip");
-    return { input, expected, rejected, skip, list: list ? readPath(list, "list") : null };
+    return { input, expected, rejected, skip, list: list ? readPath(list, "list") : null, shape };
   }
   const choice = list ?? entries.get("skip");
   if (choice === undefined) return null;

@@ -10,7 +10,14 @@ import { examSchema } from "../../src/report/exam/exam.ts";
 import { REPORT_FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
 import { testRows } from "../support/deep.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
-import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
+import {
+  COPY,
+  EXIT_CASES,
+  FILES,
+  PATTERNS,
+  SEVERAL_ANSWERS,
+  writeLab,
+} from "./lab_folder/input_lab.ts";
 import { standIn } from "./mock_oracle.ts";
 import {
   flip,
@@ -100,6 +107,7 @@ beforeAll(async () => {
       reorderedLab("more", 3 * MANY),
       hashed,
       partial,
+      writeLab(...SEVERAL_ANSWERS, "split"),
     ]),
   });
 });
@@ -252,6 +260,25 @@ test("the totals count the cases that a lab leaves out", async () => {
   expect((await job({ LAB: "partial", PROGRAM: COPIER })).stdout).toMatch(
     /^2 passed.* 1 left out$/m,
   );
+});
+
+test("cases inside a JSON file accept each right answer, in a job and in a served exam", async () => {
+  const answering = (answer: string) =>
+    script(
+      folder,
+      `${answer}.sh`,
+      `case $(cat) in a) printf ${answer} ;; x) printf x ;; *) exit 1 ;; esac`,
+    );
+  for (const [answer, failed] of [
+    ["b", 0],
+    ["c", 1],
+  ] as const) {
+    const PROGRAM = answering(answer);
+    const result = { code: failed, stdout: totals(3 - failed, failed) };
+    expect(await job({ LAB: "split", PROGRAM })).toMatchObject(result);
+    const exam = ["exam", "--lab", "split", "--endpoint", oracle.url, "--program", PROGRAM];
+    expect(await runCli(exam)).toMatchObject(result);
+  }
 });
 
 test("a long suite is posted in batches, and passes only if all of them do", {

@@ -56,6 +56,7 @@ async function usedFile(c: AppContext, lab: RecordedLab, path: string): Promise<
     [CASES_FILE, MANIFEST, CONFIG_FILE].includes(path) ||
     (hasInputs && path === FILE_LIST) ||
     cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
+    cases.some(({ otherAnswers }) => otherAnswers?.some((answer) => path === answer.path)) ||
     options.proto?.some(({ name }) => path === name) ||
     cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
     [...(layout?.files.values() ?? [])].some(({ file }) => path === file);

@@ -141,7 +141,12 @@ export async function hasDigests({ files, cases }: RecordedLab): Promise<boolean
   return false;
 }
 
-function requireExactBytes({ ignored, options, printsHash }: RecordedLab): void {
+function requireExactBytes({ ignored, isSplit, options, printsHash }: RecordedLab): void {
+  if (isSplit) {
+    throw new LabFileError(
+      `${CONFIG_FILE}: the cases are inside JSON files, but an exported test needs a file for each; use assay exam`,
+    );
+  }
   if (printsHash) {
     throw new LabFileError(
       `${CONFIG_FILE}: output is hash, but an exported test compares dumps; use assay exam`,

@@ -227,9 +227,10 @@ async function provideInput(program: string, input: CaseInput, folder: RunFolder
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
   // Check that the file exists, or the program's failure to open it would count as a rejection.
-  if (!input.download && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
-  if (input.download || !canSubstitutePath(program, file)) {
-    const bytes = (await input.download?.read()) ?? readFileSync(file);
+  const isOnDisk = input.text === undefined && input.download === undefined;
+  if (isOnDisk && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
+  if (!isOnDisk || !canSubstitutePath(program, file)) {
+    const bytes = input.text ?? (await input.download?.read()) ?? readFileSync(file);
     file = folder.pathOf(copyName(input));
     writeFileSync(file, bytes);
   }

@@ -40,3 +40,17 @@ export const EXIT_CASES = [
   // The wrapper's line must survive the truncation of a long stderr.
   ["seq 9999 >&2; echo 'make: *** [run] Error 139' >&2; exit 2", false] as const,
 ];
+
+/** A lab with cases inside a JSON file. Both `a` and `b` are right in its first case. */
+export const SEVERAL_ANSWERS: [config: string, files: Files] = [
+  "files: s.json\ncases: tests[]\nname: name\ninput: in\nexpected: out[]\nrejected: error",
+  {
+    "s.json": JSON.stringify({
+      tests: [
+        { name: "either", in: "a", out: ["a", "b"] },
+        { name: "only", in: "x", out: ["x"] },
+        { name: "bad", in: "no", error: true },
+      ],
+    }),
+  },
+];
