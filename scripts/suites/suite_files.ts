@@ -68,13 +68,10 @@ export function writeSuites(
   ambiguous: readonly string[],
 ): void {
   const before = read(file);
-  const [catalogue, thorough] = [serializeSuite(suites.catalogue), serializeSuite(suites.thorough)];
-  const isUnchanged = catalogue.version === before.catalogue.version;
-  const earlier = isUnchanged ? earlierVersionSizes(before.thorough, thorough) : {};
   writeData(file, {
     listings: suites.digestHashes,
-    catalogue,
-    thorough: { version: thorough.version, earlier, scenarios: thorough.scenarios },
+    catalogue: serializeSuite(suites.catalogue),
+    thorough: serializeSuite(suites.thorough),
     kills: serializeKills(kills),
     ambiguous: ambiguous.join(" "),
     mutation: before.mutation,
@@ -92,21 +89,6 @@ export function serializeSuite({ version, scenarios }: FoundSuite): GeneratedSui
 
 export function serializeKills(kills: Kills): SuiteData["kills"] {
   return Object.fromEntries(Object.entries(kills).map(([bug, rows]) => [bug, rows.join(" ")]));
-}
-
-/** The scenario count of each earlier version that is a prefix of the new version. */
-function earlierVersionSizes(
-  before: GeneratedSuiteData,
-  now: GeneratedSuiteData,
-): NonNullable<GeneratedSuiteData["earlier"]> {
-  const sizes = { ...before.earlier, [before.version]: before.scenarios.length };
-  const isUnchanged = (size: number) =>
-    before.scenarios.slice(0, size).every((line, i) => line === now.scenarios[i]);
-  return Object.fromEntries(
-    Object.entries(sizes).filter(
-      ([version, size]) => version !== now.version && size > 0 && isUnchanged(size),
-    ),
-  );
 }
 
 export function writeScores(file: string, scores: Readonly<Record<string, MutationScore>>): void {

@@ -62,18 +62,20 @@ describe("explain", () => {
     expect(page).toMatch(/^https:\/\/oracle\.test\/#explore\?lab=kv&/);
   });
 
-  test("uses observations that were saved before a suite got new scenarios", {
+  test("asks only for the new scenarios, given observations saved before a suite grew", {
     tags: "deep",
   }, async () => {
     const kv = findLab("kv");
     const suite = kv.suites.at(-1);
     const bugs = [{ bug: "kind-two-deletes", variant: 0 }];
-    const saved = suite?.scenarios.slice(0, suite.earlier?.at(-1)?.size).map(async (listed) => {
+    const saved = suite?.scenarios.slice(0, -2).map(async (listed) => {
       const run = instantiateScenario(kv, listed).start({ bugs });
       return { scenario: listed.id, sha256: await finalHashOf(run) };
     });
-    const { explanations } = await explained("kv", await Promise.all(saved ?? []));
-    expect(explanations[0]?.changes[0]?.bug).toBe("kind-two-deletes");
+    const body = JSON.stringify({ observations: await Promise.all(saved ?? []) });
+    const response = await post("/v1/labs/kv/explain", body, JSON_TYPE);
+    const scenarios = suite?.scenarios.slice(-2).map(({ id }) => ({ scenario: id }));
+    expect(await response.json()).toMatchObject({ next: { scenarios } });
   });
 
   test("tries the timer constants that an event log suggested", { tags: "deep" }, async () => {

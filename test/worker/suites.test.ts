@@ -116,29 +116,16 @@ describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id,
 );
 
 describe("the score of a suite", () => {
-  test.each(
-    LABS.flatMap(({ id, suites }) =>
-      suites.flatMap((suite) =>
-        (suite.earlier ?? []).map(({ version, size }) => ({ lab: id, version, size, suite })),
-      ),
-    ),
-  )(
-    "uses version $version of $suite.id of $lab if that version's scenarios are sent",
-    async (saved) => {
-      const { lab, version, size, suite } = saved;
-      const given = suite.scenarios.slice(0, size).map(({ id, sha256 }) => `${id} ${sha256}\n`);
-      const path = `/v1/labs/${lab}/suites/${suite.id}/score`;
-      const response = await post(path, given.join(""), TEXT);
-      expect(response.status).toBe(200);
-      const { scenarios, score } = await response.json<Scored>();
-      expect(scenarios).toHaveLength(size);
-      expect(score.suite.version).toBe(version);
-      const text = await (await post(`${path}?format=text`, given.join(""), TEXT)).text();
-      expect(text).toContain(`version ${suite.version} adds ${suite.scenarios[size]?.id}`);
-      expect((await post(path, given.slice(1).join(""), TEXT)).status).toBe(422);
-      // Listing a newer scenario, even without a hash, makes the oracle score the current version.
-      const crashed = `${given.join("")}${suite.scenarios.at(-1)?.id}\n`;
-      expect((await post(path, crashed, TEXT)).status).toBe(422);
+  test.each([32, 37, 42, 43])(
+    "scores the %i hashes of an earlier version, and counts the newer scenarios as missing",
+    async (size) => {
+      const { scenarios } = LABS[0].suites.find(({ id }) => id === "thorough");
+      const saved = scenarios.slice(0, size).map(({ id, sha256 }) => `${id} ${sha256}\n`);
+      const response = await post("/v1/labs/zab/suites/thorough/score", saved.join(""), TEXT);
+      expect(response.status).toBe(422);
+      const { score } = await response.json<Scored>();
+      const total = scenarios.length;
+      expect(score.scenarios).toEqual({ total, passed: size, failed: 0, missing: total - size });
     },
   );
 

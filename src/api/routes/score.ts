@@ -13,8 +13,7 @@ export const scoreSuite = defineEndpoint({
   summary: "Score a program's hashes for a suite",
   description:
     "Reports which scenarios pass, which known bugs those passes rule out, and which bugs are still possible. If you also send the hash of a " +
-    "scenario's `--digests` output, both hashes must be correct. If your scenarios match an earlier version of the suite, that version is " +
-    "scored.",
+    "scenario's `--digests` output, both hashes must be correct. A scenario without a hash doesn't pass.",
   query: {
     format: formatParameter(JSON_OR_TEXT),
     fail: {

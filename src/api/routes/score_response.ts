@@ -13,7 +13,7 @@ import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { courseMarkOfDump } from "../../labs/parts/course.ts";
-import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
+import { idInLab, type Suite } from "../../labs/parts/suite.ts";
 import { computeVersions, suiteSha256 } from "../../labs/version.ts";
 import { renderAnswers, renderRemarks } from "../../report/answer/answer_text.ts";
 import { chooseAnswer } from "../../report/answer/choose_answer.ts";
@@ -23,7 +23,6 @@ import { conclusionOf, diagnosisForCase, hasOneCause } from "../../report/exam/c
 import { buildExam } from "../../report/exam/exam_of.ts";
 import { scoreDocument } from "../../report/exam/score.ts";
 import { causesOf } from "../../report/report_summary.ts";
-import { labelled } from "../../report/text_parts/labelled.ts";
 import { parseJsonBody, pointerTo } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { JSON_TYPE } from "../http/media_type.ts";
@@ -48,18 +47,17 @@ export async function scoreResponse({
   bodyType,
   runContext,
 }: ScoreCall): Promise<Response> {
-  const latest = findSuite(lab, c.req.param("suite") ?? "");
+  const suite = findSuite(lab, c.req.param("suite") ?? "");
   const input = await readTextBody(c.req.raw, LIMITS.score_body_bytes, runContext);
   const hashes =
     bodyType === JSON_TYPE
-      ? await hashesOfJson(lab, latest, input.text)
-      : hashesOfLines(lab, latest, input);
+      ? await hashesOfJson(lab, suite, input.text)
+      : hashesOfLines(lab, suite, input);
 
-  const suite = versionWith(latest, new Set(hashes.keys()));
   const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
   const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
   const { status } = verdictStatus({ verdict: isPassed ? "match" : "mismatch" }, query.fail);
-  const text = () => renderScored(answer, isPassed, latest, originOf(c.req.url));
+  const text = () => renderScored(answer, isPassed, originOf(c.req.url));
   return jsonOrText(query.format, answer, text, { status });
 }
 
@@ -112,11 +110,9 @@ async function scoredDocument(
 function renderScored(
   { lab, scenarios, score, conclusion, versions }: ScoredSuite,
   isPassed: boolean,
-  latest: Suite,
   origin: string,
 ): string {
   const { suite } = score;
-  const newer = latest.scenarios.slice(scenarios.length).map(({ id }) => id);
   const facts = { program: "", lab, suite: suite.id, versions };
   const answer = chooseAnswer(buildExam(facts, [], [], { score, conclusion }));
   const lines = [
@@ -132,12 +128,6 @@ function renderScored(
       return `${id}  ${verdict}${what}${causeSuffix(causes)}`;
     }),
     ...renderRemarks([answer]),
-    ...(newer.length === 0
-      ? []
-      : labelled(
-          "suite",
-          `scored against version ${suite.version} of ${suite.id}; version ${latest.version} adds ${newer.join(", ")}`,
-        )),
   ];
   return `${lines.join("\n")}\n`;
 }

@@ -45,17 +45,10 @@ export interface MutationScore {
   readonly by_scenario: Readonly<Record<string, number>>;
 }
 
-/** An earlier version of a suite. It had the first `size` scenarios of the current version. */
-export interface EarlierVersion {
-  readonly version: string;
-  readonly size: number;
-}
-
 export interface Suite {
   readonly id: string;
   /** Changes whenever a scenario is added, removed or changed. */
   readonly version: string;
-  readonly earlier?: readonly EarlierVersion[];
   readonly title: string;
   /** Whether the course published the hashes. Otherwise Assay computed them. */
   readonly is_published: boolean;
@@ -79,28 +72,6 @@ export function diagnosticSuites(suites: readonly Suite[]): Suite[] {
 
 export function suiteById(suites: readonly Suite[], id: string): Suite | null {
   return suites.find((suite) => suite.id === id) ?? null;
-}
-
-/**
- * Returns the earlier version of a suite whose scenarios are exactly `ids`, as in a list that a
- * user saved, or else the current version. Ignores ids that aren't in the suite.
- */
-export function versionWith(suite: Suite, ids: ReadonlySet<string>): Suite {
-  const { scenarios, earlier = [] } = suite;
-  const size = scenarios.findIndex(({ id }) => !ids.has(id));
-  const match = earlier.find((candidate) => candidate.size === size);
-  if (match === undefined || scenarios.slice(size).some(({ id }) => ids.has(id))) return suite;
-  const kills = Object.entries(suite.kills).map(([bug, rows]) => {
-    return [bug, rows.map((row) => row.slice(0, size))] as const;
-  });
-  return {
-    ...suite,
-    version: match.version,
-    earlier: earlier.filter((candidate) => candidate.size < size),
-    scenarios: scenarios.slice(0, size),
-    kills: Object.fromEntries(kills),
-    mutation: null,
-  };
 }
 
 /** Maps each suite to its scenarios that no earlier suite has, so that each is listed once. */

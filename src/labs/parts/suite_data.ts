@@ -17,8 +17,6 @@ export interface SuiteData {
 
 export interface GeneratedSuiteData {
   readonly version: string;
-  /** The number of scenarios in each earlier version, which users may have saved. */
-  readonly earlier?: Readonly<Record<string, number>>;
   /**
    * Each is `id size_bytes sha256 digests_sha256 parameters title`, with a query string for the
    * parameters.
@@ -61,7 +59,7 @@ export function suitesOf(
   const small = catalogue.scenarios.map(scenarioOf);
   const all = [...known, ...small, ...thorough.scenarios.map(scenarioOf)];
   const suite = (
-    definition: Pick<Suite, "id" | "version" | "title" | "scenarios" | "earlier">,
+    definition: Pick<Suite, "id" | "version" | "title" | "scenarios">,
     from: number,
   ): Suite => ({
     ...definition,
@@ -85,9 +83,6 @@ export function suitesOf(
     {
       id: "thorough",
       version: thorough.version,
-      earlier: Object.entries(thorough.earlier ?? {}).map(([version, size]) => {
-        return { version, size: known.length + small.length + size };
-      }),
       title: `The ${known.length === 0 ? "" : "published and "}catalogue scenarios, plus others chosen to detect mutations of the simulation`,
       scenarios: all,
     },
@@ -111,7 +106,7 @@ export function suitesOf(
 }
 
 /** The contents of data/<lab>/basic.json. */
-export type BasicSuiteData = Omit<GeneratedSuiteData, "earlier"> &
+export type BasicSuiteData = GeneratedSuiteData &
   Pick<SuiteData, "kills" | "ambiguous" | "mutation">;
 
 function basicSuiteOf({ version, kills, ambiguous, mutation, ...data }: BasicSuiteData): Suite {
