@@ -63,7 +63,7 @@ describe("two dumps", () => {
     expect([lines[0], ...lines.slice(-3, -1)]).toEqual([
       "MISMATCH  go.bin, byte 0: @0x00 is 01, expected 09",
       "  rerun     assay diff rust.bin go.bin",
-      "            curl -F expected=@rust.bin -F actual=@go.bin 'https://oracle.test/v1/diff?format=text'",
+      "            curl -sS --fail-with-body -L --max-redirs 0 -F expected=@rust.bin -F actual=@go.bin 'https://oracle.test/v1/diff?format=text'",
     ]);
     const same = await send(
       [
@@ -252,7 +252,8 @@ test("the lab part selects a built-in lab's layout, even for a corrupt dump", as
 });
 
 test("a body that isn't a form gets an example of the correct command", async () => {
-  const curl = "curl -F expected=@A -F actual=@B 'https://oracle.test/v1/diff?format=text'";
+  const curl =
+    "curl -sS --fail-with-body -L --max-redirs 0 -F expected=@A -F actual=@B 'https://oracle.test/v1/diff?format=text'";
   for (const type of ["application/octet-stream", "application/x-www-form-urlencoded", null]) {
     const init = {
       method: "POST",

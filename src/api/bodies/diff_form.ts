@@ -9,7 +9,7 @@ import {
   optionsFrom,
 } from "../../engine/files/compare_options.ts";
 import type { RequestRunContext } from "../capacity/request_run_context.ts";
-import { exampleDiffRequest } from "../http/diff_url.ts";
+import { exampleDiffRequest } from "../http/diff_request.ts";
 import { MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { asFileName, type FormPart, readParts } from "./multipart.ts";

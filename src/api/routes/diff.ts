@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { exampleDiffRequest } from "../http/diff_url.ts";
+import { exampleDiffRequest } from "../http/diff_request.ts";
 import { MULTIPART_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { BODY_HEADERS } from "./declarations.ts";

@@ -9,7 +9,7 @@ import type { Report } from "../../report/schema.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../bodies/diff_form.ts";
 import type { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
-import { diffUrl } from "../http/diff_url.ts";
+import { diffRequestCommand } from "../http/diff_request.ts";
 import { replacingLabs } from "../labs/replaced_lab.ts";
 
 /**
@@ -68,7 +68,7 @@ function curlOf({ expected, actual, options }: DiffForm, origin: string): string
       return `${isPlain ? "-F" : "--form-string"} ${shellWord(`${name}=${value}`)}`;
     }),
   ];
-  return `curl ${parts.join(" ")} ${diffUrl(origin)}`;
+  return diffRequestCommand(parts.join(" "), origin);
 }
 
 function filePart(name: string, file: string): string {

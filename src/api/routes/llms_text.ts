@@ -3,13 +3,14 @@ import type { ServedLab } from "../../recorded/lab_files.ts";
 import { FROM_SPECIFICATION, IF_COURSE } from "../../report/course/course_messages.ts";
 import { crossCommand } from "../../report/course/next_exams.ts";
 import { manualPageOf } from "../../report/manual_address.ts";
+import { checkCommand, postCommand } from "../../report/text_parts/curl_command.ts";
 import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
+import { diffRequestCommand } from "../http/diff_request.ts";
 
 export function overview(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const [lab] = labs;
   const id = lab.scenarios[0]?.id ?? lab.suites[0].scenarios[0]?.id;
   const url = `${origin}/v1/labs/${lab.id}`;
-  const named = `scenario=${id}&format=text`;
   const list = [
     ...labs.map(
       (listedLab) =>
@@ -39,17 +40,17 @@ You can also send a program's output yourself:
 
 \`\`\`sh
 # Where does a dump differ, and why?
-curl --data-binary @dump.bin '${url}/verify?${named}'
+${postCommand("dump.bin", `${url}/verify?scenario=${id}`)}
 # Which single cause explains the failures in a whole suite? Send a dump or hash for each case.
-curl -F ${id}=@dump.bin '${url}/suites/${lab.suites[0].id}/verify?format=text'
+${checkCommand(`-F ${id}=@dump.bin`, `${url}/suites/${lab.suites[0].id}/verify?format=text`)}
 # In which ${lab.step_name} does a run go wrong? digests.txt contains the --digests output.
-curl --data-binary @digests.txt '${url}/digests/verify?${named}'
+${postCommand("digests.txt", `${url}/digests/verify?scenario=${id}`)}
 # What is the first wrong message, timer or proposal? events.txt contains the --events output.
-curl --data-binary @events.txt '${url}/events/verify?${named}'
+${postCommand("events.txt", `${url}/events/verify?scenario=${id}`)}
 # Where do two dumps from any other program differ? Add -F layout=@layout.ksy (Kaitai Struct) to get field names.
-curl -F expected=@rust.bin -F actual=@go.bin '${origin}/v1/diff?format=text'
+${diffRequestCommand("-F expected=@rust.bin -F actual=@go.bin", origin)}
 # Which rule does a program break? The response lists scenarios to run. Send their hashes in your next request.
-curl --json '{"observations": []}' '${url}/explain'
+${checkCommand(`--json '{"observations": []}'`, `${url}/explain`)}
 \`\`\`
 
 You can also use the Model Context Protocol at POST ${origin}/mcp (Streamable HTTP, no sessions). The tools are list_labs, expected, verify, diff, explain and trace.
@@ -65,7 +66,7 @@ ${specifications.map(({ title, url }) => `- [${title}](${url})`).join("\n")}
 ## API
 
 - [Labs](${origin}/v1/labs): each lab's parameters, scenarios, layout and invariants
-- [Expected](${url}/expected?${named}): the expected hash, or the expected dump with format=dump
+- [Expected](${url}/expected?scenario=${id}&format=text): the expected hash, or the expected dump with format=dump
 - [Annotated](${url}/expected/annotated?scenario=${id}): the expected dump field by field
 - [Events](${url}/events?scenario=${id}&until=30): the messages, timers and proposals of a correct run
 - [Trace](${url}/trace?scenario=${id}&until=30&changes=1): what a correct run does, ${lab.step_name} by ${lab.step_name}

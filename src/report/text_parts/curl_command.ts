@@ -1,4 +1,4 @@
-import { shellWord } from "../../base/text/shell_word.ts";
+import { quotedWord, shellWord } from "../../base/text/shell_word.ts";
 
 /** A curl command that prints the response, and fails on an HTTP error status. */
 export const CURL = "curl -sS --fail-with-body";
@@ -24,9 +24,14 @@ export function downloadJobCommand(origin: string): string {
 }
 
 /**
- * Formats a command that posts a file and prints the report. It fails on a mismatch, since users
- * paste it into scripts. `url` must already have a query string.
+ * Formats a command that asks an oracle for a check, and prints the report. It fails on a mismatch
+ * and on a redirect, since users paste it into scripts. `body` has curl's options for the request.
  */
+export function checkCommand(body: string, url: string): string {
+  return `${withRedirectCheck(CURL, url)} ${body} ${quotedWord(url)}`;
+}
+
+/** Formats a {@link checkCommand} that posts a file. `url` must already have a query string. */
 export function postCommand(file: string, url: string): string {
-  return `${withRedirectCheck(CURL, url)} --data-binary @${file} '${url}&format=text'`;
+  return checkCommand(`--data-binary @${file}`, `${url}&format=text`);
 }
