@@ -28,6 +28,9 @@ interface ToolResult {
   readonly text: string;
 }
 
+const manyFields = (value: unknown) =>
+  Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [`k${i}`, value]));
+
 describe("an MCP client", () => {
   let client: Client;
   beforeAll(async () => {
@@ -232,6 +235,25 @@ describe("an MCP client", () => {
       { lab: "zab", observations: [{ digests: Array(1000).fill("0") }] },
       /^.{0,400}digests\/0: .*64 hex digits.{0,100}$/,
     ],
+    [
+      "only the first of many unknown arguments",
+      "expected",
+      { lab: "zab", ...manyFields(0) },
+      /^(?=.*"k0".*"k1".*"after","as").{0,1500}$/,
+    ],
+    [
+      "only the first of many wrong parameters",
+      "explain",
+      { lab: "zab", observations: [{ parameters: manyFields(true) }] },
+      /^(?=.*parameters\/k0).{0,1500}$/,
+    ],
+    [
+      "a wrong parameter after many others",
+      "expected",
+      { lab: "zab", parameters: { ...manyFields(0), seed: true } },
+      /^(?=.*parameters: .*32 properties).{0,1500}$/,
+    ],
+    ["a very long name", "expected", { lab: "zab", ["k".repeat(300_000)]: 0 }, /^.{0,1500}$/],
     ["no submission", "verify", { lab: "zab", scenario: "A" }, /missing output; pass exactly/],
     [
       "two submissions",
@@ -434,6 +456,13 @@ describe("an invalid MCP request", () => {
 });
 
 describe("/llms.txt", () => {
+  test("has only curl commands that fail on a mismatch and on a redirect", async () => {
+    const commands = (await (await call("/llms.txt")).text()).match(/^curl .*/gm);
+    expect(commands).toEqual(
+      Array(6).fill(expect.stringContaining(" --fail-with-body -L --max-redirs 0 ")),
+    );
+  });
+
   test("has the form of llmstxt.org, and all its links work", async () => {
     const response = await call("/llms.txt");
     expect(response.headers.get("Content-Type")).toBe("text/markdown; charset=utf-8");

@@ -5,12 +5,12 @@ import {
   ProtocolErrorCode,
   Server,
 } from "@modelcontextprotocol/server";
-import { CfWorkerJsonSchemaValidator } from "@modelcontextprotocol/server/validators/cf-worker";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { describeUnknownLab, type LabIds } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
+import { describeInvalidArguments } from "./check_arguments.ts";
 import { type ApiRequest, type Arguments, type Tool, toolsOf } from "./tools.ts";
 
 /** The oracle that serves the tools. */
@@ -33,8 +33,6 @@ function buildInstructions({ origin, builtInLabs }: McpOracle): string {
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
-/** The validator doesn't say what a pattern allows. */
-const PATTERNS = "match its pattern: 64 hex digits for a hash, or pairs of hex digits for a dump";
 
 /** Handles a Model Context Protocol request, in any revision, whose body is already parsed. */
 export async function handleMcp(request: Request, parsedBody: unknown, oracle: McpOracle) {
@@ -69,8 +67,8 @@ async function callTool(tool: Tool, args: Arguments, { labs, callApi }: McpOracl
   const lab = tool.input.properties?.["lab"] && args["lab"];
   if (typeof lab === "string" && !labs.some(({ id }) => id === lab))
     return failure(describeUnknownLab(labs, lab));
-  const checked = new CfWorkerJsonSchemaValidator().getValidator(withNamesListed(tool.input))(args);
-  if (!checked.valid) return failure(checked.errorMessage.replace("match pattern", PATTERNS));
+  const invalid = describeInvalidArguments(tool, args);
+  if (invalid !== null) return failure(invalid);
   try {
     const response = await callApi(tool.toRequest(args));
     const text = await textOf(response);
@@ -84,15 +82,6 @@ async function callTool(tool: Tool, args: Arguments, { labs, callApi }: McpOracl
     console.error(error);
     throw new ProtocolError(ProtocolErrorCode.InternalError, "the oracle had an internal error");
   }
-}
-
-/** Restates `additionalProperties: false` as an enum of names, so that its error lists them. */
-function withNamesListed(schema: Tool["input"]): object {
-  return JSON.parse(JSON.stringify(schema), (_, value) => {
-    if (value?.additionalProperties !== false) return value;
-    const propertyNames = { enum: Object.keys(value.properties) };
-    return { ...value, additionalProperties: true, propertyNames };
-  });
 }
 
 /** Reads the body as text; null if it exceeds LIMITS.mcp_answer_bytes. */
