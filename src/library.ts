@@ -6,13 +6,14 @@
 
 import { Problem } from "./base/errors.ts";
 import { hashInText } from "./base/hash_text.ts";
+import { hashInFile } from "./base/text/sent_instead.ts";
 import { checkedFile, checkedOptions, invalidArgument } from "./engine/checked_arguments.ts";
 import { expected as computeExpected } from "./engine/expected.ts";
 import { compare as compareFiles } from "./engine/files/compare.ts";
 import type { OptionsBy } from "./engine/files/compare_options.ts";
 import { verify as verifySubmission } from "./engine/verify.ts";
 import type { Lab, Scenario } from "./labs/lab.ts";
-import { findLabIn } from "./labs/lab_entry.ts";
+import { findLabIn, type LabEntry } from "./labs/lab_entry.ts";
 import { resolveScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
 import type { Report } from "./report/schema.ts";
@@ -77,9 +78,9 @@ export async function expected(request: ScenarioRequest): Promise<ExpectedDump> 
 }
 
 /**
- * Checks a dump, or its hash as 64 hex digits or a line of sha256sum. Returns the report that
- * `assay verify --format json` prints under `cases[0].report`. A wrong dump is a verdict, not an
- * error. Throws a {@link Problem} that names what is wrong with the request.
+ * Checks a dump, or its hash as 64 hex digits or a line of sha256sum, in a string or in bytes.
+ * Returns the report that `assay verify --format json` prints under `cases[0].report`. A wrong dump
+ * is a verdict, not an error. Throws a {@link Problem} that names what is wrong with the request.
  */
 export async function verify(
   request: ScenarioRequest,
@@ -89,7 +90,8 @@ export async function verify(
   if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
     throw invalidArgument("submission", submission, "a Uint8Array, or 64 hex digits");
   }
-  const actual = typeof submission === "string" ? parseHash(submission) : submission;
+  const actual =
+    typeof submission === "string" ? parseHash(submission) : (hashInFile(submission) ?? submission);
   return withAnswer(await verifySubmission(await computeExpected(scenario), actual, CONTEXT));
 }
 
@@ -118,7 +120,10 @@ export async function diff(
   options: DiffOptions = {},
 ): Promise<Report & { answer: string }> {
   const files = [checkedFile("expected", expected), checkedFile("actual", actual)] as const;
-  return withAnswer(await compareFiles(...files, checkedOptions(options), CONTEXT));
+  const checked = checkedOptions(options);
+  // Look the lab up first, because the engine's error would advise a custom lab's folder.
+  if (checked.lab !== undefined) findBuiltInLab(checked.lab);
+  return withAnswer(await compareFiles(...files, checked, CONTEXT));
 }
 
 /**
@@ -129,10 +134,16 @@ export function asText(report: Report, options: { readonly details?: boolean } =
   return renderText(upgradeCommands(report), undefined, options.details);
 }
 
+function findBuiltInLab(id: string): LabEntry {
+  const advice =
+    "The library takes only built-in labs. Serve a custom lab with assay/miniflare, or compare your dump with the expected one by calling diff without a lab";
+  return findLabIn(REGISTRY, id, advice);
+}
+
 async function resolveRequest(request: ScenarioRequest): Promise<Scenario> {
   const { scenario, after } = request;
   // Load the lab here, on first use, because `require` rejects modules with top-level await.
-  const lab = await findLabIn(REGISTRY, String(request.lab)).load();
+  const lab = await findBuiltInLab(String(request.lab)).load();
   return resolveScenario(lab, {
     scenario,
     parameters: collectParameters(lab, request),

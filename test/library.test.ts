@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { LocalChecker } from "../src/engine/local_checker.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
-import { asText, expected, Problem, verify } from "../src/library.ts";
+import { asText, diff, expected, Problem, verify } from "../src/library.ts";
 import { renderText } from "../src/report/text.ts";
 import { published } from "./support/scenarios.ts";
 
@@ -53,6 +53,17 @@ describe("verify", () => {
     expect(asText(report)).toBe(renderText(report));
   });
 
+  test("takes a hash in bytes as that hash, and any other bytes as a dump", async () => {
+    const { sha256 } = await expected(D);
+    const check = (text: string) => verify(D, new TextEncoder().encode(text));
+    for (const hash of [sha256, `${sha256}  dump.bin\n`, "0".repeat(64)])
+      expect(await check(hash)).toEqual(await verify(D, hash));
+    expect(await check(sha256.slice(1))).toMatchObject({
+      verdict: "mismatch",
+      actual: { size_bytes: 63 },
+    });
+  });
+
   test("accepts a hash in upper or lower case, and the output of sha256sum", async () => {
     const { sha256 } = await expected(D);
     expect(await verify(D, sha256.toUpperCase())).toMatchObject({ verdict: "match" });
@@ -60,6 +71,13 @@ describe("verify", () => {
     const other = await verify(D, "0".repeat(64));
     expect(other).toMatchObject({ verdict: "mismatch", first_divergence: null });
   });
+});
+
+test("a custom lab's folder gets advice that works in the library", async () => {
+  const advice = /only built-in labs.*assay\/miniflare.*diff/;
+  await expect(verify({ ...D, lab: "./fruit" }, new Uint8Array())).rejects.toThrow(advice);
+  await expect(diff("a", "a", { lab: "./fruit" })).rejects.toThrow(advice);
+  await expect(expected({ ...D, lab: "db-17" })).rejects.not.toThrow(advice);
 });
 
 test("a request may have keys that aren't parameters of its lab", async () => {

@@ -42,16 +42,22 @@ export function findLabByMagic(registry: Registry, dump: Uint8Array): LabEntry |
 export type LabIds = Pick<LabEntry, "id" | "courseId">;
 
 /** Finds a lab or a registry entry by id. Throws a Problem that lists the valid ids. */
-export function findLabIn<T extends LabIds>(all: readonly T[], id: string): T {
+export function findLabIn<T extends LabIds>(all: readonly T[], id: string, advice?: string): T {
   const match = all.find((lab) => lab.id === id);
   if (match !== undefined) return match;
-  throw new Problem("not-found", [{ parameter: "lab", detail: describeUnknownLab(all, id) }]);
+  const detail = describeUnknownLab(all, id, advice);
+  throw new Problem("not-found", [{ parameter: "lab", detail }]);
 }
 
-export function describeUnknownLab(all: readonly LabIds[], id: string): string {
+/** `advice` says how to test a lab that isn't among `all`. */
+export function describeUnknownLab(
+  all: readonly LabIds[],
+  id: string,
+  advice = "For any other lab, create a custom lab's folder: see docs/course.md#test-the-other-labs",
+): string {
   const unknown = `unknown lab ${JSON.stringify(id.slice(0, 80))}`;
   const meant = all.find(({ courseId }) => courseId === id.toLowerCase());
   if (meant) return `${unknown}; use ${meant.id}, which is Assay's name for that lab`;
   const known = all.map((lab) => lab.id).join(", ");
-  return `${unknown}; expected one of ${known}. For any other lab, create a custom lab's folder: see docs/course.md#test-the-other-labs`;
+  return `${unknown}; expected one of ${known}. ${advice}`;
 }
