@@ -260,11 +260,15 @@ set_program() {
 
 # Sets `program`, a command for sh.
 read_program() {
-  local word words=()
+  local word words=() stream_mark='{stream}'
   set_program "${PROGRAM:-}"
+  # Only assay exam keeps a program running, so the job drops the word that asks for that.
+  [[ $program != *[[:blank:]]"$stream_mark"* || ! $program =~ [{](input|dump)[}] ]] ||
+    fail "PROGRAM has both {stream} and ${BASH_REMATCH[0]}; remove one"
+  program=${program//[[:blank:]]"$stream_mark"/}
   sh -n -c "$program" 2>/dev/null && return
   # PROGRAM isn't valid shell syntax, so treat it as plain words.
-  for word in $PROGRAM; do
+  for word in ${PROGRAM//[[:blank:]]"$stream_mark"/}; do
     words+=("$(quote "$word")")
   done
   program=${words[*]}

@@ -29,7 +29,7 @@ export function addCleanUp(cleanUp: () => void): () => Promise<void> {
   cleanUps.add(cleanUp);
   return async () => {
     // Removing the listeners would discard a signal that is still pending.
-    await handlePendingSignals();
+    await waitForPendingIo();
     cleanUps.delete(cleanUp);
     if (cleanUps.size > 0) return;
     for (const signal of SIGNALS) process.off(signal, onSignal);
@@ -51,10 +51,10 @@ function onSignal(signal: (typeof SIGNALS)[number]): void {
 }
 
 /**
- * Runs the listeners of any signals that arrived during synchronous work. Node reads signals only
- * when it polls for IO, which it is sure to do between two immediates.
+ * Runs the listeners of any signals and data that have arrived. Node reads them only when it polls
+ * for IO, which it is sure to do between two immediates.
  */
-export async function handlePendingSignals(): Promise<void> {
+export async function waitForPendingIo(): Promise<void> {
   await setImmediate();
   await setImmediate();
 }

@@ -104,6 +104,7 @@ test.each([
   ["./it's(1) a", "<a><one>"],
   ["./print f(x)", "<f(x)><one>"],
   ["./print 2>&1", "<one>"],
+  ["./print {stream} a", "<a><one>"],
   ["./print\n", "<one>"],
   ["sleep 600 & ./print", "<one>"],
   ["$BIN", "<one>"],
@@ -111,6 +112,11 @@ test.each([
   expect((await follow(RUN, { PROGRAM, BIN: "./print" })).requests[1].body).toContain(
     `\0${output}\0`,
   );
+});
+
+test("{stream} is refused beside {input}, as in an exam", async () => {
+  const { stderr } = await follow(RUN, { PROGRAM: "./print {input} {stream}" });
+  expect(stderr).toContain("PROGRAM has both {stream} and {input}");
 });
 
 test.each([" \t", "true;", "A='b c'", "true && env A=b", "$NO_SUCH_VARIABLE", "$work", "> {dump}"])(

@@ -76,7 +76,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     this.planner = planner;
     this.needsFields = commandLine.text("known-failing") !== undefined;
     this.programs = parsePrograms(commandLine).map((named) => {
-      const program = new UserProgram(named.command, lab.settings);
+      const program = new UserProgram(named.command, lab.settings, named.streamCommand);
       const runner = new PlannedRuns(
         planner,
         (testCase, plan) => lab.collect(program, testCase, plan),
@@ -130,7 +130,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     for (const participant of this.programs)
       participant.tally = { ...participant.tally, required: [] };
     let isStopped = false;
-    const all = await inParallel(cases, jobs, async ([testCase, plan]) => {
+    const examine = async ([testCase, plan]: [TCase, CasePlan]) => {
       const collected = isStopped ? null : await this.collect(testCase, plan);
       if (collected === null) return [];
       let result = await this.group(testCase, collected);
@@ -141,10 +141,18 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
       isStopped ||= shouldStopAfter?.([result]) === true;
       advance();
       return { testCase, plan, result, outputs: collected.runs.map(({ outputs }) => outputs) };
-    });
+    };
+    const ended = () => inParallel(this.programs, 1, ({ program }) => program.endStreams());
+    const all = await inParallel(cases, jobs, examine).finally(ended);
     const ran = all.flat();
     const revised = new Set<(typeof ran)[number]>();
     for (const [i, participant] of this.programs.entries()) {
+      const isRevised = await participant.program.endStreams();
+      for (const run of ran.filter(({ testCase }) => isRevised(this.lab.caseOf(testCase)))) {
+        const collected = await this.lab.collect(participant.program, run.testCase, run.plan);
+        run.outputs[i] = collected.outputs;
+        revised.add(run);
+      }
       const outputsByCase = new Map(
         ran.map(({ testCase, outputs }) => [testCase, outputs[i] as CaseOutputs]),
       );

@@ -67,7 +67,8 @@ export async function prepareRecordedExam(
   if (commandLine.has("invariants"))
     throw new UsageError("a custom lab has no invariants to check; omit --invariants");
   const suite = commandLine.text("suite") ?? "published";
-  const createProgram = (command: string) => new UserProgram(command, programSettings);
+  const createProgram = (command: string, streamCommand?: string) =>
+    new UserProgram(command, programSettings, streamCommand);
   return {
     commandLine,
     id: lab.id,
@@ -99,7 +100,8 @@ export async function prepareRecordedExam(
           : readExpectation(expectedDumps, recordedCase),
       );
       return programs.map(
-        (program) => new RecordedLabProgram(context, createProgram(program), expectedOf),
+        ({ command, streamCommand }) =>
+          new RecordedLabProgram(context, createProgram(command, streamCommand), expectedOf),
       );
     },
   };
@@ -240,6 +242,11 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
         seconds: null,
       };
     }
+  }
+
+  async endStreams(): Promise<(testCase: FolderCase) => boolean> {
+    const isRevised = await this.program.endStreams();
+    return ({ recordedCase }) => isRevised(recordedCase);
   }
 
   decideAll(outputs: readonly CaseOutputs[], before: SuiteTally): Promise<SuiteVerdict> {

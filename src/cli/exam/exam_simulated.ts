@@ -69,7 +69,7 @@ export async function prepareSimulatedExam(
       const checker = await checkerOf(commandLine);
       const oracle = await batchOracleOf(commandLine, lab);
       const jobs = parseJobs(commandLine);
-      return programs.map((program): ConcludingExaminer<SuiteCase> => {
+      return programs.map(({ command: program }): ConcludingExaminer<SuiteCase> => {
         const examConfig = buildExamConfig(commandLine, { ...settings, program }, checker);
         const batched = oracle && batchedExaminer(examConfig, oracle, { jobs, interruption });
         return {

@@ -45,8 +45,10 @@ export async function detectNondeterminism(
       const hasFields = output === "dump" && !(suspect === program && isMisread(result));
       return describeNondeterminism(who, hasFields ? changed.what : `the ${output}`, command);
     }
+    // An answer that is wrong only in a stream doesn't show nondeterminism.
     if (
       suspect === program &&
+      program.streams === null &&
       (await hasTurnedCorrect(result, printedHashOf(testCase, dump) ?? dump))
     )
       return isParallel

@@ -43,6 +43,9 @@ const MINIMAL_NODE_FLAGS = [
 /** How long to wait for a step that takes no time unless it has failed silently. */
 const STALL_MILLISECONDS = 5_000;
 
+/** Asks for a pipe as a program's stdin, instead of a file. */
+export const PIPE = Symbol("pipe");
+
 /** The launcher has died. */
 export class LauncherError extends Error {
   readonly stderr: string;
@@ -85,6 +88,7 @@ function unlessStalled<T>(
 class PendingProgram {
   readonly group = new Deferred<number>();
   readonly ending = new Deferred<ProcessEnd>();
+  readonly stdin = new Deferred<Socket | null>();
   readonly streams = [new Deferred<Socket>(), new Deferred<Socket>()] as const;
 
   handleEvent(event: LauncherEvent): void {
@@ -108,9 +112,11 @@ export class StartedProgram {
   /** Set if the program was killed because the launcher died. */
   launcherError: Error | null = null;
   readonly group: number;
+  /** Null unless the program was started with {@link PIPE}. */
+  readonly stdin: Socket | null;
   readonly stdout: Socket;
   readonly stderr: Socket;
-  /** The paths of both streams, if they are named pipes. */
+  /** The paths of stdout and stderr, if they are named pipes. */
   readonly pipes: readonly string[] | null;
   /** `ended` resolves when the process exits, `closed` when its output has been read as well. */
   readonly ended: Promise<ProcessEnd>;
@@ -120,7 +126,7 @@ export class StartedProgram {
 
   constructor(
     group: number,
-    streams: readonly [Socket, Socket],
+    [stdin, ...streams]: readonly [Socket | null, Socket, Socket],
     pipes: readonly (string | null)[],
     ended: Deferred<ProcessEnd>,
     controls: ProgramControls,
@@ -128,6 +134,7 @@ export class StartedProgram {
     this.group = group;
     this.pipes = pipes.every((path) => path !== null) ? pipes : null;
     this.controls = controls;
+    this.stdin = stdin;
     [this.stdout, this.stderr] = streams;
     this.giveUp = () => ended.resolve({ code: null, signal: "SIGKILL" });
     this.ended = ended.promise.then((ending) => {
@@ -141,7 +148,7 @@ export class StartedProgram {
     this.closed = Promise.all([this.ended, ...closed]).then(([ending]) => ending);
   }
 
-  /** Whether both streams have ended. */
+  /** Whether stdout and stderr have ended. */
   get isClosed(): boolean {
     return this.stdout.destroyed && this.stderr.destroyed;
   }
@@ -150,6 +157,7 @@ export class StartedProgram {
   kill(): void {
     this.controls.kill();
     // Close the streams, which a child that left the group could otherwise hold open forever.
+    this.stdin?.destroy();
     this.stdout.destroy();
     this.stderr.destroy();
     // A program that runs as another user, or hangs in the kernel, survives the signal.
@@ -213,7 +221,7 @@ class Launcher {
     launch: Launch,
     env: NodeJS.ProcessEnv,
     cwd: string,
-    stdin: string | undefined,
+    stdin: string | typeof PIPE | undefined,
     timeoutMilliseconds: number,
   ): Promise<StartedProgram> {
     const id = ++this.lastId;
@@ -228,10 +236,14 @@ class Launcher {
       if (this.pending.size === 0) this.child.channel?.unref();
     };
     const unread: (NamedPipe | null)[] = [];
+    let inputPipe: NamedPipe | null = null;
     try {
+      if (stdin === PIPE) inputPipe = this.pipes.take();
+      const input = stdin === PIPE ? (inputPipe?.path ?? null) : stdin;
+      if (input !== null) pending.stdin.resolve(inputPipe?.write() ?? null);
       for (const _ of pending.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
-      this.send({ id, ...launch, cwd, env, stdin, pipes });
+      this.send({ id, ...launch, cwd, env, stdin: input, pipes });
       const group = await unlessStalled(
         pending.group.promise,
         timeoutMilliseconds + STALL_MILLISECONDS,
@@ -244,7 +256,7 @@ class Launcher {
         if (pipe) stream.resolve(pipe.read());
       }
       const [stdout, stderr] = pending.streams;
-      const connected = Promise.all([stdout.promise, stderr.promise]);
+      const connected = Promise.all([pending.stdin.promise, stdout.promise, stderr.promise]);
       const streams = await unlessStalled(connected, STALL_MILLISECONDS, () => {
         kill();
         // Node silently drops a connection if it has no descriptor for it.
@@ -256,9 +268,12 @@ class Launcher {
       return program;
     } catch (error) {
       for (const pipe of unread) pipe?.discard();
-      for (const { promise } of pending.streams) void promise.then((stream) => stream.destroy());
+      for (const { promise } of [pending.stdin, ...pending.streams])
+        void promise.then((stream) => stream?.destroy());
       forget();
       throw error;
+    } finally {
+      inputPipe?.discard();
     }
   }
 
@@ -298,7 +313,8 @@ class Launcher {
       if (header === null) return;
       socket.off("readable", read);
       const [id, stream] = header.toString("latin1").trim().split(" ").map(Number);
-      this.pending.get(id as number)?.streams[stream === 1 ? 0 : 1].resolve(socket);
+      const pending = this.pending.get(id as number);
+      if (pending) [pending.stdin, ...pending.streams][stream as number]?.resolve(socket);
     };
     socket.on("readable", read);
     socket.on("error", () => {});
@@ -321,14 +337,14 @@ let current: Launcher | null = null;
 let isStopped = false;
 
 /**
- * Starts a program, with the file `stdin` or nothing as its input. Throws an InterruptedError
+ * Starts a program, with a file, a pipe or nothing as its input. Throws an InterruptedError
  * after {@link stopPrograms}.
  */
 export async function startProgram(
   launch: Launch,
   env: NodeJS.ProcessEnv,
   cwd = process.cwd(),
-  stdin?: string,
+  stdin?: string | typeof PIPE,
   timeoutMilliseconds = Number.POSITIVE_INFINITY,
 ): Promise<StartedProgram> {
   if (isStopped) throw new InterruptedError();

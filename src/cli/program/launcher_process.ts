@@ -17,7 +17,8 @@ export interface LaunchRequest extends Launch {
   readonly id: number;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
-  readonly stdin: string | undefined;
+  /** A file or named pipe. Null uses a socket instead. */
+  readonly stdin: string | null | undefined;
   /** Named pipes for stdout and stderr. A null stream uses a socket instead. */
   readonly pipes: readonly (string | null)[];
 }
@@ -79,7 +80,7 @@ export function runLauncher(
   const start = async (request: LaunchRequest): Promise<void> => {
     const { id, cwd, env, stdin, pipes } = request;
     const outputs: (number | Socket)[] = [];
-    let input: number | undefined;
+    let input: number | Socket | undefined;
     // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's
     // standard streams blocking again.
     const mode = constants.O_WRONLY | constants.O_NONBLOCK;
@@ -87,7 +88,8 @@ export function runLauncher(
       for (const [i, path] of pipes.entries()) {
         outputs.push(path === null ? await connection(`${id} ${i + 1}`) : openSync(path, mode));
       }
-      if (stdin !== undefined) input = openSync(stdin, "r");
+      if (stdin !== undefined)
+        input = stdin === null ? await connection(`${id} 0`) : openSync(stdin, "r");
       const child = spawnProgram(request, {
         // Give the program its own process group, so that its children can be killed with it. On
         // Windows, detaching would instead take away its console, and with it a shell's output.
@@ -107,11 +109,10 @@ export function runLauncher(
         send({ id, pid: child.pid });
       }
     } finally {
-      if (input !== undefined) closeSync(input);
       // Close our copies even after a failed spawn, or the parent process would never exit.
-      for (const output of outputs) {
-        if (typeof output === "number") closeSync(output);
-        else output.destroy();
+      for (const stream of [input, ...outputs]) {
+        if (typeof stream === "number") closeSync(stream);
+        else stream?.destroy();
       }
     }
   };

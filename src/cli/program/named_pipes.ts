@@ -30,7 +30,13 @@ export class NamedPipe {
       });
   }
 
-  /** Call this instead of {@link read} if no program has started. */
+  /** Opens the pipe for a program's stdin. Call {@link discard} once the program has started. */
+  write(): Socket {
+    const fd = openSync(this.path, constants.O_WRONLY | constants.O_NONBLOCK);
+    return new Socket({ fd, readable: false, writable: true }).on("error", () => {});
+  }
+
+  /** Call this if the pipe won't be {@link read}. */
   discard(): void {
     rmSync(this.path, { force: true });
     closeSync(this.fd);

@@ -33,7 +33,7 @@ const RESTING = /^[SIZX]/;
  */
 export async function awaitOutput(
   program: StartedProgram,
-  timeLimit: TimeLimit,
+  timeLimit: Pick<TimeLimit, "hasPassed">,
   readProgress: () => number | null,
 ): Promise<boolean> {
   // End of file usually arrives within this tick.

@@ -19,11 +19,29 @@ export function programOf(commandLine: CommandLine): string {
   return quoteProgram(requireCommand("--program", typed));
 }
 
-/** Like {@link bareCommand}, but throws a UsageError if nothing is left to run. */
+/** Marks a program that can answer many cases in one process. post_dumps.sh drops it too. */
+const STREAM_WORD = /[ \t]\{stream\}/g;
+
+/**
+ * Like {@link bareCommand}, but also drops `{stream}`, and throws a UsageError if nothing is left
+ * to run.
+ */
 export function requireCommand(option: string, typed: string): string {
-  const command = bareCommand(typed);
-  if (command === "") throw new UsageError(`${option} is empty or a comment; expected a command`);
-  return command;
+  const bare = bareCommand(typed);
+  if (bare === "") throw new UsageError(`${option} is empty or a comment; expected a command`);
+  const command = bare.replace(STREAM_WORD, "");
+  const other = [INPUT_PLACEHOLDER, DUMP_PLACEHOLDER].find((word) => command.includes(word));
+  if (command === bare || other === undefined) return command;
+  throw new UsageError(
+    `${option} has both {stream} and ${other}; a stream uses stdin and stdout, so remove one`,
+  );
+}
+
+/** The command that starts a program as a stream; undefined if it has no `{stream}`. */
+export function streamCommandOf(typed: string): string | undefined {
+  const bare = bareCommand(typed);
+  const command = bare.replace(STREAM_WORD, " --stream");
+  return command === bare ? undefined : quoteProgram(command);
 }
 
 /**

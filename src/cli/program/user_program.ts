@@ -1,5 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { dirname } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import type { CaseKind } from "../../engine/verdict/ending.ts";
 import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
@@ -16,18 +15,13 @@ import {
   withOnlyOutput,
   writesFile,
 } from "../../recorded/case_output.ts";
-import { copyName } from "../../recorded/input_cases.ts";
-import {
-  canSubstitutePath,
-  commandWithInput,
-  INPUT_PLACEHOLDER,
-  takesPath,
-} from "../../recorded/input_command.ts";
+import { commandWithInput, INPUT_PLACEHOLDER, takesPath } from "../../recorded/input_command.ts";
 import { chooseFileName, DUMP_FILE } from "../../recorded/printed_files.ts";
-import type { CaseInput, RecordedCase } from "../../recorded/read_cases.ts";
+import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { isFolder } from "../files.ts";
 import { OracleError, UsageError } from "../usage.ts";
+import { provideInput } from "./case_input.ts";
 import { requireFreeSpace, throwIfDiskFull } from "./free_space.ts";
 import {
   type ExecutionSettings,
@@ -38,6 +32,7 @@ import {
   type Sink,
 } from "./program.ts";
 import { RunFolder } from "./run_folder.ts";
+import { StreamPool } from "./stream_pool.ts";
 import { readWrittenDump } from "./written_dump.ts";
 
 type CaseArguments = Pick<RecordedCase, "flags"> & OutputTraits & CaseKind;
@@ -58,8 +53,14 @@ export class UserProgram {
   private readonly environment = { ...programEnvironment() };
   /** Whether any run has created a folder at {dump}. */
   private writesFolder = false;
+  /** Null unless the program answers input cases in streams. */
+  readonly streams: StreamPool | null;
 
-  constructor(command: string, settings: ExecutionSettings) {
+  constructor(command: string, settings: ExecutionSettings, streamCommand?: string) {
+    this.streams =
+      streamCommand === undefined
+        ? null
+        : new StreamPool(streamCommand, this.environment, settings.timeoutMilliseconds);
     this.collector = new OutputCollector({ without: settings.without });
     this.command = command;
     this.settings = settings;
@@ -81,12 +82,12 @@ export class UserProgram {
     { after = null, isPerturbed = false }: DumpOptions = {},
   ): Promise<ProgramResult> {
     const testCase = this.permitted(wanted);
-    const execution = await this.run(
-      testCase,
-      this.dumpFlag(testCase, after),
-      readWrittenDump,
-      isPerturbed,
-    );
+    const runAlone = () =>
+      this.run(testCase, this.dumpFlag(testCase, after), readWrittenDump, isPerturbed);
+    const { input } = testCase;
+    const execution = await (input && after === null && this.streams
+      ? this.streams.run({ ...testCase, input, runAlone })
+      : runAlone());
     if (execution.kind === "output" && testCase.printsHash && after === null) {
       const read = await readPrintedHash(null, execution.stdout);
       return read.kind === "hash"
@@ -102,6 +103,12 @@ export class UserProgram {
     if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
     const plain = await this.executeWith(testCase, "", isPerturbed);
     return plain.kind === "output" && printedHashOf(testCase, plain.stdout) !== null ? plain : dump;
+  }
+
+  /** Ends the streams, so that later cases run alone. Returns a test for the revised cases. */
+  async endStreams(): Promise<(testCase: CaseKind) => boolean> {
+    const revised = await this.streams?.end();
+    return ({ input }) => input !== undefined && revised?.has(input) === true;
   }
 
   writesFile(testCase: CaseArguments): boolean {
@@ -220,21 +227,6 @@ export class UserProgram {
       await folder.remove();
     }
   }
-}
-
-/** Returns the input's path for a command: the original file if possible, else a temporary copy. */
-async function provideInput(program: string, input: CaseInput, folder: RunFolder): Promise<string> {
-  // Absolute, because the command may change its working directory.
-  let file = resolve(input.file ?? input.path);
-  // Check that the file exists, or the program's failure to open it would count as a rejection.
-  const isOnDisk = input.text === undefined && input.download === undefined;
-  if (isOnDisk && !existsSync(file)) throw new UsageError(`${file}: input file not found`);
-  if (!isOnDisk || !canSubstitutePath(program, file)) {
-    const bytes = input.text ?? (await input.download?.read()) ?? readFileSync(file);
-    file = folder.pathOf(copyName(input));
-    writeFileSync(file, bytes);
-  }
-  return file;
 }
 
 export function outputFlag(after: number | null): string {

@@ -1,0 +1,104 @@
+import { LIMITS } from "../../base/limits.ts";
+import { describeProcessEnd } from "../../engine/verdict/ending.ts";
+import { waitForPendingIo } from "../clean_up.ts";
+import { ErrorExcerpt } from "./error_excerpt.ts";
+import { abortPrograms, type StartedProgram } from "./launcher.ts";
+import { awaitOutput } from "./output_writers.ts";
+import { TimeLimit } from "./time_limit.ts";
+
+const HEADER = /^(\d{1,3}) (\d{1,12})\n/;
+const MAX_HEADER_BYTES = 17;
+
+export interface StreamAnswer {
+  readonly code: number;
+  readonly stdout: Buffer;
+  /** What arrived on stderr since the request. */
+  readonly stderr: string;
+}
+
+/**
+ * A process that answers many cases. A request is `SIZE\n` and the input. An answer is
+ * `CODE SIZE\n` and the output.
+ */
+export class ProgramStream {
+  /** All of the process's stderr. */
+  readonly stderr = new ErrorExcerpt();
+  private readonly program: StartedProgram;
+  private readonly timeoutMilliseconds: number;
+  private recentStderr = new ErrorExcerpt();
+  private chunks: Buffer[] = [];
+  private bytes = 0;
+  /** The size of the latest answer. Null until its header arrives. */
+  private expectedBytes: number | null = 0;
+  private onAnswer = (): void => {};
+  /** Why Assay stopped the process. */
+  private fault: string | null = null;
+
+  constructor(program: StartedProgram, timeoutMilliseconds: number) {
+    this.program = program;
+    this.timeoutMilliseconds = timeoutMilliseconds;
+    program.stdout.on("data", (chunk: Buffer) => this.receive(chunk));
+    program.stderr.on("data", (chunk: Buffer) => {
+      this.stderr.push(chunk);
+      this.recentStderr.push(chunk);
+    });
+    // Whoever waits for the process has a time limit already.
+    const readProgress = () => program.stdout.bytesRead + program.stderr.bytesRead;
+    void program.ended.then(() => awaitOutput(program, { hasPassed: false }, readProgress));
+    void program.closed.then(() => this.onAnswer());
+  }
+
+  /** Returns null if the process dies, hangs or breaks the protocol. {@link end} then says which. */
+  async ask(input: Uint8Array): Promise<StreamAnswer | null> {
+    [this.chunks, this.bytes, this.expectedBytes] = [[], 0, null];
+    if (this.program.isClosed) return null;
+    this.recentStderr = new ErrorExcerpt();
+    this.program.stdin?.write(Buffer.concat([Buffer.from(`${input.length}\n`), input]));
+    await this.wait("answer", new Promise<void>((resolve) => (this.onAnswer = resolve)));
+    // A crash report travels through another pipe, so it may be read after its answer.
+    await waitForPendingIo();
+    if (this.fault !== null || this.bytes !== this.expectedBytes) return null;
+    const answer = Buffer.concat(this.chunks);
+    const stdout = answer.subarray(answer.indexOf("\n") + 1);
+    const code = Number.parseInt(answer.toString("latin1", 0, MAX_HEADER_BYTES), 10);
+    return { code, stdout, stderr: this.recentStderr.toString() };
+  }
+
+  /** Closes the process's stdin, and waits for it. Says what went wrong, or returns null. */
+  async end(): Promise<string | null> {
+    this.program.stdin?.destroy();
+    const ending = await this.wait("exit at the end of its input", this.program.closed);
+    this.program.release();
+    const isClean = ending.code === 0 && this.bytes === this.expectedBytes;
+    return this.fault ?? (isClean ? null : describeProcessEnd(ending));
+  }
+
+  private receive(chunk: Buffer): void {
+    this.chunks.push(chunk);
+    this.bytes += chunk.length;
+    if (this.expectedBytes === null) {
+      const head = Buffer.concat(this.chunks).toString("latin1", 0, MAX_HEADER_BYTES);
+      const [header, , size] = HEADER.exec(head) ?? [];
+      if (header === undefined) {
+        if (/[^\d ]/.test(head) || this.bytes >= MAX_HEADER_BYTES)
+          this.stop(`printed ${JSON.stringify(head)} instead of "CODE SIZE\\n"`);
+        return;
+      }
+      this.expectedBytes = header.length + Number(size);
+      if (Number(size) > LIMITS.file_bytes) this.stop(`announced ${size} bytes, which is too many`);
+    }
+    if (this.bytes > this.expectedBytes) this.stop("printed more bytes than its SIZE announced");
+    else if (this.bytes === this.expectedBytes) this.onAnswer();
+  }
+
+  private wait<T>(action: string, done: Promise<T>): Promise<T> {
+    const fault = `didn't ${action} within ${this.timeoutMilliseconds / 1000} s`;
+    const timeLimit = new TimeLimit(this.timeoutMilliseconds, () => this.stop(fault));
+    return done.finally(() => timeLimit.cancel());
+  }
+
+  private stop(fault: string): void {
+    this.fault ??= fault;
+    abortPrograms([this.program]);
+  }
+}
