@@ -32,7 +32,7 @@ export async function findServedLayout(
       // Parse only the start, to limit the work on large files that may not be dumps at all.
       const head = dump.subarray(0, LIMITS.diagnosed_dump_bytes);
       const read = await runInSlices(readDumpInSlices(new FieldKinds(layout), head), runContext);
-      if (read.wrongConstant !== null) continue;
+      if (read.wrongConstants.length > 0) continue;
       const hasMagic = findLabByMagic(registryOf([source.lab]), dump) !== null;
       if (head.length < dump.length) {
         if (hasMagic) return isReadable(source.lab.field_map, dump) ? null : candidate;

@@ -4,6 +4,8 @@ import { covers, type Selection, type SelectionRule } from "../../../trees/selec
 import { ANYWHERE, type FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
+import type { LayoutViolation } from "../../formats/kaitai/walk/walk_dump.ts";
+import type { CompareSettings } from "../files_findings.ts";
 import { NothingCompared } from "../format_diff.ts";
 
 type BothDumps = readonly [expected: ParsedDump, actual: ParsedDump];
@@ -28,29 +30,34 @@ function isComparedBy(rule: SelectionRule, { leaf, ignored, path }: FieldKind): 
 
 /**
  * Throws {@link NothingCompared} if the `--only` fields match just because they weren't found, or
- * if a wrong constant shows that the layout doesn't fit.
+ * if the layout doesn't fit, as `misfit` explains.
  */
 export function throwIfNothingCompared(
-  both: BothDumps,
   selection: Selection,
   uncompared: readonly string[],
+  misfit: string | null,
 ): void {
   const only = selection.only.map(({ text }) => text);
   if (only.length === 0) return;
-  for (const [i, { wrongConstant }] of both.entries()) {
-    if (wrongConstant === null) continue;
-    const { path, offset, rule } = wrongConstant;
-    const steps = readPath(path) ?? [];
-    if (
-      selection.ignored.some(
-        (ignoreRule) => ignoreRule.path !== null && covers(ignoreRule.path, steps),
-      )
-    )
-      continue;
-    const file = i === 0 ? "expected" : "actual";
-    const why = `the layout doesn't fit the ${file} file: ${path} at byte ${offset} ${rule}`;
-    throw new NothingCompared(null, why);
-  }
+  if (misfit !== null) throw new NothingCompared(null, misfit);
   if (uncompared.length < only.length) return;
   throw new NothingCompared(`${only.join(" or ")}, or it is ignored`);
+}
+
+/** Describes the first wrong constant that isn't ignored, which shows that the layout doesn't fit. */
+export function describeWrongConstant(
+  both: BothDumps,
+  { ignored }: Selection,
+  { spans }: CompareSettings,
+): string | null {
+  const isIgnored = ({ path, offset }: LayoutViolation) =>
+    spans.some(({ from, until }) => from <= offset && offset <= until) ||
+    ignored.some((rule) => rule.path !== null && covers(rule.path, readPath(path) ?? []));
+  for (const [i, { wrongConstants }] of both.entries()) {
+    const wrong = wrongConstants.find((constant) => !isIgnored(constant));
+    if (wrong === undefined) continue;
+    const file = i === 0 ? "expected" : "actual";
+    return `the layout doesn't fit the ${file} file: ${wrong.path} at byte ${wrong.offset} ${wrong.rule}`;
+  }
+  return null;
 }

@@ -4,8 +4,8 @@
  * read_and_compare.ts parses both and diffs their fields. explain_files.ts then looks for one
  * encoding mistake that explains all differences. If the layout fits both dumps, inserted and
  * missing bytes follow from the field differences; if not, the fields are misread, so the bytes are
- * aligned instead. If the dumps differ only where the layout can't read them, the comparison is
- * repeated with nothing ignored.
+ * aligned instead. If the dumps differ only where the layout can't read them, or seem to match
+ * although a constant is wrong, the comparison is repeated with nothing ignored.
  */
 
 import { areEqual, countDifferences } from "../../../base/bytes.ts";
@@ -22,7 +22,11 @@ import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../files_findings.ts";
 import { LimitReached, selectionOf } from "../format_diff.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
-import { findUncomparedNames, throwIfNothingCompared } from "./chosen_fields.ts";
+import {
+  describeWrongConstant,
+  findUncomparedNames,
+  throwIfNothingCompared,
+} from "./chosen_fields.ts";
 import { groupDifferences } from "./differing_values.ts";
 import { BLOCK_BYTES } from "./equal_ranges.ts";
 import { type DifferentWidths, explainFiles } from "./explain_files.ts";
@@ -63,10 +67,15 @@ export function* compareByLayout(
   const mayDiffer =
     kinds.hasIgnored || !selection.isEmpty || kinds.all.some(({ field }) => field?.tolerance);
   if (mayDiffer) throwIfLimitReached(differences, difference);
-  if (difference === null && kinds.hasIgnored && !haveSameUnread(expectedFields, actualFields)) {
+  const misfit = describeWrongConstant([expectedFields, actualFields], selection, settings);
+  const mayHideDifference = () =>
+    (kinds.hasIgnored && !haveSameUnread(expectedFields, actualFields)) ||
+    // With --only, a wrong constant is an error instead.
+    (misfit !== null && selection.only.length === 0 && !layout.isExact);
+  if (difference === null && mayHideDifference()) {
     for (const parsedDump of [expectedFields, actualFields]) parsedDump.release();
     const [whole, nothing] = [
-      { ...layout, hasIgnored: false },
+      { ...layout, hasIgnored: false, isExact: true as const },
       { ignoredPaths: [], spans: [] },
     ];
     const fullComparison = yield* compareByLayout(
@@ -79,8 +88,7 @@ export function* compareByLayout(
     return { ...fullComparison, layout: { ...fullComparison.layout, ignores_nothing: true } };
   }
   const uncompared = yield* findUncomparedNames([expectedFields, actualFields], selection);
-  if (difference === null)
-    throwIfNothingCompared([expectedFields, actualFields], selection, uncompared);
+  if (difference === null) throwIfNothingCompared(selection, uncompared, misfit);
   const first = difference && includeIgnoredTail(difference, differences);
   const leftovers = differingLeftovers([expectedFields, expected], [actualFields, actual]);
   const shown = { expected: expectedFields.in(expected), actual: actualFields.in(originalActual) };

@@ -114,6 +114,8 @@ export function haveSameValues(
   const kinds = new FieldKinds(layout);
   const read = (dump: Uint8Array) => finished(ParsedDump.of(kinds, dump)).withoutLeftovers();
   const [expected, actual] = [read(expectedDump), read(actualDump)];
+  if (expected.wrongConstants.length + actual.wrongConstants.length > 0)
+    return areEqual(expectedDump, actualDump);
   return (
     finished(compareByIndex(expected, actual)).first === null && haveSameUnread(expected, actual)
   );

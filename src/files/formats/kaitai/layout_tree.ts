@@ -7,6 +7,7 @@ import {
   type ValueSink,
 } from "../../../trees/tree.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
+import type { LayoutFile } from "./layout/read_layout.ts";
 import type { FieldRange, ParsedDump } from "./walk/parsed_dump.ts";
 import type { PlainType } from "./walk/parsed_field.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
@@ -160,7 +161,7 @@ export class LayoutTree implements Tree {
   about(node: number): NodeInfo {
     const kind = this.fields.kind(this.firstRow(node)).origin;
     if (node < 0) return listInfo(kind);
-    this.infoByKind[kind.id] ??= kindInfo(kind);
+    this.infoByKind[kind.id] ??= kindInfo(kind, this.fields.kinds.layout);
     return this.infoByKind[kind.id] as NodeInfo;
   }
 
@@ -200,12 +201,15 @@ export class LayoutTree implements Tree {
   }
 }
 
-function kindInfo({ leaf, field, ignored, isUnused }: FieldKind): NodeInfo {
+function kindInfo(
+  { leaf, field, ignored, isUnused }: FieldKind,
+  { isExact }: LayoutFile,
+): NodeInfo {
   return {
     ...(leaf?.label !== undefined && { type: leaf.label }),
     ...(field?.doc != null && { doc: field.doc }),
     ...(ignored !== null && { mayDiffer: ignored }),
-    ...(field?.tolerance && { tolerance: field.tolerance }),
+    ...(field?.tolerance && !isExact && { tolerance: field.tolerance }),
     ...(isUnused && { variant: leaf?.label ?? "" }),
   };
 }

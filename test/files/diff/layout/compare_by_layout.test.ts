@@ -340,6 +340,52 @@ test("comparing structures with many fields that differ pauses in between", {
   expect([...compareFields(expected, actual)].length).toBeGreaterThan(10);
 });
 
+describe("after a wrong constant", () => {
+  const MAGIC = "{id: magic, contents: A}";
+  const AT = "{id: at, type: u1, -assay-ignore: x}";
+  const HEAD = `\ntypes: {head: {seq: [${MAGIC}]}}`;
+  test.each([
+    [AT, "01", "02", []],
+    ["{id: at, type: u1}", "01", "02", ["at"]],
+    ["{id: a, type: strz, size: 2, -assay-ignore-after-terminator: x}", "0001", "0002", []],
+    ["{id: a, type: f4, -assay-tolerance: abs=1}", "0000803f", "0100803f", []],
+  ])("%s hides no difference", async (field, expected, actual, ignored) => {
+    const fields = `seq: [${MAGIC}, ${field}]`;
+    const verdictOf = async (a: string, b: string) =>
+      (await checked(fields, a, b, ignored)).comparison.verdict;
+    expect(await verdictOf(`42${expected}`, `42${actual}`)).toBe("mismatch");
+    expect(await verdictOf(`42${expected}`, `42${expected}`)).toBe("match");
+    expect(await verdictOf(`41${expected}`, `41${actual}`)).toBe("match");
+    const layout = readLayout(
+      "t.ksy",
+      `meta: {endian: le, encoding: UTF-8}\n${fields}`,
+      () => null,
+    );
+    expect(haveSameValues(layout, fromHex(`42${expected}`), fromHex(`42${actual}`))).toBe(false);
+  });
+
+  test.each([
+    [`seq: [${MAGIC}, ${AT}]`, ["magic"]],
+    [`seq: [{id: magic, contents: A, -assay-ignore: x}, ${AT}]`, []],
+    [`seq: [{id: head, type: head, -assay-ignore: x}, ${AT}]${HEAD}`, []],
+    [`seq: [{id: head, type: head}, ${AT}]${HEAD}`, ["head"]],
+  ])("that is ignored, other fields stay ignored: %s, %j", async (fields, ignored) => {
+    expect(await reported(fields, "4201", "4202", ignored)).toBe("match");
+  });
+
+  test("in an ignored byte range, other fields stay ignored", async () => {
+    const layout = readLayout("t.ksy", `seq: [${MAGIC}, ${AT}]`, () => null);
+    const settings = { ignoredPaths: [], spans: [{ from: 0, until: 0 }] };
+    const { comparison } = await compareFiles([fromHex("4201"), fromHex("4202")], layout, settings);
+    expect(comparison.verdict).toBe("match");
+  });
+
+  test("that is ignored, a second one still counts", async () => {
+    const fields = `seq: [${MAGIC}, {id: second, contents: A}, ${AT}]`;
+    expect(await reported(fields, "424201", "424202", ["magic"])).not.toBe("match");
+  });
+});
+
 describe("an ignored field hides nothing where the layout doesn't fit", () => {
   const types = "types: {pair: {seq: [{id: a, type: u1}, {id: b, type: u1}]}}";
   const listOf = (type: string) => `seq:

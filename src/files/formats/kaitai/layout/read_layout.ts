@@ -50,6 +50,8 @@ export interface LayoutFile {
   /** The names that occur in any expression. Only fields with these names keep their values. */
   readonly mentioned: ReadonlySet<string>;
   readonly hasIgnored: boolean;
+  /** Set if the layout doesn't fit the dumps, so that its tolerances and leftover rules don't apply. */
+  readonly isExact?: true;
   /** Whether any instance has a `pos`. */
   readonly hasPlaced: boolean;
   /** Warnings about keys that have no effect. */

@@ -63,7 +63,7 @@ export class ParsedDump {
   /** Whether a limit caused the parse error. */
   isCutShort = false;
   violations: readonly LayoutViolation[] = [];
-  wrongConstant: LayoutViolation | null = null;
+  wrongConstants: readonly LayoutViolation[] = [];
   /** How many bytes come after the last field. */
   unnamed_end = 0;
   /** The row of the unreadable bytes; -1 if there are none. */
@@ -124,7 +124,7 @@ export class ParsedDump {
       fields.addUnread(error.place);
     }
     fields.violations = walk.violations;
-    fields.wrongConstant = walk.wrongConstant;
+    fields.wrongConstants = [...walk.wrongConstants.values()];
     fields.unnamed_end = dump.length - fields.end;
     if (fields.parseError === null) fields.skipTo(dump.length);
     while (fields.open.length > 0) fields.leave();
@@ -349,7 +349,8 @@ export class ParsedDump {
     const { kind } = this.enter(holder);
     const start = type.kind === "bits" ? parsedField.firstBit : 8 * parsedField.start;
     const at = this.add(this.kinds.of(kind, field, type, holder), index, start);
-    if (field.ignoredLeftover !== null && "extent" in type && mayHaveLeftover(type)) {
+    const ignoresLeftover = field.ignoredLeftover !== null && !this.kinds.layout.isExact;
+    if (ignoresLeftover && "extent" in type && mayHaveLeftover(type)) {
       this.addLeftover(at, parsedField, type.extent);
     }
     this.holder = holder;

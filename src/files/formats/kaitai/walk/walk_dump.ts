@@ -50,8 +50,8 @@ const UNITS_PER_BATCHED_FIELD = 4;
 export class DumpWalk {
   parsedField: ParsedField;
   readonly violations: LayoutViolation[] = [];
-  /** The first constant with wrong bytes, such as a magic number, unless the layout ignores it. */
-  wrongConstant: LayoutViolation | null = null;
+  /** Where each constant, such as a magic number, is first wrong, unless the layout ignores it. */
+  readonly wrongConstants = new Map<LayoutField, LayoutViolation>();
   readonly expressions: DumpExpressions;
 
   /** The stack of open structures, the innermost at `depth`. Deeper frames are kept for reuse. */
@@ -384,13 +384,21 @@ export class DumpWalk {
     rule: string,
   ): void {
     const isFirstConstant =
-      this.wrongConstant === null && field.type.kind === "contents" && field.ignored === null;
+      field.type.kind === "contents" &&
+      !this.wrongConstants.has(field) &&
+      !isIgnoredByLayout(struct, field);
     const isListed = this.violations.length < MAX_VIOLATIONS;
     if (!isListed && !isFirstConstant) return;
     const path = pathIn(struct, field.id, field.repeat === null ? -1 : element);
     if (isListed) this.violations.push({ path, offset: start, rule });
-    if (isFirstConstant) this.wrongConstant = { path, offset: start, rule };
+    if (isFirstConstant) this.wrongConstants.set(field, { path, offset: start, rule });
   }
+}
+
+function isIgnoredByLayout(struct: ParsedStruct, field: LayoutField): boolean {
+  for (let outer: ParsedStruct | null = struct; outer !== null; outer = outer.holder)
+    if (outer.field?.ignored != null) return true;
+  return field.ignored !== null;
 }
 
 function isFieldComplete({ element, count, io }: WalkFrame, { repeat }: LayoutField): boolean {
