@@ -275,9 +275,11 @@ test("cases inside a JSON file accept each right answer, in a job and in a serve
   ] as const) {
     const PROGRAM = answering(answer);
     const result = { code: failed, stdout: totals(3 - failed, failed) };
-    expect(await job({ LAB: "split", PROGRAM })).toMatchObject(result);
     const exam = ["exam", "--lab", "split", "--endpoint", oracle.url, "--program", PROGRAM];
-    expect(await runCli(exam)).toMatchObject(result);
+    for (const log of [await job({ LAB: "split", PROGRAM }), await runCli(exam)]) {
+      expect(log).toMatchObject(result);
+      expect(log.stdout.includes("  input     a\n")).toBe(failed === 1);
+    }
   }
 });
 

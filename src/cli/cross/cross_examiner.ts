@@ -301,6 +301,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     });
     if (hasOtherDigests) this.withOtherDigests.add(testCase);
     const checked = (await this.checkInvariants?.(testCase, result, peers)) ?? result;
-    return { ...checked, seconds };
+    const shown = checked.outcome !== "passed" && (await lab.inputFieldOf?.(testCase));
+    return { ...checked, ...shown, seconds };
   }
 }

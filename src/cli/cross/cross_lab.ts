@@ -32,6 +32,8 @@ export interface CrossLab<TCase> extends AbsentCases {
   readonly hasSpecifiedDigests: boolean;
   /** The flags or the input to run a program with. */
   caseOf(testCase: TCase): RecordedCase;
+  /** The report field that shows a failing case's input. */
+  inputFieldOf?(testCase: TCase): Promise<Pick<Case, "input">>;
   commandOf(program: UserProgram, testCase: TCase, verdict: CaseVerdict): string;
   collect(program: UserProgram, testCase: TCase, plan: CasePlan): Promise<Collected>;
   decideAll(

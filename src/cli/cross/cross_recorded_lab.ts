@@ -11,6 +11,7 @@ import { firstDifferentStep } from "../../engine/verdict/decide_cross.ts";
 import { printedHashOf } from "../../recorded/case_output.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { hasGoldenDigests } from "../../recorded/recorded_lab.ts";
+import { shortInputField } from "../../recorded/short_input.ts";
 import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
@@ -39,6 +40,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     stepName: "step",
     hasSpecifiedDigests: false,
     caseOf: ({ recordedCase }) => recordedCase,
+    inputFieldOf: ({ recordedCase }) => shortInputField(lab, recordedCase),
     commandOf: (program, { recordedCase }, verdict) =>
       commandForCase(program, recordedCase)(verdict),
     collect: async (program, { recordedCase }) =>

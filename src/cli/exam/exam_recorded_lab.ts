@@ -13,6 +13,7 @@ import { withOnlyOutput } from "../../recorded/case_output.ts";
 import { adviseOnGuessedFlags } from "../../recorded/guessed_flags.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
 import { needsRecording } from "../../recorded/recorded_lab.ts";
+import { shortInputField } from "../../recorded/short_input.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import {
@@ -66,6 +67,8 @@ export async function prepareRecordedExam(
   await checkOutputs(call, commandLine);
   if (commandLine.has("invariants"))
     throw new UsageError("a custom lab has no invariants to check; omit --invariants");
+  // Creating a program searches the PATH, so --list does it only once for each.
+  const listed = new Map<string, UserProgram>();
   const suite = commandLine.text("suite") ?? "published";
   const createProgram = (command: string, streamCommand?: string) =>
     new UserProgram(command, programSettings, streamCommand);
@@ -77,7 +80,11 @@ export async function prepareRecordedExam(
     leftOut: lab.leftOut,
     missingInputs: lab.missingInputs,
     createPlanner: async (selected) => customLabPlanner(selected, programSettings),
-    commandOf: (program, { recordedCase }) => createProgram(program).dumpCommand(recordedCase),
+    commandOf(command, { recordedCase }) {
+      const program = listed.get(command) ?? createProgram(command);
+      listed.set(command, program);
+      return program.dumpCommand(recordedCase);
+    },
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async createExaminers(programs) {
       if (
@@ -230,10 +237,10 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     const commandFor = commandForCase(this.program, recordedCase);
     try {
       const expected = recordedCase.isRejected ? null : await this.expectedOf(recordedCase);
-      return {
-        ...(await collectAndCompare(this.context, this.program, recordedCase, expected)),
-        commandFor,
-      };
+      const run = await collectAndCompare(this.context, this.program, recordedCase, expected);
+      const hasPassed = decideCase(run.outputs).outcome === "passed";
+      const shown = hasPassed ? {} : await shortInputField(this.context.lab, recordedCase);
+      return { ...run, ...shown, commandFor };
     } catch (error) {
       if (!(error instanceof NoExpectationError)) throw error;
       return {

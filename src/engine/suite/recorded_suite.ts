@@ -21,6 +21,7 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../../recorded/recorded_lab.ts";
+import { shortInputField } from "../../recorded/short_input.ts";
 import { buildHashFields } from "../../report/common_fields.ts";
 import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
 import { buildExam, leftOutOf } from "../../report/exam/exam_of.ts";
@@ -103,6 +104,12 @@ export async function verifyRecordedSuite(
   const repeated = repeats && reader.stateRequest(suspect.testCase, stateOf(suspect.testCase));
   const differing = repeated && findDifferingJobRuns(posted, repeated, reader.commandOf(repeated));
   if (posted.isPending) return null;
+  // Each input costs a subrequest, so read only those of the cases that the log explains.
+  const firstFailures = ["failed", "trouble"].flatMap(
+    (outcome) => results.find(({ result }) => result.outcome === outcome) ?? [],
+  );
+  for (const { testCase, result } of new Set([...firstFailures, ...locatable.slice(0, located)]))
+    Object.assign(result, await shortInputField(lab, testCase));
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
   const cases = results.map(({ result }) => result);

@@ -14,7 +14,7 @@ import { linkToRule } from "../diagnosis/specification_address.ts";
 import { BESIDE_LEAD, chooseAdvice } from "../dump/dump_advice.ts";
 import { describeMissingFlags } from "../exam/advice.ts";
 import type { Case } from "../exam/exam.ts";
-import { caseLines, isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
+import { isDigestsFailure, reportSummaryOf } from "../exam/summary.ts";
 import { renderVerdict } from "../exam/verdict_text.ts";
 import { isExplained, isWrongFromStart, type ReportSummary } from "../report_summary.ts";
 import {
@@ -28,7 +28,7 @@ import {
 import { indented } from "../text_parts/labelled.ts";
 import { dumpFileIn, withDumpHashed, withDumpSaved } from "../text_parts/runnable_command.ts";
 import type { Answer } from "./answer.ts";
-import { renderTitledCase } from "./case_text.ts";
+import { renderCase, renderTitledCase } from "./case_text.ts";
 import { hasPart, type LeadPart } from "./leads.ts";
 
 /** Renders a plain exam's lead and example run. --details adds the other findings. */
@@ -222,7 +222,7 @@ function runLines(answer: Answer, renderOptions: RenderOptions): string[] {
   const advice = isWhole
     ? undefined
     : answer.rows.find(({ name }) => name === failure.name)?.advice;
-  return renderTitledCase(failure, answer, renderOptions, caseLines(shown, caseOptions, advice));
+  return renderTitledCase(failure, answer, renderOptions, renderCase(shown, caseOptions, advice));
 }
 
 /**

@@ -69,6 +69,21 @@ test.each(["text", "junit", "tap", "sarif", "markdown", "html", "github"])(
   },
 );
 
+test.each<[string, string | Uint8Array, string | null]>([
+  ["a short input", "a = 1\r\n\u001b[2J b\n", "  input     a = 1\\x0d\n            \\x1b[2J b\n"],
+  ["an empty input", "", "  input     (empty)\n"],
+  ["no long input", "x".repeat(401), null],
+  ["no input of many lines", "x\n".repeat(13), null],
+  ["no binary input", Uint8Array.of(0, 1, 2), null],
+  ["invalid UTF-8", Buffer.from("café", "latin1"), "  input     caf‹0xe9›\n"],
+])("a failure shows %s", async (_, input, shown) => {
+  const lab = writeLab("input: a.in\nexpected: a.out", { "a.in": input, "a.out": "right" });
+  for (const args of [["echo"], ["exit 1"], ["exit 9"], ["echo", "--cross", "--program=echo 2"]]) {
+    const { stdout } = await assay("exam", lab, ...(args as [string]));
+    expect(/^ {2}input .*\n( {12}.*\n)*/m.exec(stdout)?.[0] ?? null).toBe(shown);
+  }
+});
+
 test("wrong rejections and acceptances can be known failures, and the corrected list is valid", async () => {
   const known = (text: string) => ["--known-failing", write(folder, "known.txt", text)];
   expect((await exam(suite, "cat", ...known("bad/no"))).code).toBe(0);
