@@ -3,13 +3,13 @@ import { countLines, InputText } from "../base/text/input_text.ts";
 import { replaceInvalidBytes, utf8Bytes } from "../base/utf8_bytes.ts";
 import { finished, YieldCounter } from "../base/work.ts";
 import { jsonParseError } from "../files/formats/json/json_parse_error.ts";
+import { afterSpace, afterString, QUOTE } from "../files/formats/json/json_scalars.ts";
 import { JsonScan } from "../files/formats/json/json_scan.ts";
 import { JsonTree } from "../files/formats/json/json_tree.ts";
 import type { PathStep } from "../trees/path.ts";
 import { hasKey } from "../trees/selection.ts";
 import { LabFileError } from "./lab_files.ts";
 
-const STRING_OR_SPACE = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
 const DECODER = new TextDecoder();
 
 /**
@@ -53,8 +53,14 @@ export class SuiteFile {
 
   /** A value without whitespace, so that reformatting the file renames no case. */
   json(node: number): string {
-    const { tree } = this;
-    return DECODER.decode(tree.bytes.subarray(node, tree.end(node))).replace(STRING_OR_SPACE, "$1");
+    const { bytes } = this.tree;
+    const compact = new Uint8Array(this.tree.end(node) - node);
+    let size = 0;
+    for (let at = node; at < node + compact.length; at = afterSpace(bytes, at)) {
+      const until = bytes[at] === QUOTE ? afterString(bytes, at) : at + 1;
+      while (at < until) compact[size++] = bytes[at++] as number;
+    }
+    return DECODER.decode(compact.subarray(0, size));
   }
 
   /** Throws a LabFileError with the node's line and column. */
