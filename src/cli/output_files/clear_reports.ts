@@ -1,11 +1,9 @@
 import { mkdirSync, truncateSync } from "node:fs";
 import { dirname } from "node:path";
 import { optionValues } from "../lab_folder/lab_option.ts";
-import type { CommandLine } from "../options.ts";
+import { type CommandLine, findPositionals } from "../options.ts";
 import { isOverwritten, outputFilesOf, unwritable } from "./check_files.ts";
 import { fileIdentity } from "./file_identity.ts";
-import { findInputs, withoutNames } from "./find_inputs.ts";
-import { findPathsIn } from "./program_files.ts";
 import { isOldReport } from "./recognise_report.ts";
 
 /**
@@ -15,18 +13,28 @@ import { isOldReport } from "./recognise_report.ts";
 
 /**
  * Clears old reports before the command line is parsed. It may be invalid, so this touches only
- * Assay's own reports, and none that may be an input.
+ * Assay's own reports, and none that may be an input. With `readsPositionals`, every positional
+ * argument is an input, as is every file in one that is a folder.
  */
-export async function clearStaleReports(args: readonly string[]): Promise<void> {
+export async function clearStaleReports(
+  args: readonly string[],
+  { readsPositionals = false } = {},
+): Promise<void> {
   const reports = optionValues(args, "output").filter(
     (file) => file !== "-" && isOverwritten(file) && isOldReport(file),
   );
   if (reports.length === 0) return;
+  const { findInputs, listPossibleFiles, withoutNames } = await import("./find_inputs.ts");
+  const { findPathsIn } = await import("./program_files.ts");
+  const compared = readsPositionals ? findPositionals(args).flatMap(listPossibleFiles) : [];
   // Treat every other argument as a possible input, in case of a typo or missing quotes.
   const others = args.filter(
     (word, i) => !word.startsWith("--output=") && args[i - 1] !== "--output",
   );
-  const inputs = await findInputs(args, withoutNames(others.flatMap(findPathsIn)));
+  const inputs = await findInputs(args, [
+    ...compared,
+    ...withoutNames(others.flatMap(findPathsIn)),
+  ]);
   for (const file of reports) {
     if (inputs.has(fileIdentity(file) ?? "")) continue;
     try {

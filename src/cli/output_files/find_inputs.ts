@@ -1,6 +1,10 @@
+import { accessSync, constants } from "node:fs";
+import { join } from "node:path";
+import { walkFolder } from "../../build/walk_folder.ts";
 import { COMPARE_OPTIONS } from "../../engine/files/compare_options.ts";
 import { suiteById } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import { isFolder } from "../files.ts";
 import { endOfOptions, findLabFolders, optionValues } from "../lab_folder/lab_option.ts";
 import { fileIdentity } from "./file_identity.ts";
 import { findPathsIn, findProgramPaths } from "./program_files.ts";
@@ -50,6 +54,23 @@ export async function findInputs(
  */
 export function withoutNames(words: readonly string[]): string[] {
   return [...new Set(words)].filter((word) => !(/^[\w-]+$/.test(word) && isOldReport(word)));
+}
+
+/** The path itself, or every file in it if it is a folder. Skips folders that can't be listed. */
+export function listPossibleFiles(path: string): string[] {
+  if (!isFolder(path)) return [path];
+  if (!canList(path)) return [];
+  const entries = walkFolder(path, { enters: (folder) => canList(join(path, folder.path)) });
+  return Array.from(entries, (entry) => join(path, entry.path));
+}
+
+function canList(folder: string): boolean {
+  try {
+    accessSync(folder, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** The values of `--suite`, except the lab's own suites, which win over files of the same name. */

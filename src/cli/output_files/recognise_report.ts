@@ -2,8 +2,8 @@ import { closeSync, openSync, readSync } from "node:fs";
 import { statsOf } from "../files.ts";
 
 /**
- * Recognises the reports of `exam` and `random` by their content. `is_old_report` in post_dumps.sh
- * does the same for the curl job.
+ * Recognises the reports of `exam`, `random`, `verify` and `diff` by their content. `is_old_report`
+ * in post_dumps.sh does the same for the curl job's reports.
  */
 
 /** How much of each end of a file is read. */
@@ -21,11 +21,13 @@ const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>
     /^(\S+: )?(\d+ of \d+ (case|random run)|\d+ passed, |Passing |(case|FAILED|TROUBLE|ENDED|[a-z ]{8}) {2})/,
     TOTALS,
   ],
+  verdict: [/^(MATCH|MISMATCH|TRUNCATED|TRAILING-BYTES|NO VERDICT) {2}\S/, /\n$/],
+  severalFiles: [/^.+ and .+ (agree|all differ)[;\n]/, /\n$/],
   json: [
     /^\{\s+("programs": \[\s+\{\s+"name": .*\s+"exam": \{\s+)?"program": .*\s+"lab": .*\s+"suite": .*\s+"answer": /,
     /\n\}\n$/,
   ],
-  markdown: [/^## Assay: /, /, engine .*, specification .*\n$/],
+  markdown: [/^## Assay: /, /(\n|, )engine .*\n$/],
   junit: [/^<\?xml .*\n<testsuites name="Assay" /, /<\/testsuites>\n$/],
   sarif: [/^\{\s+"\$schema": [^{]*\{\s+"tool": \{\s+"driver": \{\s+"name": "Assay",/, /\n\}\n$/],
   github: [/^::(error|notice) title=/, TOTALS],

@@ -194,7 +194,10 @@ describe("assay verify", () => {
   test.each([DUMP, `--sha256 ${HASH_OF_A}`])(
     "an inferred scenario doesn't pass: %s",
     async (input) => {
-      const report = write(folder, "earlier.xml", "an earlier pass");
+      const report = join(folder, "earlier.xml");
+      await runCli(
+        words(`verify ${input} --lab zab --scenario A --format junit --output ${report}`),
+      );
       const ended = await runCli(
         words(`verify ${input} --format text --format junit --output ${report}`),
       );

@@ -145,15 +145,70 @@ test.each([
   expect(readFolder(cwd)).toEqual({ ...before, "old.xml": "" });
 });
 
-test.each(["exam --program cat old.xml", "exam --programme 'cat old.xml'", `verify ${ZAB}`])(
-  "the rejected command assay %s keeps an old report, which may be an input",
-  async (command) => {
-    const cwd = newProject();
-    const before = readFolder(cwd);
-    expect(await assay(cwd, `${command} --output old.xml`)).toMatchObject({ code: 2 });
-    expect(readFolder(cwd)).toEqual(before);
-  },
-);
+test.each([
+  "exam --program cat old.xml",
+  "exam --programme 'cat old.xml'",
+  `verify ${ZAB} old.xml a.bin`,
+])("the rejected command assay %s keeps an old report, which may be an input", async (command) => {
+  const cwd = newProject();
+  const before = readFolder(cwd);
+  expect(await assay(cwd, `${command} --output old.xml`)).toMatchObject({ code: 2 });
+  expect(readFolder(cwd)).toEqual(before);
+});
+
+const FORMATS = ["text", "json", "markdown", "junit", "sarif", "github", "tap", "html"];
+
+test.each([
+  `verify ${ZAB} --sha256 ${HASH_OF_A}`,
+  `verify ${ZAB} a.bin`,
+  `verify ${ZAB} empty`,
+  "verify --lab lab a.bin",
+  "diff a.bin a.bin",
+  "diff a.bin longer",
+  "diff a.bin b.bin --layout main.ksy",
+  "diff a.bin a.bin a.bin",
+  "diff a.bin a.bin b.bin",
+  "diff a.bin b.bin longer",
+  "diff left left",
+  "diff left right",
+])("after assay %s, a run that fails early clears the report in every format", async (command) => {
+  const cwd = newProject();
+  write(cwd, "empty", "");
+  write(cwd, "longer", "1\n2\n");
+  // Each folder has the name of an option's value, which mustn't make it a compared folder.
+  const outputs = FORMATS.map((format) => `--format ${format} --output ${format}/report`).join(" ");
+  const keptFormats = () =>
+    FORMATS.filter((format) => readFileSync(join(cwd, format, "report")).length > 0);
+  for (const mistake of ["missing.bin", "--unknown", "--lab ./missing"]) {
+    await assay(cwd, `${command} ${outputs}`);
+    expect(keptFormats()).toEqual(FORMATS);
+    expect(await assay(cwd, `${command} ${mistake} ${outputs}`)).toMatchObject({ code: 2 });
+    expect(keptFormats()).toEqual([]);
+  }
+});
+
+test.each([
+  ["diff old missing", "old"],
+  ["diff --details old a.bin --unknown", "old"],
+  ["diff -- old missing", "old"],
+  ["diff left missing", "left/deep/old"],
+  ["diff missing right", "left/deep/old"],
+  ["diff a.bin missing --layout old", "old"],
+  ["diff a.bin missing --layout main.ksy", "part.ksy"],
+  ["diff a.bin", "b.bin"],
+  ["diff a.bin missing", "notes.txt"],
+  [`verify ${ZAB}`, "a.bin"],
+  [`verify ${ZAB} old --unknown`, "old"],
+  ["verify --lab lab left --unknown", "left/deep/old"],
+  [`verify --sha256 ${HASH_OF_A}`, "notes.txt"],
+])("assay %s fails without clearing %s", async (command, output) => {
+  const cwd = newProject();
+  for (const copy of ["old", "left/deep/old"]) cpSync(join(cwd, "old.xml"), join(cwd, copy));
+  symlinkSync("../left/deep/old", join(cwd, "right/link"));
+  const before = readFolder(cwd);
+  const ended = await assay(cwd, command.replace(" ", ` --output ${output} `));
+  expect([ended.code, readFolder(cwd)]).toEqual([2, before]);
+});
 
 test.each([
   "exam --lab lab",
