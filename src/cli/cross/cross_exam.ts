@@ -10,7 +10,7 @@ import { isBad } from "../../report/exam/summary.ts";
 import { findArtifact } from "../artifact.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { ExaminedLab, ResultRow } from "../exam/examine.ts";
-import { printCorrection, readKnownFailing } from "../exam/known_failing.ts";
+import { printCorrection, readKnownFailing, updateKnownFailing } from "../exam/known_file.ts";
 import { type ExamPlanner, interruptionFields } from "../exam/planned_runs.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
@@ -36,7 +36,7 @@ export async function runCrossExam<TCase extends NamedCase>(
   const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...new Set([...lab.cases, ...planner.candidates, ...(large ? [large] : [])])];
-  const known = readKnownFailing(commandLine.text("known-failing"), all, names);
+  let known = readKnownFailing(lab, all, names);
   // Do this outside the examiner, which treats a failure as a disagreement to explain.
   const enforce = (result: Case) => enforceKnownResults(result, commandLine.has("invariants"));
   const check = (result: Case) => known?.check([enforce(result)])[0] ?? enforce(result);
@@ -62,10 +62,9 @@ export async function runCrossExam<TCase extends NamedCase>(
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);
 
   const others = all.filter((testCase) => !results.has(testCase)).map(({ name }) => name);
-  const checked = known?.apply(
-    [...results.values()].map((result) => [enforce(result)]),
-    others,
-  );
+  const rows = [...results.values()].map((result) => [enforce(result)]);
+  known = updateKnownFailing(lab, known, rows, others, interruption);
+  const checked = known?.apply(rows, others);
   const cases = [...results.values()].map(check);
   const suiteResults = {
     suite,

@@ -213,10 +213,11 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
         name,
       ),
     ]);
-    const min = (key: Exclude<keyof Compared, "large_run">) =>
+    const min = (key: Exclude<keyof Compared, "large_run" | "has_inputs">) =>
       Math.min(...programs.map(({ tally }) => tally.compared[key]));
     const digests = Math.max(0, min("digests") - this.withOtherDigests.size);
     const compared = {
+      ...programs[0]?.tally.compared,
       cases: min("cases"),
       hash: min("hash"),
       dump: min("dump"),

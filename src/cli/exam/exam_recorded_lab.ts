@@ -75,6 +75,7 @@ export async function prepareRecordedExam(
   return {
     commandLine,
     id: lab.id,
+    isCustom: true,
     suite,
     cases: lab.cases.map((recordedCase) => folderCase(lab, recordedCase)),
     leftOut: lab.leftOut,

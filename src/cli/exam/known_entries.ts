@@ -133,7 +133,7 @@ export function formatKnownEntry(
   field: string | null,
   comment: string,
 ): string {
-  const glob = `${program === null ? "" : `${program}:`}${patternOf(name).replaceAll(/[:"]/g, "?")}`;
+  const glob = `${program === null ? "" : `${program}:`}${patternOf(name).replaceAll(/[:"*]/g, "?")}`;
   return [glob, field && patternOf(field), comment].filter(Boolean).join(" ");
 }
 
@@ -143,7 +143,9 @@ function patternOf(name: string): string {
 }
 
 /** Whether an entry's FIELD covers a failure. */
-export function coversField({ field }: KnownEntry, { fields, shownFields }: Standing): boolean {
+export function coversField({ field }: Pick<KnownEntry, "field">, standing: Standing): boolean {
+  const { fields, shownFields, crash } = standing;
+  if (crash !== undefined) return field === crash;
   if (field === null) return true;
   // A wildcard that spells out no part of a path would match by accident: `line?1?` means lines 10
   // to 19, not `line[1]`.
@@ -153,6 +155,13 @@ export function coversField({ field }: KnownEntry, { fields, shownFields }: Stan
     ...(isLoose ? [] : shownFields),
   ];
   return names.flatMap(spellingsOfField).some(globMatcher(field));
+}
+
+/** Chooses the FIELD that pins a failure; null if nothing is known about it. */
+export function chooseField(standing: Standing): string | null {
+  const { crash, shownFields, fields } = standing;
+  const covers = (name: string) => coversField({ field: patternOf(name) }, standing);
+  return crash ?? [...shownFields, ...fields].find(covers) ?? null;
 }
 
 /** A field's name as it is, with `[]` for each index, and with `[]` for each index and key. */

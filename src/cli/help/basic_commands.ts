@@ -57,6 +57,10 @@ const EXAM: CommandHelp = {
         "--known-failing FILE",
         "Read expected failures from a file, one `GLOB [FIELD]` per line. `#` starts a comment. With several programs, `NAME:GLOB` applies to one of them, and a plain `GLOB` means that at least one fails.",
       ],
+      [
+        "--update-known-failing",
+        "Create or correct the `--known-failing` file, so that it lists this run's failures and crashes. The new list decides the exam.",
+      ],
       SHARED.jobs,
       SHARED.timeout,
       SHARED.endpoint,

@@ -108,6 +108,7 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
     return { ...tally, compared, firstRejection: tally.firstRejection ?? failure };
   }
   compared.cases++;
+  if (outputs.input === "valid") compared.has_inputs = true;
   for (const name of OUTPUT_NAMES) if (givenOutput(outputs, name)) compared[name]++;
   const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
   const isSame = tally.states === 0 || state?.sha256 === tally.onlyState?.sha256;

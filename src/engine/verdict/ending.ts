@@ -60,13 +60,14 @@ export function classifyRunFailure(
   const failure = (kind: RunFailure["kind"], message: string) => ({ kind, message, stderr });
   const end = unwrapEnd(outer, stderr);
   const { code } = end;
+  const crashed = (message: string) => ({
+    ...failure("crashed", message),
+    crash: nameCrash(end, stderr),
+  });
   // Check this before the exit code, because some sanitizers let the program continue and exit with
   // 0.
   if (crashIn(stderr) === "sanitizer") {
-    return failure(
-      "crashed",
-      `a sanitizer reported an error, and the program ${describeProcessEnd(end)}`,
-    );
+    return crashed(`a sanitizer reported an error, and the program ${describeProcessEnd(end)}`);
   }
   if (code === 0) return null;
   if (code !== null && NOT_STARTED.includes(code)) {
@@ -88,7 +89,15 @@ export function classifyRunFailure(
   if (code === SHELL.overlong)
     return failure("bad-output", "the program was stopped because it wrote too much");
   const expected = caseKind.isRejected ? `; ${describeRejection(end, stderr, caseKind)}` : "";
-  return failure("crashed", `the program ${describeProcessEnd(end)}${expected}`);
+  return crashed(`the program ${describeProcessEnd(end)}${expected}`);
+}
+
+/** Known-failing lists store these names, so keep them stable. */
+function nameCrash(end: ProcessEnd, stderr: string): string {
+  const [reported, signal] = [crashIn(stderr), signalOf(end)];
+  // Runtimes abort after a panic or an exception. Any other signal is a separate crash.
+  if (reported === "sanitizer" || signal === "SIGABRT") return reported ?? "SIGABRT";
+  return signal ?? reported ?? `exit-${end.code}`;
 }
 
 /** `end` is the program's own. A wrapper exits with the same code after a crash. */
@@ -117,16 +126,21 @@ function isWindowsCrash(code: number): boolean {
 }
 
 /** For example, `was killed by SIGSEGV` or `exited with code 3`. */
-export function describeProcessEnd({ code, signal }: ProcessEnd): string {
+export function describeProcessEnd(end: ProcessEnd): string {
+  const { code } = end;
   if (code !== null && code < 0) return `was killed by a signal (exit code ${code})`;
   if (code !== null && isWindowsCrash(code))
     return `crashed with Windows status 0x${code.toString(16).toUpperCase()}`;
-  const name =
+  const signal = signalOf(end);
+  return signal === undefined ? `exited with code ${code}` : `was killed by ${signal}`;
+}
+
+/** The signal that ended a process, which a shell reports as an exit code. */
+function signalOf({ code, signal }: ProcessEnd): string | undefined {
+  return (
     signal ??
-    Object.keys(SIGNALS).find(
-      (candidate) => shellCodeOf({ code: null, signal: candidate }) === code,
-    );
-  return name === undefined ? `exited with code ${code}` : `was killed by ${name}`;
+    Object.keys(SIGNALS).find((name) => shellCodeOf({ code: null, signal: name }) === code)
+  );
 }
 
 /**

@@ -29,6 +29,7 @@ export function mayBeUninitialised({
   outcome,
   trouble,
 }: Pick<Case, "outcome" | "trouble">): boolean {
+  if (trouble?.kind === "timed-out") return false;
   return outcome === "failed" || outcome === "known-failing" || trouble?.kind === "crashed";
 }
 

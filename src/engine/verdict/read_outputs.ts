@@ -43,7 +43,7 @@ export function readFailedExecution(execution: FailedExecution, flag?: string): 
   let { trouble } = execution;
   if (trouble.kind === "refused" && hasPartOfOutput(execution)) {
     const message = "the program exited with code 2 after it began its output";
-    trouble = { ...trouble, kind: "crashed", message };
+    trouble = { ...trouble, kind: "crashed", crash: "exit-2", message };
   }
   const output = {
     ...failedOutput(trouble, isPlainRefusal(execution)),

@@ -1,4 +1,4 @@
-import type { Case, Cross } from "../../report/exam/exam.ts";
+import type { Case, Cross, RunFailure } from "../../report/exam/exam.ts";
 import { sharedFaultOf } from "../../report/exam/shared_fault.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { chooseFilesFinding } from "../../report/exam/verdict_text.ts";
@@ -21,10 +21,12 @@ export interface Standing {
   readonly kind: "passed" | "failed" | "unknown" | "stand-in";
   /** The names of the first differing field, the preferred one first. Empty if it is unknown. */
   readonly fields: readonly string[];
-  /** Further names: the path that the report shows, such as `line[3].hp`, or `(digests)`. */
+  /** Further names: the path that the report shows, such as `line[3].hp`, or `(rejected)`. */
   readonly shownFields: readonly string[];
   /** Whether a final state differs, but there was no dump to compare. */
   readonly lacksDump?: boolean;
+  /** How the program crashed, such as `(SIGSEGV)`. Only an entry with this very field covers it. */
+  readonly crash?: string;
 }
 
 /** Describes a known-failing list's entries for one case. */
@@ -34,6 +36,8 @@ export interface Claims {
   isListed(program: string): boolean;
   /** Whether one of the program's entries allows this failure. */
   allows(program: string, standing: Standing): boolean;
+  /** Whether unlisted programs may be added, so that only one group of them has to stand in. */
+  readonly mayGrow: boolean;
 }
 
 const PASSED: Standing = { kind: "passed", fields: [], shownFields: [] };
@@ -60,13 +64,22 @@ export function shownFieldNames(report: Report | null): string[] {
 
 /** A program's standing against the expected output. */
 export function standingOf(result: Case | null): Standing {
-  if (result === null || result.outcome === "trouble") return UNKNOWN;
-  const { outcome, report } = result;
+  if (result === null) return UNKNOWN;
+  const { outcome, report, trouble } = result;
   if (outcome === "passed" || outcome === "unexpectedly-passed") return PASSED;
+  if (trouble !== null) return standingOfFailure(trouble);
   const lacksDump =
     report !== null && report.verdict !== "match" && report.actual.size_bytes === null;
   const shownFields = isDigestsFailure(result) ? [DIGESTS_FIELD] : shownFieldNames(report);
   return { kind: "failed", fields: firstFieldNames(report), shownFields, lacksDump };
+}
+
+/** A run failure that no entry can pin has no verdict, so it is never listed or excused. */
+function standingOfFailure({ kind, crash }: RunFailure): Standing {
+  if (kind === "rejected" || kind === "accepted")
+    return { kind: "failed", fields: [], shownFields: [`(${kind})`] };
+  const name = kind === "timed-out" ? "timeout" : kind === "crashed" && crash;
+  return name ? { kind: "failed", fields: [], shownFields: [], crash: `(${name})` } : UNKNOWN;
 }
 
 /**
@@ -79,11 +92,14 @@ export function findCrossStandings(
   programs: readonly string[],
   claims: Claims,
 ): Standing[] {
-  if (result.outcome !== "failed") return programs.map(() => standingOf(result));
+  if (result.outcome === "passed") return programs.map(() => PASSED);
+  if (result.cross.failures?.some(({ trouble }) => standingOfFailure(trouble).kind === "unknown"))
+    return programs.map(() => UNKNOWN);
   const peers = new Peers(result.cross, programs);
   const eligible = programs.filter((name) => !peers.failsAlone(name));
 
-  const unlisted = eligible.filter((name) => !claims.isListed(name));
+  const allUnlisted = eligible.filter((name) => !claims.isListed(name));
+  const unlisted = claims.mayGrow ? peers.findLikeliestGroup(allUnlisted) : allUnlisted;
   if (unlisted.length > 0) {
     // Within a tolerance, two programs may agree with the unlisted ones but not with each other.
     // Both then fail, because the case can't pass until one of them changes.
@@ -154,10 +170,19 @@ class Peers {
     return groups;
   }
 
+  /** The group that matches the lab's own output, or else the largest. */
+  findLikeliestGroup(names: readonly string[]): string[] {
+    const groups = this.findGroups(names);
+    const isExpected = (name: string) => this.cross.baseline?.agreeing.includes(name);
+    return groups.find((group) => group.some(isExpected)) ?? groups[0] ?? [];
+  }
+
   standingAgainst(name: string, others: readonly string[]): Standing {
-    const differing = this.compared.includes(name)
-      ? others.filter((other) => this.compared.includes(other) && !this.agree(name, other))
-      : [];
+    const failure = this.cross.failures?.find((candidate) => candidate.name === name);
+    if (failure !== undefined) return standingOfFailure(failure.trouble);
+    const differing = others.filter(
+      (other) => this.compared.includes(other) && !this.agree(name, other),
+    );
     if (differing.length === 0 && !this.failsAlone(name)) return PASSED;
     // Either dump can supply the field's name, because a report may show the pair either way round.
     const listFields = (pairs: Cross["first_fields"]) => [

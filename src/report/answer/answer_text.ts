@@ -5,6 +5,7 @@ import { errataListBlock } from "../course/errata.ts";
 import { excuseBlock } from "../course/next_exams.ts";
 import { describeTried } from "../diagnosis/tried_messages.ts";
 import { describeMissingFlags, remarkBlocks } from "../exam/advice.ts";
+import { regressionsFirst } from "../exam/case_order.ts";
 import { hasOneCause } from "../exam/conclusion.ts";
 import { describeDisagreement } from "../exam/cross_conclusion.ts";
 import { isOneComparison, isSingleReport } from "../exam/exam_of.ts";
@@ -180,7 +181,8 @@ function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
     .sort((a, b) => Number(isDigestsFailure(a)) - Number(isDigestsFailure(b)));
   if (badCases.length === 0) return files ? [visible(describeMatchingFolders(cases))] : [];
   const all = plural(total, files ? "file" : "case");
-  const counts = [...Map.groupBy(badCases, describeBadOutcome)].map(([outcome, group]) => {
+  const ordered = regressionsFirst(badCases, ({ outcome }) => [outcome]);
+  const counts = [...Map.groupBy(ordered, describeBadOutcome)].map(([outcome, group]) => {
     const names = group.slice(0, LISTED_NAMES).map((testCase) => idOfCase(exam, testCase));
     const more = group.length > names.length ? ` and ${group.length - names.length} more` : "";
     return `${group.length} of ${all} ${outcome}: ${names.join(", ")}${more}`;

@@ -75,8 +75,9 @@ export function describeCompared(exam: Exam): string | null {
   if (rejections > 0) checked.push(plural(rejections, "rejection"));
   if (large_run === "compared") checked.push("the large run's final state");
   // In a custom lab with dumps, programs aren't asked for a hash.
+  const isAsked = { hash: exam.score !== null, dump: true, digests: !compared.has_inputs };
   const unchecked: string[] = outputs.filter(
-    (name) => (name !== "hash" || exam.score !== null) && cases > 0 && compared[name] === 0,
+    (name) => isAsked[name] && cases > 0 && compared[name] === 0,
   );
   if (large_run === "not-run" && SUITES_WITH_LARGE_RUN.includes(exam.suite))
     unchecked.push("the large run");

@@ -4,6 +4,7 @@ import type { Answer, CaseRow } from "../answer/answer.ts";
 import { renderOverview, renderRemarks, repeatsFailure } from "../answer/answer_text.ts";
 import { detailedRowLines } from "../answer/case_text.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { regressionsFirst } from "../exam/case_order.ts";
 import { notableCases } from "../exam/cross_conclusion.ts";
 import { crossTable } from "../exam/cross_messages.ts";
 import type { Exam } from "../exam/exam.ts";
@@ -32,12 +33,13 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   const { exam } = answers[0] as Answer;
   const isAlone = answers.length === 1;
   const overview = answers.some(repeatsFailure) ? renderRemarks : renderOverview;
+  const ordered = regressionsFirst(rows, ({ outcome }) => [outcome]);
   const blocks = [
     `## ${TOOL}: ${heading}`,
     // The overview has the totals of random runs, which its few cases don't add up to.
     exam.random ? "" : isAlone ? totals : answers.map(totalsItem).join("\n"),
     fencedLines(overview(answers, { hidesDetailsHints: true })),
-    isAlone ? casesTable(exam, notableCases(exam, rows)) : programsRows(answers),
+    isAlone ? casesTable(exam, notableCases(exam, ordered)) : programsRows(answers),
     failureList(failures),
   ].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);

@@ -2,6 +2,7 @@ import type { Answer } from "../answer/answer.ts";
 import { hasBadCase, renderAnswers, renderRemarks } from "../answer/answer_text.ts";
 import { chooseAnswers } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
+import { passesWithKnownFailures, regressionsFirst } from "../exam/case_order.ts";
 import type { Case, ProgramsExam } from "../exam/exam.ts";
 import {
   caveatLines,
@@ -33,9 +34,10 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
     i === first ? lines : lines.map((line) => paint("aside", line));
   const otherCases = (answer: Answer, i: number) =>
     otherCaseLines(answer, renderOptions).map((lines) => ofProgram(lines, i));
+  const onlyCounts = passesWithKnownFailures(answers.map(({ exam }) => exam)) && !isDetailed;
   return paragraphs([
-    ...renderAnswers(answers, renderOptions).map(ofProgram),
-    [...columnLines(listed), ...more],
+    ...(onlyCounts ? [] : renderAnswers(answers, renderOptions).map(ofProgram)),
+    onlyCounts ? [] : [...columnLines(listed), ...more],
     ...(isDetailed ? answers.flatMap(otherCases) : []),
     labelledExams(answers).flatMap((exam, i) =>
       exam.folder === undefined ? [] : caveatLines(exam, paint, answers[i]?.name),
@@ -58,7 +60,10 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
  * those that every program passed.
  */
 export function programsTable(programs: Programs): string[][] {
-  const cases = sharedCases(programs.map(({ exam }) => exam.cases));
+  const cases = regressionsFirst(
+    sharedCases(programs.map(({ exam }) => exam.cases)),
+    ({ results }) => results.flatMap((testCase) => testCase?.outcome ?? []),
+  );
   const listed =
     cases.length > LISTED_CASES
       ? cases.filter(({ results }) => results.some((testCase) => testCase?.outcome !== "passed"))

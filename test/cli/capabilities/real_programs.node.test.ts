@@ -108,6 +108,16 @@ test("the curl job passes a program with only --dump, unless the hash is require
   );
 });
 
+test.each([
+  ["an error of its own", 'echo "Error: $word is broken" >&2; exit 1', "exited with code 1"],
+  ["a timeout", "exit 124", "--without dump (in the curl job: WITHOUT=dump)"],
+])("--dump isn't unsupported after %s", async (_, action, why) => {
+  const unknown = action.replace("is broken", "is unknown");
+  const arms = `--dump) ${action} ;; --no-such-flag) ${unknown} ;;`;
+  const program = withFault("errs.sh", `for word; do case $word in ${arms} esac; done`);
+  expect(await onBothRoutes(program)).toEqual(errors(why));
+});
+
 describe("a required flag", () => {
   const require = "dump,digests,cut";
 
@@ -144,6 +154,15 @@ describe("a crash report buried in stderr", () => {
     );
     expect(await onBothRoutes(program)).toEqual(errors("| kv.cc:8:1: runtime error: overflow"));
   });
+
+  test.each(["╭─── Traceback (most recent call last) ───╮", "==7== Invalid write of size 1"])(
+    "is no refusal: %s",
+    async (line) => {
+      const crash = `(seq 9999; echo '${line}'; seq 9999) >&2; exit 2`;
+      const fault = `case "$*" in *--dump) ${crash} ;; *--no-such-flag*) exit 2 ;; esac`;
+      expect(await onBothRoutes(withFault("buried.sh", fault))).toEqual(errors("(crashed)"));
+    },
+  );
 
   test.each([1, 7, 4096, 65536])("is kept whole from chunks of %i bytes", (size) => {
     const report = "thread 'main' panicked at src/main.rs:2:5:\nno entry\n";

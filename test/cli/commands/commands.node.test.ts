@@ -646,7 +646,7 @@ describe("known failures", () => {
     expect(code).toBe(1);
     expect(stdout.trimEnd().split("\n").at(-1)).toContain(total);
     expect(withoutProgress(stderr)).toBe(
-      `\n# The known-failing list, updated by this run\n${corrected}`,
+      `\n# Pass --update-known-failing to save this list, and to add any new failures.\n# The known-failing list, updated by this run\n${corrected}`,
     );
   });
 

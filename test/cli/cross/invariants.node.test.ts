@@ -40,7 +40,7 @@ const examine = (ports: readonly string[], ...args: readonly string[]) =>
 
 test("a known violation is one warning, for the shortest run", async () => {
   const known = `--known-failing=${write(folder, "both", "zab/A\nzab/C\n")}`;
-  const { code, exam, stdout } = await examine([HASH_ONLY, BROKEN], known);
+  const { code, exam, stdout } = await examine([HASH_ONLY, BROKEN], known, "--details");
   expect([code, exam.status]).toEqual([0, "passed"]);
   expect(stdout.split("\n").slice(0, 3)).toEqual([
     expect.stringMatching(

@@ -151,7 +151,7 @@ test("a known failure may name its program", async () => {
   expect(stdout).toContain("\nzab/D  passed               known failing, byte 29\n");
   expect(stdout).toContain("\nzab/F  unexpectedly passed  passed\n");
   expect(withoutProgress(stderr)).toBe(
-    "\n# The known-failing list, updated by this run\nhalf:B # bug 1\nD\n",
+    "\n# Pass --update-known-failing to save this list, and to add any new failures.\n# The known-failing list, updated by this run\nhalf:B # bug 1\nD\n",
   );
 });
 

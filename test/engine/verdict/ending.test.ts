@@ -218,3 +218,22 @@ test("a Windows crash is shown in hex, and never counts as declining a flag", ()
   expect(describeProcessEnd(endOf(0xc000_0005))).toBe("crashed with Windows status 0xC0000005");
   expect(isErrorExit(endOf(0xc000_0005), "")).toBe(false);
 });
+
+test.each([
+  ["SIGSEGV", "", "SIGSEGV"],
+  [139, "", "SIGSEGV"],
+  [1, "signal: segmentation fault\n", "SIGSEGV"],
+  ["SIGSEGV", traceback("a logged error"), "SIGSEGV"],
+  ["SIGABRT", "", "SIGABRT"],
+  ["SIGABRT", "terminate called after throwing\n", "exception"],
+  ["SIGSEGV", OVERFLOW, "sanitizer"],
+  [0, OVERFLOW, "sanitizer"],
+  [1, traceback("KeyError"), "exception"],
+  [101, RUST_PANIC, "panic"],
+  [3, "", "exit-3"],
+  [1, "exit status 3\n", "exit-3"],
+  [1, "", undefined],
+  [127, "", undefined],
+])("ending with %j and %j is the crash %s", (end, stderr, crash) => {
+  expect(classifyRunFailure(endOf(end), stderr, { input: {} }).crash).toBe(crash);
+});

@@ -8,10 +8,11 @@ import { CRASHED, REJECTED, UNCOMPARED } from "./outputs.ts";
 
 /**
  * A program's dump is three digits, the fields x, y and z. `-` rejects the valid input, `!`
- * crashes, and a leading `#` means that the program prints only a hash.
+ * and `%` crash (only `%` in a way that an entry can pin), and a leading `#` means that the program prints only a hash.
  */
 type Dumps = Record<string, string>;
 
+const SEGFAULTED = { ...CRASHED, failure: { ...CRASHED.failure, crash: "SIGSEGV" } };
 const FIELDS = ["x", "y", "z"];
 
 function firstField(a: string, b: string, tolerance: number): string | undefined {
@@ -24,7 +25,7 @@ async function decide(dumps: Dumps, tolerance = 0) {
     outputs: {
       required: "either",
       input: "valid",
-      dump: { "-": REJECTED, "!": CRASHED }[sha256] ?? { ...UNCOMPARED, sha256 },
+      dump: { "-": REJECTED, "!": CRASHED, "%": SEGFAULTED }[sha256] ?? { ...UNCOMPARED, sha256 },
     },
     digests: null,
     traits: UNKNOWN_TRAITS,
@@ -56,7 +57,7 @@ async function examine(dumps: Dumps, list: string, tolerance = 0) {
 const isGreen = ({ outcome }) => outcome === "passed" || outcome === "known-failing";
 
 function entriesIn(list: string) {
-  return [...list.matchAll(/^(?:(\w):)?(?:lab\/)?one(?: (.))?$/gm)].map(([, program, field]) => ({
+  return [...list.matchAll(/^(?:(\w):)?(?:lab\/)?one(?: (\S+))?$/gm)].map(([, program, field]) => ({
     program,
     field: field === "*" ? undefined : field,
   }));
@@ -78,9 +79,9 @@ function standInsOf(dumps: Dumps, list: string) {
   return { isAllListed: true, candidates };
 }
 
-/** The field in which a dump fails: `none` for a rejection, undefined for a pass. */
+/** The field in which a dump fails: `(rejected)` for a rejection, undefined for a pass. */
 const failureOf = (dump: string, expected: string) =>
-  dump === "-" ? "none" : firstField(dump, expected, 0);
+  dump === "-" ? "(rejected)" : firstField(dump, expected, 0);
 
 function modelPasses(dumps: Dumps, list: string): boolean {
   const entries = entriesIn(list);
@@ -249,3 +250,43 @@ test.each([
     expect(applyList(list, ["a", "b", "c"], { ...split, cross })).toMatchObject({ outcome });
   },
 );
+
+test.each([
+  [{ a: "%", b: "111", c: "111" }, "a:one (SIGSEGV)\n", "known-failing"],
+  [{ a: "%", b: "111", c: "111" }, "one (SIGSEGV)\n", "known-failing"],
+  [{ a: "%", b: "111", c: "111" }, "one\n", "trouble"],
+  [{ a: "%", b: "111", c: "111" }, "b:one (SIGSEGV)\n", "trouble"],
+  [{ a: "%", b: "111", c: "211" }, "a:one (SIGSEGV)\n", "failed"],
+  [{ a: "%", b: "111", c: "211" }, "one (SIGSEGV)\n", "failed"],
+  [{ a: "%", b: "111", c: "!" }, "one (SIGSEGV)\n", "trouble"],
+])("a known crash excuses nothing else: %j with %j gives %s", async (dumps, list, outcome) => {
+  expect(await examine(dumps, list)).toMatchObject({ outcome });
+});
+
+const updateList = (list: string, names: string[], result) =>
+  new KnownFailing(list, "known.txt", [], names).update([[result]]).text;
+
+test("an updated list passes, and a second update changes nothing", async () => {
+  const values = ["111", "111", "211", "311", "121", "#1", "-", "%"];
+  const property = fc.asyncProperty(
+    exams(values),
+    fc.nat(1),
+    async ({ dumps, list }, tolerance) => {
+      const [names, result] = [Object.keys(dumps), await decide(dumps, tolerance)];
+      const updated = updateList(list, names, result);
+      const examined = applyList(updated, names, result);
+      expect([isGreen(examined), examined.correction], updated).toEqual([true, null]);
+      expect(updateList(updated, names, result)).toBe(updated);
+    },
+  );
+  await fc.assert(property, SETTINGS);
+});
+
+test.each([
+  [[], "a:lab/one x\n"],
+  [["a"], "b:lab/one x\nc:lab/one x\n"],
+])("if %j match the recording, an update writes %j", async (agreeing, list) => {
+  const split = await decide({ a: "211", b: "111", c: "111" });
+  const cross = { ...split.cross, baseline: { provenance: "recorded", agreeing } };
+  expect(updateList("", ["a", "b", "c"], { ...split, cross })).toBe(list);
+});

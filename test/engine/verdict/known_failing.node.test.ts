@@ -472,3 +472,47 @@ test.each([
     corrected: `${B} ${correction ?? field}\n`,
   });
 });
+
+const ended = (name: string, kind: string, crash?: string): Case =>
+  caseOf(name, ["rejected", "accepted"].includes(kind) ? "failed" : "trouble", {
+    trouble: { ...runFailure(kind, "it ended"), crash },
+  });
+const segfaulted = (name: string) => ended(name, "crashed", "SIGSEGV");
+
+test.each([
+  ["(SIGSEGV)", segfaulted(A), "known-failing"],
+  ["(SIGABRT)", segfaulted(A), "trouble"],
+  ["", segfaulted(A), "trouble"],
+  ["*", segfaulted(A), "trouble"],
+  ["(SIG*)", segfaulted(A), "trouble"],
+  ["(SIGSEGV)", failed(A), "failed"],
+  ["(SIGSEGV)", byHash(A), "failed"],
+  ["(SIGSEGV)", passed(A), "unexpectedly-passed"],
+  ["(SIGSEGV)", ended(A, "refused", "SIGSEGV"), "trouble"],
+  ["(timeout)", ended(A, "timed-out"), "known-failing"],
+  ["(bad-output)", ended(A, "bad-output"), "trouble"],
+  ["(rejected)", ended(A, "rejected"), "known-failing"],
+  ["", ended(A, "rejected"), "known-failing"],
+  ["*", ended(A, "accepted"), "known-failing"],
+  ["(accepted)", ended(A, "rejected"), "failed"],
+  ["(rejected)", failed(A), "failed"],
+])("an entry covers only the failure that it pins: %j (%#)", (field, result, outcome) => {
+  expect(check(`${A} ${field}\n`, [result]).outcomes).toEqual([outcome]);
+});
+
+test.each([
+  ["adds failures", "", [failed(A), byHash(B), passed(C)], `${A} ${FIELD}\n${B}\n`],
+  ["pins a listed crash", `${A} # why\n`, [segfaulted(A)], `${A} (SIGSEGV) # why\n`],
+  ["skips other trouble", "", [gone(A), ended(B, "oracle"), ended(C, "not-started")], ""],
+  ["keeps what didn't run", "# top\nzab/D x\ngo:A\nZ\n", [passed(A)], "# top\nzab/D x\ngo:A\n"],
+  [
+    "keeps a wildcard beside a pinned crash",
+    "*\nB (SIGSEGV)\nZ\n",
+    [failed(A), segfaulted(B)],
+    "*\nB (SIGSEGV)\n",
+  ],
+  ["escapes a name", "", [byHash("zab/a* #1"), passed("zab/ab  #1")], "zab/a???1\n"],
+])("an update %s", (_, text, results, updated) => {
+  const rows = results.map((result) => [result]);
+  expect(new KnownFailing(text, "list.txt").update(rows, ["zab/D"]).text).toBe(updated);
+});
