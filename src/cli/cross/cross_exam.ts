@@ -12,6 +12,7 @@ import type { NamedCase } from "../exam/cases.ts";
 import type { ExaminedLab, ResultRow } from "../exam/examine.ts";
 import { printCorrection, readKnownFailing, updateKnownFailing } from "../exam/known_file.ts";
 import { type ExamPlanner, interruptionFields } from "../exam/planned_runs.ts";
+import { markStreamOnlyFailures } from "../exam/streamed_failures.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, parseJobs } from "../options.ts";
@@ -60,6 +61,15 @@ export async function runCrossExam<TCase extends NamedCase>(
   const largeResult = isLargeDue ? await examiner.examine(large) : null;
   const large_run = large === undefined ? undefined : classifyLargeRun(largeResult);
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);
+
+  if (examiner.programs.some(({ program }) => program.hasStreamed)) {
+    const examined = [...results.keys()];
+    const streamed = [...results.values()].map((result) => [result]);
+    const runAlone = (index: number) => examiner.examine(examined[index] as TCase);
+    const marked = await markStreamOnlyFailures(commandLine, known, streamed, 0, runAlone);
+    for (const [index, [result]] of marked.entries())
+      results.set(examined[index] as TCase, result as Case);
+  }
 
   const others = all.filter((testCase) => !results.has(testCase)).map(({ name }) => name);
   const rows = [...results.values()].map((result) => [enforce(result)]);

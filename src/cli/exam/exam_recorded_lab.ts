@@ -252,6 +252,10 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     }
   }
 
+  get hasStreamed(): boolean {
+    return this.program.hasStreamed;
+  }
+
   async endStreams(): Promise<(testCase: FolderCase) => boolean> {
     const isRevised = await this.program.endStreams();
     return ({ recordedCase }) => isRevised(recordedCase);

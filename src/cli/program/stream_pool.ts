@@ -25,13 +25,13 @@ interface UsedStream {
  * traced to a case by running cases alone, or else reported as the stream's own failure.
  */
 export class StreamPool {
+  hasAnswered = false;
   private readonly command: string;
   private readonly environment: NodeJS.ProcessEnv;
   private readonly timeoutMilliseconds: number;
   private readonly idle: UsedStream[] = [];
   /** The results that replace a stream's answer. */
   private readonly revised = new Map<CaseInput, ProgramResult>();
-  private hasAnswered = false;
   private isEnded = false;
 
   constructor(command: string, environment: NodeJS.ProcessEnv, timeoutMilliseconds: number) {

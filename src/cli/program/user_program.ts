@@ -54,7 +54,7 @@ export class UserProgram {
   /** Whether any run has created a folder at {dump}. */
   private writesFolder = false;
   /** Null unless the program answers input cases in streams. */
-  readonly streams: StreamPool | null;
+  private readonly streams: StreamPool | null;
 
   constructor(command: string, settings: ExecutionSettings, streamCommand?: string) {
     this.streams =
@@ -103,6 +103,10 @@ export class UserProgram {
     if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
     const plain = await this.executeWith(testCase, "", isPerturbed);
     return plain.kind === "output" && printedHashOf(testCase, plain.stdout) !== null ? plain : dump;
+  }
+
+  get hasStreamed(): boolean {
+    return this.streams?.hasAnswered === true;
   }
 
   /** Ends the streams, so that later cases run alone. Returns a test for the revised cases. */

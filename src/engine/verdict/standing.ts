@@ -64,7 +64,7 @@ export function shownFieldNames(report: Report | null): string[] {
 
 /** A program's standing against the expected output. */
 export function standingOf(result: Case | null): Standing {
-  if (result === null) return UNKNOWN;
+  if (result === null || result.is_stream_only) return UNKNOWN;
   const { outcome, report, trouble } = result;
   if (outcome === "passed" || outcome === "unexpectedly-passed") return PASSED;
   if (trouble !== null) return standingOfFailure(trouble);
@@ -93,7 +93,11 @@ export function findCrossStandings(
   claims: Claims,
 ): Standing[] {
   if (result.outcome === "passed") return programs.map(() => PASSED);
-  if (result.cross.failures?.some(({ trouble }) => standingOfFailure(trouble).kind === "unknown"))
+  const { failures = [] } = result.cross;
+  if (
+    result.is_stream_only ||
+    failures.some(({ trouble }) => standingOfFailure(trouble) === UNKNOWN)
+  )
     return programs.map(() => UNKNOWN);
   const peers = new Peers(result.cross, programs);
   const eligible = programs.filter((name) => !peers.failsAlone(name));

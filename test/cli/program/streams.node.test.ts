@@ -125,6 +125,27 @@ test.each([
   expect(await faultsOf(doubler(parts).program)).toEqual([]);
 });
 
+/** Wrong for 2 wherever it runs, and for 5 only in a stream. */
+const LEAKY = { each: '[[ $n != 2 ]] || n=9; [[ $n != 5 || $size == "" ]] || n=8' };
+
+test.each([
+  ["alone", () => []],
+  ["with --cross", () => ["--program", doubler().program, "--cross", "--names", "a,b"]],
+])("a failure that occurs only in a stream is explained and never listed, %s", async (_, more) => {
+  const list = join(temporaryFolder(), "known.txt");
+  const { program } = doubler(LEAKY);
+  const args = [...more(), "--known-failing", list];
+  expect((await exam(program, ...args, "--update-known-failing")).code).toBe(1);
+  expect(readFileSync(list, "utf8")).toMatch(/^(a:)?ok\/n2\b.*\n$/);
+  const { code, stdout } = await exam(program, ...args);
+  expect([code, stdout]).toEqual([1, expect.stringContaining("passes when it runs alone")]);
+  expect(stdout).not.toContain("nondeterministic");
+});
+
+test("a failure that recurs alone doesn't blame the stream", async () => {
+  expect((await exam(doubler(LEAKY).program)).stdout).not.toContain("runs alone");
+});
+
 test("a program that doesn't speak the protocol gets one message", async () => {
   const result = await exam("sh -c '[ $# = 0 ] || exit 2; echo 2' sh {stream}");
   expect(result).toMatchObject({ code: 2, stdout: "" });
