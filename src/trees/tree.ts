@@ -1,3 +1,4 @@
+import type { Punctuation } from "./punctuation.ts";
 import type { NumberType, Tolerance } from "./tolerance.ts";
 
 /** A record has parts with names, a list has elements, and a value has no parts. */
@@ -147,6 +148,8 @@ export interface ValueSink {
    * has no number).
    */
   padding?(spaces: number, before: number, after: number): void;
+  /** Records the punctuation of the number that was just written, if it has any. */
+  punctuation?(punctuation: Punctuation): void;
 }
 
 export type { NumberType };

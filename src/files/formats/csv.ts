@@ -18,7 +18,7 @@ import {
 import type { Format, ParseOptions } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
 import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
-import { isDecimalCommaNumber, writeNoPadding } from "./lines/text_numbers.ts";
+import { writeNoPadding } from "./lines/text_numbers.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
 
 const QUOTE = 0x22;
@@ -372,9 +372,7 @@ class CsvTree implements Tree {
 
   private writeCell(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
     if (writeDecimal(bytes, start, end, into)) writeNoPadding(end - start, into);
-    else if (into.wantsNumbers && isDecimalCommaNumber(bytes, start, end)) {
-      into.addBytes(bytes, start, end);
-    } else this.values.write(this.values.read(bytes, start, end), into);
+    else this.values.write(this.values.read(bytes, start, end), into, true);
   }
 
   /** Whether cells can be paired by their columns, with equal separators between them. */

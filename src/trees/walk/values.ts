@@ -1,4 +1,5 @@
 import { enlarged } from "../../base/memory.ts";
+import { isPartOfNumbers, NO_PUNCTUATION, type Punctuation } from "../punctuation.ts";
 import { distanceOf, type PairDistance, widerType } from "../tolerance.ts";
 import type { NumberType, Tree, ValueSink } from "../tree.ts";
 
@@ -14,6 +15,7 @@ class ValueBuffer implements ValueSink {
   readonly numbers: number[] = [];
   readonly types: NumberType[] = [];
   readonly digits: (string | undefined)[] = [];
+  readonly punctuations: Punctuation[] = [];
   /** The three arguments of each call of `padding`. */
   private readonly paddings: number[] = [];
   private paddingSize = 0;
@@ -53,7 +55,12 @@ class ValueBuffer implements ValueSink {
     this.add(NUMBER_MARKER);
     this.digits[this.count] = digits;
     this.numbers[this.count] = value;
+    this.punctuations[this.count] = NO_PUNCTUATION;
     this.types[this.count++] = type;
+  }
+
+  punctuation(punctuation: Punctuation): void {
+    this.punctuations[this.count - 1] = punctuation;
   }
 
   padding(spaces: number, before: number, after: number): void {
@@ -136,11 +143,19 @@ export class ValueComparer {
     if (!expectedBuffer.hasSameUnits(actualBuffer)) return null;
     const distances: PairDistance[] = [];
     let hasFloat = false;
+    let followsFloat = false;
     for (let i = 0; i < expectedBuffer.count; i++) {
       const value = expectedBuffer.numbers[i] as number;
       const otherValue = actualBuffer.numbers[i] as number;
       const type = widerType(value, expectedBuffer.types[i], otherValue, actualBuffer.types[i]);
       hasFloat ||= type !== "integer";
+      const punctuation = expectedBuffer.punctuations[i] as Punctuation;
+      const otherPunctuation = actualBuffer.punctuations[i] as Punctuation;
+      if (punctuation !== otherPunctuation) {
+        const pair = { hasFloat: type !== "integer", isZero: value === 0, followsFloat };
+        if (!isPartOfNumbers(punctuation, otherPunctuation, pair)) return null;
+      }
+      followsFloat = type !== "integer";
       if (type === "integer" && expectedBuffer.digits[i] !== actualBuffer.digits[i]) return null;
       if (value === otherValue || Object.is(value, otherValue)) continue;
       if (type === "integer") return null;

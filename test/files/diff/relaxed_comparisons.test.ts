@@ -11,45 +11,6 @@ describe("a tolerance", () => {
   const tolerance = ["abs=0.01"];
 
   test.each([
-    ["1.234,56", "1.243,56", "mismatch"],
-    ['" -1.234,-"', '" -1.235,-"', "mismatch"],
-    ["1,25E-05", "1,99E-05", "mismatch"],
-    ...[
-      "# €",
-      "#\u00a0€",
-      "-€#",
-      "R$ #",
-      "# EUR",
-      "#-",
-      "kr. #",
-      "Euro #",
-      "(# €)",
-      "sum: # zł",
-    ].map((form) => [form.replace("#", "1.234,56"), form.replace("#", "1.243,56"), "mismatch"]),
-    ...["pos=#", "pos #", "größe: -#", "(#)", "#.5", "nan,#"].map((form) => [
-      form.replace("#", "1.250,3"),
-      form.replace("#", "1.251,3"),
-      "match",
-    ]),
-    ["[1.234,56]", "[1.235,56]", "match"],
-    ["1,234.56", "1,234.561", "match"],
-    ["0.123,45", "0.124,45", "match"],
-  ])("skips a cell that is a number with a decimal comma: %s, %s", async (a, b, verdict) => {
-    const tables = [a, b].map((cell) => `name;sum\nx;${cell}\n`);
-    expect((await reportOn(...tables, { tolerance }, ".csv")).verdict).toBe(verdict);
-  });
-
-  test.each([
-    ["lib-1.10.so", "lib-1.1.so", "mismatch"],
-    ["open RUN-2.001.LOG", "open RUN-2.002.LOG", "mismatch"],
-    ["took 1.001. Done", "took 1.002. Done", "match"],
-    ["7\t1.234,56", "7\t1.235,56", "match"],
-    ["7;1.234,56", "7;1.235,56", "match"],
-  ])("skips a number in a log only before a file extension: %j, %j", async (a, b, verdict) => {
-    expect((await reportOn(a, b, { tolerance }, ".log")).verdict).toBe(verdict);
-  });
-
-  test.each([
     [
       "[19.99]",
       "[20.00]",

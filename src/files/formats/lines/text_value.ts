@@ -40,14 +40,15 @@ export class TextValues {
     return { bytes, start, end, parts: this.mask?.search(bytes, start, end) ?? NO_PARTS };
   }
 
-  write({ bytes, start, end, parts: { table, from, until } }: MaskedText, into: ValueSink): void {
+  write({ bytes, start, end, parts }: MaskedText, into: ValueSink, isCell = false): void {
+    const { table, from, until } = parts;
     let done = start;
     for (let i = from; i < until; i += PART_SIZE) {
       writeText(bytes, done, table[i] as number, into);
       into.add(MASKED_PART_TAG);
       done = table[i + 1] as number;
     }
-    writeText(bytes, done, end, into);
+    writeText(bytes, done, end, into, isCell && done === start);
   }
 
   /** Names the kinds of formatting difference between two equivalent texts. */
