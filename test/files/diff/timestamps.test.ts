@@ -9,6 +9,7 @@ import { differences } from "../../support/differences.ts";
 import { reportLines } from "../../support/reported.ts";
 
 const IGNORED = { ignoredPaths: ["timestamps"] };
+const OPTIONS = { ignore: IGNORED.ignoredPaths };
 const SAID = "ignored   the time in timestamps differs (--ignore)";
 
 test.each([
@@ -17,7 +18,7 @@ test.each([
   ["2026/01/31 23:59:60 up", "@ up"],
   ["31.01.2026 9:00:00 up", "@ up"],
   ["[31/Jan/2026:10:00:00 -0700] GET", "[@] GET"],
-  ["Sat, 31 Jan 2026 10:00:00 GMT", "@ GMT"],
+  ["Sat, 31 Jan 2026 10:00:00 GMT", "@"],
   ["Jan  2 10:00:00 host", "@ host"],
   ["at=20260131T100000Z, time:10:00:00.5: up", "at=@, time:@: up"],
   ["10:00:00,123,10:00:01 -1000", "@,123,@ -1000"],
@@ -26,6 +27,17 @@ test.each([
   ["2026-01-31 10:00:00 +1000 credits", "@ +1000 credits"],
   ["v 99.99.2021 10:00:01 2026-13-01 10:00:01", "v 99.99.2021 @ 2026-13-01 @"],
   ["\x1b[2;32m10:00:00\x1b[0m up", "\x1b[2;32m@\x1b[0m up"],
+  ["I0930 10:00:00.123456 7 a.go, E1101 10:00:00 x", "I@ 7 a.go, E1101 @ x"],
+  ["10:36:43 PM up, 10:36:43 AMD, 10:36:43 PM-12, 10:36:43 am I", "@ up, @ AMD, @ PM-12, @ am I"],
+  ["10:36:43 2024 rows, Jan  2 10:00:00 2024 rows", "@ 2024 rows, @ 2024 rows"],
+  ["Sat Jan 31 10:00:00 2024.5, Sat Jan 31 10:00:00 4096", "@ 2024.5, @ 4096"],
+  ["Sat Jan 31 10:00:00 PASS 2026, Sat Jan 31 10:00:00 2026 PASS", "@ PASS 2026, @ PASS"],
+  ["2026-01-31 10:00:00 TEST, 2026-01-31 10:00:00 ESTABLISHED", "@ TEST, @ ESTABLISHED"],
+  ["2026-01-31 10:00:00 +0000 FAIL, 2026-01-31 10:00:00 UTC m=+1.5", "@ FAIL, @ m=+1.5"],
+  ["2026-01-31 10:00:00 +0100.5, 2026-01-31T10:00:00Z[net/http]", "@ +0100.5, @[net/http]"],
+  ["Sat Jan 31 2026 10:00:00 GMT+0100 (Failed)", "@ (Failed)"],
+  ["10:36:43 May joined, Mayor 5 10:36:43, Sunny 10:36:43", "@ May joined, Mayor 5 @, Sunny @"],
+  ["3/10/12 10:00:00, 10.11.12 10:00:00, 1231 10:00:00.123456", "3/10/12 @, 10.11.12 @, 1231 @"],
   ["2001:db8::10:20:30", null],
   ["00:11:22:33:44:55 aa:10:22:33:bb:cc fe80::1:10:22:33", null],
   ["2026-01-31 1769853600 10:00 24:00:00 10:60:00 110:00:00 10:00:001 main.c:10:22:33x", null],
@@ -35,6 +47,64 @@ test.each([
       .decode(LineMask.of(IGNORED.ignoredPaths)?.apply(utf8Bytes(line)))
       .replaceAll("\n", "@"),
   ).toBe(rest ?? line);
+});
+
+test.each([
+  ["C's ctime", "Wed Sep 30 09:05:01 2026", "Mon Feb  1 22:47:38 2027"],
+  ["C's %x %X", "09/30/26 09:05:01", "02/01/27 22:47:38"],
+  ["date", "Wed Sep 30 09:05:01 CEST 2026", "Mon Feb  1 22:47:38 CET 2027"],
+  [
+    "date, in a zone without a name",
+    "Wed Sep 30 09:05:01 -03 2026",
+    "Mon Feb  1 22:47:38 +0545 2027",
+  ],
+  ["date in en_US", "Wed Sep 30 09:05:01 AM PDT 2026", "Mon Feb  1 10:47:38 PM PST 2027"],
+  ["an older date in en_US", "Wed 30 Sep 2026 09:05:01 AM EDT", "Mon 01 Feb 2027 10:47:38 PM EST"],
+  ["date -R", "Wed, 30 Sep 2026 09:05:01 +1000", "Mon, 01 Feb 2027 22:47:38 +1100"],
+  ["git", "Wed Sep 30 09:05:01 2026 +0200", "Mon Feb 1 22:47:38 2027 +0100"],
+  [
+    "Go's Time",
+    "2026-09-30 09:05:01.5 +1000 AEST m=+0.000012345",
+    "2027-02-01 22:47:38 -0300 -03 m=+12.500000001",
+  ],
+  ["Go's log", "2026/09/30 09:05:01", "2027/02/01 22:47:38"],
+  ["Go's RFC850", "Wednesday, 30-Sep-26 09:05:01 BST", "Monday, 01-Feb-27 22:47:38 GMT"],
+  ["glog", "I0930 09:05:01.000123", "I0201 22:47:38.999000"],
+  ["glog with a year", "I20260930 09:05:01.000123", "I20270201 22:47:38.999000"],
+  ["Python's datetime", "2026-09-30 09:05:01.000123+02:00", "2027-02-01 22:47:38+01:00"],
+  ["Python's logging", "2026-09-30 09:05:01,123", "2027-02-01 22:47:38,999"],
+  ["Java's Date", "Wed Sep 30 09:05:01 UTC 2026", "Mon Feb 01 22:47:38 GMT+01:00 2027"],
+  ["Java's logging", "Sep 30, 2026 9:05:01 AM", "Feb 01, 2027 10:47:38\u202fPM"],
+  [
+    "Java's long form",
+    "September 30, 2026 at 9:05:01 AM CEST",
+    "February 1, 2027, 10:47:38 PM CET",
+  ],
+  [
+    "Java's ZonedDateTime",
+    "2026-09-30T09:05:01.123+02:00[Europe/Paris]",
+    "2027-02-01T22:47:38Z[Etc/UTC]",
+  ],
+  [".NET's DateTime", "9/30/2026 9:05:01 AM", "2/1/2027 10:47:38 PM"],
+  [".NET's DateTimeOffset", "9/30/2026 9:05:01 AM +10:00", "2/1/2027 10:47:38 PM -05:00"],
+  [
+    ".NET's full form",
+    "Wednesday, September 30, 2026 9:05:01 AM",
+    "Monday, 01 February 2027 22:47:38",
+  ],
+  [
+    "JavaScript's Date",
+    "Wed Sep 30 2026 09:05:01 GMT+0200 (Central European Summer Time)",
+    "Mon Feb 01 2027 22:47:38 GMT+0000 (Coordinated Universal Time)",
+  ],
+  ["JavaScript's toLocaleString", "9/30/2026, 9:05:01 AM", "01/02/2027, 10:47:38 pm"],
+  ["JavaScript's toLocaleTimeString", "9:05:01\u202fAM", "10:47:38\u202fPM"],
+])("a timestamp from %s is ignored whole, but not the word after it", async (_, a, b) => {
+  const verdictOn = async (word: string) =>
+    (await diff(`at ${a} - PASS\n${a}] PASS\n`, `at ${b} - PASS\n${b}] ${word}\n`, OPTIONS))
+      .verdict;
+  expect([await verdictOn("PASS"), await verdictOn("FAIL")]).toEqual(["match", "mismatch"]);
+  expect((await diff(`${a} PASS\n`, `${a} FAIL\n`, OPTIONS)).verdict).toBe("mismatch");
 });
 
 const log = (hour: number, texts: readonly string[]) =>
