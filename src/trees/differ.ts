@@ -46,7 +46,7 @@ import { Members } from "./walk/members.ts";
 import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
-import { isIncreasing, movedItems } from "./walk/pairing.ts";
+import { isIncreasing, movedItems, type Trial } from "./walk/pairing.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
 import {
@@ -450,10 +450,15 @@ class Differ {
   }
 
   private pairLists(lists: TwoLists, whole: NodePair): Work<ListPairing> {
-    const { scope, place: above } = whole;
+    const { scope } = whole;
     const pair = (some: TwoLists) => this.pairElements(some, whole);
     if (!scope.namesElements) return pair(lists);
-    const agree = (i: number, j: number) =>
+    const agree = this.trialIn(lists, whole);
+    return pairSelected(lists, scope, { pair, agree, counter: this.counter });
+  }
+
+  private trialIn(lists: TwoLists, { scope, place: above }: NodePair): Trial {
+    return (i, j) =>
       this.agree({
         expectedNode: elementAt(lists[0], i),
         actualNode: elementAt(lists[1], j),
@@ -461,7 +466,6 @@ class Differ {
         place: { ...above, kind: new PathPattern(), depth: above.depth + 1 },
         scope: scopeOfPair(lists, i, j, scope),
       });
-    return pairSelected(lists, scope, { pair, agree, counter: this.counter });
   }
 
   private *pairElements(lists: TwoLists, whole: NodePair): Work<ListPairing> {
@@ -477,7 +481,9 @@ class Differ {
       return { partners, isMoved: false, isGivenUp: false, key: null };
     }
     const hasTolerance = this.selection.tolerance !== null;
-    const pairing = yield* new ListPairer(lists, scope, hasTolerance, this.counter).pair();
+    // A verdict may depend on pairSelected's trials, so leave the budget to those.
+    const agree = scope.namesElements ? null : this.trialIn(lists, whole);
+    const pairing = yield* new ListPairer(lists, scope, hasTolerance, this.counter, agree).pair();
     return pairing.isMoved && isInOrder ? pairByIndex(lists) : pairing;
   }
 

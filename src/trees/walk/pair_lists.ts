@@ -16,7 +16,7 @@ import { NO_NODE } from "../tree.ts";
 import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
 import { Hash, ignoreReason, type MemberFilter } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
-import { isIncreasing, type Pairing, pairItems } from "./pairing.ts";
+import { isIncreasing, type Pairing, pairItems, pairSubsequence, type Trial } from "./pairing.ts";
 
 /** Indexes are relative to each {@link ListSlice}'s `from`. */
 export interface ListPairing extends Pairing {
@@ -89,6 +89,7 @@ export class ListPairer {
   private readonly scope: SelectionScope;
   private readonly hasTolerance: boolean;
   private readonly counter: YieldCounter;
+  private readonly agree: Trial | null;
   /** The members that are hashed; null for all. */
   private agreeing: ReadonlySet<string> | null = null;
   private byContent: NumberedLists | null = null;
@@ -98,7 +99,9 @@ export class ListPairer {
     scope: SelectionScope,
     hasTolerance: boolean,
     counter: YieldCounter,
+    agree: Trial | null,
   ) {
+    this.agree = agree;
     this.lists = lists;
     this.scope = scope;
     this.hasTolerance = hasTolerance;
@@ -136,9 +139,30 @@ export class ListPairer {
         return yield* this.pairByKey(name, keys);
       releaseLarge(...keys.numbers);
     }
-    const { numbers, distinct } = yield* this.numberByContent(areRecords);
+    const numbered = yield* this.numberByContent(areRecords);
+    const { numbers, distinct } = numbered;
     const mayDiffer = areRecords || expected.tree.about?.(expected.list).areDistinctive === true;
-    return { ...(yield* pairItems(...numbers, distinct, mayDiffer, counter)), key: null };
+    const close = this.hasTolerance && mayDiffer ? yield* this.pairWithinTolerance(numbered) : null;
+    return {
+      ...(close ?? (yield* pairItems(...numbers, distinct, mayDiffer, counter))),
+      key: null,
+    };
+  }
+
+  /**
+   * Pairs lists in which elements were only added or only removed; otherwise null. Under a
+   * tolerance, hashes omit the numbers, so only a trial can tell which of several elements is extra.
+   */
+  private *pairWithinTolerance({ numbers, distinct }: NumberedLists): Work<Pairing | null> {
+    const [expected, actual] = numbers;
+    const { agree } = this;
+    if (agree === null || expected.length === actual.length) return null;
+    const surplus = new Int32Array(distinct);
+    for (const number of expected) (surplus[number] as number)--;
+    for (const number of actual) (surplus[number] as number)++;
+    const whole = { from: 0, until: expected.length, start: 0, end: actual.length };
+    const needsTrial = (number: number) => surplus[number] !== 0;
+    return yield* pairSubsequence(expected, actual, whole, this.counter, { needsTrial, agree });
   }
 
   private candidateKeys(): string[] {

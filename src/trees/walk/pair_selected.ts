@@ -5,7 +5,7 @@ import type { Tree } from "../tree.ts";
 import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
 import { ignoreReason } from "./node_hashes.ts";
 import { type ListPairing, pairByIndex } from "./pair_lists.ts";
-import { isIncreasing } from "./pairing.ts";
+import { isIncreasing, type Trial } from "./pairing.ts";
 import { BY_INDEX, BY_KEY, buildShiftLimit, type ShiftLimit } from "./shift_limit.ts";
 
 /** Whether a file may lack a node that the other one has. */
@@ -21,11 +21,7 @@ export function mayBeAbsent(tree: Tree, node: number, scope: SelectionScope): bo
 export interface PairingTools {
   /** Finds the likeliest partners. */
   pair(lists: TwoLists): Work<ListPairing>;
-  /**
-   * Whether two elements agree in all that is compared; null if the budget for such trials is
-   * spent.
-   */
-  agree(i: number, j: number): Work<boolean | null>;
+  readonly agree: Trial;
   readonly counter: YieldCounter;
 }
 

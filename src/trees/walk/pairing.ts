@@ -1,11 +1,12 @@
 /**
  * Aligns two sequences of numbers, in which equal items have equal numbers.
  *
- * After trimming the equal ends, it pairs equal items wherever they are. If more items moved than
- * changed, the result is a reordering. Otherwise it looks for insertions and removals with Myers's
- * algorithm. If there are too many, it splits the sequences at anchors (items that occur exactly
- * once in each, as in patience diff) and searches between those. The edits are kept only if they at
- * least halve the number of differences; otherwise items are paired by position.
+ * After trimming the equal ends, it checks whether items were only added, or only removed. If not,
+ * it pairs equal items wherever they are. If more items moved than changed, the result is a
+ * reordering. Otherwise it looks for insertions and removals with Myers's algorithm. If there are
+ * too many, it splits the sequences at anchors (items that occur exactly once in each, as in
+ * patience diff) and searches between those. The edits are kept only if they at least halve the
+ * number of differences; otherwise items are paired by position.
  */
 
 import { releaseLarge } from "../../base/memory.ts";
@@ -24,6 +25,9 @@ export interface Pairing {
   readonly isGivenUp: boolean;
 }
 
+/** Whether expected item `i` and actual item `j` match; null if the budget for trials is spent. */
+export type Trial = (i: number, j: number) => Work<boolean | null>;
+
 /**
  * Use insertions and removals only if they halve the differences. Otherwise one wrong number among
  * equal ones would look like two shifts.
@@ -32,6 +36,7 @@ const MIN_SAVING_FACTOR = 2;
 /** The maximum edit distance searched: in a whole sequence, and between two anchors. */
 const MAX_EDITS = 600;
 const MAX_EDITS_BETWEEN_ANCHORS = 60;
+const UNITS_PER_TRIAL = 16;
 
 /**
  * Pairs the items of two sequences, which are numbers below `distinct`. Unless `mayDiffer` is set,
@@ -55,6 +60,8 @@ export function* pairItems(
   // The work units of each pass below, which visits every item once or twice.
   const units = (size + otherSize) >>> 4;
   if (counter.shouldYieldAfter(units)) yield;
+  const contained = yield* pairSubsequence(expected, actual, whole, counter);
+  if (contained !== null) return contained;
   const same = pairEqualItems(expected, actual, whole, distinct);
   const common = same.reduce((sum, partner) => sum + (partner < 0 ? 0 : 1), 0);
   const changes = Math.max(size, otherSize) - common;
@@ -77,6 +84,36 @@ export function* pairItems(
   }
   releaseLarge(partners);
   return pairByPosition(expected, actual, whole);
+}
+
+/**
+ * Pairs every item of the shorter sequence with an equal one, in order; null if it can't. Items
+ * for which `needsTrial` is true must also pass `agree`.
+ */
+export function* pairSubsequence(
+  expected: Int32Array,
+  actual: Int32Array,
+  gap: Gap,
+  counter: YieldCounter,
+  trial?: { needsTrial(item: number): boolean; agree: Trial },
+): Work<Pairing | null> {
+  if (actual.length === expected.length) return null;
+  const isAdded = actual.length > expected.length;
+  let skipsLeft = isAdded ? actual.length - expected.length : expected.length - actual.length;
+  const pairing = pairByPosition(expected, actual, gap);
+  pairing.partners.fill(-1, gap.from, gap.until);
+  for (let [i, j] = [gap.from, gap.start]; i < gap.until && j < gap.end; ) {
+    if (trial && counter.shouldYieldAfter(UNITS_PER_TRIAL)) yield;
+    const item = expected[i] as number;
+    const isEqual = item === actual[j] && (!trial?.needsTrial(item) || (yield* trial.agree(i, j)));
+    if (isEqual) pairing.partners[i++] = j++;
+    else if (skipsLeft-- === 0) {
+      releaseLarge(pairing.partners);
+      return null;
+    } else if (isAdded) j++;
+    else i++;
+  }
+  return pairing;
 }
 
 function* searchBetweenAnchors(
