@@ -4,6 +4,7 @@
  */
 
 const ENCODER = new TextEncoder();
+const CHUNK_BYTES = 1 << 16;
 
 /** Returns the length of the valid UTF-8 sequence at `index`, or 0 if there is none. */
 export function sequenceBytes(bytes: Uint8Array, index: number): number {
@@ -17,6 +18,19 @@ export function sequenceBytes(bytes: Uint8Array, index: number): number {
     if (byte < lowest || byte > highest) return 0;
   }
   return size;
+}
+
+/** Whether the bytes are UTF-8. The last character may be cut off, as in a truncated file. */
+export function isUtf8Text(bytes: Uint8Array): boolean {
+  const decoder = new TextDecoder("utf-8", { fatal: true });
+  try {
+    for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+      decoder.decode(bytes.subarray(at, at + CHUNK_BYTES), { stream: true });
+    }
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns the second byte's valid range, excluding overlong forms and invalid code points. */

@@ -1,5 +1,6 @@
 import { areEqual, viewOf } from "../bytes.ts";
 import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "../text/input_text.ts";
+import { isUtf8Text } from "../utf8_bytes.ts";
 
 /** The `--ignore` name that lets two texts differ in encoding or byte order mark. */
 export const TEXT_ENCODING = "text encoding";
@@ -14,6 +15,8 @@ export interface Content {
   /** null for a binary file. */
   readonly encoding: "UTF-8" | "UTF-16LE" | "UTF-16BE" | null;
   readonly hasMark: boolean;
+  /** Whether {@link bytes} are valid UTF-8. The first call reads them all. */
+  readonly isUtf8: () => boolean;
   /** The first bytes of the file, which show its encoding. */
   readonly head: Uint8Array;
   /** Maps an offset in {@link bytes} to the offset in the original file. */
@@ -34,6 +37,7 @@ export function contentsOf(files: Files, areTexts?: boolean): Contents {
     bytes,
     encoding: null,
     hasMark: false,
+    isUtf8: () => false,
     head: headOf(bytes),
     fileOffset: (at) => at,
   });
@@ -64,10 +68,12 @@ function headOf(bytes: Uint8Array): Uint8Array {
 function utf8Content(bytes: Uint8Array): Content {
   const hasMark = hasUtf8Bom(bytes);
   const mark = hasMark ? 3 : 0;
+  let isUtf8: boolean | undefined;
   return {
     bytes: bytes.subarray(mark),
     encoding: "UTF-8",
     hasMark,
+    isUtf8: () => (isUtf8 ??= isUtf8Text(bytes)),
     head: headOf(bytes),
     fileOffset: (at) => mark + at,
   };
@@ -100,6 +106,7 @@ function decodeUtf16(bytes: Uint8Array): Content | null {
     bytes: text,
     encoding: name === "utf-16le" ? "UTF-16LE" : "UTF-16BE",
     hasMark,
+    isUtf8: () => true,
     head: headOf(bytes),
     fileOffset,
   };

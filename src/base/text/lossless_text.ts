@@ -6,6 +6,7 @@ const DECODER = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true });
  * and quoting doubles its backslash.
  */
 const BYTE = /‹0x([89a-f][\da-f])›/g;
+const MARKER_OR_CHARACTER = new RegExp(String.raw`${BYTE.source}|[^\0-\x7f…]`, "gu");
 
 const marked = (byte: number): string => `‹0x${byte.toString(16)}›`;
 
@@ -30,6 +31,16 @@ export function losslessText(bytes: Uint8Array): string {
     at += size || 1;
   }
   return text + read(from, bytes.length);
+}
+
+/**
+ * Writes all non-ASCII characters in a result of {@link losslessText} as bytes. Keeps `…`, which
+ * marks omitted text.
+ */
+export function escapeNonAscii(text: string): string {
+  return text.replace(MARKER_OR_CHARACTER, (found, byte) =>
+    byte === undefined ? Array.from(utf8Bytes(found), marked).join("") : found,
+  );
 }
 
 /** The reverse of {@link losslessText}. */

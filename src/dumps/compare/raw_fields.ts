@@ -1,6 +1,7 @@
 import { countLines } from "../../base/text/input_text.ts";
 import { FieldIterator, type FieldSource } from "../layout/field_source.ts";
 import { rowEnd, unnamedLeaf } from "../layout/unnamed_bytes.ts";
+import { ascii, utf8Text } from "../layout/value.ts";
 import { type Leaf, plainLeaf } from "../layout/walk.ts";
 
 const LINE_FEED = 0x0a;
@@ -15,9 +16,15 @@ export class RawFields implements FieldSource {
 
   /**
    * `expected` and `actual` are file slices that start at byte `base`. `linesBefore` is the number
-   * of lines before that byte, or null for binary files.
+   * of lines before that byte, or null for binary files. Unless `areUtf8`, lines are shown as ASCII.
    */
-  constructor(expected: Uint8Array, actual: Uint8Array, base: number, linesBefore: number | null) {
+  constructor(
+    expected: Uint8Array,
+    actual: Uint8Array,
+    base: number,
+    linesBefore: number | null,
+    areUtf8 = () => true,
+  ) {
     this.actual = actual;
     this.isText = linesBefore !== null;
     // Count lines from the previous offset, because a report may look up many lines in a long file.
@@ -27,10 +34,16 @@ export class RawFields implements FieldSource {
       counted = offset;
       return number;
     };
+    const shown = (line: Uint8Array) =>
+      line.some((byte) => byte >= 0x80) && areUtf8() ? utf8Text(line) : ascii(line);
     this.leaves = [
       linesBefore === null
         ? unnamedLeaf(0, base)
-        : { ...plainLeaf(0, "lines", "utf8"), place: (offset) => `line ${numberAt(offset)}` },
+        : {
+            ...plainLeaf(0, "lines", "utf8"),
+            shown,
+            place: (offset) => `line ${numberAt(offset)}`,
+          },
     ];
   }
 

@@ -20,6 +20,7 @@ import { type DetectedFormats, detectFormats, type FormatRow, TEXT_ROW } from ".
 import { isMaskName } from "../formats/lines/line_mask.ts";
 import { showFormattingDifference } from "../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../formats/lines/timestamps.ts";
+import { escapeDiff, escapeIn } from "./escaped_text.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
   type AbsentName,
@@ -93,7 +94,10 @@ export async function compareFormats(
     ...(settings.as !== undefined && settings.as !== row.name
       ? [{ why: "other-format", name: settings.as } as const]
       : []),
-    ...(await runInSlices(noteUnappliedNames(read, options), runContext)),
+    ...(await runInSlices(noteUnappliedNames(read, options), runContext)).map((note) =>
+      "near" in note ? { ...note, near: note.near && escapeIn(contents, note.near) } : note,
+    ),
+    ...noteRaggedRow(read, pass.diff, selection),
     ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
     ...refusals.flatMap(({ separators }) =>
       separators ? [{ why: "ambiguous-table", separators } as const] : [],
@@ -124,7 +128,7 @@ export async function compareFormats(
       : await diffLines(files, contents, counter, runContext);
   return {
     ...pass,
-    diff: prepareForDisplay(pass, read, contents),
+    diff: escapeDiff(prepareForDisplay(pass, read, contents), contents),
     format: row.name,
     contents,
     masks,
@@ -139,7 +143,10 @@ export async function compareFormats(
       isSame &&
       (await runInSlices(areAllIgnored(read.trees, read.selection.root, counter), runContext)),
     hasOtherEncoding,
-    ignored,
+    ignored: ignored.map((difference) => ({
+      ...difference,
+      name: escapeIn(contents, difference.name),
+    })),
     notes,
     start: start ?? null,
   };
@@ -280,6 +287,20 @@ function* noteUnappliedNames(
   }
   const uncompared = yield* selection.uncompared(trees, baseOptions.counter);
   return yield* noteMissingPaths(trees, selection, uncompared, row.hasLines, baseOptions.counter);
+}
+
+/** Notes the first differing row in which `--ignore` or `--only` couldn't select columns. */
+function noteRaggedRow(
+  { findRaggedRow }: ParsedFiles,
+  { differences }: Diff,
+  { ignored, only }: Selection,
+): FormatNote[] {
+  if (only.length === 0 && !ignored.some((rule) => isPath(rule, true))) return [];
+  for (const { expected, actual } of differences) {
+    const row = expected && actual && findRaggedRow?.(expected.node, actual.node);
+    if (row) return [{ why: "ragged-row", ...row }];
+  }
+  return [];
 }
 
 /** Whether a rule is a path, rather than a form ("member order") or a line mask ("timestamps"). */

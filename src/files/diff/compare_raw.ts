@@ -77,7 +77,14 @@ export async function compareRaw(
   const [expectedBytes, actualBytes] = parts as [Uint8Array, Uint8Array];
   const { start = { line: 0, offset: 0 } } = settings;
   const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
-  const fields = new RawFields(expectedBytes, actualBytes, start.offset + base, linesBefore);
+  const areUtf8 = () => kind.contents.every(({ isUtf8 }) => isUtf8());
+  const fields = new RawFields(
+    expectedBytes,
+    actualBytes,
+    start.offset + base,
+    linesBefore,
+    areUtf8,
+  );
   const comparison = await compareInChunks(fields, expectedBytes, actualBytes, runContext);
   const { first } = comparison;
   const changes = known?.map((change) => ({

@@ -13,8 +13,10 @@ import {
 import type { Tolerance } from "../../trees/tolerance.ts";
 import type { ParseError } from "../../trees/tree.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
+import type { RaggedRow } from "../formats/format.ts";
 import type { BrokenJson } from "../formats/json/json_parse_error.ts";
 import { LINE_ENDS } from "../formats/lines/text_value.ts";
+import { unescapePath } from "./escaped_text.ts";
 import type { LineTracker } from "./line_tracker.ts";
 import type { WrongValues } from "./wrong_values.ts";
 
@@ -40,8 +42,8 @@ export interface FormatSettings {
 
 export function selectionOf({ ignoredPaths, only = [], tolerance }: FormatSettings): Selection {
   return new Selection(
-    ignoredPaths.map(parseSelectionRule),
-    only.map(parseSelectionRule),
+    ignoredPaths.map(unescapePath).map(parseSelectionRule),
+    only.map(unescapePath).map(parseSelectionRule),
     tolerance,
   );
 }
@@ -84,6 +86,8 @@ export type FormatNote =
   | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. `near` is the path that was probably meant. */
   | (AbsentName & { readonly why: "not-found"; readonly near: string | null })
+  /** A row with too few or too many cells differs, and no option can select its columns. */
+  | (RaggedRow & { readonly why: "ragged-row" })
   /** Several separators fit a table, so it was compared line by line. */
   | { readonly why: "ambiguous-table"; readonly separators: readonly string[] }
   /** The JSON is too deeply nested, so it was compared line by line. */

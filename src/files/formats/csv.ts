@@ -15,7 +15,7 @@ import {
   type Tree,
   type ValueSink,
 } from "../../trees/tree.ts";
-import type { Format, ParseOptions } from "./format.ts";
+import type { Format, ParseOptions, RaggedRow } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
 import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
 import { writeNoPadding } from "./lines/text_numbers.ts";
@@ -80,7 +80,9 @@ export const CSV: Format = {
         pathOf(rule, names)?.map((step) => resolveColumnNumber(step, expected.columns, columns)) ??
         null,
     });
-    return { trees, selection: selection.mapRules(inTable), shownPath };
+    const findRaggedRow = (expectedNode: number, actualNode: number) =>
+      trees[1].raggedRowOf(actualNode, "actual") ?? trees[0].raggedRowOf(expectedNode, "expected");
+    return { trees, selection: selection.mapRules(inTable), shownPath, findRaggedRow };
   },
 };
 
@@ -182,7 +184,7 @@ interface TreeOptions extends Pick<ParseOptions, "masks" | "counter"> {
   readonly areRowsAlike: boolean;
 }
 
-function* treeOf(bytes: Uint8Array, dialect: Dialect, options: TreeOptions): Work<Tree> {
+function* treeOf(bytes: Uint8Array, dialect: Dialect, options: TreeOptions): Work<CsvTree> {
   const { counter } = options;
   const [starts, lines, widths] = [new IntList(), new IntList(), new IntList()];
   const edges: number[] = [];
@@ -306,6 +308,13 @@ class CsvTree implements Tree {
   about(node: number): NodeInfo {
     if (node >= LIST) return CELL;
     return this.shape(node) === "record" ? ROW : RAGGED_ROW;
+  }
+
+  raggedRowOf(node: number, file: RaggedRow["file"]): RaggedRow | null {
+    if (this.about(node) !== RAGGED_ROW) return null;
+    const { lines, widths } = this.rows;
+    const [line, cells] = [lines[-3 - node] as number, widths[-3 - node] as number];
+    return { file, line, cells, columns: this.columns.length };
   }
 
   value(node: number, into: ValueSink): void {

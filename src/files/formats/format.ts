@@ -27,6 +27,13 @@ export interface ParseOptions {
 
 export type TreePair = readonly [expected: Tree, actual: Tree];
 
+export interface RaggedRow {
+  readonly file: "expected" | "actual";
+  readonly line: number;
+  readonly cells: number;
+  readonly columns: number;
+}
+
 export interface OpenResult {
   /** The parsed files; null unless both are in this format. */
   readonly trees: TreePair | null;
@@ -34,6 +41,8 @@ export interface OpenResult {
   readonly selection: Selection;
   /** Converts a path in these trees to the form that users write, if that differs. */
   readonly shownPath?: (path: Path) => Path;
+  /** For two rows of a table, describes one that has too few or too many cells, if any. */
+  readonly findRaggedRow?: (expectedNode: number, actualNode: number) => RaggedRow | null;
   /** The parse error, if exactly one of the files is invalid JSON. */
   readonly broken?: BrokenJson | null;
   /** Whether plain text lines or scalars are mixed in with the JSON lines. */

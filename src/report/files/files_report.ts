@@ -214,6 +214,10 @@ function firstDivergence({
   }
   const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
+  // Extra or missing lines are quoted, so they need no hex dump.
+  if (text?.places?.first && text.start === null && comparison.verdict !== "mismatch") {
+    return { ...moved, context: [] };
+  }
   const isSame = first.type !== null && first.expected_value === first.actual_value;
   // Show hex if only bytes outside the value differ, such as those after a terminator.
   return isSame && first.expected_bytes !== first.actual_bytes

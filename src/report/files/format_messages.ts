@@ -1,4 +1,5 @@
 import type { Content } from "../../base/pasted/contents.ts";
+import { plural } from "../../base/text/plural.ts";
 import { quoted } from "../../base/text/quoted.ts";
 import { type FormatDiff, type FormatNote, withHint } from "../../files/diff/format_diff.ts";
 import type { BrokenJson } from "../../files/formats/json/json_parse_error.ts";
@@ -21,8 +22,7 @@ export function formatDocument(
   if (formatDiff.isSame) return { format, finding: "everything that is compared agrees" };
   if (verdict === "truncated" || verdict === "trailing-bytes") {
     // List no differences if the sizes alone describe the mismatch.
-    const isEmpty = contents.some(({ bytes }) => bytes.length === 0);
-    const isUnreported = formatDiff.places !== null && (start !== null || isEmpty);
+    const isUnreported = formatDiff.places !== null && start !== null;
     if (diff.total === 0 || isUnreported) return { format, besides: [] };
   }
   if (diff.total === 0 && !hasOtherEncoding) {
@@ -120,10 +120,12 @@ export function formatOrder({ diff, places }: FormatDiff): NonNullable<Files["or
 
 export function formatNotes(formatDiff: FormatDiff | null): string[] {
   if (formatDiff === null) return [];
-  const { format, diff, notes, broken } = formatDiff;
+  const { format, diff, notes, broken, contents, start } = formatDiff;
   const isJson = format === "json";
-  const isNoted = broken !== null && leadingParseError(formatDiff) === null;
+  const isEmpty = start === null && diff.total > 0 && contents[1].bytes.length === 0;
+  const isNoted = !isEmpty && broken !== null && leadingParseError(formatDiff) === null;
   return [
+    ...(isEmpty ? ["the file is empty"] : []),
     ...formNotes(diff),
     ...floatNotes(diff),
     ...notes.map(describeNote),
@@ -157,6 +159,8 @@ export function describeNote(note: FormatNote): string {
       return note.name === TIMESTAMPS
         ? `neither file has a ${TIMESTAMPS} field; for JSON, specify the time field, such as line[].time`
         : `neither file has ${note.name}`;
+    case "ragged-row":
+      return `line[${note.line}]${note.file === "expected" ? " of the expected file" : ""} has ${plural(note.cells, "cell")} instead of ${note.columns}, so its columns are unknown and the whole row was compared`;
     case "ambiguous-table":
       return `compared as text: the separator may be ${note.separators.map((separator) => quoted(separator)).join(" or ")}; add a header row of plain names`;
     case "too-deep":

@@ -1,7 +1,8 @@
 import { hex, hexOffset } from "../../base/hex.ts";
 import { isText } from "../../base/pasted/contents.ts";
-import { losslessText } from "../../base/text/lossless_text.ts";
+import { escapeNonAscii, losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
+import { isUtf8Text } from "../../base/utf8_bytes.ts";
 import { fieldLines } from "../../dumps/layout/annotate.ts";
 import { wrappedContentKind } from "../../files/diff/binary/inner_names.ts";
 import type { OpenedFile } from "../../files/diff/binary/opened_file.ts";
@@ -46,6 +47,7 @@ function* rowsOf(file: OpenedFile, inside: Path | null = null): Generator<Row> {
     yield { ...place, start: from, end: from, kind: "fault", value };
   }
   const kind = read === null && isText(bytes) ? "line" : "bytes";
+  const isEscaped = kind === "line" && !isUtf8Text(bytes);
   for (let start = from, end = 0; start < bytes.length; start = end) {
     end = Math.min(
       kind === "line" ? bytes.indexOf(0x0a, start) + 1 || Infinity : start + PART_BYTES,
@@ -53,7 +55,7 @@ function* rowsOf(file: OpenedFile, inside: Path | null = null): Generator<Row> {
     );
     const part = bytes.subarray(start, end);
     const value = kind === "line" ? losslessText(part).replace(/\n$/, "") : hex(part);
-    yield { ...place, start, end, kind, value };
+    yield { ...place, start, end, kind, value: isEscaped ? escapeNonAscii(value) : value };
   }
 }
 

@@ -1,3 +1,4 @@
+import { escapeIn } from "../../files/diff/escaped_text.ts";
 import type { FormatDiff } from "../../files/diff/format_diff.ts";
 import { type WrongValue, wrongWords } from "../../files/diff/wrong_values.ts";
 import { distanceOf, type NumberType } from "../../trees/tolerance.ts";
@@ -176,7 +177,8 @@ export function describeOffByOne(report: Report, text: FormatDiff | null): strin
     right: BigInt(expected),
     more: BigInt(actual) - BigInt(expected),
   }));
-  const where = name ? ` ${name.endsWith("=") ? "after" : "in"} ${name}` : "";
+  const shownName = name && text ? escapeIn(text.contents, name) : name;
+  const where = name ? ` ${name.endsWith("=") ? "after" : "in"} ${shownName}` : "";
   const numbers =
     count === 1
       ? `The ${isAll ? "only" : "first"} wrong number is`

@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { compareFiles } from "../../../src/files/diff/compare_files.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { renderText } from "../../../src/report/text.ts";
+import { reportOn as reportOnFiles } from "../../support/differences.ts";
 import { reportLines } from "../../support/reported.ts";
 
 /** Compares two files, given as strings with one character per byte. */
@@ -67,3 +68,45 @@ test.each(["tru", "nan", "inf", "None", "0x1f", "'a'", "[1,]", "{a:1}", "2/**/"]
     expect(lines[0]).toContain("not valid JSON");
   },
 );
+
+describe("text that isn't UTF-8", () => {
+  // Four Chinese characters in GB18030. The first two happen to be valid UTF-8.
+  const [VALID, INVALID] = ["\xce\xb4\xcb\xb0", "\xbc\xdb\xb8\xf1"];
+  const ESCAPED = "‹0xce›‹0xb4›‹0xcb›‹0xb0›";
+  const bytesOf = (text: string) => Buffer.from(text, "latin1");
+
+  test.each([
+    ["a changed line", "?\n# a\n", "?\n# b\n"],
+    ["an extra last line", "?\n", "?\n#\n"],
+    ["a moved line", "#\n?\na\n", "?\na\n#\n"],
+    ["a column", "?,#\na,1\nb,2\n", "?,#\na,2\nb,3\n"],
+    ["a row's key", "id,?\n#,1\nb,2\nc,3\n", "id,?\nb,2\nc,3\n"],
+    ["invalid JSON", '["?","#"]', '["?","#" #]'],
+  ])("is shown without invented characters: %s", async (name, ...texts) => {
+    const files = texts.map((text) => bytesOf(text.replace("?", INVALID).replaceAll("#", VALID)));
+    const report = await reportOnFiles(
+      files[0],
+      files[1],
+      {},
+      /column|row/.test(name) ? ".csv" : "",
+    );
+    expect(renderText(report)).toContain(ESCAPED);
+    expect(JSON.stringify(report)).not.toMatch(/[^ -~‹›]/);
+  });
+
+  test("has paths that --ignore accepts", async () => {
+    const [a, b] = [1, 2].map((n) => bytesOf(`${INVALID},${VALID}\na,${n}\n`));
+    const { files } = await reportOnFiles(a, b, {}, ".csv");
+    const ignored = await reportOnFiles(a, b, { ignore: [files.differences[0].path] }, ".csv");
+    expect(ignored.verdict).toBe("match");
+    expect(JSON.stringify(ignored)).not.toContain("δ");
+  });
+
+  test.each([
+    ["caf\xc3\xa9\n", "caf\xe9\n", '"caf‹0xe9›", expected "café"'],
+    ["\xc3\xa9 a\n", "\xc3\xa9 \xff\n", '"‹0xc3›‹0xa9› ‹0xff›", expected "‹0xc3›‹0xa9› a"'],
+    ["\xc3\xa9 \xc3\xa9\n", "\xc3\xa9 \xc3", '"é ‹0xc3›", expected "é é"'],
+  ])("is shown beside UTF-8 so that the difference stands out: %j, %j", async (a, b, sentence) => {
+    expect(renderText(await reportOn(a, b))).toContain(sentence);
+  });
+});

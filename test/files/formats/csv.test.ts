@@ -137,3 +137,17 @@ test("an ambiguous table is compared by lines, and says why", async () => {
     notes: [`compared as text: the separator may be "," or ";"; add a header row of plain names`],
   });
 });
+
+test.each([
+  [{ ignore: ["at"] }, "2,101", "2,201", "line[3] has 2 cells instead of 3"],
+  [{ only: ["note"] }, "2,101,b", "2,201,b,c", "line[3] has 4 cells instead of 3"],
+  [{ ignore: ["at"] }, "2", "2,201,b", "line[3] of the expected file has 1 cell instead of 3"],
+  [{ ignore: ["at"] }, "2,101,b", "2,201,c", undefined],
+  [{ ignore: ["line ends"] }, "2,101", "2,201", undefined],
+  [{}, "2,101", "2,201", undefined],
+])("with %j, a note says if %j or %j is compared whole", async (options, a, b, note) => {
+  const tables = [a, b].map((row) => `id,at,note\n1,100,a\n${row}\n3,102,c\n`);
+  const { verdict, files } = await reportOn(...tables, options, ".csv");
+  expect(verdict).toBe("mismatch");
+  expect(files.notes.map((text) => text.split(", so")[0])).toEqual(note ? [note] : []);
+});

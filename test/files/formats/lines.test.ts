@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { compareFiles } from "../../../src/files/diff/compare_files.ts";
 import { differences, reportOn } from "../../support/differences.ts";
 import { reportLines } from "../../support/reported.ts";
@@ -123,4 +123,49 @@ test("the changes turn the expected text into the actual one", async () => {
       expect(Buffer.concat([...parts, expected.subarray(done)]).toString()).toBe(texts[1]);
     }),
   );
+});
+
+describe("lines that were only added or only removed are reported as such", () => {
+  /** How many lines the report calls added, missing, changed and so on. */
+  async function countLines(expected: string, actual: string, options: object) {
+    const { files } = await reportOn(expected, actual, { ...options, as: "text", details: true });
+    const counts: Record<string, number> = {};
+    for (const { what, count } of files.differences ?? [])
+      counts[what] = (counts[what] ?? 0) + count;
+    return counts;
+  }
+
+  test.each([
+    [{}, ""],
+    [{ tolerance: ["abs=0.01"] }, "001"],
+  ])("among repeated lines, with %j", async (options, noise) => {
+    const line = fc.tuple(fc.constantFrom("a #1", "a #2", "a #3", "b #1", "b #4"), fc.boolean());
+    await fc.assert(
+      fc.property(fc.array(line, { maxLength: 40 }), async (lines) => {
+        const kept = lines.filter(([, isKept]) => isKept);
+        const extra = lines.length - kept.length;
+        if (extra === 0) return;
+        const long = lines.map(([text]) => `${text}.5${noise}\n`).join("");
+        const short = kept.map(([text]) => `${text}.5\n`).join("");
+        expect(await countLines(short, long, options)).toEqual({ added: extra });
+        expect(await countLines(long, short, options)).toEqual({ missing: extra });
+      }),
+    );
+  });
+
+  test("with a debug line after each of 5,000", async () => {
+    const log = "start\nstep\nstep\nstop\n".repeat(1250);
+    expect(await countLines(log, log.replaceAll("\n", "\ndebug\n"), {})).toEqual({ added: 5000 });
+  });
+});
+
+test.each([
+  ["", "a\nb\n", '2 lines are there, but not expected; the first is line[1]: "a"', []],
+  ["a\nb\n", "", '2 lines are missing; the first is line[1]: "a"', ["the file is empty"]],
+  ["a\n", "a\nb\n", 'line[2] is there, but not expected: "b"', []],
+])("%j against %j is reported as lines, without hex", async (expected, actual, finding, notes) => {
+  expect(await reportOn(expected, actual)).toMatchObject({
+    first_divergence: { context: [] },
+    files: { finding, notes },
+  });
 });

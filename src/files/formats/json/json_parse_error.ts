@@ -1,4 +1,6 @@
 import { countLines, utf16Length } from "../../../base/text/input_text.ts";
+import { escapeNonAscii, losslessText } from "../../../base/text/lossless_text.ts";
+import { isUtf8Text } from "../../../base/utf8_bytes.ts";
 import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
 import { firstToken, type JsonScan } from "./json_scan.ts";
 
@@ -35,8 +37,12 @@ export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError 
   const first = firstToken(bytes);
   const { token: offset, text } = firstError ?? { token: first, text: first };
   const start = bytes.subarray(0, offset).lastIndexOf(0x0a) + 1;
-  const textOf = (from: number, until: number) =>
-    new TextDecoder().decode(bytes.subarray(from, until)).replace(/^\ufffd+|\ufffd$/g, "");
+  const isUtf8 = isUtf8Text(bytes);
+  const textOf = (from: number, until: number) => {
+    const part = bytes.subarray(from, until);
+    if (!isUtf8) return escapeNonAscii(losslessText(part));
+    return new TextDecoder().decode(part).replace(/^\ufffd+|\ufffd$/g, "");
+  };
   const isCut =
     offset >= bytes.length || (bytes[offset] === QUOTE && afterString(bytes, offset) < 0);
   return {
