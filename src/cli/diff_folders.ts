@@ -19,9 +19,13 @@ import { visible } from "../report/text_parts/visible.ts";
 import { findArtifact } from "./artifact.ts";
 import { writeOutputs } from "./exam_output.ts";
 import { listFolderFiles } from "./files.ts";
+import { areEqualFiles, compareDanglingLinks } from "./folder_pairs.ts";
 import type { CommandLine } from "./options.ts";
 import { protectInput } from "./output_files/check_files.ts";
 import { EXIT, messagesOf, UsageError } from "./usage.ts";
+
+/** The formats that include the reports on matching files. */
+const FULL_FORMATS = ["json", "html"];
 
 /**
  * Compares two folders file by file, reports the first differing pair, and lists the others.
@@ -44,9 +48,19 @@ export async function diffFolders(
     protectInput(commandLine, join(a, names[0]), "one of the compared files");
     protectInput(commandLine, join(b, names[1]), "one of the compared files");
   }
+  const listsReports = commandLine.outputs.some(({ format }) => FULL_FORMATS.includes(format));
   const { verdict, cases, wrong, uncompared, shown, notes } = await judgeFolders(plan, {
     names: [a, b],
-    compare: ({ names, comparer }) => reportOn(join(a, names[0]), join(b, names[1]), comparer),
+    async compare(pair) {
+      const { names, comparer } = pair;
+      const paths = [join(a, names[0]), join(b, names[1])] as const;
+      // The last pair always gets a report, which supplies the lab and versions of a match.
+      const mayOmitReport = !listsReports && pair !== plan.pairs.at(-1);
+      if (mayOmitReport && areEqualFiles(paths, (head) => comparer.matchesIfEqual(head))) {
+        return { isMatch: true, finding: null };
+      }
+      return compareDanglingLinks(paths) ?? reportOn(...paths, comparer);
+    },
     describeError(error) {
       if (!(error instanceof UsageError || error instanceof Problem)) throw error;
       return messagesOf(error).join("; ");

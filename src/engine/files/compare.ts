@@ -88,6 +88,7 @@ export class Comparer {
   private readonly format: string | undefined;
   private readonly context: CompareContext;
   private readonly only: OnlyNameChecker;
+  private checkedSettings: CompareSettings | null = null;
 
   /** Parses the options. Throws a Problem for an option that is invalid regardless of the files. */
   static async of(rawOptions: CompareOptions, context: CompareContext): Promise<Comparer> {
@@ -311,6 +312,18 @@ export class Comparer {
       if (error instanceof OptionError) return false;
       throw error;
     }
+  }
+
+  /**
+   * Whether two equal files that begin with `head` are sure to match, so that a caller who needs no
+   * report can skip {@link compare}. Throws like it if an option is invalid for any files.
+   */
+  matchesIfEqual(head: Uint8Array): boolean {
+    const { lab, options, context } = this;
+    const isLabDump = lab !== null || findLabByMagic(context.registry, head) !== null;
+    if (isLabDump || isDecoding(options.as) || this.only.isSearching) return false;
+    this.checkedSettings ??= this.settings(options, true);
+    return true;
   }
 
   /** Whether the options allow a streaming comparison with {@link compareLong}. */

@@ -214,6 +214,11 @@ export class OnlyNameChecker {
           );
   }
 
+  /** Whether a name has yet to be found, so that {@link take} must see every matching pair. */
+  get isSearching(): boolean {
+    return this.absent.length > 0;
+  }
+
   /** An --only name that no file has. Null unless some pair matched despite different bytes. */
   get mistyped(): AbsentName | null {
     // If no name was found, the files are plain text, and all their lines were compared.

@@ -5,15 +5,21 @@ import {
   describeExcludedFiles,
   describePartlyEqual,
   findingOf,
+  limitNotes,
   type WrongFile,
 } from "../../report/files/folder_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import type { FolderPlan } from "./compare_folders.ts";
 
+/** The result for a pair that has no report. `finding` is printed after the file's name. */
+export type PlainResult =
+  | { readonly isMatch: true; readonly finding: string | null }
+  | { readonly isMatch: false; readonly finding: string };
+
 /** How a front end reads the files of two folders. */
 export interface FolderReader {
   readonly names: readonly [a: string, b: string];
-  compare(pair: FolderPlan["pairs"][number]): Promise<Report>;
+  compare(pair: FolderPlan["pairs"][number]): Promise<Report | PlainResult>;
   /** Says why `compare` failed. Rethrows an error that should end the whole comparison. */
   describeError(error: Error): string;
 }
@@ -26,7 +32,7 @@ export interface FolderVerdict {
   readonly wrong: readonly WrongFile[];
   /** How many of the `wrong` files couldn't be compared. */
   readonly uncompared: number;
-  /** The report on the first pair that differs, or else on the last one. */
+  /** The report on the first pair that differs, or else the last report. */
   readonly shown: Report | null;
   readonly notes: string[];
 }
@@ -39,10 +45,21 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
   const wrong: WrongFile[] = [];
   const errors: unknown[] = [];
   let shown: Report | null = null;
+  const remarks: string[] = [];
+  const addPlain = (name: string, { isMatch, finding }: PlainResult) => {
+    const note = finding && `${name} ${finding}`;
+    cases.push({ name, outcome: isMatch ? "passed" : "failed", ...NO_REPORT, note });
+    if (!isMatch) wrong.push({ name, finding });
+    else if (note !== null) remarks.push(note);
+  };
   for (const pair of plan.pairs) {
     const [name] = pair.names;
     try {
       const report = await reader.compare(pair);
+      if ("isMatch" in report) {
+        addPlain(name, report);
+        continue;
+      }
       cases.push(...examOfReport(report, name, report.reproduce.program).cases);
       if (shown === null || shown.verdict === "match") shown = report;
       if (report.verdict !== "match") wrong.push({ name, finding: findingOf(report) });
@@ -55,13 +72,10 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
       wrong.push({ name, finding: `not compared: ${message}` });
     }
   }
-  if (shown === null && errors.length > 0) throw errors[0];
+  if (errors.length > 0 && errors.length === plan.pairs.length) throw errors[0];
   for (const [i, names] of plan.unpaired.entries()) {
-    for (const name of names) {
-      const finding = `is only in ${reader.names[i]}`;
-      cases.push({ name, outcome: "failed", ...NO_REPORT, note: `${name} ${finding}` });
-      wrong.push({ name, finding });
-    }
+    const finding = `is only in ${reader.names[i]}`;
+    for (const name of names) addPlain(name, { isMatch: false, finding });
   }
   if (wrong.length === 0) plan.confirmMatch();
   const alike = describeAlikeNames(...plan.unpaired);
@@ -70,6 +84,7 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
     ...describeExcludedFiles(plan.leftOut),
     ...(alike === null ? [] : [alike]),
     ...describePartlyEqual(cases),
+    ...limitNotes(remarks),
   ];
   const badVerdict = wrong.length === errors.length ? "no verdict" : "mismatch";
   const verdict = wrong.length === 0 ? "match" : badVerdict;

@@ -79,9 +79,16 @@ export function describePartlyEqual(cases: readonly Case[]): string[] {
   const notes = [...Map.groupBy(all, ({ note }) => note)].map(([note, [first, ...more]]) => {
     return `${first?.name}${more.length > 0 ? ` and ${more.length} more` : ""}: ${note}`;
   });
-  const hidden = notes.length - SHOWN_NOTES;
   return [
     `${plural(files.length, "file")} ${files.length === 1 ? "differs" : "differ"} only in ignored parts`,
+    ...limitNotes(notes),
+  ];
+}
+
+/** The first few notes, and how many more there are. */
+export function limitNotes(notes: readonly string[]): string[] {
+  const hidden = notes.length - SHOWN_NOTES;
+  return [
     ...notes.slice(0, SHOWN_NOTES),
     ...(hidden > 0 ? [`and ${plural(hidden, "more note")}`] : []),
   ];

@@ -540,11 +540,34 @@ describe("assay diff of two folders", () => {
     });
   });
 
-  test("doesn't overlook a dangling symlink", async () => {
-    const files = folders({ "1": GAME }, { "1": GAME }, "link");
-    for (const path of files) symlinkSync("nothing", join(path, "2"));
-    const { code, stdout } = await runCli(["diff", ...files]);
-    expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("no such file") });
+  test.each([
+    ["x", "x", 0, "2 is a dangling link to x in both folders"],
+    ["x", "y", 1, "2 is a dangling link to y, expected a dangling link to x"],
+    ["1", "x", 1, "2 is a dangling link to x, expected a file"],
+    ["2", "2", 2, "a loop of links"],
+  ])("compares links to %s and %s, without a target, by path", async (a, b, code, text) => {
+    const files = folders({ "1": GAME }, { "1": GAME }, `link-${a}${b}`);
+    for (const [i, path] of files.entries()) symlinkSync([a, b][i], join(path, "2"));
+    expect(await runCli(["diff", ...files])).toMatchObject({
+      code,
+      stdout: expect.stringContaining(text),
+    });
+  });
+
+  test.each([
+    [[], 1],
+    [["--ignore", "9..1"], 2],
+    [["--as", "hex"], 2],
+    [["--only", "a", "--only", "b"], 1],
+  ])("with %j, gives one result whether or not equal files get a report", async (flags, code) => {
+    const long = (last: string) => Buffer.from(`${"line\n".repeat(20_000)}${last}`);
+    const same = { "1": Buffer.from('{"a":1}'), "2": long("a"), "4": Buffer.from("z") };
+    const files = folders({ ...same, "3": long("a") }, { ...same, "3": long("b") }, `${flags}`);
+    const json = join(files[0], "..", `folders-${flags.length}-${code}-${flags[0]}.json`);
+    const short = await runCli(["diff", ...files, ...flags]);
+    const both = ["--format", "text", "--format", "json", "--output", json];
+    expect(await runCli(["diff", ...files, ...flags, ...both])).toEqual(short);
+    expect(short.code).toBe(code);
   });
 
   test.each([".", ".."])("refuses a link to %s, which would never end", async (target) => {
