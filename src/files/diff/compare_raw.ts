@@ -181,19 +181,16 @@ function* alignRaw(
       ? alignFields(map, expected, actual, limits)
       : alignByChanges(changes, map, expected, actual);
   }
-  const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
-  const search = alignFields(map, expected, actual, { ...limits, steps });
-  const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
   if (changes === undefined) {
+    const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
     const isOrder = text.diff.differences.some(({ order }) => order !== null);
-    return isShort && !isOrder ? yield* search : { skipped: "too-different" };
+    if (!isShort || isOrder) return { skipped: "too-different" };
+    const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
+    return yield* alignFields(map, expected, actual, { ...limits, steps });
   }
   if (expected.length === 0) return { skipped: "too-different" };
-  // If no line has shifted, check whether comparing by offset explains the changes just as well.
-  if (isShort && changes.every((change) => change.expected_size === change.actual_size)) {
-    const alignment = yield* search;
-    if ("skipped" in alignment && alignment.skipped === "by-offset-is-as-good") return alignment;
-  }
+  const hasShift = changes.some((change) => change.expected_size !== change.actual_size);
+  if (!hasShift) return { skipped: "by-offset-is-as-good" };
   return yield* alignByChanges(changes, map, expected, actual);
 }
 
