@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ENDPOINTS } from "../../src/api/routes/index.ts";
 import { magicOf } from "../../src/dumps/layout/layout.ts";
-import { findLabIssues } from "../../src/labs/check.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { u32 } from "../../src/labs/parts/parameter_types.ts";
@@ -10,6 +9,7 @@ import type { Suite } from "../../src/labs/parts/suite.ts";
 import { EMPTY_SUITE_DATA, suitesOf } from "../../src/labs/parts/suite_data.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { PAGE_PARAMETERS } from "../../src/report/page_url.ts";
+import { findLabIssues } from "../support/lab_issues.ts";
 
 const [lab] = LABS;
 const [suite] = lab.suites as readonly [Suite];
@@ -47,6 +47,11 @@ test("a lab can be loaded before its suite has been searched for", () => {
 describe("a lab is rejected", () => {
   test.each<[string, Partial<Lab>, string]>([
     ["with an invalid id", { id: "A B" }, 'its id is "A B"'],
+    [
+      "with a field that its layout declares twice",
+      { layout: [...lab.layout, ...lab.layout] },
+      "its layout: ",
+    ],
     ["without a name for its steps", { step_name: " " }, "its step_name is empty"],
     [
       "with the name of an endpoint's parameter",

@@ -25,6 +25,7 @@ import {
 import { computeVersions, suiteSha256 } from "../../src/labs/version.ts";
 import { ONLY_IN_THOROUGH } from "../support/bugs.ts";
 import { integrationRows, quickIf } from "../support/deep.ts";
+import { findLabIssues } from "../support/lab_issues.ts";
 
 const SUITES = LABS.flatMap((lab) =>
   lab.suites.map((suite) => ({ name: `${lab.id} ${suite.id}`, lab, suite })),
@@ -221,11 +222,11 @@ describe("a lab can't have", () => {
     ["one scenario with two ids", [{ ...a, id: "K99" }], `${a.id} and K99 are the same`],
     ["the same scenario twice in a suite", [k, k], `scenario ${k.id} is declared twice`],
   ])("%s", (_, scenarios, words) => {
-    expect(() => define(scenarios)).toThrow(words);
+    expect(findLabIssues(define(scenarios)).join("\n")).toContain(words);
   });
 
   test("but its own scenarios are accepted", () => {
-    expect(define(catalogue.scenarios).suites[1]?.scenarios).toEqual(catalogue.scenarios);
+    expect(findLabIssues(define(catalogue.scenarios))).toEqual([]);
   });
 });
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { checkLayout } from "../../../src/dumps/layout/check_layout.ts";
 import {
   type AnyField,
   bytes,
@@ -22,6 +21,7 @@ import {
   utf8,
 } from "../../../src/dumps/layout/layout.ts";
 import { LABS } from "../../../src/labs/index.ts";
+import { checkLayout } from "../../support/check_layout.ts";
 
 const zero = () => 0;
 const empty = () => [];

@@ -7,7 +7,6 @@ import { alignFields } from "../../../src/dumps/align/align.ts";
 import { FieldTable } from "../../../src/dumps/align/field_table.ts";
 import { findOrderChanges } from "../../../src/dumps/align/order.ts";
 import { Comparator } from "../../../src/dumps/compare/comparator.ts";
-import { checkLayout } from "../../../src/dumps/layout/check_layout.ts";
 import { encode } from "../../../src/dumps/layout/encode.ts";
 import { FieldMap } from "../../../src/dumps/layout/field_map.ts";
 import {
@@ -36,6 +35,7 @@ import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { changesBetween } from "../../../src/labs/trace/changes.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_messages.ts";
 import { formatFieldValue } from "../../../src/report/text_parts/format_value.ts";
+import { checkLayout } from "../../support/check_layout.ts";
 
 /**
  * This layout has field types that no published lab uses. All code that reads fields must support

@@ -17,8 +17,8 @@ import { suites } from "./suites.ts";
  * (CONTRIBUTING.md, "Add a lab"). Write its files in this order: parameters.ts, ring.ts, layout.ts,
  * bugs.ts, dump_invariants.ts, random.ts, this one, suites.ts.
  *
- * `defineLab` puts the parts together, and reports any inconsistencies. A networked cluster starts
- * from cluster_lab.ts.
+ * `defineLab` puts the parts together, and test/labs/define.test.ts reports any inconsistencies. A
+ * networked cluster starts from cluster_lab.ts.
  *
  * Every lab has the events `sent`, `delivered`, `lost` and `timer`. Describe messages with
  * message_shapes.ts, and other events with parts/events.ts. A lab may also declare:

@@ -1,10 +1,12 @@
-import type { Lab, Scope } from "./lab.ts";
-import type { Bug } from "./parts/bug.ts";
-import { type EventKind, SHARED_EVENT_KINDS } from "./parts/events.ts";
-import type { ParameterDeclarations } from "./parts/parameter_types.ts";
-import { CONTRACT_FLAGS, RESERVED_PARAMETERS } from "./parts/reserved.ts";
-import type { Suite } from "./parts/suite.ts";
-import { UNGENERATED_SUITE } from "./parts/suite_data.ts";
+import { instantiateScenario, offeredScenarios } from "../../src/labs/define.ts";
+import type { Lab, Scope } from "../../src/labs/lab.ts";
+import type { Bug } from "../../src/labs/parts/bug.ts";
+import { type EventKind, SHARED_EVENT_KINDS } from "../../src/labs/parts/events.ts";
+import type { ParameterDeclarations } from "../../src/labs/parts/parameter_types.ts";
+import { CONTRACT_FLAGS, RESERVED_PARAMETERS } from "../../src/labs/parts/reserved.ts";
+import type { Suite } from "../../src/labs/parts/suite.ts";
+import { UNGENERATED_SUITE } from "../../src/labs/parts/suite_data.ts";
+import { checkLayout } from "./check_layout.ts";
 
 const NAME = /^[a-z][a-z0-9_]*$/;
 const HASH = /^[0-9a-f]{64}$/;
@@ -27,7 +29,26 @@ export function findLabIssues(lab: Lab): string[] {
     ...findDumpInvariantIssues(lab),
     ...findDuplicateIds("bug", lab.bugs),
     ...findBugIssues(lab),
+    ...findLayoutIssues(lab),
+    ...findEquivalentScenarios(lab),
   ];
+}
+
+function findLayoutIssues({ layout }: Lab): string[] {
+  try {
+    checkLayout(layout);
+    return [];
+  } catch (error) {
+    return [`its layout: ${(error as Error).message}`];
+  }
+}
+
+/** A lab maps equivalent parameters to the last scenario that has them. */
+function findEquivalentScenarios(lab: Lab): string[] {
+  return offeredScenarios(lab).flatMap((scenario) => {
+    const { listed } = instantiateScenario(lab, scenario);
+    return listed === scenario ? [] : [`scenarios ${scenario.id} and ${listed?.id} are the same`];
+  });
 }
 
 function findDuplicates(what: string, ids: readonly string[]): string[] {

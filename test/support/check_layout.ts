@@ -5,9 +5,14 @@ import {
   keyField,
   type Layout,
   type RepeatField,
-} from "./layout.ts";
-import { FieldLookup } from "./lookup.ts";
-import { fitsInteger, INTEGERS, integerText, sizeOfNumber } from "./numbers.ts";
+} from "../../src/dumps/layout/layout.ts";
+import { FieldLookup } from "../../src/dumps/layout/lookup.ts";
+import {
+  fitsInteger,
+  INTEGERS,
+  integerText,
+  sizeOfNumber,
+} from "../../src/dumps/layout/numbers.ts";
 
 /**
  * Throws an Error, with the path of the first invalid field, if the layout can't be parsed or its
