@@ -37,6 +37,7 @@ const SRC = join(PROJECT_ROOT, "src");
 
 /** Maps modules to their replacements in the package. Paths are relative to src/. */
 const REPLACED_MODULES: Readonly<Record<string, string>> = {
+  "cli/data_folder.ts": "cli/packaged/data_folder.ts",
   "cli/oracles/local_oracle.ts": "cli/packaged/local_oracle.ts",
 };
 

@@ -1,10 +1,12 @@
 import type { RunContext } from "../../base/run_context.ts";
+import { YieldCounter } from "../../base/work.ts";
 import { LocalChecker } from "../../engine/local_checker.ts";
 import type { VerifyOptions } from "../../engine/verify_options.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";
+import { readIndex } from "../cause_index.ts";
 import type { CommandLine } from "../options.ts";
 import type { BatchOracle } from "./batch_oracle.ts";
 import { readEndpoint } from "./http_oracle.ts";
@@ -25,10 +27,11 @@ export interface Checker {
 /** Creates a checker for `--endpoint`, or else a local one, whose budget `runContext` sets. */
 export async function checkerOf(
   commandLine: CommandLine,
-  runContext?: RunContext,
+  runContext: RunContext = { counter: new YieldCounter(), pause: async () => {} },
 ): Promise<Checker> {
   const endpoint = commandLine.text("endpoint");
-  if (endpoint === undefined) return new LocalChecker(commandLine.assay, runContext);
+  if (endpoint === undefined)
+    return new LocalChecker(commandLine.assay, { ...runContext, readIndex });
   const { RemoteChecker } = await import("./remote_checker.ts");
   return new RemoteChecker(endpoint);
 }

@@ -49,6 +49,10 @@ export function indexPath(lab: string, scenario: string): string {
   return `/causes/${lab}/${scenario}.txt`;
 }
 
+export function isScenarioIndex(path: string): boolean {
+  return /^\/causes\/[^/]+\/[^/]+$/.test(path);
+}
+
 /** The path of a lab's directory, a file derived by the build that maps hashes to scenarios. */
 export function directoryPath(lab: string): string {
   return `/causes/${lab}.txt`;
