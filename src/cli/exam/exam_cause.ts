@@ -44,7 +44,8 @@ export interface ExamContext {
   /** Whether any case compared the followers' states right after a partition healed. */
   readonly isHealTested?: boolean;
   /**
-   * Overrides the time limit for testing a cause. Returns a function that is true until it expires.
+   * Set by `explain`, which tests known bugs too, and has its own time limit for that. Returns a
+   * function that is true until the limit expires.
    */
   readonly startProof?: () => () => boolean;
   readonly log?: StepLogger;
@@ -122,8 +123,13 @@ export function createDriver(context: ExamContext, results: Results): ProgramDri
       return observer.runOutputs.slice(known).filter(({ sha256 }) => sha256 !== null);
     },
   };
-  const fresh_work = examConfig.effort.proofWork;
-  const options = { ...LOCAL_BUDGET, fresh_work, runContext, memory: new WeakMap() };
+  const options = {
+    ...LOCAL_BUDGET,
+    fresh_work: examConfig.effort.proofWork,
+    acceptsKnownBug: context.startProof === undefined,
+    runContext,
+    memory: new WeakMap(),
+  };
   return {
     program: examConfig.program,
     required: examConfig.required,

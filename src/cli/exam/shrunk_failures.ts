@@ -10,7 +10,7 @@ import { type ExaminedCase, joinedNotes } from "./examine.ts";
  * run that the report explains.
  */
 
-/** How many failures are shrunk. Each takes up to a few hundred runs of the program. */
+/** The most failures to shrink. Each takes up to a few hundred runs of the program. */
 const MAX_SHRUNK_FAILURES = 3;
 
 export interface Shrinker<TCase> {
@@ -22,8 +22,8 @@ export interface Shrinker<TCase> {
 }
 
 /**
- * Shrinks the first failures. Returns them shortest first, with the first marked as the example.
- * Those with a correct final dump come last, because they make a bug look harmless.
+ * Shrinks failures until one keeps a wrong final dump, because a correct one makes a bug look
+ * harmless. Returns the example first: that failure, or else the shortest.
  */
 export async function shrinkFirstFailures<TCase>(
   results: readonly ExaminedCase<TCase>[],
@@ -31,8 +31,11 @@ export async function shrinkFirstFailures<TCase>(
 ): Promise<ShrunkFailure<TCase>[]> {
   const failures = results.filter(({ result }) => result.outcome === "failed");
   const shrunk: ShrunkFailure<TCase>[] = [];
-  for (const failure of failures.slice(0, MAX_SHRUNK_FAILURES))
-    shrunk.push({ ...(await shrinkOne(failure, shrinker)), original: failure.testCase });
+  for (const failure of failures.slice(0, MAX_SHRUNK_FAILURES)) {
+    const simplest = await shrinkOne(failure, shrinker);
+    shrunk.push({ ...simplest, original: failure.testCase });
+    if (!differsOnlyInDigests(simplest.result)) break;
+  }
   const lengthOf = ({ testCase }: ShrunkFailure<TCase>) => shrinker.flagsOf(testCase).length;
   const rankOf = ({ result }: ShrunkFailure<TCase>) => Number(differsOnlyInDigests(result));
   const [example, ...others] = shrunk.sort(

@@ -2,6 +2,7 @@ import { InterruptedError } from "../../base/run_context.ts";
 import { runKeyOf } from "../../labs/default_values.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { checkProgram } from "../check/check_program.ts";
+import { isKnownBug } from "../findings.ts";
 import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import type { EvidenceDiagnosis } from "../program/diagnose_evidence.ts";
 import {
@@ -41,6 +42,8 @@ export interface ProofListener {
 export interface ConfirmationOptions extends ReproductionOptions {
   /** The maximum number of steps to simulate when choosing new scenarios. Default: unlimited. */
   readonly fresh_work?: number;
+  /** Whether to stop once one known bug reproduces several scenarios, without testing it further. */
+  readonly acceptsKnownBug?: boolean;
 }
 
 /** The most scenarios to rerun for their events, unless a proof is possible. */
@@ -94,6 +97,8 @@ class Confirmation {
     if (diagnosis === null || diagnosis.candidates.length === 0 || program.isOver()) {
       return diagnosis;
     }
+    if (this.options.acceptsKnownBug && evidence.cases.length > 1 && isKnownBug(diagnosis))
+      return { ...diagnosis, next: null };
     const isProvable = coversAllSuites(evidence);
     if (isProvable) listener?.onCause(diagnosis);
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();

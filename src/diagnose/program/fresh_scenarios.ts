@@ -8,7 +8,7 @@ import type { Parameter } from "../../labs/parts/parameter_types.ts";
 import { type Predictions, REQUIRED_PREDICTIONS } from "../findings.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
 import type { MutationRuns } from "../hypotheses/mutation_runs.ts";
-import { type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
+import { type CaseEvidence, coversAllSuites, type Evidence, hasWrongHash } from "./evidence.ts";
 import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 
 /** The maximum number of scenarios to draw for a candidate. */
@@ -123,7 +123,8 @@ export async function countPredictions(
     ),
   );
   let [runs, wrong] = [0, 0];
-  if (fresh.size === 0) return { runs, wrong };
+  // Redrawing the scenarios is slow, and the counts matter only for a proof.
+  if (fresh.size === 0 || !coversAllSuites(evidence)) return { runs, wrong };
   for (const scenario of drawScenarios(evidence, candidate)) {
     if (scenario === null) await runContext?.pause();
     const caseEvidence = scenario === null ? undefined : fresh.get(runKeyOf(scenario));

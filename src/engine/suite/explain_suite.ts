@@ -75,7 +75,7 @@ export async function explainSuite(
     ? await chooseCause(lab, [first, ...others], createProgramDriver(sorted, capabilities, context))
     : {};
   const { diagnosis, divergence } = chosenCause;
-  // Drop the suggested follow-up runs. They serve a proof, which only `assay exam` attempts.
+  // Drop the suggested follow-up runs. They serve a proof, which only the command line attempts.
   const unproven = { ...chosenCause, diagnosis: diagnosis && { ...diagnosis, next: null } };
   const buildExplanation = () =>
     buildCauseFields(lab, exam.cases, unproven, exam.untested_heal === undefined);

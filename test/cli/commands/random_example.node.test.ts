@@ -41,7 +41,7 @@ test.each([
   ["zab", ["wrong"]],
   ["kv", ["wrong"]],
   ["raft", ["right", "wrong"]],
-])("in %s, the log of %j shows only the shortest shrunk failure", async (lab, programs) => {
+])("in %s, the log of %j shows only the shrunk failure", async (lab, programs) => {
   const port = (isWrong: boolean) => (line: string) => {
     if (/--(?!seed|nodes|rounds|proposals|partition|ops|keys|scenario)/.test(line))
       return { code: 2 };
@@ -60,17 +60,17 @@ test.each([
   );
   const exam = examSchema.parse(JSON.parse(readFileSync(join(cwd, "exam.json"), "utf8")));
   const shrunk = exam.cases.filter(({ shrunk_from }) => shrunk_from !== undefined);
-  const [shortest] = shrunk.toSorted((a, b) => a.command.length - b.command.length);
-  expect([code, exam.totals.failed, shrunk.length]).toEqual([1, 4, 3]);
+  const [example] = shrunk;
+  expect([code, exam.totals.failed, shrunk.length]).toEqual([1, 4, 1]);
   expect(exam.conclusion?.failures ?? 4).toBe(4);
-  expect(exampleOf(exam)).toBe(shortest);
-  expect(shortest.note).toContain(shortest.shrunk_from);
-  expect(stdout).toContain(`\nFAILED  ${shortest.name} (shrunk)\n`);
+  expect(exampleOf(exam)).toBe(example);
+  expect(example.note).toContain(example.shrunk_from);
+  expect(stdout).toContain(`\nFAILED  ${example.name} (shrunk)\n`);
   expect(stdout).toContain("--details shows 3 more failures.");
-  expect(runsIn(stdout)).toEqual([flagsOf(shortest.command)]);
-  for (const { command, shrunk_from } of exam.cases.filter((other) => other !== shortest))
+  expect(runsIn(stdout)).toEqual([flagsOf(example.command)]);
+  for (const { command, shrunk_from } of exam.cases.filter((other) => other !== example))
     expect(stdout).not.toContain(shrunk_from ?? command);
-  expect(mergeAnswers([chooseAnswer(exam)]).leading).toMatchObject([{ name: shortest.name }]);
+  expect(mergeAnswers([chooseAnswer(exam)]).leading).toMatchObject([{ name: example.name }]);
 });
 
 const ONLY_DIGESTS = { listing: { verdict: "mismatch" }, report: { verdict: "match" } };
@@ -81,16 +81,19 @@ const split = (has_equal_end: boolean) => ({
 test.each([
   ["an exam", ONLY_DIGESTS, { ...ONLY_DIGESTS, report: { verdict: "mismatch" } }],
   ["a cross exam", split(true), split(false)],
-])("in %s, the shortest failure with a wrong final dump leads", async (_, onlyDigests, wrong) => {
-  const failures = Object.entries({ a: onlyDigests, bbb: wrong, cc: wrong }).map(
-    ([testCase, result]) => ({ testCase, result: { outcome: "failed", ...result } }),
-  );
-  const shrunk = await shrinkFirstFailures(failures, {
-    flagsOf: String,
-    simplify: async () => null,
-  });
-  expect(shrunk.map(({ testCase }) => testCase)).toEqual(["cc", "bbb", "a"]);
-});
+])(
+  "in %s, the first failure with a wrong final dump leads, and ends the shrinking",
+  async (_, onlyDigests, wrong) => {
+    const failures = Object.entries({ a: onlyDigests, bbb: wrong, cc: wrong }).map(
+      ([testCase, result]) => ({ testCase, result: { outcome: "failed", ...result } }),
+    );
+    const shrunk = await shrinkFirstFailures(failures, {
+      flagsOf: String,
+      simplify: async () => null,
+    });
+    expect(shrunk.map(({ testCase }) => testCase)).toEqual(["bbb", "a"]);
+  },
+);
 
 test("a cause's effect is in the printed run, and isn't claimed for the others", async () => {
   const program = mutantProgram("kv del-ignored");
