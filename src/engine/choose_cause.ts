@@ -253,8 +253,12 @@ export function collectEvidence(lab: Lab, results: readonly ScenarioOutcome[]): 
   const rank = ({ result }: ScenarioOutcome): number => Number(result.outcome === "passed");
   const sorted = results.toSorted((a, b) => rank(a) - rank(b));
   // The cause index doesn't cover the extra scenarios of the `auto` suite, so the search begins
-  // with them only if no other scenario fails.
-  const indexed = sorted.filter(({ part, scenario }) => !part || scenario.listed !== null);
+  // with them only if no other scenario fails. The same goes for long runs, which would take minutes
+  // to compare step by step.
+  const indexed = sorted.filter(
+    ({ part, scenario }) =>
+      scenario.listed !== null || (!part && scenario.steps <= LIMITS.kept_lines),
+  );
   const leading = indexed.some(({ result }) => isFailure(result.outcome)) ? indexed : sorted;
   const first = new Set(leading.slice(0, LIMITS.evidence_cases));
   return {

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
-import { Problem } from "../../base/errors.ts";
+import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
+import type { DigestsLimits } from "../../diagnose/digests/digests_comparator.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import { badOutput } from "../../engine/verdict/outputs.ts";
@@ -65,6 +66,8 @@ export class SimulatedSteps implements SteppedCase {
   private readonly known: KnownState[] = [];
   /** The first wrong state, once the oracle has found it. */
   private wrong: WrongState | null = null;
+  /** Whether a binary search replaced the digests, because they took too long. */
+  private areDigestsCostly = false;
 
   constructor(target: BisectTarget, scenario: Scenario) {
     this.step_name = scenario.lab.step_name;
@@ -84,7 +87,8 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   async isWrongAfter(step: number): Promise<boolean> {
-    this.known.push({ step, sha256: await sha256Hex(await this.ask(`--dump-after ${step}`)) });
+    if (!this.known.some((state) => state.step === step))
+      this.known.push({ step, sha256: await sha256Hex(await this.ask(`--dump-after ${step}`)) });
     const answer = await this.target.oracle.onDumps(this.scenario, this.known);
     const { first_divergence: first, diagnosis } = answer;
     const account = answer.account as StepSummary;
@@ -114,9 +118,10 @@ export class SimulatedSteps implements SteppedCase {
     }
     const report = await this.reportOnWrongDigest(step, wrong, dumped);
     const diagnosis = mergeDiagnoses(wrong.diagnosis, report, await this.reportOnHash());
-    const advice = this.target.without.includes("digests")
-      ? ""
-      : ". To be sure, add --digests to your program";
+    const advice =
+      this.target.without.includes("digests") || this.areDigestsCostly
+        ? ""
+        : ". To be sure, add --digests to your program";
     const remark = isComplete ? wrong.remark : `; earlier ones may be wrong too${advice}`;
     const note = `${place} (${this.runs} runs of the program)${remark}`;
     // Omit the step's events if fields have shifted, since the bug is then in the encoding.
@@ -154,11 +159,29 @@ export class SimulatedSteps implements SteppedCase {
     throw failureWithFlag(output === "" ? "the hash" : output, command, result.trouble);
   }
 
-  /** Compares all digests. Returns null if --digests is unsupported or excluded. */
+  /**
+   * Searches the digests. Returns null if the dumps must be searched instead. Hashing every state
+   * takes quadratic time, so a long run is compared in full only if nothing else finds a wrong step.
+   */
   private async byDigests(): Promise<StepSearchResult | null> {
+    const { scenario, target } = this;
+    if (target.without.includes("digests")) return null;
+    if (scenario.steps <= LIMITS.kept_lines) return this.compareDigests({});
+    const later_lines = LIMITS.bisect_later_lines;
+    try {
+      return await this.compareDigests({ later_lines, hashed_bytes: LIMITS.bisect_digest_bytes });
+    } catch (error) {
+      if (!(error instanceof WorkLimitError)) throw error;
+    }
+    // A binary search needs a wrong last state. A run that recovers shows only in its digests.
+    this.areDigestsCostly = await this.isWrongAfter(scenario.steps - 1);
+    return this.areDigestsCostly ? null : this.compareDigests({ later_lines });
+  }
+
+  /** Returns null if --digests is unsupported. */
+  private async compareDigests(limits: Partial<DigestsLimits>): Promise<StepSearchResult | null> {
     const { scenario, step_name, target } = this;
     const { steps, flags } = scenario;
-    if (target.without.includes("digests")) return null;
     const printed = new PrintedDigests();
     const hash = createHash("sha256");
     const feed: Feed = (push) =>
@@ -172,7 +195,7 @@ export class SimulatedSteps implements SteppedCase {
     let report: DigestsReport;
     try {
       this.runs++;
-      report = await target.oracle.onDigests(scenario, feed, true);
+      report = await target.oracle.onDigests(scenario, feed, true, limits);
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (await lacksFlag(target, flags, "--digests", error.execution)) return null;

@@ -1,6 +1,7 @@
+import { LIMITS } from "../../base/limits.ts";
 import { describeChoice, loadAutoSuite } from "../../engine/auto_suite.ts";
 import { LocalChecker } from "../../engine/local_checker.ts";
-import { takesParameters } from "../../engine/plan/plan_suite.ts";
+import { type CasePlan, EVERY_OUTPUT, takesParameters } from "../../engine/plan/plan_suite.ts";
 import { casesOf } from "../../engine/plan/suite_case.ts";
 import { requestSuite } from "../../engine/plan/suite_request.ts";
 import { lacks } from "../../engine/verdict/capabilities.ts";
@@ -23,6 +24,8 @@ import type { ExplainInput } from "./explain_input.ts";
 
 /** Heavier random scenarios are skipped: small ones reveal protocol bugs as well, and faster. */
 const MAX_WEIGHT = 50_000;
+
+const FINAL_STATE: CasePlan = { outputs: ["hash", "dump"] };
 
 export interface ExaminedProgram extends Pick<Exam, "auto"> {
   /** The checkers to use from now on, which may be local ones despite --endpoint. */
@@ -88,10 +91,14 @@ async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
   if (userScenario !== null && !ran.some(({ scenario }) => scenario.flags === userScenario.flags)) {
     const missing = assayFlagsOf(userScenario).find((flag) => lacks(tally.probeResults, flag));
     const cases = missing ? [] : [{ name: nameScenario(userScenario), scenario: userScenario }];
-    const [added] = await run(withEveryOutput(cases));
+    // A long run's digests take quadratic time, and shorter failures already show the first step.
+    const skipsDigests = userScenario.steps > LIMITS.kept_lines && !hasPassed();
+    const plan = skipsDigests ? FINAL_STATE : EVERY_OUTPUT;
+    const [added] = await run(new Map(cases.map((testCase) => [testCase, plan])));
     if (missing)
       log("scenario", `skipping your scenario: the program doesn't support --${missing}`);
-    if (added?.result.outcome === "passed") log("scenario", "the program passes your scenario");
+    const verdict = skipsDigests ? "has the correct final state in" : "passes";
+    if (added?.result.outcome === "passed") log("scenario", `the program ${verdict} your scenario`);
   }
   if (large !== null && hasPassed()) {
     const before = { rows: [], tallies: [tally] };

@@ -6,7 +6,7 @@ const RANDOM: CommandHelp = {
   summary: "Run your program on random scenarios and shrink the failures",
   usage: ["--program CMD --lab LAB [--count N] [--seed S] [options]"],
   paragraphs: [
-    "Runs your program on random scenarios and checks its outputs the same way as `assay exam`. The scenarios use only flags that your program supports. Assay shrinks the first three failures to simpler scenarios that fail in the same way, and explains the shortest, preferring one with a wrong final dump. `--details` lists every failure. Press Ctrl-C to stop early and see the results so far.",
+    "Runs your program on random scenarios and checks its outputs the same way as `assay exam`. The scenarios use only flags that your program supports. Assay shrinks the first failure to a simpler scenario that fails in the same way, and explains it. If only its digests are wrong, Assay shrinks up to two more to find a wrong final dump. `--details` lists every failure. Press Ctrl-C to stop early and see the results so far.",
     "In a built-in lab, the expected output comes from Assay's specification, so use `--cross` if you followed the course. In a custom lab, it comes from a reference program that runs with the same random flags.",
     "Exits with 0 if everything matches, 1 if an output differs, and 2 if nothing could be compared. A crash is 2 in a built-in lab. In a custom lab, it is 1 if the other program has an output.",
   ],
@@ -123,7 +123,7 @@ const BISECT: CommandHelp = {
   usage: ["--program CMD --lab LAB (--scenario ID | parameters) [options]"],
   paragraphs: [
     "Finds the first tick or operation that leaves your program in a wrong state. It prints the wrong fields and what a correct run does in that tick. In JSON dumps, wrong values are reported ahead of differences in field order.",
-    "In a built-in lab, your program only needs to print the hash, because Assay can shorten this run or another failing one. If it supports both `--dump-after` and `--digests`, Assay compares every state. With only `--dump-after`, Assay uses binary search on long runs: the reported tick is wrong and the one before it is correct, but earlier ticks may be wrong too.",
+    "In a built-in lab, your program only needs to print the hash, because Assay can shorten this run or another failing one. If it supports both `--dump-after` and `--digests`, Assay compares every state. With only `--dump-after`, Assay uses binary search on long runs: the reported tick is wrong and the one before it is correct, but earlier ticks may be wrong too. It does the same for a run of over 20,000 ticks that goes wrong late and stays wrong.",
   ],
   options: {
     Options: [

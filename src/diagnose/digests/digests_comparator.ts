@@ -9,6 +9,7 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import { StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
+import { ComparisonSettled } from "./feed.ts";
 
 /**
  * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet
@@ -82,6 +83,8 @@ interface Line {
 export interface DigestsLimits {
   readonly lines: number;
   readonly hashed_bytes: number;
+  /** Stops this many lines after the first wrong one, unless the digests may only be shifted. */
+  readonly later_lines?: number;
 }
 
 const REQUEST_LIMITS: DigestsLimits = {
@@ -163,7 +166,7 @@ export class DigestsComparator {
 
   /** Call this after pushing the last chunk. */
   async finish(): Promise<DigestsComparison> {
-    await this.submitted.finish();
+    if (!this.isSettled) await this.submitted.finish();
     await this.comparePending();
     const { from, until, stride } = this.part;
     const next = this.last === null ? from : this.last + this.stride;
@@ -230,6 +233,14 @@ export class DigestsComparator {
       ]);
     }
     await this.compare(line);
+    if (!this.isSettled) return;
+    this.checked = null;
+    throw new ComparisonSettled();
+  }
+
+  private get isSettled(): boolean {
+    if (this.divergence === null || this.isEarlier || this.isLater) return false;
+    return this.lines - this.divergence.line >= (this.limits.later_lines ?? Infinity);
   }
 
   /** The number of the current line, from 1, counting only digest lines. */

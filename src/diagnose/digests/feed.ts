@@ -8,10 +8,15 @@ interface Comparator<T> {
   end(): void;
 }
 
+/** Thrown by a comparator that needs no more input, to end the feed. */
+export class ComparisonSettled extends Error {}
+
 /** Feeds a comparator and returns its result. Always calls `end`. */
 export async function runComparator<T>(comparator: Comparator<T>, feed: Feed): Promise<T> {
   try {
-    await feed((chunk) => comparator.push(chunk));
+    await feed((chunk) => comparator.push(chunk)).catch((error) => {
+      if (!(error instanceof ComparisonSettled)) throw error;
+    });
     return await comparator.finish();
   } finally {
     comparator.end();
