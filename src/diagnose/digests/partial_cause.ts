@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { RunContext } from "../../base/run_context.ts";
+import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import { StateHashes } from "../../labs/digests/state_hashes.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -8,7 +8,9 @@ import type { Bug } from "../../labs/parts/bug.ts";
 import { Budget, type SkippedSearch } from "../dump/budget.ts";
 import { changedScenarios } from "../effects/changed_scenario.ts";
 import type { Diagnosis, Finding } from "../findings.ts";
+import { MutationRuns } from "../hypotheses/mutation_runs.ts";
 import type { ObservedState } from "../program/evidence.ts";
+import { PrefixSearch } from "../program/prefix_search.ts";
 
 /** A run reproduces the states before step `until`, which is infinite if all states match. */
 interface MatchedPrefix {
@@ -48,6 +50,10 @@ export async function withPartialCause(
   const { bug, isCutShort } = best;
   // A bug may match every line here, if the main diagnosis ran out of budget before trying it.
   const until = Number.isFinite(best.until) ? best.until : null;
+  if (until !== null && !isCutShort) {
+    const matched = states.filter(({ step }) => step < until);
+    if (!(await isDistinctive(bug, scenario, matched, runContext))) return diagnosis;
+  }
   const finding: Finding = {
     certainty: until === null ? "reproduces" : "consistent",
     bugs: [bug],
@@ -68,6 +74,26 @@ export async function withPartialCause(
     tried: { ...diagnosis.tried, bugs: diagnosis.tried.bugs || tried.size },
     left_out: [...untried, ...budget.leftOut],
   };
+}
+
+/** Whether no other cause reproduces `states`. A small budget can't afford to find out. */
+async function isDistinctive(
+  bug: Bug,
+  scenario: Scenario,
+  states: readonly ObservedState[],
+  runContext: RunContext | undefined,
+): Promise<boolean> {
+  if (hasSmallBudget(runContext)) return false;
+  const { lab } = scenario;
+  // Check the first wrong state alone first, which is much faster.
+  const cases = [states.filter(({ agrees }) => !agrees).slice(0, 1), states].map((some) => ({
+    scenario,
+    final: null,
+    digestsHash: null,
+    states: some,
+  }));
+  const search = new PrefixSearch({ lab, cases }, await MutationRuns.of(lab), runContext);
+  return search.isDistinctive(new Set([bug]), cases);
 }
 
 async function matchPrefix(

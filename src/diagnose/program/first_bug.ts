@@ -1,14 +1,12 @@
-import { LIMITS } from "../../base/limits.ts";
 import { hasSmallBudget, type RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isFixedByCourse } from "../../labs/parts/course.ts";
 import type { Diagnosis, Finding, FindingEvidence } from "../findings.ts";
-import { type Hypothesis, hypothesesOf } from "../hypotheses/hypotheses.ts";
+import { hypothesesOf } from "../hypotheses/hypotheses.ts";
 import { MutationRuns } from "../hypotheses/mutation_runs.ts";
-import { CaseMatcher, WorkBudget } from "./case_matcher.ts";
 import { allRunsOf, type CaseEvidence, type Evidence, hasWrongHash } from "./evidence.ts";
-import { workOfCorrectRun } from "./reproduction.ts";
+import { PrefixSearch } from "./prefix_search.ts";
 
 /**
  * Finds the first of several bugs in a program. It is often the only one that affects the shortest
@@ -43,7 +41,8 @@ export async function withFirstBug<D extends Diagnosis>(
   }
   const failing = fitted.filter(hasWrongHash);
   const seeds = new Set(failing.map(({ scenario }) => scenario.parameters["seed"]));
-  if (seeds.size < MIN_FAILING_SEEDS || search.isSpent) return diagnosis;
+  if (seeds.size < MIN_FAILING_SEEDS || !(await search.isDistinctive(bugs, fitted)))
+    return diagnosis;
   const support = {
     kind: "short-runs",
     steps: Math.max(...fitted.map(({ scenario }) => scenario.steps)),
@@ -86,6 +85,7 @@ export async function withBugOfRun<D extends Diagnosis>(
   if (longerRun === null) return diagnosis;
   const confirmed = await search.selectFitting(fitting, [longerRun]);
   const bugs = new Set(confirmed.flatMap((hypothesis) => hypothesis.bugs));
+  if (!(await search.isDistinctive(bugs, [longerRun, ...runs]))) return diagnosis;
   return withPartialBugs(diagnosis, bugs, { kind: "one-run", steps });
 }
 
@@ -105,72 +105,4 @@ function withPartialBugs<D extends Diagnosis>(
     }),
   );
   return { ...diagnosis, findings };
-}
-
-class PrefixSearch {
-  /** All runs, shortest first. In a tie, failing runs come first, because they refute most bugs. */
-  private readonly all: readonly CaseEvidence[];
-  private readonly matchers = new Map<CaseEvidence, CaseMatcher>();
-  private readonly budget = new WorkBudget(LIMITS.changed_work);
-  private readonly runs: MutationRuns;
-  private readonly runContext: RunContext | undefined;
-
-  constructor(evidence: Evidence, runs: MutationRuns, runContext: RunContext | undefined) {
-    this.all = allRunsOf(evidence).sort(
-      (a, b) =>
-        a.scenario.steps - b.scenario.steps || Number(hasWrongHash(b)) - Number(hasWrongHash(a)),
-    );
-    this.runs = runs;
-    this.runContext = runContext;
-  }
-
-  get isSpent(): boolean {
-    return this.budget.left <= 0;
-  }
-
-  /**
-   * Finds the shortest run that the hypothesis doesn't reproduce, and returns all shorter runs.
-   * Returns none unless they include a failure.
-   */
-  async runsGivenBy(hypothesis: Hypothesis): Promise<readonly CaseEvidence[]> {
-    const first = this.all.find(hasWrongHash);
-    if (first === undefined || !(await this.gives(hypothesis, first))) return [];
-    for (const run of this.all) {
-      if (await this.gives(hypothesis, run)) continue;
-      const shorter = this.all.filter(({ scenario }) => scenario.steps < run.scenario.steps);
-      return shorter.includes(first) ? shorter : [];
-    }
-    // The hypothesis reproduces every run, so the diagnosis rejected it on other evidence, such as
-    // events.
-    return [];
-  }
-
-  async selectFitting(
-    hypotheses: readonly Hypothesis[],
-    runs: readonly CaseEvidence[],
-  ): Promise<Hypothesis[]> {
-    const fitting: Hypothesis[] = [];
-    for (const hypothesis of hypotheses)
-      if (await this.givesAll(hypothesis, runs)) fitting.push(hypothesis);
-    return fitting;
-  }
-
-  private async givesAll(hypothesis: Hypothesis, runs: readonly CaseEvidence[]): Promise<boolean> {
-    for (const run of runs) if (!(await this.gives(hypothesis, run))) return false;
-    return true;
-  }
-
-  private async gives({ part }: Hypothesis, run: CaseEvidence): Promise<boolean> {
-    if (this.isSpent) return false;
-    const { runs, budget, runContext } = this;
-    const matcher =
-      this.matchers.get(run) ??
-      new CaseMatcher(run, await workOfCorrectRun(run.scenario, runContext), {
-        runs,
-        budget,
-        runContext,
-      });
-    this.matchers.set(run, matcher);
-    return matcher.reproduces([part]);
-  }
 }
