@@ -4,8 +4,9 @@
  *
  * For each of a few short failing runs, it reads the first wrong event (--events) and the first
  * wrong step (--digests), and keeps whichever comes first. For a wrong state, it then fetches the
- * dump (--dump-after) to find the field. If no step is identified this way, it reruns the program
- * with fewer steps, which needs only hashes (shorter_runs/).
+ * dump (--dump-after) to find the field. If no step is identified this way, or the state before a
+ * wrong event is unknown, it reruns the program with fewer steps, which needs only hashes
+ * (shorter_runs/).
  *
  * One bug appears in many runs, so divergences are grouped by kind, and each group keeps its
  * clearest example. The `divergences` getter ranks the groups.
@@ -50,6 +51,7 @@ import {
   type ReproducibleDivergence,
 } from "./program_probe.ts";
 import { endedInStep } from "./shorter_runs/choose_runs.ts";
+import { checkStatesBefore, type UncheckedEvent } from "./shorter_runs/state_before_event.ts";
 import { findWrongSteps } from "./shorter_runs/wrong_step.ts";
 import {
   type Capabilities,
@@ -76,6 +78,16 @@ interface DivergenceGroup
   readonly firstIn: Set<string>;
   /** Whether at least one scenario confirms the suspected cause. */
   readonly isCertain: boolean;
+}
+
+/** An event that is its run's first known divergence, and the kind of its group. */
+type LeadingEvent = UncheckedEvent & Pick<DivergenceDescription, "kind">;
+
+/** Counts the steps before an event that may end in a wrong state; 0 if digests rule that out. */
+function countDoubtfulSteps({ step, hasDigests }: ObservedRun, event: FirstWrongEvent): number {
+  if (event.foundation) return 0;
+  if (step === null) return hasDigests ? 0 : event.tick;
+  return step < event.tick ? step + 1 : 0;
 }
 
 function isOpenTimer({ stateOnly }: DivergenceDescription): boolean {
@@ -160,8 +172,9 @@ export class DivergenceFinder {
         sentence: `${(group.isCertain ? group.confirmed : null) ?? group.sentence}${stateOnly ? "" : describeWhyQuoted(group.rule, quoted, group.support)}`,
         section: group.section,
         rule: quoted,
+        // The values come from the correct run, so they don't hold after an earlier divergence.
         values:
-          group.inputs === null
+          group.inputs === null || !group.firstIn.has(group.scenario.flags)
             ? []
             : valuesOfRule(group.scenario.lab, group.inputs, quoted?.lines ?? []),
         lines: [...group.lines],
@@ -236,10 +249,17 @@ export class DivergenceFinder {
     const unread = observed.find(({ log }) => log === "none");
     if (unread && lacks(this.capabilities, "events") && !without.includes("events") && prepare([]))
       this.hasOwnLog = await printsOwnLog(this.probe, unread.scenario);
+    const unchecked: LeadingEvent[] = [];
     for (const run of isPending() ? [] : observed) {
       const event = this.hasEvents ? run.event : null;
-      this.group(run, await this.findRunDivergences({ ...run, event }));
+      const divergences = await this.findRunDivergences({ ...run, event });
+      this.group(run, divergences);
+      const [first] = divergences;
+      const steps = event && first && !first.state ? countDoubtfulSteps(run, event) : 0;
+      if (first && steps > 0)
+        unchecked.push({ scenario: run.scenario, steps, kind: first.divergence.kind });
     }
+    if (!isPending()) await this.addStatesBefore(unchecked);
     if (!isPending() && !hasSmallBudget(runContext))
       await this.addLongerTimers(wrong.filter((wrongRun) => !searched.includes(wrongRun)));
     // Request a job's shorter runs right away, unless pending digests or events are likely to
@@ -254,6 +274,19 @@ export class DivergenceFinder {
         (wrongRun) => searched.includes(wrongRun) || wrongRun.report?.verdict !== "match",
       ),
     );
+  }
+
+  /**
+   * Looks for a wrong state before each event. If there is one, an event counts as the first
+   * divergence of its run only if it is known to follow a correct state.
+   */
+  private async addStatesBefore(events: readonly LeadingEvent[]): Promise<void> {
+    const { states, confirmed } = await checkStatesBefore(events, this.capabilities, this.probe);
+    for (const [scenario, state] of states) this.group({ scenario }, [state]);
+    for (const event of states.size > 0 ? events : []) {
+      if (!confirmed.has(event))
+        this.groupsByKind.get(event.kind)?.firstIn.delete(event.scenario.flags);
+    }
   }
 
   /**

@@ -54,7 +54,7 @@ export function scenarioSize({ steps, parameters }: Scenario): number {
   return steps * Number(parameters["nodes"] ?? 1);
 }
 
-function canShorten(scenario: Scenario, capabilities: Capabilities): boolean {
+export function canShorten(scenario: Scenario, capabilities: Capabilities): boolean {
   const assayFlags = assayFlagsOf(scenario);
   const isUsable = (flag: string) => assayFlags.includes(flag) || capabilities[flag] === "offered";
   // Try three lengths, because one might by chance need no extra flag to keep the commands' ticks.
