@@ -6,6 +6,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { asText } from "../../src/library.ts";
+import { describePlaceholder } from "../../src/report/dump/unknown_program.ts";
 import { block, renderBlocks } from "../../src/report/text_parts/block.ts";
 import { upgradeCommands } from "../../src/report/upgrade_commands.ts";
 
@@ -46,6 +47,11 @@ test.each([{ origin: ORIGIN }, { assay: "npx assay" }])(
     }
   },
 );
+
+test("the placeholder is explained only below a command that has it", () => {
+  expect(describePlaceholder("./YOUR_PROGRAM --dump", "clusterctl workload")).toMatch(/^Include/);
+  expect(describePlaceholder("assay expected --lab kv", "clusterctl workload")).toBeNull();
+});
 
 test("only a lab whose program has a subcommand explains the placeholder", async () => {
   const textOf = async (scenario) => asText(await reportOnHash(scenario), { details: true });

@@ -104,7 +104,7 @@ function formatKey(key: string): string {
 }
 
 function suggestCheck(kind: Kind, traced: TracedSnapshot, parameters: KvParameters): string[] {
-  const { entries, wrong, committed, hasCorrectKeys, hasPossibleKeys } = traced;
+  const { entries, wrong, hasCorrectKeys, hasPossibleKeys } = traced;
   switch (kind) {
     case "replaced":
       return ["Check that a Put replaces the old value."];
@@ -122,10 +122,7 @@ function suggestCheck(kind: Kind, traced: TracedSnapshot, parameters: KvParamete
       if (hasCorrectKeys) return ["Check how the value is computed, stored and written."];
       const isNearlyAll =
         100 * (entries.length - wrong.length) <= MAX_PERCENT_CORRECT * entries.length;
-      // If nothing is committed, even correct draws give only wrong entries.
-      return hasPossibleKeys && isNearlyAll && committed > 0
-        ? suggestCheckingDraws(parameters)
-        : [];
+      return hasPossibleKeys && isNearlyAll ? suggestCheckingDraws(parameters) : [];
     }
   }
 }

@@ -55,10 +55,11 @@ export interface TracedSnapshot {
 
 /**
  * Returns null for a follower, whose entries also depend on its replay, for a malformed snapshot,
- * and for a run in which values often match by chance.
+ * for a run in which values often match by chance, and if an entry comes from a Put that the
+ * expected snapshot hasn't committed.
  */
 export function* traceSnapshot(
-  { seed, keys, replica }: KvParameters,
+  { seed, keys, ops, replica }: KvParameters,
   dumps: ParsedDumps,
 ): Work<TracedSnapshot | null> {
   const [expected, actual] = [dumps.expected as ParsedSnapshot, dumps.actual as ParsedSnapshot];
@@ -72,6 +73,11 @@ export function* traceSnapshot(
   const expectedKeys = new Map(expected.entries.map(({ key, value }) => [value, key]));
   const wrong = actual.entries.filter(({ key, value }) => expectedValues.get(key) !== value);
   const { drawnBy, lastOn } = yield* findOperations(seed, keys, committed, wrong);
+  const untraced = wrong.filter(({ key, value }) => !drawnBy.get(key)?.get(value));
+  if (committed < ops) {
+    const later = (yield* findOperations(seed, keys, ops, untraced)).drawnBy;
+    if (untraced.some(({ key, value }) => later.get(key)?.get(value)?.isPut)) return null;
+  }
 
   function trace({ key, value }: SnapshotEntry): WrongEntry {
     const operation = drawnBy.get(key)?.get(value);

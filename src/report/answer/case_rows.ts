@@ -25,7 +25,7 @@ import { hasPart, ranksAtLeast } from "./leads.ts";
  * causes that the short log mentions.
  */
 
-type Findings = Omit<Answer, "rows">;
+type Findings = Omit<Answer, "rows" | "next">;
 
 export function chooseRows(answer: Findings): CaseRow[] {
   const { cases, random, lab, program } = answer.exam;

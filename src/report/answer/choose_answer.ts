@@ -136,19 +136,20 @@ function choosePlainAnswer(exam: Exam, name: string, programs: Programs = []): A
     broken,
     cross: null,
     errata: chooseErrata(exam, lead, failure),
-    next: suggestAfterExam(
-      exam,
-      next,
-      { ...eligible, rule: lead.rule, divergence: judgedSummary.divergence },
-      failure,
-    ),
   };
   const rows = chooseRows(answer);
   const shownRow = rows.find((row) => answer.isFailureShown && row.name === failure?.name);
   // The exam's own partial causes stay: they reproduce whole runs, as one of two real bugs does.
   const strongLead = hasCaseCause ? withoutWeakerLeads(lead, shownRow?.advice) : lead;
   const hasOriginCheck = Boolean(shownRow?.advice?.valueSource?.check.length);
-  return { ...answer, rows, lead: { ...strongLead, hasOriginCheck } };
+  const { divergence } = judgedSummary;
+  const shown = { ...eligible, rule: lead.rule, divergence, hasOriginCheck };
+  return {
+    ...answer,
+    rows,
+    lead: { ...strongLead, hasOriginCheck },
+    next: suggestAfterExam(exam, next, shown, failure),
+  };
 }
 
 const NO_DIVERGENCE = { divergence: null, rule: null };

@@ -65,9 +65,12 @@ export function suggestAfterExam(
   return folder === undefined ? largerSuiteBlocks([exam]) : [];
 }
 
-/** A quoted rule is more likely to reveal the bug than any further run is. */
-function withRuleFirst(next: Block, { rule, divergence }: ReportSummary): Block {
-  if (rule === null || divergence?.state_only !== undefined) return next;
+/**
+ * A quoted rule is more likely to reveal the bug than any further run is, but less likely than the
+ * `check` line that comes from the dump's values.
+ */
+function withRuleFirst(next: Block, { rule, divergence, hasOriginCheck }: ReportSummary): Block {
+  if (rule === null || hasOriginCheck || divergence?.state_only !== undefined) return next;
   const lines = next.lineParts.map((parts) => proseAround(...parts));
   return { ...next, ...block("next", prose("Check the quoted rule first."), lines) };
 }

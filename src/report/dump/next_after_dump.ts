@@ -109,13 +109,11 @@ function suggestExam(
 ): SuggestedStep {
   const origin = isWeb ? undefined : reproduce.origin;
   const { assay, course_command } = reproduce.arguments ?? {};
-  const note = describePlaceholder(course_command);
-  if (origin === undefined) {
-    const examined = { assay, lab, program: YOUR_PROGRAM };
-    const command = formatAssayCommand("exam", examined, [], suite && ` --suite ${suite}`);
-    return { text, command, note };
-  }
+  const examined = { assay, lab, program: YOUR_PROGRAM };
   const settings = `ORACLE=${origin} LAB=${lab}${suite ? ` SUITE=${suite}` : ""} PROGRAM=${YOUR_PROGRAM}`;
-  const command = `${downloadJobCommand(origin)} && ${settings} bash post_dumps.sh`;
-  return { text, command, note };
+  const command =
+    origin === undefined
+      ? formatAssayCommand("exam", examined, [], suite && ` --suite ${suite}`)
+      : `${downloadJobCommand(origin)} && ${settings} bash post_dumps.sh`;
+  return { text, command, note: describePlaceholder(command, course_command) };
 }

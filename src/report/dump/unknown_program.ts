@@ -19,9 +19,15 @@ export function flagsOf({ reproduce }: Report): string | null {
   return reproduce.arguments?.flags.join(" ") ?? null;
 }
 
-/** Explains how to fill in the placeholder; null unless the course's program takes a subcommand. */
-export function describePlaceholder(courseCommand: string | undefined): string | null {
-  return courseCommand === undefined
+/**
+ * Explains how to fill in the placeholder in `command`. Null if it has none, or if the course's
+ * program takes no subcommand.
+ */
+export function describePlaceholder(
+  command: string | null,
+  courseCommand: string | undefined,
+): string | null {
+  return courseCommand === undefined || !command?.includes(YOUR_PROGRAM)
     ? null
     : `Include any subcommand in ${YOUR_PROGRAM} (./${courseCommand}). After --program or PROGRAM=, put both words in one pair of quotes.`;
 }

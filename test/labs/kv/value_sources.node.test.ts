@@ -138,11 +138,14 @@ describe("only committed operations count", () => {
     });
   });
 
-  test("so a correct generator isn't blamed if nothing is committed", async () => {
-    const scenario = scenarioOfFlags(kv, `${CUT} --cut 2,3,4 --cut-from 0 --cut-until 500`);
-    const { origin } = await reportOn(dumpOf({}).fill(0, 8, 16), scenario);
-    expect(origin).toMatchObject({ counts: { never_written: 25 }, check: [] });
-  });
+  test.each([0, 125])(
+    "so a program that commits without a quorum from %i on gets no origin",
+    async (from) => {
+      const scenario = scenarioOfFlags(kv, `${CUT} --cut 2,3,4 --cut-from ${from} --cut-until 500`);
+      const { verdict, origin } = await reportOn(dumpOf({}), scenario);
+      expect([verdict, origin]).toEqual(["mismatch", undefined]);
+    },
+  );
 });
 
 test("a key that isn't a word is quoted, escaped and truncated", async () => {

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from "preact";
+import { type ComponentChildren, Fragment } from "preact";
 import {
   describePlaceholder,
   isFromBuiltInLab,
@@ -89,7 +89,7 @@ export function ResultDetails({
     ? [rerunWithPlaceholder(report)]
     : [program, curl ?? assay];
   const commands = [...rerun, expected_dump];
-  const placeholder = describePlaceholder(report.reproduce.arguments?.course_command);
+  const courseCommand = report.reproduce.arguments?.course_command;
   return (
     <details class="folded">
       <summary>Files, commands and background</summary>
@@ -105,10 +105,16 @@ export function ResultDetails({
         </DownloadButton>
         {children}
       </div>
-      {commands.map(
-        (line) => line != null && <CopyLine key={line} text={line} label="the command" />,
-      )}
-      {placeholder !== null && <p class="hint">{placeholder}</p>}
+      {commands.map((line) => {
+        if (line == null) return null;
+        const note = describePlaceholder(line, courseCommand);
+        return (
+          <Fragment key={line}>
+            <CopyLine text={line} label="the command" />
+            {note !== null && <p class="hint">{note}</p>}
+          </Fragment>
+        );
+      })}
     </details>
   );
 }

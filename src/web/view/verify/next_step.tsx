@@ -18,7 +18,7 @@ export function NextStep({
 }) {
   if (next === null && !children) return null;
   const command = next?.command ?? scenarioCommand(lab, next?.scenario);
-  const note = command === null ? null : describePlaceholder(lab.course_command);
+  const note = describePlaceholder(command, lab.course_command);
   return (
     <div class="next next-step">
       {next !== null && (
