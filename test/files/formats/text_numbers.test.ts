@@ -88,7 +88,7 @@ describe.each(["line", "cell"] as const)("in a %s", (place) => {
       withAmounts,
     ),
     ...["# €", "#\u00a0€", "-€#", "R$ #", "kr. #", "(# €)", "(#) EUR"].map(withAmounts),
-    ...["sum=# zł", "sum=#kg", "sum=-# %", "sum=€#"].map(withAmounts),
+    ...["sum=# zł", "sum=#kg", "sum=-# %", "sum=€#", "< #", "x >= #"].map(withAmounts),
   ])("no tolerance covers %j and %j", async (a, b) => {
     expect(await matches(place, a, b, "abs=2")).toBe(false);
   });

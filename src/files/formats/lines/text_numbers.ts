@@ -35,8 +35,8 @@ const THOUSANDS = String.raw`[1-9]\d{0,2}(?:\.\d{3}){1,9}`;
 const COMMA_NUMBER = String.raw`(?:[-+]?(?:${THOUSANDS}|\d{1,400}(?=,\d{1,400}[eE][-+]?\d))|-0),\d{1,400}(?:${EXPONENT})?`;
 /** A currency or a word, but not the next key, as in `pos=1.250,3 vel=2`. */
 const UNIT = String.raw`[)\]]? ?(?:[$%\x80-\uffff]|[A-Z]{3}\b(?!=))| ?[A-Za-z]{1,64}(?![\w=])`;
-/** `pos=1.250,3` and `(1.250,3)` are pairs of numbers. */
-const PAIR = String.raw`(?<=[=([{<] {0,64}[-+]?)${COMMA_NUMBER}(?!\d|${UNIT})`;
+/** `pos=1.250,3` and `(1.250,3)` are pairs of numbers, but `>= 1.250,3` is not. */
+const PAIR = String.raw`(?<=(?:[([{]|(?<![<>!=])=) {0,64}[-+]?)${COMMA_NUMBER}(?!\d|${UNIT})`;
 const ITEM_BEFORE = String.raw`(?:\d\.?|\b${NOT_FINITE}),[-+]?`;
 const ITEM_AFTER = String.raw`,[-+]?(?:\.?\d|${NOT_FINITE})`;
 /** An amount such as `1.234,56` or `1.234,-`, unless its comma separates two numbers. */
