@@ -155,8 +155,8 @@ export class ListPairer {
    */
   private *pairWithinTolerance({ numbers, distinct }: NumberedLists): Work<Pairing | null> {
     const [expected, actual] = numbers;
-    const { agree } = this;
-    if (agree === null || expected.length === actual.length) return null;
+    if (this.agree === null || expected.length === actual.length) return null;
+    const agree = withProbes(this.agree, expected.length, actual.length);
     const surplus = new Int32Array(distinct);
     for (const number of expected) (surplus[number] as number)--;
     for (const number of actual) (surplus[number] as number)++;
@@ -348,6 +348,23 @@ export class ListPairer {
   private allocateNumbers(): NumberedLists["numbers"] {
     return [new Int32Array(this.lists[0].size), new Int32Array(this.lists[1].size)];
   }
+}
+
+/**
+ * Spares long lists most trials, which would take as long as the comparison itself. If a probe
+ * further ahead agrees at the same shift, so do the pairs before it, unless elements repeat.
+ */
+function withProbes(agree: Trial, expectedSize: number, actualSize: number): Trial {
+  const stride = Math.floor(expectedSize / SAMPLE_SIZE);
+  let probe = { until: 0, shift: 0, agrees: false };
+  return function* (i, j) {
+    if (stride > 1 && i >= probe.until) {
+      const isInside = i + stride < expectedSize && j + stride < actualSize;
+      const agrees = isInside && (yield* agree(i + stride, j + stride)) === true;
+      probe = { until: i + stride, shift: j - i, agrees };
+    }
+    return (probe.agrees && probe.shift === j - i) || (yield* agree(i, j));
+  };
 }
 
 /** For each expected item, the index of the actual item with the same number, or -1. */

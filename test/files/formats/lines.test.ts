@@ -153,6 +153,17 @@ describe("lines that were only added or only removed are reported as such", () =
     );
   });
 
+  test("among 5,000 lines that differ only in their numbers, under a tolerance", async () => {
+    const lines = Array.from({ length: 5000 }, (_, i) => `step ${i} x=${i}.5\n`);
+    const fewer = lines
+      .filter((_, i) => i % 700 > 2)
+      .join("")
+      .replaceAll(".5", ".501");
+    const options = { tolerance: ["abs=0.01"] };
+    expect(await countLines(lines.join(""), fewer, options)).toEqual({ missing: 24 });
+    expect(await countLines(fewer, lines.join(""), options)).toEqual({ added: 24 });
+  });
+
   test("with a debug line after each of 5,000", async () => {
     const log = "start\nstep\nstep\nstop\n".repeat(1250);
     expect(await countLines(log, log.replaceAll("\n", "\ndebug\n"), {})).toEqual({ added: 5000 });
