@@ -71,7 +71,7 @@ export function checkDifferences(
   }
 }
 
-function wrongConstants({ leaves }: ParseResult): number {
+export function wrongConstants({ leaves }: ParseResult): number {
   return leaves.filter(
     ({ kind, raw }) => kind?.is === "constant" && raw !== Buffer.from(kind.bytes).toString("hex"),
   ).length;

@@ -5,6 +5,7 @@ import type { Report } from "../../src/report/schema.ts";
 import { type FalseStatement, runAssay, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";
 import { findCorrectAnswer, isWithin } from "./correct_answer.ts";
+import { wrongConstants } from "./difference_check.ts";
 import type { DumpPair } from "./dump_pair.ts";
 import { layoutFile } from "./file_check.ts";
 import { resolvePath } from "./named_elements.ts";
@@ -68,7 +69,9 @@ export async function checkPaths(pair: KeyedPair): Promise<FalseStatement[]> {
   };
   const isMatch = (await runAssay(files, layout, [path])).report.verdict === "match";
   const answer = findCorrectAnswer(pair.layout, files, expected);
-  if (`${expected}` === `${actual}` && answer.first === null)
+  // With a wrong constant, the layout doesn't fit, and Assay may refuse to ignore anything.
+  const isFit = parsedFiles.every((parsed) => wrongConstants(parsed) === 0);
+  if (isFit && `${expected}` === `${actual}` && answer.first === null)
     checker.check("no match", isMatch, path);
   else if (isMatch && !answer.isSameElsewhere) checker.check("match", agree(false), path);
   const only = await compareFiles(files, layout, {
