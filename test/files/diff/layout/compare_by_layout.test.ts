@@ -380,6 +380,12 @@ describe("after a wrong constant", () => {
     expect(comparison.verdict).toBe("match");
   });
 
+  test("in an ignored element, the next element's still counts", async () => {
+    const fields = `seq: [{id: heads, type: head, repeat: expr, repeat-expr: 2}, ${AT}]${HEAD}`;
+    expect(await reported(fields, "424201", "424202", ["heads[0]"])).not.toBe("match");
+    expect(await reported(fields, "424101", "424102", ["heads[0]"])).toBe("match");
+  });
+
   test("that is ignored, a second one still counts", async () => {
     const fields = `seq: [${MAGIC}, {id: second, contents: A}, ${AT}]`;
     expect(await reported(fields, "424201", "424202", ["magic"])).not.toBe("match");

@@ -124,7 +124,7 @@ export class ParsedDump {
       fields.addUnread(error.place);
     }
     fields.violations = walk.violations;
-    fields.wrongConstants = [...walk.wrongConstants.values()];
+    fields.wrongConstants = [...walk.wrongConstants.values()].flat();
     fields.unnamed_end = dump.length - fields.end;
     if (fields.parseError === null) fields.skipTo(dump.length);
     while (fields.open.length > 0) fields.leave();

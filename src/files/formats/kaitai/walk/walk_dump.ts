@@ -42,6 +42,8 @@ export interface LayoutViolation {
 type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
 const MAX_VIOLATIONS = 10;
+/** How many wrong occurrences of each constant to keep: more than a user ignores one by one. */
+const MAX_WRONG_CONSTANTS = 100;
 /** The cost of entering a field in work units, even if its condition is false or its list empty. */
 const UNITS_PER_ENTERED_FIELD = 4;
 /** The cost of a field that is read in a batch, in work units. */
@@ -50,8 +52,8 @@ const UNITS_PER_BATCHED_FIELD = 4;
 export class DumpWalk {
   parsedField: ParsedField;
   readonly violations: LayoutViolation[] = [];
-  /** Where each constant, such as a magic number, is first wrong, unless the layout ignores it. */
-  readonly wrongConstants = new Map<LayoutField, LayoutViolation>();
+  /** Where each constant, such as a magic number, is wrong, unless the layout ignores it. */
+  readonly wrongConstants = new Map<LayoutField, LayoutViolation[]>();
   readonly expressions: DumpExpressions;
 
   /** The stack of open structures, the innermost at `depth`. Deeper frames are kept for reuse. */
@@ -383,15 +385,16 @@ export class DumpWalk {
     field: LayoutField,
     rule: string,
   ): void {
-    const isFirstConstant =
+    const earlier = this.wrongConstants.get(field) ?? [];
+    const isKeptConstant =
       field.type.kind === "contents" &&
-      !this.wrongConstants.has(field) &&
+      earlier.length < MAX_WRONG_CONSTANTS &&
       !isIgnoredByLayout(struct, field);
     const isListed = this.violations.length < MAX_VIOLATIONS;
-    if (!isListed && !isFirstConstant) return;
+    if (!isListed && !isKeptConstant) return;
     const path = pathIn(struct, field.id, field.repeat === null ? -1 : element);
     if (isListed) this.violations.push({ path, offset: start, rule });
-    if (isFirstConstant) this.wrongConstants.set(field, { path, offset: start, rule });
+    if (isKeptConstant) this.wrongConstants.set(field, [...earlier, { path, offset: start, rule }]);
   }
 }
 
