@@ -4,7 +4,6 @@
  */
 
 const ENCODER = new TextEncoder();
-const CHUNK_BYTES = 1 << 16;
 
 /** Returns the length of the valid UTF-8 sequence at `index`, or 0 if there is none. */
 export function sequenceBytes(bytes: Uint8Array, index: number): number {
@@ -22,15 +21,16 @@ export function sequenceBytes(bytes: Uint8Array, index: number): number {
 
 /** Whether the bytes are UTF-8. The last character may be cut off, as in a truncated file. */
 export function isUtf8Text(bytes: Uint8Array): boolean {
-  const decoder = new TextDecoder("utf-8", { fatal: true });
-  try {
-    for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
-      decoder.decode(bytes.subarray(at, at + CHUNK_BYTES), { stream: true });
-    }
-    return true;
-  } catch {
-    return false;
+  for (let at = 0; at < bytes.length; ) {
+    const size = sequenceBytes(bytes, at);
+    if (size === 0) return isCutCharacter(bytes.subarray(at));
+    at += size;
   }
+  return true;
+}
+
+function isCutCharacter(rest: Uint8Array): boolean {
+  return rest.length < 4 && rest.every((byte, i) => (i === 0 ? byte >= 0xc2 : byte >> 6 === 2));
 }
 
 /** Returns the second byte's valid range, excluding overlong forms and invalid code points. */

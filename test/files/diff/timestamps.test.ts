@@ -181,3 +181,15 @@ test("with ignored timestamps, logs match if and only if all else is the same", 
     }),
   );
 });
+
+test("every month's and weekday's name is part of a timestamp", () => {
+  const mask = LineMask.of(IGNORED.ignoredPaths);
+  for (const style of ["short", "long"]) {
+    for (let month = 0; month < 12; month++) {
+      const date = new Date(2026, month, 1);
+      const name = (part: string) => date.toLocaleString("en-US", { [part]: style });
+      const line = `${name("month")} 1 10:00:00, ${name("weekday")} ${name("month")} 1 10:00:00`;
+      expect(new TextDecoder().decode(mask?.apply(utf8Bytes(line)))).toBe("\n, \n");
+    }
+  }
+});

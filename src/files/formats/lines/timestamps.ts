@@ -64,11 +64,17 @@ const FORMS = [
 export const AFTER_COLOUR = String.raw`(?<=\x1b\[[\d;]{0,32}m)`;
 /** glog's date follows the level's letter. Its microseconds tell it from a code such as E1101. */
 const GLOG = String.raw`(?<=(?:\b|${AFTER_COLOUR})[IWEF])(?:20\d\d)?(?:0[1-9]|1[0-2])[0-3]\d ${TIME}\.\d{6}`;
+/** How a timestamp may begin: with an hour or a day, a year or glog's date, or a name. */
+const FIRST_CHARACTERS = [
+  String.raw`\d\d?(?::|[-/.]\d\d?[-/.]\d\d|[-/ ][A-Z])`,
+  String.raw`\d{4}(?:[-/.]|(?:\d{4})?[T ]\d)`,
+  "[ADFJMNOSTW][acehopru][bcdegilnprtuvy]",
+];
 /**
  * A cheap lookahead that every timestamp passes. It rejects most positions before the slower
  * lookbehind and alternatives.
  */
-const BEGINNING = String.raw`(?=[\dA-Z])(?<!\d)(?=\d{1,8}(?:[-/.:T]| \d\d:)|\d\d? [A-Z]|[A-Z][a-z]{2,8},? [ \dA-Z])`;
+const BEGINNING = String.raw`(?=[\dA-Z])(?<!\d)(?=${FIRST_CHARACTERS.join("|")})`;
 /**
  * A time of day with seconds, and an optional date. Doesn't match what may be data: a bare date, a
  * count of seconds, or part of a MAC address. Without a date, a comma or sign ends the match.
