@@ -97,8 +97,10 @@ class Confirmation {
     if (diagnosis === null || diagnosis.candidates.length === 0 || program.isOver()) {
       return diagnosis;
     }
-    if (this.options.acceptsKnownBug && evidence.cases.length > 1 && isKnownBug(diagnosis))
-      return { ...diagnosis, next: null };
+    if (this.options.acceptsKnownBug && evidence.cases.length > 1 && isKnownBug(diagnosis)) {
+      // A listing locates the first wrong step. The other suggestions only serve a proof.
+      return diagnosis.next?.kind === "listing" ? diagnosis : { ...diagnosis, next: null };
+    }
     const isProvable = coversAllSuites(evidence);
     if (isProvable) listener?.onCause(diagnosis);
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();

@@ -178,7 +178,7 @@ test.for(["digests_sha256", "events_sha256"])(
 
 test("an exam doesn't rerun a program that one known bug explains", async () => {
   const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
-  const evidence = await examEvidence(kv, program, "thorough", { withRunLogs: false });
+  const evidence = await examEvidence(kv, program, "thorough", { withRunLogs: true });
   const unused = { isOver: () => false, observe: () => Promise.reject(new Error("rerun")) };
   expect(
     await diagnoseAndConfirm(evidence, unused, { ...PATIENT, acceptsKnownBug: true }),
