@@ -1,7 +1,15 @@
 import { exec } from "node:child_process";
-import { globSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { DeepRun } from "../exam/deep_part.ts";
 import { formatScore, printRow } from "../exam/table.ts";
@@ -27,7 +35,9 @@ interface Shell {
  * Matches code blocks that define files for the examples. The first line is a comment with the file
  * name.
  */
-const FILES = /^```(?:yaml|bash)\n(# ([\w.]+)\n.*?)^```$/gms;
+const FILES = /^```(?:yaml|bash)\n(?<text># (?<name>[\w.]+)\n.*?)^```$/gms;
+/** Also matches a block that follows its file's path, since JSON has no comments. */
+const INTRODUCED_FILES = /`(?<name>\w+\/[\w.]+)`:\n\n```(?:json|yaml|python)\n(?<text>.*?)^```$/gms;
 /**
  * If a document has this block, its examples run as in a clone where Assay isn't on the PATH,
  * against the oracle that this command starts.
@@ -42,8 +52,9 @@ export function documentPaths(): string[] {
 }
 
 /** The contents of the files that a document defines, by name. */
-function filesOf(document: string): Map<string, string> {
-  return new Map([...document.matchAll(FILES)].map(([, text = "", name = ""]) => [name, text]));
+export function filesDefinedIn(document: string): Map<string, string> {
+  const blocks = [...document.matchAll(FILES), ...document.matchAll(INTRODUCED_FILES)];
+  return new Map(blocks.map(({ groups: { name = "", text = "" } = {} }) => [name, text]));
 }
 
 /** The commands of a `console` block, with the output below each. */
@@ -100,7 +111,10 @@ async function inTemporaryFolder<T>(
   const folder = mkdtempSync(join(tmpdir(), "assay-examples-"));
   const isInClone = OWN_ORACLE.test(document);
   if (isInClone) symlinkSync(join(PROJECT_ROOT, "bin"), join(folder, "bin"));
-  for (const [name, text] of filesOf(document)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of filesDefinedIn(document)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   try {
     return await work({ folder, searchPath: isInClone ? PATH_WITH_NODE : installedPath });
   } finally {

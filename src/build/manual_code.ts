@@ -3,7 +3,7 @@
 import { escapeMarkup } from "./markup.ts";
 
 /** Blocks in these languages have no output mixed in, so they are copied whole. */
-const INPUT_LANGUAGES = new Set(["sh", "bash", "yaml", "toml", "js", "ts", "go"]);
+const INPUT_LANGUAGES = new Set(["sh", "bash", "yaml", "toml", "js", "ts", "go", "python"]);
 
 /** Shell syntax that can continue a command past a newline, and the quotes and comments to skip. */
 const SHELL_TOKEN =

@@ -43,6 +43,7 @@ function repository(paths: { package: string; program: string }, damage?: Damage
 
 // Tested elsewhere: depot and the clients by scripts/examples/, post_dumps.sh and its workflows by
 // post_dumps.node.test.ts, three_ports.yml and oracle.test.mjs in packaged/.
+// integers is tested by lab_folder/integers_example.node.test.ts.
 // nightly.yml builds the Dockerfile. docs/reference/layouts.md links to sketch.ksy.
 test("every example is tested", () => {
   expect(readdirSync(EXAMPLES).toSorted()).toEqual(
@@ -56,6 +57,7 @@ test("every example is tested", () => {
       "gitlab.yml",
       "go.yml",
       "go_curl.yml",
+      "integers",
       "life",
       "oracle.test.mjs",
       "post_dumps.sh",

@@ -1,0 +1,2 @@
+def parse(text, base):
+    return int(text, base)

@@ -1,0 +1,42 @@
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { filesDefinedIn } from "../../../scripts/examples/examples.ts";
+import { examSchema } from "../../../src/report/exam/exam.ts";
+import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
+
+/** Tests conformance/examples/integers, the suite in docs/json_suites.md. */
+
+const EXAMPLES = join(ROOT, "conformance/examples");
+
+test("the guide shows the example's files", () => {
+  const files = filesDefinedIn(readFileSync(join(ROOT, "docs/json_suites.md"), "utf8"));
+  expect(files.size).toBe(4);
+  for (const [path, text] of files) expect(text).toBe(readFileSync(join(EXAMPLES, path), "utf8"));
+});
+
+test.for([
+  ["Python", "true", "python3 adapter.py", ["too-large", "plus-sign", "underscore"]],
+  ["Go", "go build -o adapter adapter.go", "./adapter", ["plus-sign"]],
+] as const)(
+  "the %s adapter gives the same results in a stream and alone",
+  { tags: "integration" },
+  async ([, build, adapter, accepted]) => {
+    const lab = join(temporaryFolder(), "integers");
+    cpSync(join(EXAMPLES, "integers"), lab, { recursive: true });
+    expect(await run("sh", ["-c", build], { cwd: lab })).toMatchObject({ code: 0 });
+    const program = script(lab, "logged.sh", `cd '${lab}'; echo "$*" >>log; exec ${adapter} "$@"`);
+    for (const command of [`${program} {stream}`, program]) {
+      const args = ["--lab", lab, "--program", command, "--jobs=1", "--format=json"];
+      const { cases } = examSchema.parse(JSON.parse((await runCli(["exam", ...args])).stdout));
+      expect(cases).toHaveLength(8);
+      expect(cases.filter(({ outcome }) => outcome !== "passed")).toMatchObject(
+        accepted.map((name) => ({
+          name: expect.stringContaining(name),
+          trouble: { kind: "accepted" },
+        })),
+      );
+    }
+    expect(readFileSync(join(lab, "log"), "utf8").match(/--stream/g)).toHaveLength(1);
+  },
+);
