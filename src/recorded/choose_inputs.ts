@@ -36,10 +36,10 @@ export function wouldPickUp(patterns: CasePatterns, path: string): boolean {
   return !isSkipped && matchesAny(searchedPatterns(patterns), path);
 }
 
-function canBeCaseFile({ expected, list }: CasePatterns, path: string): boolean {
+function canBeCaseFile({ expected, list, shape }: CasePatterns, path: string): boolean {
   return (
     ![CONFIG_FILE, OFFSET_TABLE, list].includes(path) &&
-    (expected.length > 0 || !path.startsWith("golden/"))
+    (expected.length > 0 || shape?.expected !== undefined || !path.startsWith("golden/"))
   );
 }
 

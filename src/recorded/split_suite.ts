@@ -140,9 +140,7 @@ class SuiteSplitter {
     const { shape } = this;
     const { node, folder, slug } = entry;
     const inputs = this.render(file, shape.input, node, entry.inherited);
-    if (inputs.length !== 1)
-      file.refuse(node, `this case has ${inputs.length || "no"} inputs; check input and cases`);
-    const input = await this.describe(file, node, inputs[0] as string);
+    const input = await this.describe(file, node, inputs[0] ?? "");
     // Always add the hash: if only clashing names had it, a new case could rename an old one.
     const stem = `${folder}${slug && `${slug}-`}${input.sha256.slice(0, 8)}`;
     const twin = (this.twins.get(stem) ?? 0) + 1;
@@ -153,6 +151,10 @@ class SuiteSplitter {
       for (const field of shape.expected?.fields ?? []) this.select(file, field, node);
       this.leftOut++;
       return;
+    }
+    if (inputs.length !== 1) {
+      const issue = inputs.length === 0 ? "no input" : "several inputs";
+      file.refuse(node, `${issue}; check input and cases, or add ${name} to skip`);
     }
     this.addPiece(piecePath(name, 0, shape.input), input);
     if (isRejected || shape.expected === undefined) return;

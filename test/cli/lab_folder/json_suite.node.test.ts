@@ -124,7 +124,7 @@ test.each<[string, Files, string]>([
   [`${SHAPE}\nskip: s/*`, {}, "every case is excluded"],
   [SHAPE, { "t.json": '\n{"test": []}' }, "t.json:2:1: no cases under tests here"],
   [SHAPE, { "t.json": suiteOf() }, 't.json:1:1: the cases path "tests[]" selects no objects'],
-  [SHAPE, { "t.json": suiteOf({ out: "" }) }, "t.json:1:11: this case has no inputs"],
+  [SHAPE, { "t.json": suiteOf({ out: "" }) }, "t.json:1:11: no input; check input and cases"],
   [SHAPE, { "t.json": suiteOf({ in: "" }) }, "t.json:1:11: no expected value; "],
   [SHAPE, { "t.json": suiteOf({ ...ONE, in: 1 }) }, "t.json:1:11: in isn't a Unicode string"],
   [SHAPE, { "t.json": suiteOf({ ...ONE, out: "\ud800" }) }, "out isn't a Unicode string"],
@@ -154,7 +154,7 @@ test("an inherited input counts toward the size limit in every case", async () =
 });
 
 test("skip leaves out cases, groups and files, even unusable ones", async () => {
-  const groups = { meta: {}, g: { tests: [ONE, { name: "odd", in: "" }] } };
+  const groups = { meta: {}, g: { tests: [ONE, { name: "odd", in: "" }, { name: "odd" }] } };
   const config = `${SHAPE.replace("tests[]", '"[].tests[]"')}\nskip: [s/meta/*, s/g/odd-*, t.json, u.json]`;
   const files = {
     "s.json": JSON.stringify(groups),
@@ -163,7 +163,7 @@ test("skip leaves out cases, groups and files, even unusable ones", async () => 
   };
   const { cases, leftOut } = await openLabFolder(writeLab(config, files));
   expect(cases.map(({ name }) => name)).toEqual(["s/g/one-6b86b273"]);
-  expect(leftOut).toBe(3);
+  expect(leftOut).toBe(4);
 });
 
 test.each(["cat", "cat {input}"])("%s gets the input, and so does its rerun", async (program) => {
@@ -206,6 +206,11 @@ test("without expected, record supplies the answers, which never become cases", 
   expect(await runCli(["record", "--lab", lab, "--program", "cat"])).toMatchObject({ code: 0 });
   expect((await exam(lab, "cat")).outcomes).toEqual(["passed"]);
   expect((await exam(lab, "echo 2")).outcomes).toEqual(["failed"]);
+});
+
+test("a suite that has its answers may be in golden/", async () => {
+  const cases = await split(SHAPE.replace("*", "golden/*"), { "golden/s.json": suiteOf(ONE) });
+  expect(cases).toEqual({ "golden/s/one-#": ["1", "1"] });
 });
 
 test("export --test refuses", async () => {
