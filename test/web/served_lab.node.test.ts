@@ -35,6 +35,8 @@ test("a served lab comes first, and the old specification's dumps fail", {
   expect(await verdictOn("The hash")).toBe("MISMATCH");
   await page.getByRole("link", { name: "Assay", exact: true }).click();
   await dropFile(page, "new.bin", after);
+  await page.getByRole("heading", { name: "Which scenario did you run?" }).waitFor();
+  await page.getByRole("button", { name: `Check as ${id}` }).click();
   expect(await verdictOn("new.bin")).toBe("MATCH");
   await dropFile(page, "old.bin", before);
   expect(await verdictOn("old.bin")).toBe("TRUNCATED");

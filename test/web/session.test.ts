@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -17,13 +17,48 @@ import { sampled } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 import { FakeBrowser } from "./fake_browser.ts";
 
+/** A custom lab in which a wrong output of `summer` can equal the recording of `autumn`. */
+const RECORDED = { spring: '{"height":15}', summer: '{"height":47}', autumn: '{"height":48}' };
+const CASES = Object.entries(RECORDED).map(([id, dump], i) => ({
+  ...{ id, dump, title: id, command: "", flags: `--days ${i}` },
+  ...{ size_bytes: dump.length, sha256: hash("sha256", dump) },
+}));
+const ORCHARD_FILES = new Map([
+  ["cases.tsv", CASES.map(({ flags, id }) => `${flags}\t${id}\n`).join("")],
+  [
+    "golden/manifest.json",
+    JSON.stringify({
+      assay: 1,
+      cases: Object.fromEntries(
+        CASES.map(({ id, flags, size_bytes, sha256 }) => [id, { flags, size_bytes, sha256 }]),
+      ),
+    }),
+  ],
+  ...CASES.map(({ id, dump }) => [`golden/${id}.bin`, dump]),
+]);
+vi.stubGlobal("location", { origin: "http://assay.example" });
+vi.stubGlobal("fetch", async (url: string) => {
+  const query = new URLSearchParams(url.split("?")[1]);
+  const body = query.has("path")
+    ? ORCHARD_FILES.get(query.get("path"))
+    : (RECORDED[query.get("scenario")] ?? "{}");
+  return new Response(body ?? "{}", { status: body === undefined ? 404 : 200 });
+});
+afterAll(() => vi.unstubAllGlobals());
+
+const ORCHARD = { id: "orchard", name: "orchard", replaces: null, scenarios: CASES, total: 3 };
 const SITE = { labs: labPreviews(LABS), served: [], origin: null };
+const ORCHARD_SITE = { ...SITE, served: [ORCHARD] };
 
 const [A, D] = [published(zab, "A"), published(zab, "D")];
 const OWN = zab.scenario(new Map([...A.query, ["proposals", "4"]]));
 const WRONG = dumpWith(A, { bug: "counter-from-zero", variant: 0 });
 /** Doesn't compress, so that no link can hold it. */
 const NOISE = Array.from({ length: 1000 }, (_, i) => hash("sha256", `${i}`, "buffer"));
+
+/** A layout that ignores the byte after its first field. */
+const layoutAfter = (first: string) =>
+  `meta: {id: save}\nseq: [{id: head, ${first}}, {id: clock, type: u1, -assay-ignore: varies}, {id: rest, size-eos: true}]`;
 
 const FILES = {
   "zab-A.bin": dumpWith(A),
@@ -39,6 +74,19 @@ const FILES = {
   "empty.bin": "",
   "notes.txt": "no dump",
   "own.ksy": "meta: {id: own}\nseq: [{id: letters, type: u1, repeat: eos}]",
+  "zab-B.out": dumpWith(D),
+  "D.bin": dumpWith(D),
+  "spring.json": RECORDED.spring,
+  "autumn.json": RECORDED.autumn,
+  "summer.json": RECORDED.autumn,
+  "rust.json": RECORDED.summer,
+  "go.json": RECORDED.autumn,
+  "v1.txt": "ver 1 ok",
+  "v2.txt": "ver 2 ok",
+  "1.sav": "SAVE1 ok",
+  "2.sav": "SAVE2 ok",
+  "magic.ksy": layoutAfter("contents: SAVE"),
+  "plain.ksy": layoutAfter("size: 4"),
 };
 
 const run = (scenario: string, lab = "zab") => ({ ...defaultSubject(lab), scenario });
@@ -62,6 +110,7 @@ const FOLDERS = {
   client: { "1.json": save(1, 5), "2.json": save(2, 5), "3.json": save(2, 6) },
   partial: { "1.json": save(1, 5) },
   crashed: {},
+  outputs: { "rust.json": RECORDED.summer, "go.json": RECORDED.autumn },
 };
 const dropFolders = (...names: (keyof typeof FOLDERS)[]) => {
   const roots = names.map((name) => ({
@@ -91,6 +140,23 @@ const COMPARE_ACTIONS: Record<string, Action> = {
   "ignore clock": inCompare({ type: "compare/options", options: { ignore: ["clock"] } }),
   "ignore both": inCompare({ type: "compare/options", options: { ignore: ["clock", "hp"] } }),
   "remove layout": inCompare({ type: "compare/layouts", layouts: [] }),
+  texts: drop("v1.txt", "v2.txt"),
+  saves: drop("1.sav", "2.sav"),
+  "replace A": inCompare({
+    type: "compare/dropped",
+    roots: [looseRoot(new File([FILES["v1.txt"]], "v1.txt"))],
+    slot: 0,
+  }),
+  "apply layout": (browser) => {
+    const { layouts } = browser.controller.session.compare.choices;
+    inCompare({ type: "compare/layouts", layouts })(browser);
+  },
+  "recorded summer": inCompare({ type: "compare/fetched", lab: "orchard", scenario: "summer" }),
+  "recorded spring": inCompare({ type: "compare/fetched", lab: "orchard", scenario: "spring" }),
+  "show the bytes": send({
+    ...{ type: "compare/fetched", lab: "orchard", scenario: "summer" },
+    file: { name: "go.json", bytes: Buffer.from(FILES["go.json"]) },
+  }),
   swap: inCompare({ type: "compare/swapped" }),
   clear: inCompare({ type: "compare/cleared" }),
   "old link": send({ type: "linked", fragment: "#compare?dump=AAEC&dump_b=AAED" }),
@@ -106,11 +172,24 @@ const inExplore = (how: string) => (browser: FakeBrowser) => {
 const ACTIONS: Record<string, Action> = {
   ...Object.fromEntries(Object.keys(FILES).map((name) => [name, drop(name)])),
   set: drop("zab-A.bin", "zab-D.bin"),
+  "unnamed set": drop("wrong.bin", "own.bin"),
+  "set with B wrong": drop("zab-A.bin", "zab-B.out"),
+  "bare names": drop("zab-A.bin", "D.bin"),
+  "two outputs": drop("rust.json", "go.json"),
+  "folder of outputs": dropFolders("outputs"),
+  "named outputs": drop("spring.json", "autumn.json"),
+  "misnamed output": drop("spring.json", "summer.json"),
+  "choose summer": send({
+    type: "chose",
+    run: { subject: run("summer", "orchard"), chooser: "user" },
+  }),
+  "ZAB's page": send({ type: "linked", fragment: "#verify?lab=zab" }),
   ...COMPARE_ACTIONS,
   example: send({ type: "example", subject: run("A") }),
   "choose A": send({ type: "chose", run: { subject: run("A"), chooser: "user" } }),
   "choose Raft": send({ type: "chose", run: { subject: run("D", "raft"), chooser: "user" } }),
   "type flags": send({ type: "typed", changes: { text: OWN.flags } }),
+  "type command": send({ type: "typed", changes: { text: OWN.command } }),
   "type nonsense": send({ type: "typed", changes: { text: "--sed 1" } }),
   "paste flags": paste(A.command),
   "paste hash": paste(`${A.command}\n${hash("sha256", WRONG)}`),
@@ -134,12 +213,14 @@ const ACTIONS: Record<string, Action> = {
 
 /** Sums up what Compare shows: the whole result, the open pair's, and the layouts. */
 function comparisonOf({ view: { comparison }, controller }: FakeBrowser): string {
-  const { error, whole, set, compared } = comparison;
+  const { error, whole, set, compared, areLayoutsSetAside } = comparison;
   const { verdict, first_divergence: first } = compared?.report ?? {};
   const names = set?.files.flatMap((file) => file?.name ?? []) ?? [];
   const { layouts } = controller.session.compare.choices;
   const parts = [error, whole && `${whole.verdict} overall`, ...names, first?.field ?? verdict];
-  return ["compare", ...parts, ...layouts.map(({ name }) => name)].filter(Boolean).join(" ");
+  return ["compare", ...parts, ...layouts.map(({ name }) => name), areLayoutsSetAside && "aside"]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /** Sums up what the page shows. */
@@ -151,13 +232,14 @@ function verdictOf(browser: FakeBrowser): string {
   if (!check.hasSubmission) return isHome ? "home" : "prompt";
   const name = (check.dump ?? check.runLog)?.name ?? "hash";
   if (check.run !== "known") return `${name} ${check.run}`;
-  const scenario = check.ofDump.verified?.report.scenario ?? page.subject?.scenario;
-  const verdict = (check.ofDump.verified?.report ?? check.ofLog.reported)?.verdict;
+  const report = check.ofDump.verified?.report ?? check.ofCustom.result;
+  const scenario = report?.scenario ?? page.subject?.scenario;
+  const verdict = (report ?? check.ofLog.reported)?.verdict;
   return `${name} ${verdict} ${scenario ?? "flags"}${check.guess ? "?" : ""}`;
 }
 
-async function browse(actions: string): Promise<FakeBrowser> {
-  const browser = new FakeBrowser(SITE);
+async function browse(actions: string, site = SITE): Promise<FakeBrowser> {
+  const browser = new FakeBrowser(site);
   for (const name of actions.split(", ")) {
     ACTIONS[name](browser);
     await browser.settle();
@@ -225,6 +307,40 @@ test.each([
   }
 });
 
+function correctInSet({ controller }: FakeBrowser): string[] | undefined {
+  const dumps = controller.session.verify.submission?.set?.dumps;
+  return dumps?.filter(({ isCorrect }) => isCorrect).map(({ name }) => name);
+}
+
+test.each([
+  // The stated run applies to all files, and to the next one.
+  ["choose summer, go.json", "go.json mismatch summer", undefined],
+  ["choose summer, autumn.json", "autumn.json mismatch summer", undefined],
+  ["choose summer, two outputs", "go.json mismatch summer", ["rust.json"]],
+  ["choose summer, folder of outputs", "go.json mismatch summer", ["rust.json"]],
+  ["choose summer, two outputs, autumn.json", "autumn.json mismatch summer", undefined],
+  ["choose A, pair", "wrong.bin mismatch A", ["zab-A.bin"]],
+  ["type command, unnamed set", "wrong.bin mismatch flags", ["own.bin"]],
+  // Names decide if each file has another case's.
+  ["choose summer, named outputs", "autumn.json match autumn", ["autumn.json", "spring.json"]],
+  ["misnamed output", "summer.json mismatch summer", ["spring.json"]],
+  ["choose A, set", "zab-A.bin match A", ["zab-A.bin", "zab-D.bin"]],
+  ["choose A, bare names", "D.bin match D", ["D.bin", "zab-A.bin"]],
+  ["set with B wrong", "zab-B.out mismatch B", ["zab-A.bin"]],
+  ["summer.json", "summer.json mismatch summer", undefined],
+  ["autumn.json, reload", "the linked dump match autumn", undefined],
+  // A preselected scenario doesn't count.
+  ["ZAB's page, bare names", "D.bin match D?", ["D.bin", "zab-A.bin"]],
+  // Content alone doesn't identify a custom lab's case.
+  ["go.json", "go.json asked", undefined],
+  ["go.json, own link", "the linked dump asked", undefined],
+  ["go.json, choose summer", "go.json mismatch summer", undefined],
+  ["two outputs", "go.json asked", []],
+])("beside a custom lab, %s shows: %s", async (actions, verdict, correct) => {
+  const browser = await browse(actions, ORCHARD_SITE);
+  expect([verdictOf(browser), correctInSet(browser)]).toEqual([verdict, correct]);
+});
+
 const OLD_PAIR = "a.bin b.bin @0x02";
 const FIRST_PAIR = "mismatch overall host/2.json client/2.json clock";
 
@@ -233,7 +349,11 @@ test.each([
   ["folders", FIRST_PAIR],
   ["folders, ignore clock", "mismatch overall host/3.json client/3.json hp"],
   ["folders, ignore both", "match overall"],
-  ["folders, ignore both, folders", FIRST_PAIR],
+  // They last as long as the same folders are dropped.
+  ["folders, ignore both, folders", "match overall"],
+  ["folders, ignore both, own link, folders", "match overall"],
+  ["folders, ignore clock, own link, folders", "mismatch overall host/3.json client/3.json hp"],
+  ["folders, ignore both, partial folder, folders", FIRST_PAIR],
   ["folders, swap", "mismatch overall client/2.json host/2.json clock"],
   // A link that lacks some files has the whole result.
   ["folders, open 1.json, own link", "mismatch overall host/1.json client/1.json match"],
@@ -243,6 +363,21 @@ test.each([
   ["own.ksy, old link, back, folders", expect.stringMatching(/letters\[9\] own.ksy$/)],
   ["own.ksy, home, notes.txt", "notes.txt own.ksy"],
   ["two files, folders", FIRST_PAIR],
+  // It applies to later files only if its constants fit them, or the user says so.
+  ["plain.ksy, texts", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, 1.sav, 2.sav", "1.sav 2.sav match plain.ksy"],
+  ["magic.ksy, texts, saves", "1.sav 2.sav match magic.ksy"],
+  ["magic.ksy, saves, texts", expect.stringMatching(/^v1.txt v2.txt line.* magic.ksy aside$/)],
+  ["plain.ksy, saves, texts", expect.stringMatching(/^v1.txt v2.txt line.* plain.ksy aside$/)],
+  ["plain.ksy, saves, v2.txt, replace A", expect.stringMatching(/ line.* plain.ksy aside$/)],
+  ["plain.ksy, saves, texts, apply layout", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, saves, texts, plain.ksy", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, saves, folders", `${FIRST_PAIR} plain.ksy aside`],
+  ["own.ksy, folders, folders", expect.stringMatching(/letters\[9\] own.ksy$/)],
+  ["plain.ksy, show the bytes", "orchard/summer go.json height plain.ksy aside"],
+  // A recorded dump is the expected file.
+  ["compare, go.json, recorded summer", "summer.bin go.json height"],
+  ["compare, recorded spring, recorded summer", "summer.bin"],
   // Every entry keeps its own result.
   ["old link, folders, back", OLD_PAIR],
   ["old link, clear, back", OLD_PAIR],
@@ -291,27 +426,31 @@ const MOVE = fc.tuple(
 
 sampled("after any events, the verdict is that of a fresh session", 300, (samples) =>
   fc.assert(
-    fc.asyncProperty(fc.array(MOVE, { maxLength: 12, size: "max" }), async (moves) => {
-      const browser = new FakeBrowser(SITE);
-      for (const [action, finished] of moves) {
-        ACTIONS[action](browser);
-        expectCurrentReport(browser);
-        for (const choice of finished) {
-          await browser.finish(choice);
+    fc.asyncProperty(
+      fc.constantFrom(SITE, ORCHARD_SITE),
+      fc.array(MOVE, { maxLength: 12, size: "max" }),
+      async (site, moves) => {
+        const browser = new FakeBrowser(site);
+        for (const [action, finished] of moves) {
+          ACTIONS[action](browser);
           expectCurrentReport(browser);
+          for (const choice of finished) {
+            await browser.finish(choice);
+            expectCurrentReport(browser);
+          }
         }
-      }
-      await browser.settle();
-      const fresh = new FakeBrowser(SITE, browser.entry, browser.controller.session.store);
-      await fresh.settle();
-      expect(verdictOf(fresh)).toBe(verdictOf(browser));
-      expect(fresh.entry.fragment).toBe(browser.entry.fragment);
-      // Whoever opens the link has no files in memory, but must not see a match that wasn't one.
-      const visitor = new FakeBrowser(SITE, { fragment: browser.entry.fragment, state: null });
-      await visitor.settle();
-      if (isMatchInCompare(visitor)) expect(isMatchInCompare(browser)).toBe(true);
-      expect(browser.entries.filter(({ fragment }) => fragment.includes("secret"))).toEqual([]);
-    }),
+        await browser.settle();
+        const fresh = new FakeBrowser(site, browser.entry, browser.controller.session.store);
+        await fresh.settle();
+        expect(verdictOf(fresh)).toBe(verdictOf(browser));
+        expect(fresh.entry.fragment).toBe(browser.entry.fragment);
+        // Whoever opens the link has no files in memory, but must not see a match that wasn't one.
+        const visitor = new FakeBrowser(site, { fragment: browser.entry.fragment, state: null });
+        await visitor.settle();
+        if (isMatchInCompare(visitor)) expect(isMatchInCompare(browser)).toBe(true);
+        expect(browser.entries.filter(({ fragment }) => fragment.includes("secret"))).toEqual([]);
+      },
+    ),
     samples,
   ),
 );
@@ -327,6 +466,8 @@ function expectCurrentReport({ view: { check, comparison } }: FakeBrowser): void
     const hashes = comparison.set.files.map(({ bytes }) => hash("sha256", bytes));
     expect([expected.sha256, actual.sha256].sort()).toEqual(hashes.sort());
   }
+  // A guess never passes in a custom lab.
+  if (check.guess !== null) expect(check.ofCustom.result?.verdict).not.toBe("match");
   const report = check.ofDump.verified?.report;
   if (report === undefined) return;
   const { lab, scenario } = check.page.subject;

@@ -20,6 +20,12 @@ export function* joinFolder<File extends { readonly path: string }>(
   return concatenated(parts);
 }
 
+/** Whether a dump starts like the result of {@link joinFolder}. */
+export function isJoinedFolder(dump: Uint8Array): boolean {
+  const firstLine = dump.subarray(0, dump.indexOf(0x0a) + 1);
+  return /^== .+, \d+ bytes\n/.test(new TextDecoder().decode(firstLine));
+}
+
 const NEWLINE = utf8Bytes("\n");
 
 export function describeEmptyFolder(name: string): string {

@@ -1,3 +1,4 @@
+import { areEqual } from "../../base/bytes.ts";
 import { capitalise, withoutFullStop } from "../../base/text/sentences.ts";
 import { finished } from "../../base/work.ts";
 import { effectsOfBug } from "../../diagnose/effects/bug_effects.ts";
@@ -5,6 +6,7 @@ import { type ChangedScenario, changedScenarios } from "../../diagnose/effects/c
 import type { Harm } from "../../diagnose/effects/harm.ts";
 import { differenceInStep } from "../../diagnose/events/step_difference.ts";
 import { MutationRuns } from "../../diagnose/hypotheses/mutation_runs.ts";
+import { runScenarioSync } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { differenceOf } from "../../labs/parts/course.ts";
 import { describeMutation } from "../../report/diagnosis/mutation_messages.ts";
@@ -28,7 +30,10 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
   // No limit: no other user shares this thread, and giving up would report the run as correct.
   const options = { sha256, max: Number.POSITIVE_INFINITY };
   const { changed, departure, harm } = await effectsOfBug(scenario, bug, options);
-  const { name, kind, simulated } = changed;
+  const written = changed.kind === "written" ? await findWrongDump(scenario, bug, changed) : null;
+  const { name, simulated } = written ?? changed;
+  // If the dump is unchanged too, this scenario doesn't catch the bug, as with any other.
+  const kind = changed.kind === "written" && written === null ? "run" : changed.kind;
   const cutsOf = (variant: Scenario) => lab.cuts?.cutsIn(variant) ?? [];
   const hasOwnLength = simulated.steps !== scenario.steps;
   return {
@@ -49,6 +54,16 @@ export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promis
     },
     harm: harm && shownHarm(lab, subject, harm),
   };
+}
+
+/** Finds a variant of an encoding bug that changes this scenario's dump. Tries `first` first. */
+async function findWrongDump(scenario: Scenario, bug: string, first: ChangedScenario) {
+  const expected = runScenarioSync(scenario).dump();
+  return (
+    [first, ...(await changedScenarios(scenario, bug))].find(
+      (variant) => !areEqual(runScenarioSync(variant.scenario).dump(), expected),
+    ) ?? null
+  );
 }
 
 /** Whether `name` selects known bugs, rather than a mutation or something the course allows. */

@@ -1,3 +1,4 @@
+import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { pairFolders, planFolders } from "../../engine/files/compare_folders.ts";
 import { judgeFolders } from "../../engine/files/folder_verdict.ts";
@@ -63,10 +64,14 @@ async function compareFolders(
   });
   const differing = wrong.length - uncompared;
   const totals = [
-    plural(rows.length, "pair"),
-    ...(verdict === "match" ? ["all the same"] : []),
+    // Never call the folders the same: Chromium hides their symbolic links from the page.
+    verdict === "match"
+      ? plural(rows.length, "file matches", "files match")
+      : plural(rows.length, "pair"),
     ...(differing > 0 ? [`${differing} ${differing === 1 ? "differs" : "differ"}`] : []),
     ...(uncompared > 0 ? [`${uncompared} not compared`] : []),
+    ...(options.only?.length ? [`comparing only ${joinList(options.only)}`] : []),
+    ...(options.ignore?.length ? [`ignoring ${joinList(options.ignore)}`] : []),
   ];
   return {
     verdict,

@@ -1,7 +1,7 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { offeredScenarios, scenarioById } from "../../labs/define.ts";
 import { assayFlagsOf } from "../../labs/scenario_flags.ts";
-import { fileOfScenario } from "../model/dump_script.ts";
+import { findCaseNamedBy } from "../model/file_names.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
 import { loadLabById } from "./subject.ts";
@@ -10,12 +10,16 @@ import { loadLabById } from "./subject.ts";
 export async function recogniseDumpSet(input: {
   readonly lab: string;
   readonly files: readonly InputFile[];
+  /** Whether B.bin names scenario B, as zab-B.bin does. It may also be one side of a comparison. */
+  readonly allowsBareNames: boolean;
 }): Promise<SetDump[] | null> {
   const lab = await loadLabById(input.lab);
   const listed = offeredScenarios(lab);
+  const names = listed.map(({ id }) => id);
+  const prefixes = input.allowsBareNames ? [`${lab.id}-`, ""] : [`${lab.id}-`];
   const dumps: (SetDump & { readonly possible: readonly string[] })[] = [];
   for (const { name, bytes } of input.files) {
-    const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;
+    const named = findCaseNamedBy(name, names, prefixes);
     const submission = { dump: bytes, sha256: null, runLog: null, likely: null };
     const run = named === undefined ? await recogniseRun(submission) : null;
     if (named === undefined && run?.subject.lab !== lab.id) return null;

@@ -172,6 +172,10 @@ export const HANDLERS = {
 
   folder_dump: lazyHandler(async () => (await import("./served_labs.ts")).readDroppedFolder),
 
+  expects_folder: lazyHandler(async () => (await import("./served_labs.ts")).mayExpectFolder),
+
+  layout_fits: lazyHandler(async () => (await import("./layout_fit.ts")).doesLayoutFit),
+
   async timeline(input: BugRunInput) {
     const { timelineOf } = await import("../model/timeline.ts");
     return timelineOf(await scenarioOfRun(input, "simulated"));

@@ -8,7 +8,7 @@ import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
 import { checkServed } from "../../engine/check_served.ts";
-import { describeEmptyFolder, joinFolder } from "../../engine/files/folder_dump.ts";
+import { describeEmptyFolder, isJoinedFolder, joinFolder } from "../../engine/files/folder_dump.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { LabFileError } from "../../recorded/lab_files.ts";
 import type { RecordedCase } from "../../recorded/read_cases.ts";
@@ -21,9 +21,9 @@ import {
 } from "../../recorded/recorded_lab.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import type { Report } from "../../report/schema.ts";
-import { fileOfScenario } from "../model/dump_script.ts";
+import { findCaseNamedBy } from "../model/file_names.ts";
 import type { Root } from "../model/roots.ts";
-import type { InputFile, SetDump } from "./protocol.ts";
+import type { InputFile, RunInput, SetDump } from "./protocol.ts";
 import { readInputFile } from "./read_file.ts";
 
 /** Jobs for custom labs. They download the lab's files, so the user's dumps stay in the browser. */
@@ -76,23 +76,39 @@ export async function readDroppedFolder({ name, files }: Root): Promise<Uint8Arr
   return finished(joinFolder(read, ({ bytes }) => bytes));
 }
 
-/** Finds the custom lab and case that a submission belongs to. Returns null if there is none. */
-export async function recogniseServedRun(input: {
+/** Whether a run's expected dump is a folder, or may be one because only its hash is known. */
+export async function mayExpectFolder({ subject }: RunInput): Promise<boolean> {
+  const lab = await openLab(subject.lab);
+  const { dump } = await readGoldenDump(lab, caseOfSubject(lab, subject));
+  return dump.length === 0 || isJoinedFolder(dump);
+}
+
+/** The custom labs to search, and the one that the user has selected, if any. */
+interface LabChoice {
   readonly labs: readonly string[];
-  readonly submission: Submission;
-}): Promise<Subject | null> {
+  readonly selected: string | undefined;
+}
+
+/**
+ * Finds the custom lab and case that a submission belongs to. Returns null if there is none. Unless
+ * the file `isNamed` after its case, only its content suggests that case.
+ */
+export async function recogniseServedRun(
+  input: LabChoice & { readonly submission: InputFile | string },
+): Promise<{ subject: Subject; isNamed: boolean } | null> {
   const labs = await Promise.all(input.labs.map(openLab));
-  const { submission } = input;
-  const hash = typeof submission === "string" ? null : hashInFile(submission);
+  const { name, bytes } =
+    typeof input.submission === "string" ? { name: "", bytes: input.submission } : input.submission;
+  const hash = typeof bytes === "string" ? null : hashInFile(bytes);
   const recognition =
-    (await recogniseServed(labs, submission, REGISTRY)) ??
+    (await recogniseServed(labs, bytes, REGISTRY)) ??
     (hash === null ? null : await recogniseServed(labs, hash, REGISTRY));
-  return (
-    recognition && {
-      ...defaultSubject(recognition.lab.id),
-      scenario: recognition.testCase?.name ?? null,
-    }
-  );
+  const selected = labs.find((lab) => lab.id === input.selected && caseOfFile(lab, name));
+  const lab = selected ?? recognition?.lab;
+  if (lab === undefined) return null;
+  const named = caseOfFile(lab, name);
+  const scenario = (named ?? recognition?.testCase)?.name ?? null;
+  return { subject: { ...defaultSubject(lab.id), scenario }, isNamed: named !== undefined };
 }
 
 /**
@@ -115,66 +131,73 @@ export async function verifyServedRun(input: {
   readonly subject: Subject;
   readonly submission: Submission;
 }): Promise<Report> {
-  const { lab: id, scenario, parameters, after } = input.subject;
-  if (after !== null) throw new Error(`${id} has only final dumps`);
-  const lab = await openLab(id);
+  const lab = await openLab(input.subject.lab);
+  return check(lab, caseOfSubject(lab, input.subject), input.submission);
+}
+
+function caseOfSubject(lab: LabWithSource, { scenario, parameters, after }: Subject): RecordedCase {
+  if (after !== null) throw new Error(`${lab.id} has only final dumps`);
   const query = new Map(Object.entries(parameters));
   if (scenario !== null) query.set("scenario", scenario);
   const testCase =
     scenario !== null && query.size === 1
       ? recordedCase(lab, scenario)
       : caseOfParameters(lab, query);
-  if (testCase === null) throw new Error(`no case in ${id} has these parameters`);
-  return check(lab, testCase, input.submission);
+  if (testCase === null) throw new Error(`no case in ${lab.id} has these parameters`);
+  return testCase;
 }
 
 /**
  * Checks the dumps of several cases. Returns null if none belongs to `labs`. `dumps` is null if the
  * files should be compared with each other instead.
  */
-export async function recogniseServedSet(input: {
-  readonly labs: readonly string[];
-  readonly files: readonly InputFile[];
-}): Promise<{ lab: string; dumps: SetDump[] | null } | null> {
-  const lab = await labOfFiles(await Promise.all(input.labs.map(openLab)), input.files);
+export async function recogniseServedSet(
+  input: LabChoice & { readonly files: readonly InputFile[] },
+): Promise<{ lab: string; dumps: SetDump[] | null } | null> {
+  const labs = await Promise.all(input.labs.map(openLab));
+  const lab = await labOfFiles(labs, input.files, input.selected);
   if (lab === null) return null;
   const dumps: SetDump[] = [];
+  let identified = 0;
   for (const { name, bytes } of input.files) {
-    const named =
-      caseOfFile(lab, name) ?? lab.cases.find((candidate) => name === `${candidate.name}.bin`);
+    const named = caseOfFile(lab, name);
     const testCase = named ?? (await recogniseServed([lab], bytes, REGISTRY))?.testCase;
     if (!testCase || dumps.some(({ scenario }) => scenario === testCase.name))
       return { lab: lab.id, dumps: null };
     const { verdict, actual } = await check(lab, testCase, bytes);
-    const [isNamed, isCorrect] = [named !== undefined, verdict === "match"];
+    const [isNamed, isMatch] = [named !== undefined, verdict === "match"];
+    if (isNamed || isMatch) identified++;
     dumps.push({
       name,
       scenario: testCase.name,
       sha256: actual.sha256,
-      isCorrect,
+      // A wrong output may equal another case's recording, so content alone proves nothing.
+      isCorrect: isNamed && isMatch,
       isNamed,
-      isSure: isNamed || isCorrect,
+      isSure: isNamed,
     });
   }
-  return { lab: lab.id, dumps: dumps.filter(({ isSure }) => isSure).length < 2 ? null : dumps };
+  return { lab: lab.id, dumps: identified < 2 ? null : dumps };
 }
 
 async function labOfFiles(
   labs: readonly LabWithSource[],
   files: readonly InputFile[],
+  selected: string | undefined,
 ): Promise<LabWithSource | null> {
   for (const { name, bytes } of files) {
     const lab =
-      labs.find((candidate) => caseOfFile(candidate, name)) ??
+      labs.find((candidate) => caseOfFile(candidate, name, candidate.id === selected)) ??
       (await recogniseServed(labs, bytes, REGISTRY))?.lab;
     if (lab !== undefined) return lab;
   }
   return null;
 }
 
-/** Finds a case by its dumps.sh file name, which may start with the replaced built-in lab's id. */
-function caseOfFile({ id, source, cases }: LabWithSource, file: string): RecordedCase | undefined {
-  return cases.find(({ name }) =>
-    [id, source?.lab.id ?? id].some((lab) => file === fileOfScenario(lab, name)),
-  );
+/** Finds a case by a file's name. As in dumps.sh, it may start with this or the replaced lab's id. */
+function caseOfFile({ id, source, cases }: LabWithSource, file: string, allowsBareName = true) {
+  const prefixes = [`${id}-`, `${source?.lab.id ?? id}-`, ...(allowsBareName ? [""] : [])];
+  const names = cases.map(({ name }) => name);
+  const named = findCaseNamedBy(file, names, prefixes);
+  return cases.find(({ name }) => name === named);
 }

@@ -12,13 +12,24 @@ export interface CompareInputs {
 }
 
 export type Sources =
-  /** `whole` is set if a link took the pair out of a larger comparison. */
-  | { readonly kind: "pair"; readonly files: FileSet["files"]; readonly whole?: WholeResult }
+  | {
+      readonly kind: "pair";
+      readonly files: FileSet["files"];
+      /** Set if a link took the pair out of a larger comparison. */
+      readonly whole?: WholeResult;
+      /** Set if Verify sent the pair, so that an earlier layout is set aside even if it fits. */
+      readonly isOfLab?: true;
+    }
   | { readonly kind: "peers"; readonly files: readonly InputFile[] }
   | { readonly kind: "folders"; readonly folders: readonly [InputFolder, InputFolder] };
 
 interface Choices {
   readonly layouts: readonly InputLayout[];
+  /**
+   * The files' bytes or the folders that the layouts were given for, as far as they are still open; null
+   * before the first arrive. If none is left, the layouts apply only where they fit.
+   */
+  readonly layoutsFor: readonly (Uint8Array | Named)[] | null;
   readonly options: LinkedOptions;
   /** Whether the layouts and the schema are an example's or a lab's, rather than the user's. */
   readonly isPreset: boolean;
@@ -34,9 +45,18 @@ interface Choices {
   readonly replaced: readonly string[];
 }
 
+type Named = { readonly name: string; readonly bytes?: Uint8Array };
+
+/** Asks for a custom lab's expected dump. With `file`, only that lab's rules may apply to the two. */
+interface RecordedRequest {
+  readonly lab: string;
+  readonly scenario: string;
+  readonly file?: InputFile;
+}
+
 export type Incoming = { readonly id: string } & (
   | { readonly roots: readonly Root[]; readonly slot?: Slot }
-  | { readonly lab: string; readonly scenario: string }
+  | RecordedRequest
   | { readonly link: string }
   | { readonly arrival: Arrival }
 );
@@ -51,7 +71,7 @@ export type Arrival =
 
 export type CompareAction =
   | { readonly type: "compare/dropped"; readonly roots: readonly Root[]; readonly slot?: Slot }
-  | { readonly type: "compare/fetched"; readonly lab: string; readonly scenario: string }
+  | ({ readonly type: "compare/fetched" } & RecordedRequest)
   | { readonly type: "compare/arrived"; readonly arrival: Arrival }
   | { readonly type: "compare/opened"; readonly set: FileSet }
   | { readonly type: "compare/pasted"; readonly side: 0 | 1; readonly file: InputFile | null }
@@ -69,7 +89,7 @@ const NO_PAIR = { kind: "pair", files: [null, null] } as const;
 export const NO_COMPARE_INPUTS: CompareInputs = {
   sources: { ...NO_PAIR, id: "no sources", size: 0 },
   choices: {
-    ...{ layouts: [], options: {}, isPreset: false, open: null },
+    ...{ layouts: [], layoutsFor: null, options: {}, isPreset: false, open: null },
     ...{ incoming: [], refusal: null, link: null, replaced: [], id: "no choices", size: 0 },
   },
 };
@@ -79,12 +99,16 @@ type Change = Partial<Choices> & { readonly sources?: Sources };
 export function stepCompare(before: CompareInputs, event: CompareEvent): CompareInputs {
   const { sources, ...change } = changeFor(before, event);
   const choices = { ...before.choices, refusal: null, link: null, replaced: [], ...change };
+  const { layoutsFor } = choices;
+  const compared = comparedIn(sources ?? before.sources).map((item) => item.bytes ?? item);
+  const remaining = compared.filter((item) => layoutsFor?.includes(item) ?? true);
   const after = {
     sources: sources
       ? { ...sources, id: `${event.id} sources`, size: sizeOf(sources) }
       : before.sources,
     choices: {
       ...choices,
+      layoutsFor: layoutsFor === null && compared.length === 0 ? null : remaining,
       open: sources ? null : choices.open,
       id: `${event.id} choices`,
       size: textsOf(choices).reduce((sum, { text }) => sum + text.length, 0),
@@ -117,7 +141,7 @@ function changeFor(inputs: CompareInputs, event: CompareEvent): Change {
     case "compare/opened":
       return withPreset(choices, event.set);
     case "compare/pasted":
-      return { sources: withFile(sources, event.side, event.file) };
+      return { sources: withFile(sources, event.side, event.file), ...withSameLayouts(choices) };
     case "compare/swapped": {
       if (sources.kind === "peers") return {};
       if (sources.kind === "pair")
@@ -129,7 +153,7 @@ function changeFor(inputs: CompareInputs, event: CompareEvent): Change {
     case "compare/selected":
       return { open: event.open };
     case "compare/layouts":
-      return { layouts: event.layouts, isPreset: false };
+      return { layouts: event.layouts, layoutsFor: null, isPreset: false };
     case "compare/options":
       return { options: { ...choices.options, ...event.options } };
   }
@@ -141,20 +165,32 @@ function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Ch
   if ("linked" in arrival) {
     const { files, layouts, whole, ...options } = arrival.linked;
     const linked = { ...pairOf(...files), ...(whole && { whole }) };
-    return { sources: linked, layouts, options, isPreset: false };
+    return { sources: linked, layouts, layoutsFor: null, options, isPreset: false };
   }
   if ("recorded" in arrival) {
-    const { recorded } = arrival;
-    return { ...withPreset(choices, recorded), sources: withFile(sources, 0, recorded.files[0]) };
+    const [recorded, file] = arrival.recorded.files;
+    const opened = withPreset(choices, arrival.recorded);
+    if (file !== null) {
+      const { files: _, layouts, ...options } = arrival.recorded;
+      const sources = { ...pairOf(recorded, file), isOfLab: true } as const;
+      return { ...opened, sources, options, layoutsFor: layouts.length > 0 ? null : [] };
+    }
+    // The user's only file becomes the one to check, whichever side it was on.
+    const [a, b] = sources.kind === "pair" ? sources.files : NO_PAIR.files;
+    return { ...opened, sources: pairOf(recorded, b ?? (a?.isRecorded ? null : a)) };
   }
   const { files, folders, layouts, proto } = arrival.drop;
   const [a, b] = files;
+  const repeated = folders && optionsForSameFolders(sources, choices, folders);
   // New files don't inherit options such as `ignore`, which could hide their differences.
   const isNewComparison = folders !== null || b !== undefined;
-  const base = isNewComparison ? suppliedOptions(choices) : choices;
+  const kept = isNewComparison ? suppliedOptions(choices) : choices;
+  const base = repeated ? { ...choices, options: repeated } : kept;
   const byName = new Map([...base.layouts, ...layouts].map((layout) => [layout.name, layout]));
   const change = {
     layouts: [...byName.values()],
+    ...(repeated && withSameLayouts(choices)),
+    ...(layouts.length > 0 && { layoutsFor: null }),
     options: { ...base.options, ...(proto.length > 0 && { proto }) },
     isPreset: choices.isPreset && !isNewComparison && layouts.length + proto.length === 0,
   };
@@ -165,6 +201,18 @@ function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Ch
   const hasA = sources.kind === "pair" && sources.files[0] !== null;
   const side = arrival.slot === 1 || (arrival.slot === null && hasA) ? 1 : 0;
   return { ...change, sources: withFile(sources, side, a) };
+}
+
+/** For an edit of the open files: layouts that applied to them go on applying. */
+function withSameLayouts({ layoutsFor }: Choices): Change {
+  return layoutsFor?.length === 0 ? {} : { layoutsFor: null };
+}
+
+/** The options of the open or linked comparison, if it is of folders with these names; else null. */
+function optionsForSameFolders(sources: Sources, { options }: Choices, folders: readonly Named[]) {
+  const { names = [], selection } = (sources.kind === "pair" && sources.whole?.folders) || {};
+  const open = sources.kind === "folders" ? sources.folders.map(({ name }) => name) : names;
+  return folders.every(({ name }) => open.includes(name)) ? { ...options, ...selection } : null;
 }
 
 /** The layouts and the schema that the user supplied, which outlast the files. */
@@ -181,6 +229,7 @@ function withPreset(choices: Choices, { files, layouts, ...options }: FileSet): 
   return {
     sources: pairOf(...files),
     layouts: [...kept.layouts, ...layouts],
+    ...(layouts.length > 0 && { layoutsFor: null }),
     options: { ...kept.options, ...options },
     isPreset: textsOf(kept).length === 0,
   };
@@ -203,12 +252,13 @@ function textsOf({ layouts, options }: Pick<Choices, "layouts" | "options">): In
 }
 
 /** Lists the files, folders and layouts that the user would miss. */
-export function suppliedIn({ sources, choices }: CompareInputs): { readonly name: string }[] {
+export function suppliedIn({ sources, choices }: CompareInputs): Named[] {
+  return [...comparedIn(sources), ...(choices.isPreset ? [] : textsOf(choices))];
+}
+
+function comparedIn(sources: Sources): Named[] {
   const compared = sources.kind === "folders" ? sources.folders : sources.files;
-  return [
-    ...compared.filter((item) => item !== null),
-    ...(choices.isPreset ? [] : textsOf(choices)),
-  ];
+  return compared.filter((item) => item !== null);
 }
 
 /** A folder's files stay on disk. */

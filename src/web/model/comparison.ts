@@ -15,6 +15,8 @@ import { newId } from "./session/store.ts";
 /** What Compare shows for its current inputs. Whatever is pending or doesn't apply is absent. */
 export interface CompareOutcome {
   readonly error?: string | null;
+  /** Whether the layouts are left from earlier files, and aren't used for these. */
+  readonly areLayoutsSetAside?: boolean;
   readonly folders?: JobOutcome<ComparedFolders>;
   readonly peers?: JobOutcome<GroupedFiles>;
   /** The label of the pair that is open among several. */
@@ -44,7 +46,10 @@ export function deriveCompare(
   if (incoming !== undefined) need(arrivalJob(incoming));
   if (incoming !== undefined || inputs.choices.refusal !== null)
     return { error: inputs.choices.refusal };
-  const chosen = choosePair(inputs, replacing, need);
+  const applies = doLayoutsApply(inputs, need);
+  if (applies === null) return {};
+  const used = applies ? inputs : { ...inputs, choices: { ...inputs.choices, layouts: [] } };
+  const chosen = { ...choosePair(used, replacing, need), areLayoutsSetAside: !applies };
   const { set, whole } = chosen;
   if (set === undefined) return chosen;
   const { files, ...settings } = set;
@@ -56,6 +61,22 @@ export function deriveCompare(
   const result = comparePair(pairId, set, replacing, need);
   // Wait for the link, so that the address bar always has the result that is on screen.
   return link === null ? chosen : { ...chosen, ...result, link };
+}
+
+/** A layout from earlier files could hide differences, so it must fit. Null while that is checked. */
+function doLayoutsApply({ sources, choices }: CompareInputs, need: Needs): boolean | null {
+  const { layouts, layoutsFor, options } = choices;
+  if (layouts.length === 0 || layoutsFor?.length !== 0) return true;
+  if (sources.kind === "pair" && sources.isOfLab) return false;
+  const files =
+    sources.kind === "folders"
+      ? sources.folders.flatMap((folder) => [...folder.files.values()])
+      : [...sources.files].filter((file) => file !== null);
+  const { isPending, result } = need({
+    key: jobKey("layout fits", sources.id, layouts, options.as),
+    run: (engine) => engine("layout_fits", { layouts, files, as: options.as }),
+  });
+  return isPending ? null : result === true;
 }
 
 /** Compares all files if there are more than two, and picks the pair to show. */
@@ -89,7 +110,9 @@ function choosePair(
   });
   if (folders.result === null) return { folders, error: describeJobError(folders.error) };
   const { rows } = folders.result;
-  const whole = wholeOfFolders(folders.result);
+  const names = sources.folders.map(({ name }) => name);
+  const selection = { ignore: options.ignore ?? [], only: options.only ?? [] };
+  const whole = { ...wholeOfFolders(folders.result), folders: { names, selection } };
   const row =
     rows.find(({ path }) => path === open) ?? rows.find(({ isMatch, pair }) => pair && !isMatch);
   if (row?.pair == null) return { folders, whole, set: { ...settings, files: [null, null] } };
@@ -172,10 +195,15 @@ async function read(incoming: Incoming): Promise<Arrival> {
     return { drop: await readComparedDrop(roots, slot), slot };
   }
   if ("lab" in incoming) {
-    const { lab, scenario } = incoming;
+    const { lab, scenario, file = null } = incoming;
     const { fetchRecordedDump } = await import("../engine/recorded_dump.ts");
     const { bytes, ...rules } = await fetchRecordedDump(lab, scenario);
-    return { recorded: { files: [{ name: `${scenario}.bin`, bytes }, null], ...rules } };
+    const expected = {
+      name: file ? `${lab}/${scenario}` : `${scenario}.bin`,
+      bytes,
+      isRecorded: true,
+    };
+    return { recorded: { files: [expected, file], ...rules } };
   }
   const { unpackFiles } = await import("./packed_files.ts");
   return unpackFiles(incoming.link).then(

@@ -1,14 +1,7 @@
 import { dumpCommand } from "../../labs/parts/dump_command.ts";
 import { YOUR_PROGRAM } from "../../report/dump/unknown_program.ts";
 import type { LabSummary } from "../engine/protocol.ts";
-
-/**
- * The name of the file that {@link dumpScript} writes for a scenario. The web UI recognises the
- * scenario by this name.
- */
-export function fileOfScenario(lab: string, scenario: string): string {
-  return `${lab}-${scenario}.bin`;
-}
+import { fileOfScenario } from "./file_names.ts";
 
 /** Replaces the program's name in a command with a placeholder. */
 export function withPlaceholder({ program }: LabSummary, command: string): string {

@@ -2,6 +2,7 @@ import { fromBase64Url, toBase64Url } from "../../base/base64.ts";
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import type { FileSelection } from "../../engine/files/compare_folders.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
@@ -33,6 +34,8 @@ export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 export interface WholeResult extends Pick<FolderVerdict, "verdict"> {
   /** A headline, and then the details. */
   readonly lines: readonly string[];
+  /** Set for two folders. A pair's options have only the part of `selection` that applies to it. */
+  readonly folders?: { readonly names: readonly string[]; readonly selection: FileSelection };
 }
 
 export interface PackedLink {
@@ -63,10 +66,10 @@ interface LinkHeader extends LinkedOptions {
 export async function packLink(set: LinkedSet): Promise<PackedLink> {
   const { files, layouts, whole } = set;
   const hasFiles = files.some((file) => file !== null);
-  const hasContent = hasFiles || (layouts.length > 0 && whole === undefined);
-  const text = hasContent ? await packFiles(set) : null;
+  const text = hasFiles || layouts.length > 0 ? await packFiles(set) : null;
   if (text !== null || whole === undefined) return { text, hasFiles };
-  return { text: await packFiles({ ...NO_FILES, whole }), hasFiles: false };
+  const withOptions = await packFiles({ ...set, files: NO_FILES.files });
+  return { text: withOptions ?? (await packFiles({ ...NO_FILES, whole })), hasFiles: false };
 }
 
 /** Compresses the files into a string for a link. Returns null if it would be too long. */
@@ -129,9 +132,13 @@ export async function unpackFiles(text: string): Promise<LinkedSet> {
   return { files: [a, b], layouts, ...options, ...whole };
 }
 
-function coerceWhole({ verdict, lines }: WholeResult): WholeResult {
+function coerceWhole({ verdict, lines, folders }: WholeResult): WholeResult {
   const isKnown = verdict === "match" || verdict === "mismatch";
-  return { verdict: isKnown ? verdict : "no verdict", lines: lines.map(String) };
+  const whole = { verdict: isKnown ? verdict : "no verdict", lines: lines.map(String) } as const;
+  if (folders === undefined) return whole;
+  const { ignore = [], only = [] } = folders.selection;
+  const selection = { ignore: ignore.map(String), only: only.map(String) };
+  return { ...whole, folders: { names: folders.names.map(String), selection } };
 }
 
 /** Coerces a value from an untrusted link to the option's type. Throws if a list isn't an array. */

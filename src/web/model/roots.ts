@@ -12,6 +12,16 @@ export function looseRoot(file: File): Root {
   return { name: file.name, isFolder: false, files: [{ path: file.name, file }], emptyFolders: [] };
 }
 
+/** The folder that the user chose in a dialog, which lists its files at any depth. */
+export function folderRoot(chosen: readonly File[]): Root {
+  const [name = ""] = chosen[0]?.webkitRelativePath.split("/") ?? [];
+  const files = chosen.map((file) => ({
+    path: file.webkitRelativePath.slice(name.length + 1),
+    file,
+  }));
+  return { name, isFolder: true, files, emptyFolders: [] };
+}
+
 export function filesOfRoots(roots: readonly Root[]): File[] {
   return roots.flatMap(({ files }) => files.map(({ file }) => file));
 }

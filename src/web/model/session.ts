@@ -317,7 +317,8 @@ export function entryOf(session: Session, results: JobResults): Entry {
   return {
     fragment: invalidFragment ?? fragmentOf(isAsking ? { ...page, subject: null } : page),
     state: {
-      chooser: runOf(session)?.chooser ?? null,
+      // A reload loses a file's name, so keep a run that was recognised by that name.
+      chooser: runOf(session)?.chooser ?? (page.subject?.scenario && !check.guess ? "guess" : null),
       ...saveSubmission(verify.submission, check.sha256 !== null),
       ...(page.tab === "compare" && { compare: saveComparison(session.compare) }),
       ...(isHome && { ...home, ...(intake?.type === "pasted" && { text: intake.text }) }),

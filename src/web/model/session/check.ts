@@ -120,6 +120,9 @@ export function checkInputs(
   if (input === null || subject === null) return { ...known, ...UNCHECKED };
   if (isBuiltIn(site, subject)) return { ...known, ...checkBuiltIn(known, subject, site, need) };
   const ofCustom = customLabOf(site, subject) ? checkCustom(submitted, subject, need) : IDLE;
+  // A wrong output may equal another case's recording, so only the user can confirm such a match.
+  const isAsked = guess !== null && ofCustom.result?.verdict === "match";
+  if (isAsked) return { ...known, ...UNCHECKED, run: "asked" };
   return { ...known, ...UNCHECKED, ofCustom };
 }
 

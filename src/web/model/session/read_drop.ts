@@ -1,4 +1,5 @@
 import { InputText } from "../../../base/text/input_text.ts";
+import { namesRun } from "../../../report/page_url.ts";
 import { readInputFile } from "../../engine/read_file.ts";
 import { classify, type DroppedRoot } from "../classify.ts";
 import type { CompareEvent } from "../compare_inputs.ts";
@@ -9,7 +10,7 @@ import { readSet } from "./read_set.ts";
 import { chosenRun, readFlags } from "./read_text.ts";
 import { hasOwnFormat, type Site } from "./site.ts";
 import { newId } from "./store.ts";
-import type { Chose, IntakeContext, Submitted } from "./verify_inputs.ts";
+import type { Chose, ChosenRun, IntakeContext, Submitted } from "./verify_inputs.ts";
 
 /** Larger files aren't searched for a command. */
 const MAX_COMMAND_BYTES = 4_096;
@@ -27,7 +28,8 @@ export async function readDrop(
   if (drop.kind === "comparison") return comparison;
   const chosen = await chosenRun(context, site, engine);
   if (drop.kind === "several") {
-    const set = await readSet(roots, site, engine);
+    const stated = await statedRunFor(roots, chosen, site, engine);
+    const set = await readSet(roots, { stated, likely }, site, engine);
     const folder = set === null ? await readFolderDump(roots, context, site, engine) : null;
     return folder
       ? submitFile(await holdFile(folder), chosen, site, { likely })
@@ -52,6 +54,19 @@ export async function readDrop(
   );
 }
 
+/** The run that the user stated for each of several files. A preselected scenario doesn't count. */
+async function statedRunFor(
+  roots: readonly Root[],
+  chosen: ChosenRun | null,
+  site: Site,
+  engine: CallEngine,
+): Promise<ChosenRun | null> {
+  if (chosen === null || !namesRun(chosen.subject)) return null;
+  const { subject } = chosen;
+  const mayBeOneDump = roots.length === 1 && hasOwnFormat(site, subject);
+  return mayBeOneDump && (await engine("expects_folder", { subject })) ? null : chosen;
+}
+
 async function withText(root: Root): Promise<DroppedRoot> {
   const file = root.isFolder ? undefined : root.files[0]?.file;
   const isShort = file !== undefined && file.size <= MAX_COMMAND_BYTES;
@@ -71,5 +86,8 @@ async function readFolderDump(
   if (hasOwnFormat(site, likely)) return read();
   const folder = await read().catch(() => null);
   const labs = site.served.map(({ id }) => id);
-  return folder && (await engine("recognise_served", { labs, submission: folder.bytes })) && folder;
+  if (folder === null) return null;
+  return (
+    (await engine("recognise_served", { labs, selected: undefined, submission: folder })) && folder
+  );
 }

@@ -1,21 +1,34 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { defaultSubject, formatOtherDumps } from "../../../report/page_url.ts";
-import type { InputFile } from "../../engine/protocol.ts";
+import { defaultSubject, formatOtherDumps, type Subject } from "../../../report/page_url.ts";
+import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import { readInputFile } from "../../engine/read_file.ts";
-import { DUMP, startsWithMagic } from "../classify.ts";
+import { DUMP, isOfOtherLab, readAs, startsWithMagic } from "../classify.ts";
 import type { Root } from "../roots.ts";
 import type { CallEngine } from "./jobs.ts";
 import { appearanceOf, EVENTS_FILE, holdFile } from "./read_file.ts";
 import { isBuiltIn, type Site } from "./site.ts";
 import { newId } from "./store.ts";
-import { type DumpInSet, type HeldSet, hasRun, type Submitted } from "./verify_inputs.ts";
+import {
+  type ChosenRun,
+  type DumpInSet,
+  type HeldSet,
+  hasRun,
+  type Submitted,
+} from "./verify_inputs.ts";
 
 /** No built-in lab lists more scenarios than this. */
 const MAX_DUMPS = 100;
 
-/** Opens dropped files as the dumps of several scenarios. Returns null if they aren't such a set. */
+interface SetContext {
+  /** The run that the user selected, typed or linked. */
+  readonly stated: ChosenRun | null;
+  readonly likely: Subject | null;
+}
+
+/** Opens dropped files as several dumps of one lab. Returns null if they aren't such a set. */
 export async function readSet(
   roots: readonly Root[],
+  context: SetContext,
   site: Site,
   engine: CallEngine,
 ): Promise<Submitted | null> {
@@ -25,30 +38,25 @@ export async function readSet(
       folder: `${isFolder ? name : ""}/${path.slice(0, -file.name.length)}`,
     })),
   );
-  const read = (files: typeof all) =>
-    new Set(files.map(({ folder }) => folder)).size > 1
-      ? []
-      : readDumps(
-          files.map(({ file }) => file),
-          site,
-          engine,
-        );
-  let dumps = await read(all);
-  let skipped: string[] = [];
-  if (dumps.length === 0) {
-    const [named = []] = site.labs
-      .map(({ id }) => new RegExp(`^${id}-[A-Z]\\d*\\.(bin|events)$`))
-      .map((pattern) => all.filter(({ file }) => pattern.test(file.name)))
-      .sort((a, b) => b.length - a.length);
-    skipped = all.filter((other) => !named.includes(other)).map(({ file }) => file.name);
-    // Skip files only if at least three are named as in dumps.sh. Fewer may be meant for Compare.
-    const isMajority = named.length >= 3 && skipped.length > 0 && skipped.length < named.length;
-    if (isMajority) dumps = await read(named);
-  }
-  const first = dumpToOpenFirst(dumps);
-  if (first === undefined) return null;
-  const size = dumps.reduce((sum, { dump }) => sum + dump.length, 0);
-  const opened = await openSetDump({ id: newId(), size, dumps }, first, false, site);
+  const read = async (files: typeof all) => {
+    if (new Set(files.map(({ folder }) => folder)).size > 1) return null;
+    const dropped = files.map(({ file }) => file);
+    return readDumps(dropped, context, site, engine);
+  };
+  const [named = []] = site.labs
+    .map(({ id }) => new RegExp(`^${id}-[A-Z]\\d*\\.(bin|events)$`))
+    .map((pattern) => all.filter(({ file }) => pattern.test(file.name)))
+    .sort((a, b) => b.length - a.length);
+  const strays = all.filter((other) => !named.includes(other)).map(({ file }) => file.name);
+  // Skip files only if at least three are named as in dumps.sh. Fewer may be meant for Compare.
+  const isMajority = named.length >= 3 && strays.length > 0 && strays.length < named.length;
+  const whole = await read(all);
+  // A stray file must not get the other scenarios' dumps checked against the stated run.
+  const skipped = isMajority && whole?.run !== null ? strays : [];
+  const set = skipped.length > 0 ? await read(named) : whole;
+  const first = dumpToOpenFirst(set?.dumps ?? []);
+  if (set === null || first === undefined) return null;
+  const opened = await openSetDump(set, first, false, site);
   const note =
     skipped.length > 0 && `Skipped (not named like this lab's dumps): ${skipped.join(", ")}.`;
   return { ...opened, notice: [opened.notice, note].filter(Boolean).join(" ") || null };
@@ -67,7 +75,7 @@ export async function openSetDump(
   const { name, dump, lab, scenario, isSure, isNamed, events, hasWrongEvents } = setDump;
   const subject = { ...defaultSubject(lab), scenario };
   const guess = isNamed || scenario === null ? null : { id: scenario, others: [] };
-  const run = isSure ? ({ subject, chooser: "guess", guess } as const) : null;
+  const run = set.run ?? (isSure ? ({ subject, chooser: "guess", guess } as const) : null);
   const submit = async (input: InputFile, beside: string | null): Promise<Submitted> => {
     const file = await holdFile(input, input.bytes === dump ? DUMP : undefined);
     const content = { kind: "file", file } as const;
@@ -81,61 +89,106 @@ export async function openSetDump(
   } catch (error) {
     notice = (error as Error).message;
   }
-  // Only a built-in lab can diagnose several dumps together.
-  const others = (isBuiltIn(site, subject) ? set.dumps : []).filter(
+  // Only a built-in lab can diagnose the dumps of several scenarios together.
+  const others = (isBuiltIn(site, subject) && set.run === null ? set.dumps : []).filter(
     (other) => other !== setDump && other.isSure && other.dump.length > 0,
   );
   return { ...(await submit({ name, bytes: dump }, formatOtherDumps(others))), notice };
 }
 
-/** Reads a folder's files as dumps of different scenarios in one lab. Returns [] if they aren't. */
+/**
+ * Reads a folder's files as dumps in one lab; null if they aren't. The stated run applies to all of
+ * them, unless each is named after a different scenario.
+ */
 async function readDumps(
   all: readonly File[],
+  context: SetContext,
   site: Site,
   engine: CallEngine,
-): Promise<DumpInSet[]> {
+): Promise<HeldSet | null> {
   // A file manager may leave hidden files in the folder.
   const candidates = all.filter(({ name }) => !EVENTS_FILE.test(name) && !name.startsWith("."));
   const isLarge = candidates.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
-  if (candidates.length > MAX_DUMPS || isLarge) return [];
+  if (candidates.length > MAX_DUMPS || isLarge) return null;
   const sorted = candidates.toSorted((a, b) => a.name.localeCompare(b.name));
   const files = await Promise.all(sorted.map((file) => readInputFile(file)));
-  const labs = site.served.map(({ id }) => id);
-  const customSet = labs.length > 0 && (await engine("served_set", { labs, files }));
-  if (customSet) {
-    return files.flatMap(({ bytes }, i) => {
-      const setDump = customSet.dumps?.[i];
-      return setDump ? { ...setDump, lab: customSet.lab, dump: bytes, events: null } : [];
-    });
+  const recognised = await recogniseSet(files, context, site, engine);
+  const areNamed = recognised?.dumps.every(({ isNamed }) => isNamed);
+  const { stated } = context;
+  const run = stated !== null && !areNamed && mayBeFrom(files, stated, site) ? stated : null;
+  const found = run === null ? recognised : await checkEach(files, run.subject, site, engine);
+  if (found === null) return null;
+  const { lab } = found;
+  const hasEvents = isBuiltIn(site, defaultSubject(lab));
+  const dumps = await Promise.all(
+    found.dumps.map(async (setDump, i): Promise<DumpInSet> => {
+      const events = hasEvents && setDump.isSure ? await eventsOf(setDump.name, all) : null;
+      return { ...setDump, lab, dump: (files[i] as InputFile).bytes, events };
+    }),
+  );
+  // Check the event logs too: a run can go wrong and then recover, leaving a correct dump.
+  const areCorrect = dumps.filter(hasRun).every(({ isCorrect }) => isCorrect);
+  for (const [i, setDump] of dumps.entries()) {
+    if (!areCorrect || !hasRun(setDump) || setDump.events === null) continue;
+    const subject = run?.subject ?? { ...defaultSubject(lab), scenario: setDump.scenario };
+    const isCorrect = await areEventsCorrect(setDump.events, subject, engine).catch(() => false);
+    dumps[i] = { ...setDump, hasWrongEvents: !isCorrect };
   }
+  return { id: newId(), size: dumps.reduce((sum, { dump }) => sum + dump.length, 0), dumps, run };
+}
+
+/** Finds each file's scenario by its name or content. Returns null unless they all differ. */
+async function recogniseSet(
+  files: readonly InputFile[],
+  { stated, likely }: SetContext,
+  site: Site,
+  engine: CallEngine,
+): Promise<{ lab: string; dumps: SetDump[] } | null> {
+  const labs = site.served.map(({ id }) => id);
+  const custom =
+    labs.length > 0 && (await engine("served_set", { labs, selected: likely?.lab, files }));
+  if (custom) return custom.dumps && { lab: custom.lab, dumps: custom.dumps };
   const lab = site.labs.find((preview) =>
     files.some(
       ({ name, bytes }) => startsWithMagic(bytes, preview) || name.startsWith(`${preview.id}-`),
     ),
   )?.id;
-  if (lab === undefined || files.some((file) => appearanceOf(file).kind !== "dump")) return [];
-  const setDumps = (await engine("dump_set", { lab, files }).catch(() => null)) ?? [];
-  const set = await Promise.all(
-    setDumps.map(async (setDump, i): Promise<DumpInSet> => {
-      const events = setDump.isSure ? await eventsOf(setDump.name, all) : null;
-      return { ...setDump, lab, dump: (files[i] as InputFile).bytes, events };
-    }),
-  );
-  if (!set.filter(hasRun).every(({ isCorrect }) => isCorrect)) return set;
-  // Check the event logs too: a run can go wrong and then recover, leaving a correct dump.
-  const checked: DumpInSet[] = [];
-  for (const setDump of set) {
-    const isCorrect =
-      !hasRun(setDump) || (await areEventsCorrect(setDump, engine).catch(() => false));
-    checked.push({ ...setDump, hasWrongEvents: !isCorrect });
-  }
-  return checked;
+  if (lab === undefined || files.some((file) => appearanceOf(file).kind !== "dump")) return null;
+  const input = { lab, files, allowsBareNames: stated !== null };
+  const dumps = await engine("dump_set", input).catch(() => null);
+  return dumps && { lab, dumps };
 }
 
-async function areEventsCorrect({ lab, scenario, events }: DumpInSet, engine: CallEngine) {
-  if (events === null) return true;
+/** False for fewer than two files, for hashes or logs, and for the dumps of another lab. */
+function mayBeFrom(files: readonly InputFile[], { subject }: ChosenRun, site: Site): boolean {
+  return (
+    files.length > 1 &&
+    files.every((file) => readAs(appearanceOf(file), subject, site).kind === "dump") &&
+    !files.every(({ bytes }) => isOfOtherLab(bytes, subject, site))
+  );
+}
+
+async function checkEach(
+  files: readonly InputFile[],
+  subject: Subject,
+  site: Site,
+  engine: CallEngine,
+) {
+  const dumps: SetDump[] = [];
+  for (const { name, bytes } of files) {
+    const input = { subject, submission: { dump: bytes, sha256: null }, origin: null };
+    const { verdict, actual } = isBuiltIn(site, subject)
+      ? (await engine("verify", input)).report
+      : await engine("verify_served", { subject, submission: bytes });
+    const [{ scenario }, isCorrect] = [subject, verdict === "match"];
+    dumps.push({ name, scenario, sha256: actual.sha256, isCorrect, isSure: true, isNamed: false });
+  }
+  return { lab: subject.lab, dumps };
+}
+
+async function areEventsCorrect(events: File, subject: Subject, engine: CallEngine) {
   const runLog = new Uint8Array(await events.arrayBuffer());
-  return engine("are_events_right", { subject: { ...defaultSubject(lab), scenario }, runLog });
+  return engine("are_events_right", { subject, runLog });
 }
 
 /**
@@ -143,7 +196,7 @@ async function areEventsCorrect({ lab, scenario, events }: DumpInSet, engine: Ca
  * `--events` may have written its hash there.
  */
 async function eventsOf(dumpName: string, all: readonly File[]): Promise<File | null> {
-  const file = all.find(({ name }) => name === dumpName.replace(/(\.bin)?$/, ".events"));
+  const file = all.find(({ name }) => name === dumpName.replace(/(\.\w+)?$/, ".events"));
   if (file === undefined) return null;
   const beginning = new File([file.slice(0, LIMITS.event_line_bytes)], file.name);
   const isHash = await readInputFile(beginning).then(

@@ -1,4 +1,9 @@
-import { defaultSubject, type GuessedScenario, type Subject } from "../../../report/page_url.ts";
+import {
+  defaultSubject,
+  type GuessedScenario,
+  isSameRun,
+  type Subject,
+} from "../../../report/page_url.ts";
 import type { RecognisedSubject } from "../../engine/protocol.ts";
 import { type CallEngine, type Job, jobKey } from "./jobs.ts";
 import { customLabOf, firstLab, inServedLab, isBuiltIn, type Site } from "./site.ts";
@@ -44,21 +49,23 @@ async function recognise(
       subject.scenario === null ? null : { id: subject.scenario, others: recognised?.others ?? [] },
     recognised: recognised ?? "unknown",
   });
+  const certain = (subject: Subject): RecognisedRun => ({ ...found(subject), guess: null });
+  const selected = customLabOf(site, likely);
+  const onlyCase = selected?.total === 1 ? (selected.scenarios[0]?.id ?? null) : null;
+  const inSelected = selected && certain({ ...defaultSubject(selected.id), scenario: onlyCase });
   const labs = site.served.map(({ id }) => id);
-  const submission = typeof submitted === "string" ? submitted : submitted.bytes;
-  const custom = labs.length > 0 && (await engine("recognise_served", { labs, submission }));
-  if (custom) return found(custom);
+  const custom =
+    labs.length > 0 &&
+    (await engine("recognise_served", { labs, selected: selected?.id, submission: submitted }));
+  if (custom && inSelected && isSameRun(custom.subject, inSelected.subject)) return inSelected;
+  if (custom) return custom.isNamed ? certain(custom.subject) : found(custom.subject);
 
   const input = builtInInput(submitted);
   const builtIn = isBuiltIn(site, likely) ? likely : null;
   const recognised = await engine("recognise", { ...input, likely: builtIn });
   if (recognised !== null) return found(inServedLab(site, recognised.subject), recognised);
 
-  const selected = customLabOf(site, likely);
-  if (selected !== undefined) {
-    const onlyCase = selected.total === 1 ? selected.scenarios[0]?.id : undefined;
-    return found({ ...defaultSubject(selected.id), scenario: onlyCase ?? null });
-  }
+  if (inSelected !== undefined) return inSelected;
   // The user can still say which run wrote a hash, digests or an event log.
   if (input.dump !== null) return null;
   return found(inServedLab(site, defaultSubject(builtIn?.lab ?? firstLab(site))));

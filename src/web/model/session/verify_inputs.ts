@@ -63,9 +63,11 @@ export interface SubmittedFile extends Held, InputFile {
   readonly packed: string | null;
 }
 
-/** Dumps of different scenarios in one lab, sorted by name. */
+/** Dumps in one lab, sorted by name. */
 export interface HeldSet extends Held {
   readonly dumps: readonly DumpInSet[];
+  /** The run that the user stated for all of them; null if they are of different scenarios. */
+  readonly run: ChosenRun | null;
 }
 
 export interface DumpInSet extends SetDump {

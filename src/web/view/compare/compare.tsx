@@ -17,7 +17,7 @@ import { ComparisonResult } from "./compare_result.tsx";
 import { useFieldNamesWhileEditing } from "./edited_layout.ts";
 import { FileGroups } from "./file_groups.tsx";
 import { FileSlot } from "./file_slot.tsx";
-import { FolderList } from "./folders.tsx";
+import { FolderList, FoldersButton } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
 import { OptionControls } from "./option_controls.tsx";
 import { PairProgress } from "./progress.tsx";
@@ -46,6 +46,7 @@ export function CompareView(view: ViewProps) {
   // The paste fields stay visible, so that the user can go on typing.
   const hasPasted = files.some((file) => file?.isPasted);
   const [a, b] = (comparison.set ?? NO_FILES).files;
+  const layoutNames = layouts.map(({ name }) => name).join(", ");
   const editing = {
     layouts,
     edited,
@@ -58,8 +59,8 @@ export function CompareView(view: ViewProps) {
       <h1 class={isComplete && !hasPasted ? "unseen" : undefined}>Compare two files</h1>
       {(isEmpty || hasPasted) && (
         <p class="about">
-          Find the first difference between two dumps, save files or logs from any program. Your
-          files stay in your browser.
+          Find the first difference between two dumps, save files or logs from any program. You can
+          also drop two folders, or more than two files. Your files stay in your browser.
         </p>
       )}
       {linkedWhole !== undefined && <LinkedWhole {...linkedWhole} {...{ hasNoFiles }} />}
@@ -80,6 +81,14 @@ export function CompareView(view: ViewProps) {
                 onPaste={(file) => act({ type: "compare/pasted", side, file })}
               />
             ))}
+          </div>
+        )}
+        {hasNoFiles && (
+          <div class="actions">
+            <FilesButton onFiles={(chosen) => choose(chosen, null)}>
+              Choose several files…
+            </FilesButton>
+            <FoldersButton onFolders={(roots) => act({ type: "compare/dropped", roots })} />
           </div>
         )}
         {isComplete && (
@@ -127,10 +136,17 @@ export function CompareView(view: ViewProps) {
           Replaced {joinList(replaced)}. Go back to undo that.
         </p>
       )}
-      {hasNoFiles && layouts.length > 0 && (
+      {derived.areLayoutsSetAside && (
+        <p class="note" role="status">
+          Set aside <b>{layoutNames}</b>, which you gave for other files.{" "}
+          <button type="button" onClick={() => editing.onChange(layouts)}>
+            Apply it
+          </button>
+        </p>
+      )}
+      {hasNoFiles && layouts.length > 0 && linkedWhole === undefined && (
         <p class="about">
-          <b>{layouts.map(({ name }) => name).join(", ")}</b> loaded. Drop a dump to see its fields,
-          or two dumps to compare them.
+          <b>{layoutNames}</b> loaded. Drop a dump to see its fields, or two dumps to compare them.
         </p>
       )}
       <RecordedDumps

@@ -1,19 +1,48 @@
+import { useState } from "preact/hooks";
+import { folderRoot, type Root } from "../../model/roots.ts";
+import { FilesButton } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
 import { Working } from "./progress.tsx";
 import type { CompareProps } from "./props.ts";
 
+/** Asks for two folders in turn, because a browser's dialog selects only one. */
+export function FoldersButton({ onFolders }: { onFolders(roots: readonly Root[]): void }) {
+  const [first, setFirst] = useState<Root | null>(null);
+  const take = (files: readonly File[]) => {
+    setFirst(first === null ? folderRoot(files) : null);
+    if (first !== null) onFolders([first, folderRoot(files)]);
+  };
+  return (
+    <FilesButton isFolder onFiles={take}>
+      {first === null ? "Choose two folders…" : `Choose the folder to compare with ${first.name}…`}
+    </FilesButton>
+  );
+}
+
 /** Lists the first difference of each pair of files in two folders. */
-export function FolderList({ comparison: { folders, open }, act }: CompareProps) {
+export function FolderList({ inputs, comparison: { folders, open }, act }: CompareProps) {
   if (folders?.isPending)
     return <Working percent={folders.percent}>Comparing the folders…</Working>;
   if (folders?.result == null) return null;
   const { headline, notes, rows, layout_error } = folders.result;
+  const { ignore = [] } = inputs.choices.options;
+  const stopIgnoring = (name: string) =>
+    act({ type: "compare/options", options: { ignore: ignore.filter((other) => other !== name) } });
   return (
     <section class="folders" aria-labelledby="folders">
       <h2 id="folders">{headline}</h2>
       {notes.map((note) => (
         <p key={note}>{note}</p>
       ))}
+      {ignore.length > 0 && (
+        <p class="actions">
+          {ignore.map((name) => (
+            <button key={name} type="button" onClick={() => stopIgnoring(name)}>
+              Stop ignoring <code>{name}</code>
+            </button>
+          ))}
+        </p>
+      )}
       {layout_error !== undefined && <p>Compared without the layout, which can't be read.</p>}
       <Scroll label="Files of both folders">
         <table>

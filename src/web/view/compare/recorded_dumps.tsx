@@ -1,5 +1,6 @@
-import { useEffect, useState } from "preact/hooks";
 import { fetchOrThrow } from "../../engine/recorded_dump.ts";
+import { jobKey } from "../../model/session/jobs.ts";
+import { useJob } from "../parts/session.ts";
 
 /** An entry in the response to `GET /v1/labs`. */
 interface ListedLab {
@@ -10,16 +11,11 @@ interface ListedLab {
 
 /** Offers this oracle's recorded dumps as the expected file. Shows nothing if there are none. */
 export function RecordedDumps({ onChoose }: { onChoose(lab: string, scenario: string): void }) {
-  const [labs, setLabs] = useState<readonly ListedLab[]>([]);
-  useEffect(() => {
-    fetchOrThrow("/v1/labs")
-      .then((response) => response.json())
-      .then(({ labs }: { labs: ListedLab[] }) =>
-        setLabs(labs.filter(({ kind, scenarios }) => kind === "recorded" && scenarios.length > 0)),
-      )
-      // Without an oracle, there are no recorded dumps to offer.
-      .catch(() => undefined);
-  }, []);
+  const run = async (): Promise<ListedLab[]> =>
+    (await (await fetchOrThrow("/v1/labs")).json()).labs;
+  // Without an oracle, there are no recorded dumps to offer.
+  const listed = useJob({ key: jobKey("labs"), run }).result ?? [];
+  const labs = listed.filter(({ kind, scenarios }) => kind === "recorded" && scenarios.length > 0);
   if (labs.length === 0) return null;
   const take = (name: string) => {
     const [lab = "", ...path] = name.split("/");

@@ -103,14 +103,20 @@ export function FilesButton({
   children,
   isPrimary,
   isSingle,
+  isFolder = false,
   onFiles,
-}: FileButtonProps & { isSingle?: boolean; onFiles(files: readonly File[]): void }) {
+}: FileButtonProps & {
+  isSingle?: boolean;
+  isFolder?: boolean;
+  onFiles(files: readonly File[]): void;
+}) {
   return (
     <label class={`file button${isPrimary ? " primary" : ""}`}>
       {children}
       <input
         type="file"
         multiple={!isSingle}
+        {...{ webkitdirectory: isFolder }}
         onChange={({ currentTarget }) => {
           const files = [...(currentTarget.files ?? [])];
           // Reset the input, so that choosing the same file again fires another change event.

@@ -3,7 +3,8 @@ import { dumpCommand } from "../../../labs/parts/dump_command.ts";
 import { describePlaceholder } from "../../../report/dump/unknown_program.ts";
 import type { SuggestedStep } from "../../../report/report_summary.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { fileOfScenario, withPlaceholder } from "../../model/dump_script.ts";
+import { withPlaceholder } from "../../model/dump_script.ts";
+import { fileOfScenario } from "../../model/file_names.ts";
 import { CopyLine } from "../parts/copy.tsx";
 
 /** Shows the suggested next step and its command, followed by `children`. */

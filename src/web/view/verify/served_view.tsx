@@ -1,15 +1,13 @@
-import { useState } from "preact/hooks";
 import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, namesRun, type Subject } from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import { renderText } from "../../../report/text.ts";
-import { fetchRecordedDump } from "../../engine/recorded_dump.ts";
-import { describeJobError, jobKey } from "../../model/session/jobs.ts";
+import type { InputFile } from "../../engine/protocol.ts";
+import { describeJobError } from "../../model/session/jobs.ts";
 import { newId } from "../../model/session/store.ts";
-import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
 import { Alert } from "../parts/alert.tsx";
 import { CopyLine } from "../parts/copy.tsx";
-import { choseRun, useJob, useSession, useTakeFiles } from "../parts/session.ts";
+import { choseRun, useSession, useTakeFiles } from "../parts/session.ts";
 import { FileDropPanel } from "./drop_panel.tsx";
 import { ExpectedHashView } from "./expected_hash.tsx";
 import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
@@ -25,7 +23,11 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
   const report = ofCustom.result;
   // The engine may have read the file as a hash.
   const held = report?.actual.size_bytes === null ? null : check.dump;
-  const scenario = report?.scenario ?? subject.scenario ?? "";
+  const suggested = check.run === "asked" ? subject.scenario : null;
+  const scenario = suggested === null ? (report?.scenario ?? subject.scenario ?? "") : "";
+  const choose = (id: string) => dispatch(choseRun({ ...defaultSubject(lab.id), scenario: id }));
+  const showBytes = (file: InputFile) =>
+    dispatch({ type: "compare/fetched", id: newId(), lab: lab.id, scenario, file });
   const listed = lab.scenarios.find(({ id }) => id === scenario);
   const withheld = describeWithheld(source, report);
   return (
@@ -41,9 +43,7 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
               Scenario{" "}
               <select
                 value={scenario}
-                onChange={({ currentTarget: { value } }) =>
-                  dispatch(choseRun({ ...defaultSubject(lab.id), scenario: value }))
-                }
+                onChange={({ currentTarget }) => choose(currentTarget.value)}
               >
                 {!listed && <option value={scenario}>{scenario || "Choose…"}</option>}
                 {lab.scenarios.map(({ id }) => (
@@ -72,6 +72,20 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
         {submitted !== null && !namesRun(subject) && (
           <h2 class="verdict asking">Choose the scenario that you ran.</h2>
         )}
+        {suggested !== null && (
+          <>
+            <h2 class="verdict asking">Which scenario did you run?</h2>
+            <p>
+              {held?.name ?? "The hash"} fits the recording of {suggested}, but a wrong output of
+              another scenario could too.
+            </p>
+            <p>
+              <button type="button" onClick={() => choose(suggested)}>
+                Check as {suggested}
+              </button>
+            </p>
+          </>
+        )}
         {ofCustom.isPending && <p class="hint working">Comparing…</p>}
         {source !== null && withheld !== null && (
           <WithheldVerdict source={source} sentence={withheld} />
@@ -84,58 +98,15 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
             {guess !== null && <p>{describeGuess(guess)}</p>}
             <pre>{renderText(report)}</pre>
             {held !== null && report.expected.size_bytes !== null && (
-              <ShowBytes
-                key={`${held.id} ${scenario}`}
-                lab={lab.id}
-                scenario={scenario}
-                file={held}
-              />
+              <p>
+                <button type="button" onClick={() => showBytes(held)}>
+                  Show the bytes
+                </button>
+              </p>
             )}
           </>
         )}
       </div>
     </div>
-  );
-}
-
-/** Opens the dump beside the recorded one in Compare. */
-function ShowBytes({
-  lab,
-  scenario,
-  file,
-}: {
-  lab: string;
-  scenario: string;
-  file: SubmittedFile;
-}) {
-  const [id, setId] = useState<string | null>(null);
-  const { error } = useJob(
-    id === null
-      ? null
-      : {
-          key: jobKey("recorded dump", id),
-          run: () => fetchRecordedDump(lab, scenario),
-          toEvent: ({ bytes, ...rules }) => ({
-            type: "compare/opened",
-            id,
-            set: {
-              files: [
-                { name: `${lab}/${scenario}`, bytes },
-                { name: file.name, bytes: file.bytes },
-              ],
-              ...rules,
-            },
-          }),
-        },
-  );
-  return (
-    <>
-      <p>
-        <button type="button" onClick={() => setId(newId())}>
-          Show the bytes
-        </button>
-      </p>
-      <Alert text={describeJobError(error)} />
-    </>
   );
 }

@@ -33,6 +33,8 @@ export function useDumpSet() {
   const { lab, scenario } = check.page.subject ?? {};
   return {
     dumps,
+    /** The run that the user stated for all of them. */
+    stated: set?.run?.subject,
     // An event log has only its run in common with its dump.
     shown: dumps.find((setDump) =>
       check.dump === null
@@ -49,15 +51,15 @@ export function useDumpSet() {
 export function DumpSet({
   isBuiltIn = true,
 }: {
-  /** Only a built-in lab checks event logs, and asks which run wrote a dump. */
+  /** Only a built-in lab checks event logs. */
   isBuiltIn?: boolean;
 }) {
-  const { dumps: all, shown, open } = useDumpSet();
+  const { dumps: all, stated, shown, open } = useDumpSet();
   const set = all.filter(hasRun);
   if (set.length === 0) return null;
   const failing = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
-  // These may be correct for runs that Assay doesn't list.
-  const undecided = failing.filter(({ isSure }) => isBuiltIn && !isSure);
+  // Only the user knows which runs wrote these.
+  const undecided = failing.filter(({ isSure }) => !isSure);
   const others = failing.filter((setDump) => !undecided.includes(setDump));
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
   const eventLogCount = set.filter(({ events }) => events !== null).length;
@@ -78,7 +80,7 @@ export function DumpSet({
       aria-pressed={setDump === shown}
       onClick={() => open(setDump)}
     >
-      {setDump.isSure ? setDump.scenario : setDump.name}
+      {setDump.isSure && !stated ? setDump.scenario : setDump.name}
       {setDump.dump.length === 0 && " (empty)"}
     </button>
   );
@@ -87,7 +89,10 @@ export function DumpSet({
       <p class="actions dump-set">
         <b>
           {describeCorrectCount(correctCount, all.length, undecided.length > 0)}
-          {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
+          {stated
+            ? ` for ${stated.scenario === null ? "your flags" : `scenario ${stated.scenario}`}`
+            : recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}
+          .
         </b>
         {others.length > 0 && label}
         {isAllCorrect && isBuiltIn && eventLogCount === 0 && "No event logs were included."}
