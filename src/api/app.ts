@@ -10,10 +10,17 @@ import { errorResponse, methodNotAllowed, notFound } from "./http/error_handlers
 import { CACHE_FOREVER } from "./http/headers.ts";
 import { requireLocalHost } from "./http/local_hosts.ts";
 import { requireUrl } from "./http/origin.ts";
-import { MANUAL_FOLDERS, manualFile, PAGE_FILES, pageFile } from "./http/page.ts";
+import {
+  MANUAL_FOLDERS,
+  manualFile,
+  missingManualPage,
+  PAGE_FILES,
+  pageFile,
+} from "./http/page.ts";
 import { rateLimit } from "./http/rate_limit.ts";
 import { requestLog } from "./http/request_log.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
+import { wantsWebUi } from "./routes/home.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 
 /** Creates the Hono app for a registry's labs. Middleware runs in registration order. */
@@ -67,5 +74,5 @@ async function serveWebFile(c: AppContext): Promise<Response> {
 }
 
 async function serveManual(c: AppContext): Promise<Response> {
-  return (await manualFile(c)) ?? c.notFound();
+  return (await manualFile(c)) ?? (wantsWebUi(c) ? missingManualPage() : c.notFound());
 }

@@ -181,7 +181,7 @@ export function fragmentOf(state: PageState): string {
 }
 
 /** Returns the guess, unless the user has since selected another scenario. */
-export function guessIn({ subject, guess }: PageState): GuessedScenario | null {
+function guessIn({ subject, guess }: PageState): GuessedScenario | null {
   return guess?.id === subject?.scenario ? guess : null;
 }
 

@@ -1,10 +1,14 @@
-/** Returns whether the text reached the clipboard. Call this directly from a click's handler. */
-export async function copyToClipboard(text: string): Promise<boolean> {
+/**
+ * Returns whether the text reached the clipboard. Call this directly from a click's handler, even
+ * if the text isn't ready, because WebKit rejects a copy that starts later.
+ */
+export async function copyToClipboard(text: string | Promise<string>): Promise<boolean> {
   try {
-    await navigator.clipboard.writeText(text);
+    if (typeof text === "string") await navigator.clipboard.writeText(text);
+    else await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
     return true;
   } catch {
-    return copyAsSelection(text);
+    return Promise.resolve(text).then(copyAsSelection, () => false);
   }
 }
 

@@ -40,6 +40,13 @@ test.each([
 });
 
 test.each([
+  ["A", "written"],
+  ["C", "run"],
+])("in %s, an encoding bug has the kind %s, by whether it changes the dump", async (id, kind) => {
+  expect(await compareRuns("zab", id, "payload-nul")).toMatchObject({ kind, divergence: null });
+});
+
+test.each([
   ["zab", "A", "no-vote-reply", { message: 3, state: 4 }],
   ["raft", "E", "append-no-reset:0", { message: 491, state: 491 }],
   ["kv", "A", "nothing-proposed", { message: null, state: 0 }],

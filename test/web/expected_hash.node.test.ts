@@ -25,13 +25,13 @@ test("pasted flags give the API's hash, with or without a program in front", asy
   ] as const) {
     await field.fill(text);
     expect(await copiedHash(page)).toBe(await ofApi(lab, query));
-    expect(await page.locator(".expected-hash .course").count()).toBe(1);
+    expect(await page.locator(".beyond-course").count()).toBe(1);
   }
   await field.fill("clusterctl workload --seed 5 --ops 90 --keys 7 --scenario partition");
   await page.locator(".error", { hasText: "Key/value store" }).waitFor();
   await page.getByRole("button", { name: "Key/value store" }).click();
   expect(await copiedHash(page)).toBe(await ofApi("kv", "seed=5&ops=90&keys=7&workload=partition"));
-  expect(await page.locator(".expected-hash .course").count()).toBe(0);
+  expect(await page.locator(".beyond-course").count()).toBe(0);
 });
 
 test("the curl command follows the typed flags, and prints the hash that is shown", async () => {
@@ -89,4 +89,24 @@ test("a run's page shows its hash, also on the way back from a verdict", async (
   await own.locator(".verdict.match").waitFor();
   await own.goBack();
   expect(await copiedHash(own)).toBe(await ofApi("raft", `${QUERY}&after=300`));
+});
+
+test("an unfinished edit loses no click, focus or Back", async () => {
+  const page = await open();
+  await page.locator(".hashes a").first().click();
+  const field = page.getByLabel("after tick");
+  await copiedHash(page);
+  await field.fill("300");
+  expect(await copiedHash(page)).toBe(await ofApi("zab", "scenario=A&after=300"));
+  await field.fill("400");
+  expect(await copiedBy(page.getByRole("button", { name: "the command" }))).toContain("after 400");
+  await field.fill("soon");
+  await field.press("Tab");
+  await page.locator(".run-hash .error").waitFor();
+  expect(await page.locator(".copy.outdated").count()).toBe(2);
+  expect(await page.locator(":focus").innerText()).toContain("the expected hash");
+  await field.fill("500");
+  await page.goBack();
+  await expect.poll(() => field.inputValue()).toBe("400");
+  expect(page.url()).toContain("after=400");
 });

@@ -5,7 +5,7 @@ import type { Entry } from "../../src/web/model/session/entry.ts";
 import type { CallEngine } from "../../src/web/model/session/jobs.ts";
 import type { Site } from "../../src/web/model/session/site.ts";
 import type { Store } from "../../src/web/model/session/store.ts";
-import { createSession, deriveView, type SessionEvent } from "../../src/web/model/session.ts";
+import { createSession, type SessionEvent } from "../../src/web/model/session.ts";
 
 const responses = new Map<string, Promise<unknown>>();
 
@@ -42,7 +42,7 @@ export class FakeBrowser {
   }
 
   get view() {
-    return deriveView(this.controller.session, this.controller.results);
+    return this.controller.view;
   }
 
   dispatch(event: SessionEvent): void {

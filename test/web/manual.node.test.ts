@@ -151,3 +151,11 @@ testRows(
   expect(await violations(page)).toEqual([]);
   await page.close();
 });
+
+test.each([
+  ["text/html", '<a href="/docs">'],
+  ["*/*", '"detail"'],
+])("a missing page is a 404 for a client that accepts %s", async (Accept, text) => {
+  const response = await fetch(`${ORACLE}/docs/nothing`, { headers: { Accept } });
+  expect([response.status, await response.text()]).toEqual([404, expect.stringContaining(text)]);
+});

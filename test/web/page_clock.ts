@@ -53,6 +53,9 @@ export function holdTime(): void {
   navigator.clipboard.writeText = async (text) => {
     own.copied = text;
   };
+  navigator.clipboard.write = async ([item]) => {
+    own.copied = await (await item.getType("text/plain")).text();
+  };
 }
 
 /** Waits until the engine is idle, and the page has rendered the results and updated its URL. */

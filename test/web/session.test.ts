@@ -207,6 +207,18 @@ const ACTIONS: Record<string, Action> = {
   "explore A": inExplore("push"),
   "cut a link": inExplore("experiment"),
   back: (browser) => browser.go(-1),
+  // The field that Back removes commits its text afterwards.
+  "back from an edit": (browser) => {
+    const { visit } = browser.controller.session;
+    if (browser.index === 0) return;
+    browser.go(-1);
+    const { session } = browser.controller;
+    browser.dispatch({ type: "chose", run: { subject: run("D"), chooser: "user" }, visit });
+    browser.dispatch({ type: "changed", changes: { subject: run("D") }, how: "push", visit });
+    browser.dispatch({ type: "compare/options", id: newId(), options: { as: "text" }, visit });
+    expect(browser.controller.session).toBe(session);
+  },
+  scroll: send({ type: "leaving", place: { scrollY: 900, open: ["suite-basic"] } }),
   forward: (browser) => browser.go(1),
   reload: (browser) => browser.reload(),
 };
@@ -286,6 +298,8 @@ test.each([
   ["choose A, hash.txt, reload", "hash mismatch A"],
   ["broken link, reload", "invalid link"],
   ["notes.txt, back", "home"],
+  ["choose A, back from an edit", "home"],
+  ["zab-A.bin, explore, run.sh", "zab-A.bin mismatch D"],
   ["zab-A.bin, empty.bin, back", "zab-A.bin match A?"],
 ])("%s shows: %s", async (actions, verdict) => {
   expect(verdictOf(await browse(actions))).toBe(verdict);
@@ -308,7 +322,7 @@ test.each([
 });
 
 function correctInSet({ controller }: FakeBrowser): string[] | undefined {
-  const dumps = controller.session.verify.submission?.set?.dumps;
+  const dumps = controller.session.submission?.set?.dumps;
   return dumps?.filter(({ isCorrect }) => isCorrect).map(({ name }) => name);
 }
 
@@ -399,6 +413,12 @@ test.each([
 ])("after %s, Compare says that it replaced %j", async (actions, names) => {
   const { session } = (await browse(actions)).controller;
   expect(session.compare.choices.replaced).toEqual(names);
+});
+
+test("an entry keeps the place where the user left it, and the next one doesn't", async () => {
+  const placeAfter = async (actions: string) => (await browse(actions)).controller.session.place;
+  expect(await placeAfter("choose A, scroll, explore")).toBeNull();
+  expect(await placeAfter("choose A, scroll, explore, back")).toMatchObject({ scrollY: 900 });
 });
 
 test("a failed job runs again after the next action", async () => {

@@ -79,6 +79,17 @@ test("a failed job is reported, without the suites of the previous lab", {
   expect(await page.locator(".suite").count()).toBe(0);
 });
 
+test("Back from a replay returns to the same place", async () => {
+  const page = await open("zab");
+  const link = page.locator(".known-bugs").first().locator("a[href^='#explore']").last();
+  await link.scrollIntoViewIfNeeded();
+  const before = await link.boundingBox();
+  await link.click();
+  await page.locator(".departure-head").waitFor();
+  await page.goBack();
+  await expect.poll(() => link.boundingBox()).toEqual(before);
+});
+
 test("auto comes first, and a fixed suite shows its mutation scores with and without digests", async () => {
   const page = await open("zab");
   expect(await page.locator(".copy code").first().innerText()).toBe(

@@ -4,7 +4,7 @@ import { MANUAL } from "../../report/manual_address.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { DOCUMENT_CACHE } from "./conditional.ts";
-import { apiResponse } from "./headers.ts";
+import { apiResponse, SVG_HEADERS } from "./headers.ts";
 
 /** The URL prefix of the web UI's built files, which have content hashes in their names. */
 export const PAGE_FILES = "/assets/";
@@ -19,6 +19,14 @@ export async function manualFile(c: AppContext): Promise<Response | null> {
   if (path.includes(".")) return pageFile(c, path, DOCUMENT_CACHE);
   const page = await pageFile(c, `${path}.html`, DOCUMENT_CACHE);
   return page ?? pageFile(c, `${path}/README.html`, DOCUMENT_CACHE);
+}
+
+/** The 404 response for a browser that asks for a page that the manual doesn't have. */
+export async function missingManualPage(): Promise<Response> {
+  const { htmlDocument } = await import("../../report/formats/html_document.ts");
+  const advice = `<p>The manual has no such page. <a href="${MANUAL}">Go to its first page</a>.</p>`;
+  const headers = { ...SVG_HEADERS, "Content-Type": "text/html; charset=utf-8", Vary: "Accept" };
+  return apiResponse(htmlDocument("Page not found", [advice]), 404, headers);
 }
 
 export function hasWebUi(c: AppContext): boolean {

@@ -56,7 +56,7 @@ export const home = defineEndpoint({
   },
 });
 
-function wantsWebUi(c: AppContext): boolean {
+export function wantsWebUi(c: AppContext): boolean {
   return hasWebUi(c) && negotiate(c.req.header("Accept"), REPRESENTATIONS) === "html";
 }
 

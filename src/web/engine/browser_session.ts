@@ -30,6 +30,8 @@ export function startSession(site: Site): SessionController {
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
     const fragment = link.getAttribute("href") ?? "";
+    const open = [...document.querySelectorAll("details[open][id]")].map(({ id }) => id);
+    controller.dispatch({ type: "leaving", place: { scrollY, open } });
     controller.dispatch({ type: "followed", fragment, isTab: link.matches("nav a") });
   });
   return controller;

@@ -12,14 +12,8 @@ export interface CompareInputs {
 }
 
 export type Sources =
-  | {
-      readonly kind: "pair";
-      readonly files: FileSet["files"];
-      /** Set if a link took the pair out of a larger comparison. */
-      readonly whole?: WholeResult;
-      /** Set if Verify sent the pair, so that an earlier layout is set aside even if it fits. */
-      readonly isOfLab?: true;
-    }
+  /** `whole` is set if a link took the pair out of a larger comparison. */
+  | { readonly kind: "pair"; readonly files: FileSet["files"]; readonly whole?: WholeResult }
   | { readonly kind: "peers"; readonly files: readonly InputFile[] }
   | { readonly kind: "folders"; readonly folders: readonly [InputFolder, InputFolder] };
 
@@ -168,13 +162,10 @@ function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Ch
     return { sources: linked, layouts, layoutsFor: null, options, isPreset: false };
   }
   if ("recorded" in arrival) {
-    const [recorded, file] = arrival.recorded.files;
+    const { files, layouts, ...options } = arrival.recorded;
+    const [recorded, file] = files;
     const opened = withPreset(choices, arrival.recorded);
-    if (file !== null) {
-      const { files: _, layouts, ...options } = arrival.recorded;
-      const sources = { ...pairOf(recorded, file), isOfLab: true } as const;
-      return { ...opened, sources, options, layoutsFor: layouts.length > 0 ? null : [] };
-    }
+    if (file !== null) return { ...opened, options, layoutsFor: layouts.length > 0 ? null : [] };
     // The user's only file becomes the one to check, whichever side it was on.
     const [a, b] = sources.kind === "pair" ? sources.files : NO_PAIR.files;
     return { ...opened, sources: pairOf(recorded, b ?? (a?.isRecorded ? null : a)) };

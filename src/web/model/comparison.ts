@@ -67,7 +67,8 @@ export function deriveCompare(
 function doLayoutsApply({ sources, choices }: CompareInputs, need: Needs): boolean | null {
   const { layouts, layoutsFor, options } = choices;
   if (layouts.length === 0 || layoutsFor?.length !== 0) return true;
-  if (sources.kind === "pair" && sources.isOfLab) return false;
+  // Only its own lab can say how to compare a recorded dump.
+  if (sources.kind === "pair" && sources.files[0]?.isRecorded) return choices.isPreset;
   const files =
     sources.kind === "folders"
       ? sources.folders.flatMap((folder) => [...folder.files.values()])

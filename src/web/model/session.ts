@@ -17,17 +17,15 @@ import {
 import { type CompareOutcome, deriveCompare } from "./comparison.ts";
 import { checkInputs } from "./session/check.ts";
 import { restoreComparison, saveComparison } from "./session/compare_entry.ts";
-import { chooserOf, type Entry, restoreInputs, saveSubmission } from "./session/entry.ts";
-import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
 import {
-  deriveWithJobs,
-  describeJobError,
-  IDLE,
-  type Job,
-  type JobResults,
-  type Need,
-  PENDING,
-} from "./session/jobs.ts";
+  chooserOf,
+  type Entry,
+  type Place,
+  restoreInputs,
+  saveSubmission,
+} from "./session/entry.ts";
+import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
+import { describeJobError, IDLE, type Need } from "./session/jobs.ts";
 import type { Unrecognised } from "./session/recognition.ts";
 import { firstLab, isBuiltIn, type Site } from "./session/site.ts";
 import { hold, type Store } from "./session/store.ts";
@@ -46,16 +44,15 @@ import {
  * The user's inputs to the web UI. Results are stored separately, under keys built from these
  * inputs, so {@link derive} can't pick up a result for older inputs.
  */
-export interface Session {
+export interface Session extends VerifyInputs {
   readonly site: Site;
-  /** The open tab and its settings. On Verify, the run and the submission come from `verify`. */
-  readonly page: PageState;
-  /** Who chose the run of `page`. */
-  readonly chooser: Chooser;
+  /** The open tab and its settings. Its run is `run`. Only Verify has a `submission`. */
+  readonly page: TabSettings;
   /** The URL's fragment if it is invalid, in which case `page` can't reproduce it. */
   readonly invalidFragment: string | null;
-  /** Verify and Compare keep their inputs while another tab is open. */
-  readonly verify: VerifyInputs;
+  /** The entry that the Verify tab returns to; null if it had no submission. */
+  readonly lastVerify: Entry | null;
+  /** Compare keeps its inputs while another tab is open. */
   readonly compare: CompareInputs;
   readonly home: { readonly lab: string; readonly text: string };
   /** The user's last action, until it has been read and accepted. */
@@ -64,19 +61,31 @@ export interface Session {
   readonly notice: string | null;
   /** Whether the page has just reloaded itself into a new version. */
   readonly isReloaded: boolean;
+  /** Where the user was when they left this entry by a link. */
+  readonly place: Place | null;
+  /** Counts Back and Forward, which discard an unfinished edit. */
+  readonly visit: number;
   readonly store: Store;
 }
+
+type TabSettings = Omit<PageState, "subject" | "guess">;
+
+const settingsOf = ({ subject: _, guess: __, ...settings }: PageState): TabSettings => settings;
 
 /** `push` adds a history entry. So does `experiment`, but its run isn't one that the user ran. */
 export type ChangeKind = "replace" | "push" | "experiment";
 
-export type SessionEvent =
+/** `visit` is that of the page on which the user acted. */
+export type SessionEvent = SessionAction & { readonly visit?: number };
+
+type SessionAction =
   /** Back, Forward, or a URL that the user entered. */
   | { readonly type: "navigated"; readonly entry: Entry }
   /** A link from elsewhere that was pasted onto the page. */
   | { readonly type: "linked"; readonly fragment: string }
   /** A click on one of the page's own links. */
   | { readonly type: "followed"; readonly fragment: string; readonly isTab?: boolean }
+  | { readonly type: "leaving"; readonly place: Place }
   /** A change to the open tab's settings. */
   | {
       readonly type: "changed";
@@ -98,7 +107,13 @@ export interface Step {
 }
 
 /** Every new submission, run or page ends the previous action, and clears its messages. */
-const SETTLED = { intake: null, notice: null, isReloaded: false, invalidFragment: null };
+const SETTLED = {
+  intake: null,
+  notice: null,
+  isReloaded: false,
+  invalidFragment: null,
+  place: null,
+};
 
 export function createSession(
   site: Site,
@@ -107,29 +122,44 @@ export function createSession(
 ): Session {
   const empty: Session = {
     ...SETTLED,
-    ...{ site, page: EMPTY_STATE, chooser: "link", verify: NO_INPUTS, compare: NO_COMPARE_INPUTS },
-    ...{ home: { lab: firstLab(site), text: "" }, store },
+    ...{ site, ...NO_INPUTS, page: VERIFY_PAGE, lastVerify: null, compare: NO_COMPARE_INPUTS },
+    ...{ home: { lab: firstLab(site), text: "" }, visit: 0, store },
   };
   return { ...openEntry(empty, entry), isReloaded };
 }
 
-/** `results` tell which run is on screen, if Assay recognised it. */
-export function step(session: Session, event: SessionEvent, results: JobResults): Step {
+/** `view` is what the page shows for `session`, which includes a run that Assay recognised. */
+export function step(session: Session, event: SessionEvent, view: SessionView): Step {
+  // A field commits its text when Back removes it, which must not reopen the page that was left.
+  const isEdit =
+    /^(chose|compare\/options)$/.test(event.type) || ("how" in event && event.how === "push");
+  if (isEdit && (event.visit ?? session.visit) !== session.visit) return { session, history: null };
+  if (session.page.tab !== "verify") return apply(session, event, view);
+  const lastVerify = view.check.hasSubmission ? entryOf(session, view) : null;
+  return apply({ ...session, lastVerify }, event, view);
+}
+
+function apply(session: Session, event: SessionEvent, view: SessionView): Step {
   const push = (next: Session): Step => ({ session: next, history: "push" });
   const replace = (next: Session): Step => ({ session: next, history: "replace" });
   switch (event.type) {
     case "navigated":
-      return replace(openEntry(session, event.entry));
+      return replace(openEntry({ ...session, visit: session.visit + 1 }, event.entry));
     case "linked":
       return push(openEntry(session, { fragment: event.fragment, state: null }));
     case "followed":
-      return push(follow(session, event.fragment, event.isTab ?? false, results));
+      return push(follow(session, event.fragment, event.isTab ?? false, view));
+    case "leaving":
+      return { session: { ...session, place: event.place }, history: null };
     case "changed": {
-      const { changes, how = "replace" } = event;
-      const page = { ...session.page, ...changes };
-      const chooser = isSameRun(page.subject, session.page.subject) ? session.chooser : "user";
-      if (how === "replace") return replace({ ...session, page, chooser });
-      return push({ ...session, ...SETTLED, page, chooser: how === "push" ? chooser : "example" });
+      const { subject, guess: _, ...settings } = event.changes;
+      const { how = "replace" } = event;
+      const isSame = subject === undefined || isSameRun(subject, session.run?.subject ?? null);
+      const chooser: Chooser = how === "experiment" ? "example" : "user";
+      const run =
+        isSame && how !== "experiment" ? session.run : subject ? { subject, chooser } : null;
+      const next = { ...session, run, page: { ...session.page, ...settings } };
+      return how === "replace" ? replace(next) : push({ ...next, ...SETTLED });
     }
     case "typed": {
       const home = { ...session.home, ...event.changes };
@@ -145,15 +175,19 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
       // Compare takes its own drops, unless it sends a file to Verify.
       if (event.type === "dropped" && session.page.tab === "compare" && event.subject === undefined)
         return stepInCompare(session, { ...event, type: "compare/dropped" });
-      const intake = { ...event, context: contextOf(session, event, results) };
+      const intake = { ...event, context: contextOf(session, event, view) };
       return { session: { ...session, intake, notice: null }, history: null };
     }
     case "submitted": {
       const { run, submission, notice = null } = event;
       return push({ ...showInVerify(session, { run, submission }), notice });
     }
-    case "chose":
-      return push(showInVerify(session, { ...session.verify, run: event.run }));
+    case "chose": {
+      const { page, lastVerify } = session;
+      const { submission } =
+        page.tab !== "verify" && lastVerify ? openEntry(session, lastVerify) : session;
+      return push(showInVerify(session, { submission, run: event.run }));
+    }
     case "forgot": {
       const verify = { run: chosenRunOf(session), submission: null };
       return push(showInVerify({ ...session, store: new Map() }, verify));
@@ -163,7 +197,7 @@ export function step(session: Session, event: SessionEvent, results: JobResults)
       const set = { files: [null, { name, bytes }], layouts: [] } as const;
       const opened = { type: "compare/opened", id, set } as const;
       // Replace the entry, because going back to it would only open Compare again.
-      return replace(stepInCompare({ ...session, verify: NO_INPUTS }, opened).session);
+      return replace(stepInCompare({ ...session, lastVerify: null }, opened).session);
     }
     default:
       return stepInCompare(session, event);
@@ -180,12 +214,15 @@ function stepInCompare(session: Session, event: CompareEvent): Step {
   const next = {
     ...withCompare(session, compare),
     ...(event.type !== "compare/arrived" && SETTLED),
-    page: isOpen ? { ...page, at: isSamePair ? page.at : null } : COMPARE_PAGE,
+    ...(isOpen
+      ? { page: { ...page, at: isSamePair ? page.at : null } }
+      : { ...NO_INPUTS, page: COMPARE_PAGE }),
   };
   return { session: next, history: isNewEntry(before, event) ? "push" : "replace" };
 }
 
-const COMPARE_PAGE: PageState = { ...EMPTY_STATE, tab: "compare" };
+const VERIFY_PAGE = settingsOf(EMPTY_STATE);
+const COMPARE_PAGE: TabSettings = { ...VERIFY_PAGE, tab: "compare" };
 
 function withCompare(session: Session, compare: CompareInputs): Session {
   return { ...session, compare, store: hold(session.store, compare.sources, compare.choices) };
@@ -197,8 +234,8 @@ function showInVerify(session: Session, verify: VerifyInputs): Session {
   return {
     ...session,
     ...SETTLED,
-    page: EMPTY_STATE,
-    verify,
+    ...verify,
+    page: VERIFY_PAGE,
     home: isHome ? session.home : { ...session.home, text: "" },
     store: hold(session.store, set, content?.kind === "file" ? content.file : null),
   };
@@ -208,65 +245,59 @@ function showInVerify(session: Session, verify: VerifyInputs): Session {
 function openEntry(session: Session, { fragment, state }: Entry): Session {
   const page = parseFragment(fragment);
   const chooser = chooserOf(page, state) ?? "guess";
-  const { lab = session.home.lab, text = "" } = state ?? {};
+  const { subject, guess, dump, sha256, finding, beside } = page;
+  const { lab = session.home.lab, text = "", place = null } = state ?? {};
   const isLab = [...session.site.served, ...session.site.labs].some(({ id }) => id === lab);
   const opened = {
     ...session,
     ...SETTLED,
-    ...{ page, chooser, home: { lab: isLab ? lab : session.home.lab, text } },
+    ...{ page: settingsOf(page), run: subject && { subject, chooser, guess }, submission: null },
+    ...{ place, home: { lab: isLab ? lab : session.home.lab, text } },
     invalidFragment: page.parseErrors.length > 0 ? fragment : null,
   };
-  if (page.tab === "verify")
-    return { ...opened, verify: restoreInputs(page, state, session.store) };
+  if (page.tab === "verify") return { ...opened, ...restoreInputs(page, state, session.store) };
   if (page.tab === "compare") {
     const compare = restoreComparison(page, state?.compare, session.store, session.compare);
     // Whatever files the URL has are now among Compare's inputs.
-    const { subject, at, parseErrors } = page;
-    return withCompare({ ...opened, page: { ...COMPARE_PAGE, subject, at, parseErrors } }, compare);
+    const { at, parseErrors } = page;
+    return withCompare({ ...opened, page: { ...COMPARE_PAGE, at, parseErrors } }, compare);
   }
   // Another tab's URL may have a dump too, which becomes Verify's submission unless it already is.
   const dumpOf = ({ dump, sha256 }: PageState) => fragmentOf({ ...EMPTY_STATE, dump, sha256 });
-  const current = deriveView(session, new Map()).check.page;
+  const current = parseFragment(session.lastVerify?.fragment ?? "");
   if ([EMPTY_STATE, current].map(dumpOf).includes(dumpOf(page))) return opened;
-  const isRecognised = chooser === "guess" && page.guess === null;
-  const saved = { ...state, chooser: isRecognised ? null : chooser };
-  return { ...opened, verify: restoreInputs({ ...page, files: null }, saved, session.store) };
+  const lastVerify = {
+    fragment: fragmentOf({ ...EMPTY_STATE, subject, guess, dump, sha256, finding, beside }),
+    state: { ...state, chooser: chooser === "guess" && guess === null ? null : chooser },
+  };
+  return { ...opened, lastVerify };
 }
 
-function follow(session: Session, fragment: string, isTab: boolean, results: JobResults): Session {
+function follow(session: Session, fragment: string, isTab: boolean, view: SessionView): Session {
   const { tab, subject } = parseFragment(fragment);
-  const { page, check } = deriveView(session, results);
-  if (tab === "verify") {
-    if (isTab && check.hasSubmission) return showInVerify(session, session.verify);
-    return openEntry(session, { fragment, state: { chooser: "user" } });
-  }
+  const { lastVerify, run } = session;
+  if (tab === "verify")
+    return openEntry(session, (isTab && lastVerify) || { fragment, state: { chooser: "user" } });
   // A link that Assay offers to another run only illustrates something.
-  const chooser = isSameRun(subject, page.subject)
-    ? (runOf(session)?.chooser ?? "guess")
-    : "example";
-  return { ...openEntry(session, { fragment, state: { chooser } }), verify: session.verify };
-}
-
-/** The open tab's run, unless Assay has to recognise it. */
-function runOf({ page: { tab, subject }, chooser, verify }: Session): ChosenRun | null {
-  return tab === "verify" ? verify.run : subject && { subject, chooser };
+  const chooser = isSameRun(subject, view.page.subject) ? (run?.chooser ?? "guess") : "example";
+  return { ...openEntry(session, { fragment, state: { chooser } }), lastVerify };
 }
 
 /** The run that a new submission is checked against; null if it has to be recognised. */
 export function chosenRunOf(session: Session): ChosenRun | null {
-  const run = runOf(session);
+  const { run } = session;
   if (run === null || !isLasting(run)) return null;
   // For a built-in lab without a run, Verify shows the first scenario as selected.
   const hasDefault = session.page.tab === "verify" && isBuiltIn(session.site, run.subject);
   return namesRun(run.subject) || hasDefault ? run : null;
 }
 
-function contextOf(session: Session, event: IntakeEvent, results: JobResults): IntakeContext {
+function contextOf(session: Session, event: IntakeEvent, view: SessionView): IntakeContext {
   if (event.type === "dropped" && event.subject !== undefined) {
     const { subject } = event;
     return { chosen: subject && { subject, chooser: "user" }, likely: subject, typed: null };
   }
-  const { page, isHome } = deriveView(session, results);
+  const { page, isHome } = view;
   const { lab, text } = session.home;
   return isHome
     ? { chosen: null, likely: defaultSubject(lab), typed: text }
@@ -274,22 +305,23 @@ function contextOf(session: Session, event: IntakeEvent, results: JobResults): I
 }
 
 /** Works out all that the page shows, and asks for the jobs that this takes. */
-function derive(session: Session, need: Need<SessionEvent>) {
-  const { site, page, verify, intake } = session;
+export function deriveView(session: Session, need: Need<SessionEvent>) {
+  const { site, page, run, submission, intake } = session;
   const isVerify = page.tab === "verify";
   const isValid = page.parseErrors.length === 0;
-  const check = checkInputs(verify, site, isVerify && isValid ? need : () => PENDING);
+  const check = checkInputs({ run, submission: isValid ? submission : null }, site, need);
   const reading = intake === null ? IDLE : need(intakeJob(intake, site));
   const isCompare = page.tab === "compare" && isValid;
   const comparison: CompareOutcome = isCompare ? deriveCompare(session.compare, site, need) : {};
   const files = session.compare.choices.link ?? comparison.link?.text ?? null;
-  const inOtherTab = isCompare ? { ...page, files } : page;
+  const { subject, guess } = check.page;
+  const inOtherTab = { ...page, subject, guess, ...(isCompare && { files }) };
   return {
     check,
     comparison,
     /** The state of the open tab. */
     page: isVerify ? { ...check.page, at: page.at, parseErrors: page.parseErrors } : inOtherTab,
-    isHome: isVerify && isValid && verify.run === null && !check.hasSubmission,
+    isHome: isVerify && isValid && run === null && !check.hasSubmission,
     isReading: reading.isPending,
     /** The hashes of a pasted log, while the user has to choose one. */
     hashChoices: reading.result?.type === "choices" ? reading.result : null,
@@ -298,28 +330,22 @@ function derive(session: Session, need: Need<SessionEvent>) {
   };
 }
 
-export type SessionView = ReturnType<typeof derive>;
-
-export function deriveView(session: Session, results: JobResults): SessionView {
-  return deriveWithJobs(results, (need: Need<SessionEvent>) => derive(session, need)).value;
-}
-
-export function jobsOf(session: Session, results: JobResults): Job<unknown, SessionEvent>[] {
-  return deriveWithJobs(results, (need: Need<SessionEvent>) => derive(session, need)).jobs;
-}
+export type SessionView = ReturnType<typeof deriveView>;
 
 /** The history entry that reproduces the session's open tab. */
-export function entryOf(session: Session, results: JobResults): Entry {
-  const { page, check, isHome } = deriveView(session, results);
-  const { intake, home, verify, invalidFragment } = session;
+export function entryOf(session: Session, { page, check, isHome }: SessionView): Entry {
+  const { intake, home, run, submission, lastVerify, place, invalidFragment } = session;
   // Leave out a guess that is in question, so that whoever opens the link is asked too.
   const isAsking = page.tab === "verify" && check.run === "asked";
   return {
     fragment: invalidFragment ?? fragmentOf(isAsking ? { ...page, subject: null } : page),
     state: {
+      ...(page.tab === "verify"
+        ? saveSubmission(submission, check.sha256 !== null)
+        : lastVerify?.state),
+      place,
       // A reload loses a file's name, so keep a run that was recognised by that name.
-      chooser: runOf(session)?.chooser ?? (page.subject?.scenario && !check.guess ? "guess" : null),
-      ...saveSubmission(verify.submission, check.sha256 !== null),
+      chooser: run?.chooser ?? (page.subject?.scenario && !check.guess ? "guess" : null),
       ...(page.tab === "compare" && { compare: saveComparison(session.compare) }),
       ...(isHome && { ...home, ...(intake?.type === "pasted" && { text: intake.text }) }),
     },

@@ -14,23 +14,22 @@ export const TITLES: Readonly<Record<Tab, string>> = {
 export function Frame({
   tab,
   sharedState,
-  checked = EMPTY_STATE,
+  checked,
   theme,
   children,
 }: {
   tab: Tab;
   /** The state that carries over when the user switches tabs. */
   sharedState: Partial<PageState>;
-  /** The last submission, which the Verify link reopens. By default it opens the home page. */
-  checked?: PageState;
+  /** The URL of the last submission, which the Verify link reopens. By default it opens the home page. */
+  checked?: string | false | undefined;
   theme: ComponentChildren;
   children: ComponentChildren;
 }) {
   const addressOf = (targetTab: Tab): string => {
     if (targetTab === "api") return MANUAL;
-    return fragmentOf(
-      targetTab === "verify" ? checked : { ...EMPTY_STATE, tab: targetTab, ...sharedState },
-    );
+    if (targetTab === "verify") return checked || fragmentOf(EMPTY_STATE);
+    return fragmentOf({ ...EMPTY_STATE, tab: targetTab, ...sharedState });
   };
   return (
     <>

@@ -35,6 +35,14 @@ export interface EntryState {
   readonly lab?: string;
   readonly text?: string;
   readonly compare?: SavedComparison;
+  readonly place?: Place | null;
+}
+
+/** What a browser can't restore by itself, because a view's content arrives after Back. */
+export interface Place {
+  readonly scrollY: number;
+  /** The ids of the expanded sections. */
+  readonly open: readonly string[];
 }
 
 /** `isHash` says whether the submission is checked as a hash. */

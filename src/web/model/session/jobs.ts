@@ -39,9 +39,6 @@ export const PENDING: JobOutcome<never> = {
 /** The outcome where there is no job to run. */
 export const IDLE: JobOutcome<never> = { ...PENDING, isPending: false };
 
-/** The outcomes of the wanted jobs, by key. */
-export type JobResults = ReadonlyMap<string, JobOutcome<unknown>>;
-
 /**
  * Asks for a job, and returns its outcome so far. A function that derives something through `need`
  * thereby lists its jobs too, so it can never show the result of other inputs.
@@ -60,16 +57,6 @@ export function engineJob<N extends JobName>(name: N, input: JobInput<N>): Job<J
 
 export function labJob(lab: string): Job<JobResult<"lab">> {
   return { ...engineJob("lab", { lab }), isKept: true };
-}
-
-/** Runs `derive` on the results so far, and returns its value and the jobs that it asked for. */
-export function deriveWithJobs<T, E = never>(results: JobResults, derive: (need: Need<E>) => T) {
-  const jobs: Job<unknown, E>[] = [];
-  const value = derive(<R>(job: Job<R, E>) => {
-    jobs.push(job);
-    return (results.get(job.key) ?? PENDING) as JobOutcome<R>;
-  });
-  return { value, jobs };
 }
 
 export function describeJobError(error: JobError | null): string | null {

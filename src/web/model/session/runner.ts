@@ -1,5 +1,5 @@
 import type { JobError } from "../../engine/protocol.ts";
-import { IDLE, type Job, type JobOutcome, PENDING } from "./jobs.ts";
+import { IDLE, type Job, type JobOutcome, type Need, PENDING } from "./jobs.ts";
 
 /** Runs a job until `signal` cancels it. Rejects with a JobError. */
 export type Perform<E> = (
@@ -10,7 +10,8 @@ export type Perform<E> = (
 
 /** Starts the wanted jobs, cancels all others, and keeps the outcomes by key. */
 export class JobRunner<E> {
-  readonly results = new Map<string, JobOutcome<unknown>>();
+  readonly #results = new Map<string, JobOutcome<unknown>>();
+  readonly #wanted = new Map<object, readonly Job<unknown, E>[]>();
   readonly #started = new Map<string, { job: Job<unknown, E>; cancel: AbortController }>();
   readonly #perform: Perform<E>;
   readonly #onChange: (event: E | null) => void;
@@ -21,10 +22,25 @@ export class JobRunner<E> {
     this.#onChange = onChange;
   }
 
-  want(jobs: readonly Job<unknown, E>[]): void {
+  /** Runs `derive` on the results so far. The jobs that it asks for replace `owner`'s earlier ones. */
+  derive<T>(owner: object, derive: (need: Need<E>) => T): T {
+    const jobs: Job<unknown, E>[] = [];
+    const value = derive(<R>(job: Job<R, E>) => {
+      jobs.push(job);
+      return (this.#results.get(job.key) ?? PENDING) as JobOutcome<R>;
+    });
+    if (jobs.length > 0) this.#wanted.set(owner, jobs);
+    else this.#wanted.delete(owner);
+    // Wait for the rest of a render, so that a job that moves to another owner isn't restarted.
+    queueMicrotask(() => this.run());
+    return value;
+  }
+
+  run(): void {
+    const jobs = [...this.#wanted.values()].flat();
     const keys = new Set(jobs.map(({ key }) => key));
     for (const [key, { job }] of this.#started) {
-      const isKept = job.isKept && this.results.get(key)?.result != null;
+      const isKept = job.isKept && this.#results.get(key)?.result != null;
       if (!keys.has(key) && !isKept) this.#forget(key);
     }
     for (const job of jobs) if (!this.#started.has(job.key)) this.#start(job);
@@ -32,13 +48,13 @@ export class JobRunner<E> {
 
   /** Lets failed jobs run again, since the oracle may be back. */
   forgetFailures(): void {
-    for (const [key, { error }] of this.results) if (error !== null) this.#forget(key);
+    for (const [key, { error }] of this.#results) if (error !== null) this.#forget(key);
   }
 
   #forget(key: string): void {
     this.#started.get(key)?.cancel.abort();
     this.#started.delete(key);
-    this.results.delete(key);
+    this.#results.delete(key);
   }
 
   #start(job: Job<unknown, E>): void {
@@ -46,7 +62,7 @@ export class JobRunner<E> {
     this.#started.set(job.key, { job, cancel });
     const report = (outcome: JobOutcome<unknown>, event: E | null = null) => {
       if (cancel.signal.aborted) return;
-      this.results.set(job.key, outcome);
+      this.#results.set(job.key, outcome);
       this.#onChange(event);
     };
     this.#perform(job, cancel.signal, (percent) => report({ ...PENDING, percent })).then(

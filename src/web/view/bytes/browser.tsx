@@ -19,6 +19,7 @@ import {
   describePath,
   MAX_VALUE_BYTES,
 } from "../../model/field_values.ts";
+import { useSession } from "../parts/session.ts";
 import { type BrowserProps, Checkbox, DifferenceButtons } from "./browser_parts.tsx";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
@@ -27,14 +28,21 @@ import { HexPanes } from "./hex_panes.tsx";
 /** Shows one or two dumps: their bytes, a tree of their fields, and the selected field as text. */
 export function DumpBrowser({
   sides,
-  names,
-  at,
-  onSelect,
-}: Pick<BrowserProps, "sides" | "names"> & {
-  /** The selected byte, as in {@link PageState}; null selects the first difference. */
-  at: string | null;
-  onSelect(at: string): void;
-}) {
+  ...props
+}: { sides: Sides | null } & Omit<PanesProps, "sides">) {
+  if (sides === null) return <p class="hint">There are too many bytes to show one by one.</p>;
+  return <BrowserPanes {...props} sides={sides} />;
+}
+
+interface PanesProps extends Pick<BrowserProps, "sides" | "names"> {
+  /** The byte to select if the URL has none. By default, the first difference is selected. */
+  readonly initial?: number | undefined;
+}
+
+function BrowserPanes({ sides, names, initial }: PanesProps) {
+  const { page, change } = useSession();
+  const at = page.at ?? initial?.toString() ?? null;
+  const onSelect = (position: string) => change({ at: position });
   const { actual, fields } = sides;
   const differences = useMemo(() => listMarkedDifferences(sides), [sides]);
   const differing = useMemo(

@@ -1,42 +1,30 @@
 import { useState } from "preact/hooks";
 import { joinList } from "../../../base/text/lists.ts";
-import type { InputFile, InputLayout } from "../../engine/protocol.ts";
-import type { Slot } from "../../model/compare_drop.ts";
-import type { CompareAction } from "../../model/compare_inputs.ts";
+import type { InputFile } from "../../engine/protocol.ts";
+import type { Sources } from "../../model/compare_inputs.ts";
 import { exampleFiles } from "../../model/example_files.ts";
 import { NO_FILES, type WholeResult } from "../../model/packed_files.ts";
-import { looseRoot } from "../../model/roots.ts";
-import { newId } from "../../model/session/store.ts";
 import "../../style/compare.css";
 import { Alert } from "../parts/alert.tsx";
-import { FileButton, FilesButton } from "../parts/drop.tsx";
 import { TwoFilesExample } from "../parts/example_link.tsx";
-import type { ViewProps } from "../parts/props.ts";
-import { useSession } from "../parts/session.ts";
 import { ComparisonResult } from "./compare_result.tsx";
 import { useFieldNamesWhileEditing } from "./edited_layout.ts";
 import { FileGroups } from "./file_groups.tsx";
-import { FileSlot } from "./file_slot.tsx";
+import { FileSlot, SlotButton } from "./file_slot.tsx";
 import { FolderList, FoldersButton } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
 import { OptionControls } from "./option_controls.tsx";
 import { PairProgress } from "./progress.tsx";
-import type { CompareProps } from "./props.ts";
 import { RecordedDumps } from "./recorded_dumps.tsx";
+import { useCompare } from "./use_compare.ts";
 
 /** Compares two or more files of any program, or all files of two folders. */
-export function CompareView(view: ViewProps) {
-  const { session, comparison: derived, dispatch } = useSession();
-  const inputs = session.compare;
-  const act = (action: CompareAction) => dispatch({ ...action, id: newId() });
+export function CompareView() {
+  const { sources, choices, comparison: derived, layoutError, act } = useCompare();
   const [edited, onEdit] = useState<string | null>(null);
-  const comparison = useFieldNamesWhileEditing(inputs, derived, edited !== null);
-  const props = { inputs, comparison, act };
-  const { sources, choices } = inputs;
+  const comparison = useFieldNamesWhileEditing({ sources, choices }, derived, edited !== null);
   const { layouts, options, replaced } = choices;
   const { compared, error = null, percent = null } = comparison;
-  const choose = (files: readonly File[], slot: Slot) =>
-    act({ type: "compare/dropped", roots: files.map(looseRoot), slot });
   const isPair = sources.kind === "pair";
   const files = isPair ? sources.files : NO_FILES.files;
   const linkedWhole = isPair ? sources.whole : undefined;
@@ -47,13 +35,6 @@ export function CompareView(view: ViewProps) {
   const hasPasted = files.some((file) => file?.isPasted);
   const [a, b] = (comparison.set ?? NO_FILES).files;
   const layoutNames = layouts.map(({ name }) => name).join(", ");
-  const editing = {
-    layouts,
-    edited,
-    onEdit,
-    error: (derived.compared ?? derived.folders?.result)?.layout_error,
-    onChange: (next: readonly InputLayout[]) => act({ type: "compare/layouts", layouts: next }),
-  };
   return (
     <div class="compare">
       <h1 class={isComplete && !hasPasted ? "unseen" : undefined}>Compare two files</h1>
@@ -64,8 +45,8 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {linkedWhole !== undefined && <LinkedWhole {...linkedWhole} {...{ hasNoFiles }} />}
-      <FolderList {...props} />
-      <FileGroups {...props} />
+      <FolderList />
+      <FileGroups />
       <div class="intake">
         {(!isComplete || hasPasted) && (
           <div class="slots">
@@ -77,18 +58,14 @@ export function CompareView(view: ViewProps) {
                 isPrimary={files.indexOf(null) === side}
                 // If only B is set, the engine receives it as the first file.
                 error={(files[side] && compared?.paste_errors?.[a === null ? 0 : side]) ?? null}
-                onFile={(file) => choose([file], side)}
-                onPaste={(file) => act({ type: "compare/pasted", side, file })}
               />
             ))}
           </div>
         )}
         {hasNoFiles && (
           <div class="actions">
-            <FilesButton onFiles={(chosen) => choose(chosen, null)}>
-              Choose several files…
-            </FilesButton>
-            <FoldersButton onFolders={(roots) => act({ type: "compare/dropped", roots })} />
+            <SlotButton slot={null}>Choose several files…</SlotButton>
+            <FoldersButton />
           </div>
         )}
         {isComplete && (
@@ -100,8 +77,8 @@ export function CompareView(view: ViewProps) {
             <span class="actions">
               {isPair && !hasPasted && (
                 <>
-                  <FileButton onFile={(file) => choose([file], 0)}>Replace A…</FileButton>
-                  <FileButton onFile={(file) => choose([file], 1)}>Replace B…</FileButton>
+                  <SlotButton slot={0}>Replace A…</SlotButton>
+                  <SlotButton slot={1}>Replace B…</SlotButton>
                 </>
               )}
               {sources.kind !== "peers" && (
@@ -113,21 +90,17 @@ export function CompareView(view: ViewProps) {
                 Clear all
               </button>
             </span>
-            <OptionControls
-              {...{ options }}
-              onOptions={(changed) => act({ type: "compare/options", options: changed })}
-              onSchema={(chosen) => choose(chosen, "proto")}
-            />
+            <OptionControls />
           </details>
         )}
         {(layouts.length > 0 || (compared?.read_as === "bytes" && !compared.paste_errors)) && (
           <div class="actions">
-            {(layouts.length === 0 || edited !== null || editing.error !== undefined) && (
-              <FilesButton onFiles={(chosen) => choose(chosen, "layout")}>
+            {(layouts.length === 0 || edited !== null || layoutError !== undefined) && (
+              <SlotButton slot="layout">
                 {layouts.length === 0 ? "Choose a layout…" : "Add a layout…"}
-              </FilesButton>
+              </SlotButton>
             )}
-            <LayoutButtons {...editing} size={(a ?? b)?.bytes.length ?? 0} />
+            <LayoutButtons {...{ edited, onEdit }} />
           </div>
         )}
       </div>
@@ -139,7 +112,7 @@ export function CompareView(view: ViewProps) {
       {derived.areLayoutsSetAside && (
         <p class="note" role="status">
           Set aside <b>{layoutNames}</b>, which you gave for other files.{" "}
-          <button type="button" onClick={() => editing.onChange(layouts)}>
+          <button type="button" onClick={() => act({ type: "compare/layouts", layouts })}>
             Apply it
           </button>
         </p>
@@ -149,9 +122,7 @@ export function CompareView(view: ViewProps) {
           <b>{layoutNames}</b> loaded. Drop a dump to see its fields, or two dumps to compare them.
         </p>
       )}
-      <RecordedDumps
-        onChoose={(lab, scenario) => act({ type: "compare/fetched", lab, scenario })}
-      />
+      <RecordedDumps />
       <Alert text={error} />
       {isEmpty && (
         <p class="examples hint">
@@ -160,14 +131,10 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {a !== null && b !== null && (compared == null || percent !== null) && error === null && (
-        <PairProgress
-          {...view}
-          {...{ a, b, percent }}
-          isDecoded={hasPasted || options.as !== undefined}
-        />
+        <PairProgress {...{ a, b, percent }} isDecoded={hasPasted || options.as !== undefined} />
       )}
-      <ComparisonResult {...props} {...{ view }}>
-        <LayoutEditor {...editing} />
+      <ComparisonResult comparison={comparison}>
+        <LayoutEditor edited={edited} />
       </ComparisonResult>
     </div>
   );
@@ -188,7 +155,7 @@ function LinkedWhole({ lines, hasNoFiles }: WholeResult & { hasNoFiles: boolean 
   );
 }
 
-function SourceNames({ sources }: Pick<CompareProps["inputs"], "sources">) {
+function SourceNames({ sources }: { sources: Sources }) {
   if (sources.kind === "peers") return <>{sources.files.length} files</>;
   const [a, b] = sources.kind === "pair" ? sources.files : sources.folders;
   return (

@@ -1,8 +1,10 @@
 import { Working } from "./progress.tsx";
-import type { CompareProps } from "./props.ts";
+import { useCompare } from "./use_compare.ts";
 
 /** Shows which of several files agree, and offers each differing pair for the comparison below. */
-export function FileGroups({ comparison: { peers, open }, act }: CompareProps) {
+export function FileGroups() {
+  const { comparison, act } = useCompare();
+  const { peers, open } = comparison;
   if (peers?.isPending) return <Working percent={null}>Comparing the files…</Working>;
   if (peers?.result == null) return null;
   const { sentences, pairs } = peers.result;

@@ -1,7 +1,11 @@
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import type { InputFile } from "../../engine/protocol.ts";
-import { FileButton } from "../parts/drop.tsx";
+import type { Slot } from "../../model/compare_drop.ts";
+import { looseRoot } from "../../model/roots.ts";
+import { FilesButton } from "../parts/drop.tsx";
+import { useCompare } from "./use_compare.ts";
+import { usePause } from "./use_pause.ts";
 
 interface SlotProps {
   readonly side: 0 | 1;
@@ -9,16 +13,37 @@ interface SlotProps {
   readonly isPrimary: boolean;
   /** Why the pasted text can't be decoded. */
   readonly error: string | null;
-  onFile(file: File): void;
-  /** Receives the pasted text, or null if the field was cleared. */
-  onPaste(file: InputFile | null): void;
+}
+
+/** Asks for the files of a side or an option. With no slot, they are sorted like dropped files. */
+export function SlotButton({
+  slot,
+  ...button
+}: {
+  slot: Slot;
+  isPrimary?: boolean;
+  children: string;
+}) {
+  const { act } = useCompare();
+  const onFiles = (files: readonly File[]) =>
+    act({ type: "compare/dropped", roots: files.map(looseRoot), slot });
+  return <FilesButton {...button} isSingle={slot === 0 || slot === 1} onFiles={onFiles} />;
 }
 
 /** The input for one of the two files: a file picker, and a field for pasting bytes. */
-export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: SlotProps) {
+export function FileSlot({ side, file, isPrimary, error }: SlotProps) {
+  const { act } = useCompare();
   const letter = side === 0 ? "A" : "B";
   const errorId = `paste-error-${letter}`;
   const chosen = file?.isPasted ? null : file;
+  const text = useMemo(() => (file?.isPasted ? new TextDecoder().decode(file.bytes) : ""), [file]);
+  /** Text that the session doesn't have yet. */
+  const [draft, setDraft] = useState<string | null>(null);
+  const onType = usePause((typed) => {
+    setDraft(null);
+    const pasted = { name: letter, bytes: utf8Bytes(typed), isPasted: true };
+    act({ type: "compare/pasted", side, file: typed.trim() === "" ? null : pasted });
+  });
   return (
     <div class={`slot${file === null ? "" : " filled"}`}>
       <p>
@@ -30,11 +55,25 @@ export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: Slot
           </span>
         )}
       </p>
-      <FileButton {...{ isPrimary, onFile }}>
+      <SlotButton slot={side} isPrimary={isPrimary}>
         {chosen === null ? `Choose file ${letter}…` : `Replace ${letter}…`}
-      </FileButton>
+      </SlotButton>
       {chosen === null && (
-        <PasteField {...{ letter, file, onPaste }} errorId={error === null ? undefined : errorId} />
+        <textarea
+          aria-label={`Paste ${letter} as hex, base64 or a list of numbers`}
+          aria-invalid={error !== null}
+          aria-describedby={error === null ? undefined : errorId}
+          placeholder="or paste hex, base64 or a list of numbers"
+          rows={3}
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck={false}
+          value={draft ?? text}
+          onInput={({ currentTarget: { value } }) => {
+            setDraft(value);
+            onType(value);
+          }}
+        />
       )}
       {error !== null && (
         <p id={errorId} class="error" role="alert">
@@ -42,42 +81,5 @@ export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: Slot
         </p>
       )}
     </div>
-  );
-}
-
-/** The wait after the last key press, so that a half-typed byte isn't reported as an error. */
-const DEBOUNCE_MS = 300;
-
-function PasteField({
-  letter,
-  file,
-  errorId,
-  onPaste,
-}: Pick<SlotProps, "file" | "onPaste"> & { letter: string; errorId: string | undefined }) {
-  const text = useMemo(() => new TextDecoder().decode(file?.bytes), [file]);
-  /** Text that has been typed but not yet passed to `onPaste`. */
-  const [draft, setDraft] = useState<string | null>(null);
-  useEffect(() => {
-    if (draft === null) return;
-    const timer = setTimeout(() => {
-      setDraft(null);
-      const pasted = { name: letter, bytes: utf8Bytes(draft), isPasted: true };
-      onPaste(draft.trim() === "" ? null : pasted);
-    }, DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [draft]);
-  return (
-    <textarea
-      aria-label={`Paste ${letter} as hex, base64 or a list of numbers`}
-      aria-invalid={errorId !== undefined}
-      aria-describedby={errorId}
-      placeholder="or paste hex, base64 or a list of numbers"
-      rows={3}
-      autocomplete="off"
-      autocapitalize="off"
-      spellcheck={false}
-      value={draft ?? text}
-      onInput={({ currentTarget }) => setDraft(currentTarget.value)}
-    />
   );
 }

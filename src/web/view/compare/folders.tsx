@@ -3,14 +3,15 @@ import { folderRoot, type Root } from "../../model/roots.ts";
 import { FilesButton } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
 import { Working } from "./progress.tsx";
-import type { CompareProps } from "./props.ts";
+import { useCompare } from "./use_compare.ts";
 
 /** Asks for two folders in turn, because a browser's dialog selects only one. */
-export function FoldersButton({ onFolders }: { onFolders(roots: readonly Root[]): void }) {
+export function FoldersButton() {
+  const { act } = useCompare();
   const [first, setFirst] = useState<Root | null>(null);
   const take = (files: readonly File[]) => {
     setFirst(first === null ? folderRoot(files) : null);
-    if (first !== null) onFolders([first, folderRoot(files)]);
+    if (first !== null) act({ type: "compare/dropped", roots: [first, folderRoot(files)] });
   };
   return (
     <FilesButton isFolder onFiles={take}>
@@ -20,12 +21,14 @@ export function FoldersButton({ onFolders }: { onFolders(roots: readonly Root[])
 }
 
 /** Lists the first difference of each pair of files in two folders. */
-export function FolderList({ inputs, comparison: { folders, open }, act }: CompareProps) {
+export function FolderList() {
+  const { choices, comparison, act } = useCompare();
+  const { folders, open } = comparison;
   if (folders?.isPending)
     return <Working percent={folders.percent}>Comparing the folders…</Working>;
   if (folders?.result == null) return null;
   const { headline, notes, rows, layout_error } = folders.result;
-  const { ignore = [] } = inputs.choices.options;
+  const { ignore = [] } = choices.options;
   const stopIgnoring = (name: string) =>
     act({ type: "compare/options", options: { ignore: ignore.filter((other) => other !== name) } });
   return (

@@ -1,33 +1,25 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { InputLayout } from "../../engine/protocol.ts";
 import { DownloadButton } from "../parts/copy.tsx";
-
-/** How long the user must pause before the layout is read, in milliseconds. */
-const DEBOUNCE_MS = 200;
+import { useCompare } from "./use_compare.ts";
+import { usePause } from "./use_pause.ts";
 
 /** Detects a C, C++ or Rust struct that was pasted instead of a layout. */
 const STRUCT = /^[^#\n]*\bstruct\s*(\w+\s*)?\{/m;
 
 interface LayoutEditorProps {
-  readonly layouts: readonly InputLayout[];
   /** The name of the layout being edited; null if the editor is closed. */
   readonly edited: string | null;
-  /** Why the layouts can't be read. */
-  readonly error: string | undefined;
-  onChange(layouts: readonly InputLayout[]): void;
   onEdit(name: string | null): void;
 }
 
-/** Buttons that edit a layout, or create the first one. `size` is a compared file's size. */
-export function LayoutButtons({
-  layouts,
-  edited,
-  size,
-  onEdit,
-  onChange,
-}: LayoutEditorProps & { size: number }) {
+/** Buttons that edit a layout, or create the first one. */
+export function LayoutButtons({ edited, onEdit }: LayoutEditorProps) {
+  const { choices, comparison, act } = useCompare();
+  const { layouts } = choices;
   const begin = () => {
-    onChange([{ name: STARTER_NAME, text: starterLayout(size) }]);
+    const size = comparison.set?.files.find((file) => file !== null)?.bytes.length ?? 0;
+    act({ type: "compare/layouts", layouts: [{ name: STARTER_NAME, text: starterLayout(size) }] });
     onEdit(STARTER_NAME);
   };
   return layouts.length === 0 ? (
@@ -49,11 +41,11 @@ export function LayoutButtons({
 }
 
 /** The layout editor beside the bytes. The layout is applied while the user types. */
-export function LayoutEditor({ layouts, edited, error, onChange }: LayoutEditorProps) {
+export function LayoutEditor({ edited }: Pick<LayoutEditorProps, "edited">) {
+  const { choices, layoutError: error } = useCompare();
+  const { layouts } = choices;
   const layout = layouts.find(({ name }) => name === edited);
   if (layout === undefined && error === undefined) return null;
-  const replace = (by: readonly InputLayout[]) =>
-    onChange(layouts.flatMap((existing) => (existing === layout ? by : existing)));
   return (
     <section class="layouts" aria-label="Layout editor">
       {error !== undefined && (
@@ -68,22 +60,18 @@ export function LayoutEditor({ layouts, edited, error, onChange }: LayoutEditorP
           )}
         </p>
       )}
-      {layout !== undefined && (
-        <Editor key={edited} {...{ layout, replace }} hasError={error !== undefined} />
-      )}
+      {layout !== undefined && <Editor key={edited} {...layout} />}
     </section>
   );
 }
 
-function Editor({
-  layout: { name, text },
-  hasError,
-  replace,
-}: {
-  layout: InputLayout;
-  hasError: boolean;
-  replace(by: readonly InputLayout[]): void;
-}) {
+function Editor({ name, text }: InputLayout) {
+  const { choices, layoutError, act } = useCompare();
+  const hasError = layoutError !== undefined;
+  const replace = (by: readonly InputLayout[]) => {
+    const layouts = choices.layouts.flatMap((layout) => (layout.name === name ? by : layout));
+    act({ type: "compare/layouts", layouts });
+  };
   const [draft, setDraft] = useState(text);
   const area = useRef<HTMLTextAreaElement>(null);
   // Move the focus here, because the button that opens the editor is above the result.
@@ -95,14 +83,10 @@ function Editor({
     if (text !== applied.current) setDraft(text);
     applied.current = text;
   }, [text]);
-  useEffect(() => {
-    if (draft === text) return;
-    const timer = setTimeout(() => {
-      applied.current = draft;
-      replace([{ name, text: draft }]);
-    }, DEBOUNCE_MS);
-    return () => clearTimeout(timer);
-  }, [draft]);
+  const onType = usePause((typed) => {
+    applied.current = typed;
+    replace([{ name, text: typed }]);
+  });
   return (
     <>
       <textarea
@@ -114,7 +98,10 @@ function Editor({
         autocomplete="off"
         spellcheck={false}
         value={draft}
-        onInput={({ currentTarget }) => setDraft(currentTarget.value)}
+        onInput={({ currentTarget: { value } }) => {
+          setDraft(value);
+          onType(value);
+        }}
       />
       <div class="actions">
         <DownloadButton name={name} content={draft}>

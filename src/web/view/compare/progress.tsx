@@ -6,7 +6,6 @@ import { LIMITS } from "../../../base/limits.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import { sidesAround } from "../../engine/sides.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
-import type { ViewProps } from "../parts/props.ts";
 
 export function Working({
   percent,
@@ -35,9 +34,12 @@ export function PairProgress({
   b,
   percent,
   isDecoded,
-  state,
-  change,
-}: ViewProps & { a: InputFile; b: InputFile; percent: number | null; isDecoded: boolean }) {
+}: {
+  a: InputFile;
+  b: InputFile;
+  percent: number | null;
+  isDecoded: boolean;
+}) {
   const at = useMemo(() => firstDifference(a.bytes, b.bytes) ?? -1, [a, b]);
   const isShown = percent === null && at >= 0 && !isDecoded;
   const isLarge = Math.max(a.bytes.length, b.bytes.length) > LIMITS.shown_dump_bytes;
@@ -52,14 +54,7 @@ export function PairProgress({
         {isParsing ? "Parsing both files with the layout…" : "Comparing…"}
         {isShown && ` The first difference is at byte ${at} (${hexOffset(at)}).`}
       </Working>
-      {sides && (
-        <DumpBrowser
-          {...{ sides }}
-          names={[a.name, b.name]}
-          at={state.at}
-          onSelect={(at) => change({ at })}
-        />
-      )}
+      {sides && <DumpBrowser sides={sides} names={[a.name, b.name]} />}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { fetchOrThrow } from "../../engine/recorded_dump.ts";
 import { jobKey } from "../../model/session/jobs.ts";
 import { useJob } from "../parts/session.ts";
+import { useCompare } from "./use_compare.ts";
 
 /** An entry in the response to `GET /v1/labs`. */
 interface ListedLab {
@@ -10,7 +11,8 @@ interface ListedLab {
 }
 
 /** Offers this oracle's recorded dumps as the expected file. Shows nothing if there are none. */
-export function RecordedDumps({ onChoose }: { onChoose(lab: string, scenario: string): void }) {
+export function RecordedDumps() {
+  const { act } = useCompare();
   const run = async (): Promise<ListedLab[]> =>
     (await (await fetchOrThrow("/v1/labs")).json()).labs;
   // Without an oracle, there are no recorded dumps to offer.
@@ -19,7 +21,7 @@ export function RecordedDumps({ onChoose }: { onChoose(lab: string, scenario: st
   if (labs.length === 0) return null;
   const take = (name: string) => {
     const [lab = "", ...path] = name.split("/");
-    onChoose(lab, path.join("/"));
+    act({ type: "compare/fetched", lab, scenario: path.join("/") });
   };
   return (
     <p class="recorded">

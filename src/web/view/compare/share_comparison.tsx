@@ -69,7 +69,8 @@ export function isOutranked(report: Report, whole: WholeResult | undefined): boo
 
 function describeLink(hasFiles: boolean, hasLayout: boolean, whole?: WholeResult): string {
   if (whole === undefined) return `both files${hasLayout ? " and the layout" : ""}`;
-  if (!hasFiles) return "only the overall result";
+  if (!hasFiles)
+    return `the overall result and its ${hasLayout ? "layout and " : ""}options, but no files`;
   return `this pair${hasLayout ? " with its layout" : ""} plus the overall result`;
 }
 

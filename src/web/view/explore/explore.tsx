@@ -1,15 +1,14 @@
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import { firstActiveStep } from "../../model/moment.ts";
-import { engineJob } from "../../model/session/jobs.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
 import { Alert } from "../parts/alert.tsx";
-import { CopyLine, CopyLink } from "../parts/copy.tsx";
-import type { ViewProps } from "../parts/props.ts";
-import { useJob } from "../parts/session.ts";
+import { CopyLine, CopyLink, Outdated, outdatedBy } from "../parts/copy.tsx";
+import type { RunProps } from "../parts/props.ts";
+import { useRun, useSession } from "../parts/session.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
-import { ExpectedHashView } from "../verify/expected_hash.tsx";
+import { HashOfRun } from "../verify/expected_hash.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
 import { Diagram } from "./explore_diagram.tsx";
@@ -23,13 +22,15 @@ import { type LoadedRun, useLoadedRun } from "./loaded_run.ts";
 import { Overview } from "./overview.tsx";
 
 /** Shows a scenario's run step by step, beside a buggy run if the URL names a bug. */
-export function ExploreView({ labs, lab, state, subject: requestedSubject, change }: ViewProps) {
+export function ExploreView() {
+  const { lab, subject: requestedSubject } = useRun();
+  const { page, change } = useSession();
   const key = JSON.stringify({ ...requestedSubject, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
-  const { bug, unplugged } = state;
+  const { bug, unplugged } = page;
   const { run, isStale, error } = useLoadedRun({ subject, unplugged, bug });
   const [isFolded, setFolded] = useState(true);
-  const editor = useCutEditor({ subject, unplugged }, change, setFolded);
+  const editor = useCutEditor({ subject, unplugged }, setFolded);
   const shownTick = useRef<number | null>(null);
   const root = useFocusRecovery<HTMLDivElement>();
   const isLoading = isStale && error === null;
@@ -43,28 +44,25 @@ export function ExploreView({ labs, lab, state, subject: requestedSubject, chang
   return (
     <div class={isLoading ? "explore loading" : "explore"} ref={root}>
       <h1 class="unseen">Explore a scenario</h1>
-      <SubjectForm
-        {...{ labs, lab, subject, error, isFolded }}
-        hasAfter={false}
-        hasCommand={false}
-        onChange={choose}
-      />
+      <SubjectForm {...{ lab, subject, error, isFolded }} hasAfter={false} onChange={choose} />
       {run === null && isLoading && <p class="hint working">Simulating…</p>}
       {run?.timeline.steps === 0 && <p class="hint">The run has no {lab.step_name}s.</p>}
       {!isStale && run?.bugError && <Alert text={run.bugError} />}
       {run !== null && run.timeline.steps > 0 && (
-        <RunPanels
-          key={run.bug}
-          {...run}
-          {...{ lab, state, change, editor, isStale, shownTick }}
-          requested={subject}
-        />
+        <Outdated.Provider value={outdatedBy({ result: isStale ? null : run, error })}>
+          <RunPanels
+            key={run.bug}
+            {...run}
+            {...{ lab, editor, isStale, shownTick }}
+            requested={subject}
+          />
+        </Outdated.Provider>
       )}
     </div>
   );
 }
 
-interface RunPanelsProps extends LoadedRun, CutProps, Pick<ViewProps, "lab" | "state" | "change"> {
+interface RunPanelsProps extends LoadedRun, CutProps, Pick<RunProps, "lab"> {
   /** Differs from `subject` until the new run has loaded. */
   requested: Subject;
   /** Receives the selected step, which the URL gets only after a delay. */
@@ -73,38 +71,45 @@ interface RunPanelsProps extends LoadedRun, CutProps, Pick<ViewProps, "lab" | "s
 
 /** All panels of the Explore tab. They show the same moment of the run. */
 function RunPanels(props: RunPanelsProps) {
-  const { timeline, cuts, lab, subject, state, change, editor, isStale, suspected } = props;
+  const { timeline, cuts, lab, subject, editor, isStale, suspected } = props;
+  const { page, change } = useSession();
   const comparison = suspected?.comparison ?? null;
   const other = suspected?.timeline ?? null;
   const first = useMemo(
     () => comparison?.divergence?.step ?? firstActiveStep(timeline),
     [timeline, comparison],
   );
-  const [{ tick, event }, goTo] = useMoment(timeline, first, props, { state, change });
+  const [{ tick, event }, goTo] = useMoment(timeline, first, props);
   props.shownTick.current = tick;
   const run = { timeline, lab, subject, tick, goTo };
   const isNarrow = useNarrow();
   const head = comparison !== null && (
     <DivergenceHeader
       {...{ comparison, lab }}
-      onEnd={() => change({ bug: null, at: null }, "push")}
+      onEnd={() => change({ bug: null, at: null, tick }, "push")}
     />
   );
-  const linkedByte = state.at !== null && <LinkedByte {...{ lab, subject, state, change, tick }} />;
-  if (other !== null && comparison?.divergence) {
+  const linkedByte = page.at !== null && <LinkedByte {...run} />;
+  const flags = cuts !== null && (
+    <div class="flags">
+      <CopyLine text={cuts.command} label="the command line" />
+      <button type="button" onClick={() => editor.open(tick)}>
+        Change the flags
+      </button>
+    </div>
+  );
+  const divergence = comparison?.divergence;
+  if (comparison !== null && (divergence || comparison.kind === "written")) {
     return (
       <>
         {head}
-        {linkedByte}
-        <BothRuns {...run} {...{ other, comparison }} divergence={comparison.divergence} />
-      </>
-    );
-  }
-  if (comparison?.kind === "written") {
-    return (
-      <>
-        {head}
-        <BothDumps {...{ subject, state, change, comparison }} />
+        {divergence && linkedByte}
+        {other !== null && divergence ? (
+          <BothRuns {...run} {...{ other, comparison, divergence }} />
+        ) : (
+          <BothDumps subject={subject} bug={comparison.bug} />
+        )}
+        {flags}
       </>
     );
   }
@@ -138,24 +143,11 @@ function RunPanels(props: RunPanelsProps) {
           </div>
         </div>
         <div class="further">
-          <Diagram {...run} state={state} />
-          {cuts !== null && (
-            <div class="flags">
-              <CopyLine text={cuts.command} label="the command line" />
-              <button type="button" onClick={() => editor.open(tick)}>
-                Change the flags
-              </button>
-            </div>
-          )}
-          <RunHash subject={subject} />
+          <Diagram {...run} />
+          {flags}
+          <HashOfRun subject={props.requested} />
         </div>
       </div>
     </>
   );
-}
-
-/** The hash that the run's command must print. */
-function RunHash({ subject }: { subject: Subject }) {
-  const { result } = useJob(engineJob("hash_of_run", { subject }));
-  return result && <ExpectedHashView {...result} />;
 }

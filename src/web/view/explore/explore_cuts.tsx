@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { CutSwitch, EditedScenario } from "../../../labs/parts/cut_plan.ts";
 import { type EngineError, type JobResult, runJob } from "../../engine/client.ts";
 import type { StepSpan } from "../../model/timeline.ts";
-import type { ViewProps } from "../parts/props.ts";
+import { useSession } from "../parts/session.ts";
 import type { RequestedRun } from "./loaded_run.ts";
 
 type PlannedCuts = JobResult<"cuts">;
@@ -45,9 +45,9 @@ interface Edit {
 
 export function useCutEditor(
   { subject, unplugged }: EditedRun,
-  change: ViewProps["change"],
   setFolded: (isFolded: boolean) => void,
 ): CutEditor {
+  const { change } = useSession();
   // Edits queue up, so that each applies to the result of the one before.
   const [edits, setEdits] = useState<readonly Edit[]>([]);
   const [error, setError] = useState<string | null>(null);

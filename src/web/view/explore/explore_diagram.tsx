@@ -1,10 +1,11 @@
-import type { RunProps, ViewProps } from "../parts/props.ts";
+import type { RunProps } from "../parts/props.ts";
 import { Scroll } from "../parts/scroll.tsx";
+import { useSession } from "../parts/session.ts";
 import { useDebouncedJob } from "./explore_hooks.ts";
 
 /** The space-time diagram of `assay trace`, around the selected step. */
-export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps, "state">) {
-  const { from, until } = state;
+export function Diagram({ lab, subject, tick }: RunProps) {
+  const { from, until } = useSession().page;
   const { result, error } = useDebouncedJob("diagram", { subject, mark: tick, from, until });
   const name = "Space-time diagram";
   const title = result && `${name}, ${lab.step_name}s ${result.from} to ${result.until - 1}`;

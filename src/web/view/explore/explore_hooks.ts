@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import { type JobInput, type JobName, type JobResult, runJob } from "../../engine/client.ts";
+import { type JobInput, type JobName, runJob } from "../../engine/client.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
 import { describeJobError, jobKey } from "../../model/session/jobs.ts";
 import type { Timeline } from "../../model/timeline.ts";
-import type { RunProps, ViewProps } from "../parts/props.ts";
-import { useJob } from "../parts/session.ts";
+import type { RunProps } from "../parts/props.ts";
+import { useJob, useSession } from "../parts/session.ts";
 
 /**
  * How long a step must stay selected before it is loaded and written to the URL. This skips the
@@ -27,11 +27,12 @@ export function useDebouncedJob<N extends JobName>(name: N, input: JobInput<N> |
     return () => clearTimeout(timer);
   }, [key]);
   const isDue = key !== null && key === due;
-  const { result, error, isPending } = useJob(isDue ? { key, run } : null);
-  const isFresh = isDue && !isPending;
-  const last = useRef<JobResult<N> | null>(null);
-  if (isFresh) last.current = result;
-  return { result: last.current, error: describeJobError(error), isFresh };
+  const { latest, error, isPending } = useJob(isDue ? { key, run } : null);
+  return {
+    result: error ? null : latest,
+    error: describeJobError(error),
+    isFresh: isDue && !isPending,
+  };
 }
 
 /**
@@ -43,8 +44,8 @@ export function useMoment(
   timeline: Timeline,
   first: number,
   { requested, isStale }: { readonly requested: Subject; readonly isStale: boolean },
-  { state, change }: Pick<ViewProps, "state" | "change">,
 ): [Moment, RunProps["goTo"]] {
+  const { page: state, change } = useSession();
   const address = [state.tick, state.event].join();
   const linked = () => momentOf(timeline.steps, state.tick ?? state.from ?? first, state.event);
   const [moment, setMoment] = useState(linked);

@@ -1,4 +1,3 @@
-import { useRef } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import type { EngineError, JobResult } from "../../engine/client.ts";
 import type { BugComparison } from "../../engine/protocol.ts";
@@ -52,12 +51,10 @@ async function loadRun(requested: RequestedRun, engine: CallEngine): Promise<Loa
  * the controls stay in place, and `isStale` is set.
  */
 export function useLoadedRun(requested: RequestedRun) {
-  const { result, error } = useJob({
+  const { result, latest, error } = useJob({
     key: jobKey("explore", requested),
     run: (engine) => loadRun(requested, engine),
   });
-  const last = useRef(result);
-  last.current = result ?? last.current;
-  const run = last.current?.subject.lab === requested.subject.lab ? last.current : null;
+  const run = latest?.subject.lab === requested.subject.lab ? latest : null;
   return { run, isStale: result === null, error };
 }

@@ -1,14 +1,41 @@
-import { useEffect, useState } from "preact/hooks";
+import { createContext } from "preact";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
 import { isLoopback } from "../../../report/text_parts/curl_command.ts";
 import { copyToClipboard } from "../../clipboard.ts";
+import type { JobOutcome } from "../../model/session/jobs.ts";
 import { withoutFlagBreaks } from "./flag_text.tsx";
 
-/** A line of code, with a button that copies it. */
-export function CopyLine(line: { text: string; label: string; isPrimary?: boolean }) {
+/** Marks the lines inside it as outdated, while their replacement loads or after that has failed. */
+export const Outdated = createContext<"loading" | "failed" | null>(null);
+
+export function outdatedBy({ result, error }: Pick<JobOutcome<unknown>, "result" | "error">) {
+  return result !== null ? null : error === null ? "loading" : "failed";
+}
+
+/** A line of code, with a button that copies it. If it is outdated, that copies its replacement. */
+export function CopyLine({
+  text,
+  ...button
+}: {
+  text: string;
+  label: string;
+  isPrimary?: boolean;
+}) {
+  const outdated = useContext(Outdated);
+  const waiting = useRef<PromiseWithResolvers<string> | null>(null);
+  useEffect(() => {
+    if (outdated === null) waiting.current?.resolve(text);
+    if (outdated === "failed") waiting.current?.reject();
+  });
+  const replacement = () => {
+    if (outdated === "failed") return Promise.reject();
+    waiting.current = Promise.withResolvers();
+    return waiting.current.promise;
+  };
   return (
-    <div class="copy">
-      <code>{withoutFlagBreaks(line.text)}</code>
-      <CopyButton {...line} />
+    <div class={outdated === null ? "copy" : "copy outdated"}>
+      <code>{withoutFlagBreaks(text)}</code>
+      <CopyButton {...button} text={outdated === null ? text : replacement} />
     </div>
   );
 }
@@ -16,10 +43,7 @@ export function CopyLine(line: { text: string; label: string; isPrimary?: boolea
 /** How long the button says "copied", in milliseconds. */
 const FEEDBACK_MS = 2000;
 
-/**
- * Copies `text`. Pass a function to compute the text when the button is clicked. It can't be
- * asynchronous, because WebKit rejects a copy that comes long after the click.
- */
+/** Copies `text`. Pass a function to compute the text when the button is clicked. */
 export function CopyButton({
   text,
   label = "",
@@ -27,13 +51,13 @@ export function CopyButton({
   isDisabled = false,
   children = "Copy",
 }: {
-  text: string | (() => string);
+  text: string | (() => string | Promise<string>);
   label?: string;
   isPrimary?: boolean;
   isDisabled?: boolean;
   children?: string;
 }) {
-  const [state, setState] = useState<"" | "copied" | "can't copy here">("");
+  const [state, setState] = useState<"" | "copied" | "not copied">("");
   useEffect(() => {
     if (state === "") return;
     const timer = setTimeout(() => setState(""), FEEDBACK_MS);
@@ -41,13 +65,15 @@ export function CopyButton({
   }, [state]);
   const copy = async () => {
     const isCopied = await copyToClipboard(typeof text === "function" ? text() : text);
-    setState(isCopied ? "copied" : "can't copy here");
+    setState(isCopied ? "copied" : "not copied");
   };
   return (
     <button
       type="button"
       class={isPrimary ? "quiet primary" : "quiet"}
       onClick={copy}
+      // Keep the click even if a result moves this button while it is pressed.
+      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
       disabled={isDisabled}
     >
       {state === "" ? children : state}

@@ -90,26 +90,21 @@ export function DropOverlay({ children }: { children: string }) {
   );
 }
 
-interface FileButtonProps {
+interface FilesButtonProps {
   readonly children: string;
   readonly isPrimary?: boolean;
-}
-
-export function FileButton({ onFile, ...button }: FileButtonProps & { onFile(file: File): void }) {
-  return <FilesButton {...button} isSingle onFiles={([file]) => file && onFile(file)} />;
+  readonly isSingle?: boolean;
+  readonly isFolder?: boolean;
+  onFiles(files: readonly File[]): void;
 }
 
 export function FilesButton({
   children,
   isPrimary,
   isSingle,
-  isFolder = false,
+  isFolder,
   onFiles,
-}: FileButtonProps & {
-  isSingle?: boolean;
-  isFolder?: boolean;
-  onFiles(files: readonly File[]): void;
-}) {
+}: FilesButtonProps) {
   return (
     <label class={`file button${isPrimary ? " primary" : ""}`}>
       {children}

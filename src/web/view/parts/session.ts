@@ -1,25 +1,22 @@
 import { createContext } from "preact";
-import { useContext, useEffect } from "preact/hooks";
-import type { Subject } from "../../../report/page_url.ts";
+import { useContext, useEffect, useRef } from "preact/hooks";
+import type { PageState, Subject } from "../../../report/page_url.ts";
+import type { LabSummary } from "../../engine/protocol.ts";
 import type { Root } from "../../model/roots.ts";
 import { looseRoot } from "../../model/roots.ts";
-import type { SessionController } from "../../model/session/controller.ts";
-import {
-  deriveWithJobs,
-  IDLE,
-  type Job,
-  type JobOutcome,
-  type Need,
-} from "../../model/session/jobs.ts";
+import { IDLE, type Job, type JobOutcome, type Need } from "../../model/session/jobs.ts";
+import type { JobRunner } from "../../model/session/runner.ts";
 import { newId } from "../../model/session/store.ts";
 import type { Chose } from "../../model/session/verify_inputs.ts";
-import type { Session, SessionEvent, SessionView } from "../../model/session.ts";
+import type { ChangeKind, Session, SessionEvent, SessionView } from "../../model/session.ts";
 
 /** The session, what is derived from it, and the only way to change it. */
 export interface SessionProps extends SessionView {
   readonly session: Session;
-  readonly controller: SessionController;
+  readonly runner: JobRunner<SessionEvent>;
   dispatch(event: SessionEvent): void;
+  /** Changes the open tab's settings. */
+  change(changes: Partial<PageState>, how?: ChangeKind): void;
 }
 
 export const SessionContext = createContext<SessionProps | null>(null);
@@ -28,16 +25,29 @@ export function useSession(): SessionProps {
   return useContext(SessionContext) as SessionProps;
 }
 
-/** Derives a value from jobs that only this component wants. They run while it needs them. */
-export function useNeeds<T>(derive: (need: Need<SessionEvent>) => T): T {
-  const { controller } = useSession();
-  const { value, jobs } = deriveWithJobs(controller.results, derive);
-  useEffect(() => controller.watch(jobs), [jobs.map(({ key }) => key).join("\n")]);
-  return value;
+type OpenRun = { readonly lab: LabSummary; readonly subject: Subject };
+
+export const OpenRunContext = createContext<OpenRun | null>(null);
+
+/** The built-in lab and the run that a view is about. */
+export function useRun(): OpenRun {
+  return useContext(OpenRunContext) as OpenRun;
 }
 
-export function useJob<T>(job: Job<T, SessionEvent> | null): JobOutcome<T> {
-  return useNeeds((need) => (job === null ? IDLE : need(job)));
+/** Derives a value from jobs that only this component wants. They run while it needs them. */
+export function useNeeds<T>(derive: (need: Need<SessionEvent>) => T): T {
+  const { runner } = useSession();
+  const owner = useRef(null);
+  useEffect(() => () => runner.derive(owner, () => {}), []);
+  return runner.derive(owner, derive);
+}
+
+/** `latest` is the last result of any job here. Showing it keeps controls in place during a load. */
+export function useJob<T>(job: Job<T, SessionEvent> | null): JobOutcome<T> & { latest: T | null } {
+  const outcome = useNeeds<JobOutcome<T>>((need) => (job === null ? IDLE : need(job)));
+  const latest = useRef<T | null>(null);
+  latest.current = outcome.result ?? latest.current;
+  return { ...outcome, latest: latest.current };
 }
 
 export function choseRun(subject: Subject): Chose {

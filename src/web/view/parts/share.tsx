@@ -28,8 +28,8 @@ export function Share({
   holds: string;
   /** The report's file name, without an extension. */
   name: string;
-  /** Renders the report as HTML; null if there is no report to save. */
-  report: (() => Promise<string>) | null;
+  /** Renders the report as HTML. */
+  report(): Promise<string>;
   /** The report as the command line prints it. */
   text(): string;
   /** Whether the search for causes is still running. Until it ends, the report is incomplete. */
@@ -38,16 +38,12 @@ export function Share({
 }) {
   return (
     <section class="share" aria-label="Share this result">
-      {report !== null && (
-        <>
-          <DownloadButton name={`${name}.html`} content={report} isDisabled={isDiagnosing}>
-            Save report
-          </DownloadButton>
-          <CopyButton text={text} isDisabled={isDiagnosing}>
-            Copy as text
-          </CopyButton>
-        </>
-      )}
+      <DownloadButton name={`${name}.html`} content={report} isDisabled={isDiagnosing}>
+        Save report
+      </DownloadButton>
+      <CopyButton text={text} isDisabled={isDiagnosing}>
+        Copy as text
+      </CopyButton>
       {link !== null && <CopyButton text={link}>Copy link</CopyButton>}
       {children}
       <span class="hint">

@@ -1,6 +1,7 @@
 import { useId, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import type { JobError, LabSummary, ParameterSummary } from "../../engine/protocol.ts";
+import { useSession } from "./session.ts";
 
 /** The fields for a run's parameters and last step, followed by the errors that fit no field. */
 export function SubjectFields({
@@ -29,6 +30,8 @@ export function SubjectFields({
   isLive?: boolean;
   onChange(subject: Subject, parameter: string): void;
 }) {
+  // As part of a key, this discards half-typed text on Back and Forward.
+  const { visit } = useSession().session;
   const parameters = hasParameters && lab !== null ? lab.parameters : [];
   const hasField = (name?: string) =>
     name === "after" ? hasAfter : parameters.some((parameter) => parameter.name === name);
@@ -43,7 +46,7 @@ export function SubjectFields({
     <>
       {parameters.map((parameter) => (
         <Field
-          key={parameter.name}
+          key={`${visit} ${parameter.name}`}
           {...{ parameter, isLive }}
           name={parameter.name}
           hint={hints[parameter.name] ?? hintOf(parameter)}
@@ -54,6 +57,7 @@ export function SubjectFields({
       ))}
       {hasAfter && lab !== null && (
         <Field
+          key={visit}
           name={`after ${lab.step_name}`}
           hint="the end of the run"
           value={subject.after ?? ""}
@@ -106,7 +110,7 @@ function Field({
     if (text !== value) onChange(text.trim());
   };
   return (
-    <div class={`field${error === null ? "" : " faulty"}`}>
+    <div class={`field${error === null ? "" : " faulty"}`} data-edited={(draft ?? value) !== value}>
       <label for={control}>{name}</label>
       {parameter?.values ? (
         <select

@@ -1,36 +1,31 @@
 import { defaultSubject, type GuessedScenario, type Subject } from "../../../report/page_url.ts";
-import type { JobError, LabName, LabSummary } from "../../engine/protocol.ts";
+import type { JobError, LabSummary } from "../../engine/protocol.ts";
 import { scenarioNamed } from "../../model/named_scenario.ts";
+import { useSession } from "./session.ts";
 import { SubjectFields } from "./subject_fields.tsx";
 
 /** A form for choosing a lab, and either a scenario or a run's parameters. Changes apply at once. */
 export function SubjectForm({
-  labs,
   lab,
   subject,
-  error,
+  error = null,
   hasAfter = true,
-  hasCommand = true,
   isFolded = false,
   onChange,
 }: {
-  labs: readonly LabName[];
   lab: LabSummary;
   subject: Subject;
-  error: JobError | null;
+  error?: JobError | null;
   /** Whether the user can choose a step before the end of the run. */
   hasAfter?: boolean;
-  /** Whether to show the command of a listed scenario. */
-  hasCommand?: boolean;
   /** Hides the parameter fields, unless there is an error. */
   isFolded?: boolean;
   onChange(subject: Subject): void;
 }) {
-  const chosen = scenarioNamed(lab, subject.scenario);
   const hasParameters = subject.scenario === null && (!isFolded || error !== null);
   return (
     <form class="subject" aria-label="What to run" onSubmit={(event) => event.preventDefault()}>
-      <LabSelect labs={labs} value={lab.id} onChange={onChange} />
+      <LabSelect value={lab.id} onChange={onChange} />
       <ScenarioSelect
         lab={lab}
         value={subject}
@@ -40,7 +35,6 @@ export function SubjectForm({
         {...{ lab, subject, hasParameters, hasAfter, onChange }}
         errors={error?.items ?? []}
       />
-      {hasCommand && chosen !== undefined && <code class="command">{chosen.command}</code>}
     </form>
   );
 }
@@ -121,14 +115,13 @@ export function ScenarioSelect({
 
 /** A dropdown of the labs. Choosing a lab resets the scenario. */
 export function LabSelect({
-  labs,
   value,
   onChange,
 }: {
-  labs: readonly LabName[];
   value: string;
   onChange(subject: Subject): void;
 }) {
+  const { labs } = useSession().session.site;
   return (
     <label>
       <span>Lab</span>

@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../base/text/sentences.ts";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
@@ -12,10 +12,9 @@ import { crossLine, examLine } from "../../model/exam_line.ts";
 import { describeJobError, engineJob } from "../../model/session/jobs.ts";
 import { Alert } from "../parts/alert.tsx";
 import { withCourseLink } from "../parts/course_link.tsx";
-import { useJob } from "../parts/session.ts";
+import { useJob, useRun, useSession } from "../parts/session.ts";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";
-import type { ViewProps } from "../parts/props.ts";
 import { LabSelect } from "../parts/subject_form.tsx";
 import { KnownBugs, linkTo } from "./suites_bugs.tsx";
 
@@ -23,9 +22,16 @@ import { KnownBugs, linkTo } from "./suites_bugs.tsx";
 const MAX_OPEN = 12;
 
 /** The lab's suites: their scenarios, and the known bugs that each scenario catches. */
-export function SuitesView({ labs, lab: { program }, subject, change }: ViewProps) {
-  const { lab } = subject;
+export function SuitesView() {
+  const { id: lab, program } = useRun().lab;
   const { result: suites, error } = useJob(engineJob("suites", { lab }));
+  const {
+    session: { place },
+    change,
+  } = useSession();
+  useLayoutEffect(() => {
+    if (suites !== null && place !== null) scrollTo(0, place.scrollY);
+  }, [suites]);
   return (
     <div class="suites">
       <h1>Suites</h1>
@@ -34,7 +40,7 @@ export function SuitesView({ labs, lab: { program }, subject, change }: ViewProp
         published hashes are {withCourseLink("the course's")}. The others come {FROM_SPECIFICATION}.
       </p>
       <div class="subject">
-        <LabSelect labs={labs} value={lab} onChange={(next) => change({ subject: next }, "push")} />
+        <LabSelect value={lab} onChange={(next) => change({ subject: next }, "push")} />
       </div>
       <Alert text={error && `The suites could not be loaded: ${describeJobError(error)}`} />
       <section class="recommended" aria-labelledby="recommended">
@@ -58,9 +64,13 @@ export function SuitesView({ labs, lab: { program }, subject, change }: ViewProp
 
 function Suite({ lab, suite, program }: { lab: string; suite: SuiteSummary; program: string }) {
   const { id, version, title, scenarios, is_published, sha256, mutation } = suite;
-  const [isOpen, setOpen] = useState(scenarios.length <= MAX_OPEN);
+  const { place } = useSession().session;
+  const [isOpen, setOpen] = useState(
+    place?.open.includes(`suite-${id}`) ?? scenarios.length <= MAX_OPEN,
+  );
   return (
     <details
+      id={`suite-${id}`}
       class="suite"
       open={isOpen}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}

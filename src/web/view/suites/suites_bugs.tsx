@@ -5,6 +5,7 @@ import { defaultSubject, EMPTY_STATE, fragmentOf, type Tab } from "../../../repo
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
+import { useSession } from "../parts/session.ts";
 
 /** Builds a link to a scenario on another tab, optionally with a bug injected. */
 export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | null = null): string {
@@ -17,6 +18,11 @@ export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | nu
  */
 export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: SuiteSummary }) {
   const { protocol, format, unseen, differences } = bugGroups(bugs);
+  const { place } = useSession().session;
+  const remembered = (name: string) => ({
+    id: `${id}-${name}`,
+    open: place?.open.includes(`${id}-${name}`),
+  });
   const groups = [
     ["Protocol bugs", protocol],
     ["Dump format bugs", format],
@@ -24,17 +30,22 @@ export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: Su
     ["Differences from Assay's specification", differences],
   ] as const;
   return (
-    <details class="known-bugs">
+    <details class="known-bugs" {...remembered("bugs")}>
       <summary>
         <h3>Which scenario catches which known bug</h3>
       </summary>
       <section aria-label={`Known bugs and scenarios of ${id}`}>
+        <p class="hint">
+          Each scenario opens a replay of the bug.{" "}
+          {bugs.some(({ sometimes }) => sometimes.length > 0) &&
+            "A dashed one catches only some variants of that bug."}
+        </p>
         {groups.map(
           ([title, group]) =>
             group.length > 0 && (
               <section key={title} aria-label={title}>
                 <h4>{title}</h4>
-                <ul>{group.map((bug) => bugEntry(lab, bug))}</ul>
+                <ul>{group.map((bug) => bugEntry(lab, bug, remembered(bug.id)))}</ul>
               </section>
             ),
         )}
@@ -43,11 +54,11 @@ export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: Su
   );
 }
 
-function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
+function bugEntry(lab: string, bug: SuiteSummary["bugs"][number], details: object) {
   const { id, title, description, effect, fix, catching, sometimes, course, difference } = bug;
   return (
     <li key={id}>
-      <details>
+      <details {...details}>
         <summary>
           {title} <code>{id}</code>
         </summary>

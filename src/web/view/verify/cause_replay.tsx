@@ -1,5 +1,4 @@
 import type { JobInput } from "../../engine/client.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
 import { describeJobError, engineJob } from "../../model/session/jobs.ts";
 import { useLazyModule } from "../parts/lazy.ts";
 import { useJob } from "../parts/session.ts";
@@ -7,7 +6,7 @@ import { useJob } from "../parts/session.ts";
 const loadReplay = () => import("./replay.tsx");
 
 /** Simulates a cause, and shows that run beside the correct run, unless they are identical. */
-export function CauseReplay({ lab, input }: { lab: LabSummary; input: JobInput<"departure"> }) {
+export function CauseReplay({ input }: { input: JobInput<"departure"> }) {
   const { result, error } = useJob(engineJob("departure", input));
   const { result: ReplayModule, error: loadError } = useLazyModule("replay", loadReplay);
   const failed = describeJobError(error ?? loadError);
@@ -15,5 +14,5 @@ export function CauseReplay({ lab, input }: { lab: LabSummary; input: JobInput<"
   if (result === null || ReplayModule === null) {
     return <p class="replay hint working">Comparing both runs…</p>;
   }
-  return <ReplayModule.Replay lab={lab} subject={input.subject} comparison={result} />;
+  return <ReplayModule.Replay comparison={result} />;
 }

@@ -16,17 +16,17 @@ import type { LabSummary } from "../../engine/protocol.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { CitingText, RuleText } from "../parts/rule_text.tsx";
+import { useRun } from "../parts/session.ts";
 
 /** Shows the likeliest cause of a mismatch, and collapsed lists of other causes. */
 export function Causes({
   answer,
-  lab,
   isWorking,
 }: {
   answer: Omit<ReportSummary, "divergence" | "rule" | "next">;
-  lab: LabSummary;
   isWorking: boolean;
 }) {
+  const { lab } = useRun();
   const { causes, isAmbiguous, stall, searchTarget, untried, mayFollowCourse } = answer;
   const doubtful = [...(answer.guesses?.causes ?? []), ...(answer.doubtful ?? [])];
   const first = isAmbiguous ? undefined : causes[0];

@@ -1,48 +1,27 @@
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
-import type { Subject } from "../../../report/page_url.ts";
-import type { LabSummary } from "../../engine/protocol.ts";
+import { newId } from "../../model/session/store.ts";
 import { ExampleLink } from "../parts/example_link.tsx";
+import { choseRun, useRun, useSession } from "../parts/session.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { FileDropPanel } from "./drop_panel.tsx";
 import { HashOfRun } from "./expected_hash.tsx";
 
 /** Shows a form for choosing a run, the run's expected hash, and a drop zone for its dump. */
-export function DumpPrompt({
-  labs,
-  lab,
-  subject,
-  error,
-  onSubject,
-  onFiles,
-  onExample,
-}: {
-  labs: readonly LabPreview[];
-  lab: LabSummary;
-  subject: Subject;
-  error: string | null;
-  onSubject(subject: Subject): void;
-  onFiles(files: readonly File[]): void;
-  onExample(): void;
-}) {
+export function DumpPrompt() {
+  const { lab, subject } = useRun();
+  const { dispatch } = useSession();
+  const onExample = () => dispatch({ type: "example", id: newId(), subject });
   return (
     <FileDropPanel
-      title={`Check a dump of ${lab.name}`}
-      error={error}
+      lab={lab}
       before={
         <>
-          <SubjectForm
-            {...{ labs, lab, subject }}
-            error={null}
-            hasCommand={false}
-            onChange={onSubject}
-          />
-          <HashOfRun subject={subject} />
+          <SubjectForm {...{ lab, subject }} onChange={(next) => dispatch(choseRun(next))} />
+          <HashOfRun subject={subject} isAlone />
           <p class="hint">
             Replace <code>{lab.program}</code> with your program.
           </p>
         </>
       }
-      onFiles={onFiles}
     >
       <p class="hint">
         Try an example: <ExampleLink onClick={onExample}>a dump of this run with a bug</ExampleLink>

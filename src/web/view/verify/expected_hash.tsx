@@ -1,39 +1,44 @@
+import type { RenderableProps } from "preact";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import type { RunHash } from "../../engine/protocol.ts";
-import { describeJobError, engineJob, type JobOutcome } from "../../model/session/jobs.ts";
-import { CopyLine } from "../parts/copy.tsx";
+import { describeJobError, engineJob } from "../../model/session/jobs.ts";
+import { CopyLine, Outdated, outdatedBy } from "../parts/copy.tsx";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { useJob } from "../parts/session.ts";
 
-/** The expected hash of a run, and the command that writes its dump. */
-export function HashOfRun({ subject }: { subject: Subject }) {
+/**
+ * The expected hash of a run, which stays in place while the next one loads. If it `isAlone`, no
+ * other panel shows the run's command and errors, so this one does.
+ */
+export function HashOfRun({ subject, isAlone = false }: { subject: Subject; isAlone?: boolean }) {
   const answer = useJob(engineJob("hash_of_run", { subject }));
+  const { latest, error, isPending } = answer;
   return (
-    <div class="run-hash" aria-live="polite">
-      <HashAnswer {...answer} />
-      {answer.result !== null && (
-        <CopyLine text={answer.result.command} label="the command" isPrimary />
+    <div class="run-hash" aria-live={isAlone ? "polite" : "off"} aria-busy={isPending}>
+      {latest === null && isPending && <p class="hint working">Finding the hash…</p>}
+      {latest !== null && (
+        <Outdated.Provider value={outdatedBy(answer)}>
+          <ExpectedHashView {...latest}>
+            {isAlone && <CopyLine text={latest.command} label="the command" isPrimary />}
+          </ExpectedHashView>
+        </Outdated.Provider>
       )}
+      {isAlone && error !== null && <p class="error">{describeJobError(error)}</p>}
     </div>
   );
 }
 
-function HashAnswer({ result, error }: JobOutcome<RunHash>) {
-  if (error !== null) return <p class="error">{describeJobError(error)}</p>;
-  return result === null ? (
-    <p class="hint working">Finding the hash…</p>
-  ) : (
-    <ExpectedHashView {...result} />
-  );
-}
-
-export function ExpectedHashView({ sha256, run, beyond_course }: RunHash) {
+/** The note comes last, so that it moves no button when it appears. */
+export function ExpectedHashView(props: RenderableProps<RunHash>) {
   return (
-    <div class="expected-hash">
-      <p class="hint">Expected hash of {run}</p>
-      <CopyLine text={sha256} label="the expected hash" />
-      {beyond_course && <p class="course hint">{withCourseLink(BEYOND_COURSE)}</p>}
-    </div>
+    <>
+      <div class="expected-hash">
+        <p class="hint">Expected hash of {props.run}</p>
+        <CopyLine text={props.sha256} label="the expected hash" />
+      </div>
+      {props.children}
+      {props.beyond_course && <p class="beyond-course hint">{withCourseLink(BEYOND_COURSE)}</p>}
+    </>
   );
 }

@@ -11,28 +11,18 @@ const ASK_FOR_OUTPUT =
 /** A pasted hash is trimmed and may be in either case, so a later match would hide these bugs. */
 export const EXPECTED_HASH_ADVICE = `If your program printed the expected hash, it may have added a newline or used capitals. ${ASK_FOR_OUTPUT}`;
 
-/** Asks which hash of the pasted log to check, if that is open. */
+/** Asks which hash of the pasted log to check, or says that all are expected ones. */
 export function PastedHashChoices() {
   const { hashChoices, dispatch } = useSession();
-  if (hashChoices === null) return null;
-  const submit = (hash: HashChoice) =>
-    dispatch(submitLoggedHash({ ...hash, kind: "log", isPicked: false }, hashChoices.context));
-  return <HashChoiceList choices={hashChoices.choices} onChoose={submit} />;
-}
-
-/** Lists the hashes of a pasted log for the user to choose from, or says that all are expected. */
-function HashChoiceList({
-  choices: { hashes, omitted, runs, owners },
-  onChoose,
-}: {
-  choices: HashChoices;
-  onChoose(hash: HashChoice): void;
-}) {
   const list = useRef<HTMLDivElement>(null);
   // The user may have pasted while scrolled far down.
   useEffect(() => {
     list.current?.querySelector("p")?.scrollIntoView({ block: "nearest" });
-  }, [hashes]);
+  }, [hashChoices]);
+  if (hashChoices === null) return null;
+  const { hashes, omitted, runs, owners } = hashChoices.choices;
+  const onChoose = (hash: HashChoice) =>
+    dispatch(submitLoggedHash({ ...hash, kind: "log", isPicked: false }, hashChoices.context));
   return (
     <div class="hash-choices" ref={list}>
       {hashes.length === 0 ? (

@@ -6,17 +6,17 @@ import type { LabSummary } from "../../engine/protocol.ts";
 import { withPlaceholder } from "../../model/dump_script.ts";
 import { fileOfScenario } from "../../model/file_names.ts";
 import { CopyLine } from "../parts/copy.tsx";
+import { useRun } from "../parts/session.ts";
 
 /** Shows the suggested next step and its command, followed by `children`. */
 export function NextStep({
   next,
-  lab,
   children,
 }: {
   next: SuggestedStep | null;
-  lab: LabSummary;
   children?: ComponentChild;
 }) {
+  const { lab } = useRun();
   if (next === null && !children) return null;
   const command = next?.command ?? scenarioCommand(lab, next?.scenario);
   const note = describePlaceholder(command, lab.course_command);

@@ -5,9 +5,10 @@ import {
   describeHealedState,
   describeShownParameters,
 } from "../../../report/runs/scenario_messages.ts";
-import type { Report } from "../../../report/schema.ts";
 import type { Question } from "../../model/run_draft.ts";
+import { nameSubmission } from "../../model/session/check.ts";
 import { isReproducedGuess } from "../../model/unknown_run.ts";
+import { useSession } from "../parts/session.ts";
 
 const ENDS_EARLY = "This dump ends early, or has a wrong length field.";
 
@@ -15,18 +16,10 @@ const ENDS_EARLY = "This dump ends early, or has a wrong length field.";
 export const QUESTION_ID = "question";
 
 /** Asks the user which run wrote the submission, when Assay can't tell. */
-export function RunQuestion({
-  what,
-  question: { recognised, guess },
-  isListing,
-  report,
-}: {
-  what: string;
-  question: Question;
-  isListing: boolean;
-  /** The report for the guessed scenario; null unless the submission is a dump or hash. */
-  report: Report | null;
-}) {
+export function RunQuestion({ recognised, guess }: Question) {
+  const { check } = useSession();
+  const what = nameSubmission(check);
+  const report = check.ofDump.verified?.report ?? null;
   const {
     shown = [],
     parseError = null,
@@ -50,9 +43,10 @@ export function RunQuestion({
     ? `Did you run scenario ${recognised.subject.scenario}?`
     : `Which run wrote this ${what}?`;
   const mayBeCorrect = parseError === null && (report === null || !isImpossibleDump(report));
-  const advice = isListing
-    ? "Check that you pasted the whole listing."
-    : "Check how your program writes lengths, that it flushes its output, and that the whole file was copied.";
+  const advice =
+    check.source?.kind === "listing"
+      ? "Check that you pasted the whole listing."
+      : "Check how your program writes lengths, that it flushes its output, and that the whole file was copied.";
   return (
     <div class="question">
       <h2 id={QUESTION_ID}>{isTruncated ? ENDS_EARLY : heading}</h2>

@@ -1,18 +1,12 @@
 import { capitalise } from "../../../base/text/sentences.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
-import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
+import type { BugComparison } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
+import { useRun } from "../parts/session.ts";
 
 /** Shows both runs at the moment a cause takes effect, and links to any invariant violation. */
-export function Replay({
-  lab,
-  subject,
-  comparison,
-}: {
-  lab: LabSummary;
-  subject: Subject;
-  comparison: BugComparison;
-}) {
+export function Replay({ comparison }: { comparison: BugComparison }) {
+  const { lab, subject } = useRun();
   const { divergence: shown, harm, bug, kind } = comparison;
   if (shown === null) return null;
   const linkTo = (of: Subject, tick: number) =>

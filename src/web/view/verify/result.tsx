@@ -1,5 +1,6 @@
 import type { ComponentChild } from "preact";
 import { hex, hexOffset } from "../../../base/hex.ts";
+import { LIMITS } from "../../../base/limits.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../dumps/layout/value.ts";
 import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
@@ -8,7 +9,7 @@ import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
 import { withRebuiltDump } from "../../../report/dump/rebuilt_dump.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import { linkedValue } from "../../../report/page_link.ts";
-import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
+import type { LinkedFinding } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import {
@@ -17,71 +18,45 @@ import {
   suggestRandomRuns,
 } from "../../../report/suggested_steps.ts";
 import { formatFieldValue } from "../../../report/text_parts/format_value.ts";
-import type { OtherMatch } from "../../engine/other_matches.ts";
-import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
+import type { Sides, VerifyResult } from "../../engine/protocol.ts";
+import { deleteStoredDumps } from "../../engine/stored_dumps.ts";
 import { fieldAt, fieldEnd, formatFieldPath, leafOf, startOf } from "../../model/dump_fields.ts";
 import { linesByLabel } from "../../model/report_lines.ts";
+import { hasRun } from "../../model/session/verify_inputs.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
-import { ResultDetails } from "../parts/share.tsx";
+import { choseRun, useRun, useSession } from "../parts/session.ts";
+import { ResultDetails, withLink } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
 import { AlignmentNote, RunbookNote, VerdictHeading, Violations } from "./report.tsx";
-import { DumpScriptHint } from "./several_dumps.tsx";
+import { DumpScriptHint, useDumpSet } from "./several_dumps.tsx";
+import { ShareDump, useVerdictLink } from "./share_submission.tsx";
+import { useShownBytes } from "./shown_bytes.ts";
 import { WhyWrong } from "./why_wrong.tsx";
 
 /** Shows the short report: the verdict, runbook row, cause, next step and bytes. */
 export function DumpResult({
-  verified: { report, sides, expected },
-  subject,
-  lab,
-  otherMatches,
+  verified,
   finding,
-  isDiagnosing,
   question,
-  dumpSetNote,
-  at,
-  hidesBytes,
-  onSelect,
-  onEvents,
-  onSubject,
-  children,
 }: {
   verified: VerifyResult;
-  subject: Subject;
-  lab: LabSummary;
-  otherMatches: readonly OtherMatch[];
   /** The first difference, from a link that doesn't contain the dump. */
   finding: LinkedFinding | null;
-  isDiagnosing: boolean;
   /** A prompt to confirm the scenario if it is a guess, otherwise null. */
   question: ComponentChild;
-  /** Opens the event log that came with the dump; null if none did. */
-  onEvents: (() => void) | null;
-  /** A sentence on whether the causes also explain the other submitted dumps. */
-  dumpSetNote: string | null;
-  /** The selected byte. */
-  at: string | null;
-  hidesBytes: boolean;
-  onSelect(at: string): void;
-  onSubject(subject: Subject): void;
-  /** The buttons that share the result. */
-  children: ComponentChild;
 }) {
+  const { check, page, dispatch } = useSession();
+  const { shown: inSet, open } = useDumpSet();
+  const shownBytes = useShownBytes(check, page.at);
+  const { report, sides, expected } = verified;
+  const { isDiagnosing } = check.ofDump;
   const located = withRebuiltDump(report);
   const wrong = wasDamaged(report) ? null : wrongFieldIn(located);
   const { dump, size, entry, runbook, broken } = linesByLabel(report, false);
-  const bytes = !hidesBytes && (
+  const bytes = !shownBytes.areHidden && (
     <div class="seen">
-      {sides === null ? (
-        <p class="hint">These dumps are too large to be shown byte by byte.</p>
-      ) : (
-        <DumpBrowser
-          sides={sides}
-          names={["Expected", "Yours"]}
-          at={at ?? (finding === null ? null : String(finding.offset))}
-          onSelect={onSelect}
-        />
-      )}
+      <DumpBrowser sides={sides} names={["Expected", "Yours"]} initial={finding?.offset} />
       {report.verdict !== "match" && !wasDamaged(report) && <AlignmentNote report={located} />}
     </div>
   );
@@ -108,15 +83,23 @@ export function DumpResult({
         bytes
       ) : (
         <WhyWrong
-          {...{ report, subject, lab, otherMatches, isDiagnosing }}
-          {...{ dumpSetNote, bytes, onSubject, onEvents }}
+          {...check.ofDump}
+          {...{ report, bytes }}
+          onSubject={(other) => dispatch(choseRun(other))}
+          onEvents={inSet?.events ? () => open(inSet, true) : null}
         >
           {entry !== undefined && !isDiagnosing && <p class="note">{entry}</p>}
           {runbook !== undefined && <RunbookNote report={located} line={runbook} />}
           {broken !== undefined && !isDiagnosing && <Violations report={located} />}
         </WhyWrong>
       )}
-      {children}
+      <ShareDump {...verified}>
+        {shownBytes.areHidden && sides !== null && (
+          <button type="button" onClick={shownBytes.show}>
+            {report.verdict === "match" ? "Show the bytes" : "Show the expected bytes"}
+          </button>
+        )}
+      </ShareDump>
     </>
   );
 }
@@ -165,25 +148,19 @@ function matchesExpectedDump(
 }
 
 /** Shows everything that the short report omits, in a collapsed section. */
-export function DumpDetails({
-  verified: { report, run, expected },
-  lab,
-  isAllCorrect,
-  lacksFlags,
-  shared,
-  onForget,
-}: {
-  verified: VerifyResult;
-  lab: LabSummary;
-  /** Whether dumps of all listed scenarios were submitted, and all are correct. */
-  isAllCorrect: boolean;
-  /** Whether the program seems not to support flags that the next scenario may need. */
-  lacksFlags: boolean;
-  /** The report to save; null until the search for causes has finished. */
-  shared: Report | null;
-  /** Deletes the dump from the browser's storage; null if it isn't there. */
-  onForget: (() => void) | null;
-}) {
+export function DumpDetails({ report, run, expected }: VerifyResult) {
+  const { lab } = useRun();
+  const { check, dispatch } = useSession();
+  const { dumps } = useDumpSet();
+  const link = useVerdictLink(report);
+  const shared = check.ofDump.isDiagnosing ? null : withLink(report, link.url);
+  const lacksFlags = !dumps.every(hasRun);
+  const passed = dumps.filter(({ isCorrect, hasWrongEvents }) => isCorrect && !hasWrongEvents);
+  const isAllCorrect = lab.scenarios.every(({ id }) => passed.some((dump) => dump.scenario === id));
+  const forget = () => {
+    deleteStoredDumps();
+    dispatch({ type: "forgot" });
+  };
   const { actual, provenance, diagnosis, scenario } = report;
   const name = `${lab.id}-${scenario ?? "scenario"}`;
   const sizeOf = ({ size_bytes: size }: { readonly size_bytes: number | null }) =>
@@ -207,11 +184,11 @@ export function DumpDetails({
     : ((isAllCorrect ? null : nextStepAfterMatch(report)) ?? suggestRandomRuns(examined));
   const notes = (
     <>
-      {report.verdict === "match" && <NextStep next={afterMatch} lab={lab} />}
+      {report.verdict === "match" && <NextStep next={afterMatch} />}
       {leftOut("broken") !== "" && short["broken"] === undefined && !wasDamaged(report) && (
         <Violations report={withRebuiltDump(report)} />
       )}
-      {!isAllCorrect && !lacksFlags && <DumpScriptHint lab={lab} />}
+      {!isAllCorrect && !lacksFlags && <DumpScriptHint />}
     </>
   );
   return (
@@ -219,11 +196,11 @@ export function DumpDetails({
       <DownloadButton name={`${name}-expected.bin`} content={expected}>
         Expected dump
       </DownloadButton>
-      {onForget !== null && (
+      {(check.dump?.size ?? 0) > LIMITS.linked_dump_bytes && (
         <button
           type="button"
           title="Your browser stores this dump so that it survives a reload"
-          onClick={onForget}
+          onClick={forget}
         >
           Forget the dump
         </button>

@@ -1,10 +1,9 @@
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject } from "../../../report/page_url.ts";
 import { commandOfSelection, hasFlags, labOfDraft } from "../../model/run_draft.ts";
-import { nameSubmission, type SubmissionCheck } from "../../model/session/check.ts";
 import { parameterHints } from "../../model/unknown_run.ts";
 import { withoutFlagBreaks } from "../parts/flag_text.tsx";
+import { useSession } from "../parts/session.ts";
 import { SubjectFields } from "../parts/subject_fields.tsx";
 import { LabSelect, ScenarioSelect } from "../parts/subject_form.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
@@ -15,20 +14,13 @@ const NO_SCENARIOS = { scenarios: [], unlisted: [] };
 const ERRORS_ID = "run-errors";
 
 /** Lets the user choose the run to check against: as a scenario, as flags or field by field. */
-export function RunChoice({
-  labs,
-  check,
-  form,
-}: {
-  labs: readonly LabPreview[];
-  check: SubmissionCheck;
-  form: RunForm;
-}) {
+export function RunChoice({ form }: { form: RunForm }) {
+  const { session, check } = useSession();
   const { question, draft, lab, decision, errors } = form;
   const element = useFormFocus(form.isRejected);
   const isTyped = hasFlags(draft);
   const selected = isTyped ? null : draft.selected;
-  const labId = labOfDraft(draft, labs);
+  const labId = labOfDraft(draft, session.site.labs);
   const recognition = question?.recognised === "unknown" ? null : question?.recognised;
   const isRecognisedLab = recognition?.subject.lab === labId;
   // Only a dump's magic leaves no doubt about the lab.
@@ -40,15 +32,7 @@ export function RunChoice({
   const leadsWithFlags = question?.leadsWithFlags === true;
   const closest =
     leadsWithFlags && isRecognisedLab && selected === null ? recognition.subject : null;
-  const flagsField = (
-    <FlagsField
-      label={`${leadsWithFlags ? "Paste" : "Or paste"} your program's flags`}
-      text={draft.flags}
-      isInvalid={isTyped && errors.length > 0}
-      isAnswer={question !== null}
-      onChange={form.setFlags}
-    />
-  );
+  const flagsField = <FlagsField {...form} />;
   const typedPlaceholder = `the flags ${leadsWithFlags ? "above" : "below"}`;
   return (
     <form
@@ -61,18 +45,9 @@ export function RunChoice({
         form.submit();
       }}
     >
-      {question !== null && (
-        <RunQuestion
-          what={nameSubmission(check)}
-          question={question}
-          isListing={check.source?.kind === "listing"}
-          report={check.ofDump.verified?.report ?? null}
-        />
-      )}
+      {question !== null && <RunQuestion {...question} />}
       {leadsWithFlags && flagsField}
-      {!isLabCertain && (
-        <LabSelect labs={labs} value={labId} onChange={(next) => form.selectLab(next.lab)} />
-      )}
+      {!isLabCertain && <LabSelect value={labId} onChange={(next) => form.selectLab(next.lab)} />}
       <ScenarioSelect
         lab={lab ?? NO_SCENARIOS}
         value={selected}
@@ -119,34 +94,22 @@ export function RunChoice({
   );
 }
 
-function FlagsField({
-  label,
-  text,
-  isInvalid,
-  isAnswer,
-  onChange,
-}: {
-  label: string;
-  text: string;
-  isInvalid: boolean;
-  /** Whether the field answers a question. */
-  isAnswer: boolean;
-  onChange(text: string): void;
-}) {
+function FlagsField({ question, draft, errors, setFlags }: RunForm) {
+  const isInvalid = hasFlags(draft) && errors.length > 0;
   const id = useId();
   return (
     <div class="field pasted">
-      <label for={id}>{label}</label>
+      <label for={id}>{question?.leadsWithFlags ? "Paste" : "Or paste"} your program's flags</label>
       <textarea
         id={id}
         rows={2}
         autocomplete="off"
         autocapitalize="off"
         spellcheck={false}
-        value={text}
+        value={draft.flags}
         aria-invalid={isInvalid}
-        aria-describedby={isInvalid ? ERRORS_ID : isAnswer ? QUESTION_ID : undefined}
-        onInput={({ currentTarget }) => onChange(currentTarget.value)}
+        aria-describedby={isInvalid ? ERRORS_ID : question ? QUESTION_ID : undefined}
+        onInput={({ currentTarget }) => setFlags(currentTarget.value)}
       />
     </div>
   );

@@ -68,7 +68,7 @@ export function useRunForm(checkedLab: LabSummary, subject: Subject): RunForm {
   const { hasSubmission, recognised, guess, sha256 } = check;
   const [stored, setStored] = useState<FormState | null>(null);
   const isAnswered = stored?.stage === "sent" && isSameRun(stored.sent, subject);
-  const { run: currentRun, submission } = session.verify;
+  const { run: currentRun, submission } = session;
   const isObsolete = stored?.run !== currentRun || stored.submission !== submission;
   const state = isObsolete || (isAnswered && check.result !== null) ? null : stored;
   const asked = check.run === "asked" ? askAbout(recognised, guess, labs) : null;
@@ -88,7 +88,7 @@ export function useRunForm(checkedLab: LabSummary, subject: Subject): RunForm {
   const parseErrors = decision?.kind === "unparsable" ? decision.errors : undefined;
   const errors: JobError["items"] = loadError ?? parseErrors ?? engineErrors ?? state?.errors ?? [];
 
-  const current: FormState = { ...EDITING, ...state, draft, question, ...session.verify };
+  const current: FormState = { ...EDITING, ...state, draft, question, run: currentRun, submission };
   const edit = (next: RunDraft, changes: Partial<FormState> = {}) =>
     setStored({ ...current, ...EDITING, draft: next, ...changes });
   /** Checks a run, and keeps the form's state through the navigation that this causes. */

@@ -1,42 +1,36 @@
 import type { ComponentChild } from "preact";
 import { runnableBugId } from "../../../report/diagnosis/findings.ts";
-import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
 import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/suggested_steps.ts";
 import { selectBlocks } from "../../../report/text_parts/block.ts";
-import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
+import type { RunLogFile, RunLogReport } from "../../engine/protocol.ts";
 import { withPlaceholder } from "../../model/dump_script.ts";
 import { scenarioNamed } from "../../model/named_scenario.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
+import { useRun, useSession } from "../parts/session.ts";
 import { CauseReplay } from "./cause_replay.tsx";
 import { Causes } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Rows, VerdictHeading } from "./report.tsx";
-import { DumpScriptHint } from "./several_dumps.tsx";
+import { DumpScriptHint, useDumpSet } from "./several_dumps.tsx";
+import { ShareRunLog } from "./share_submission.tsx";
 
 /** Shows the result for digests or an event log: the first wrong line, its cause and details. */
 export function RunLogResult({
-  lab,
-  subject,
-  of,
-  reported: { verdict, sentence, tick, answer, blocks, divergence = null },
-  isDumpWrong,
-  isDiagnosing,
+  runLog,
+  reported,
   question,
-  children,
 }: {
-  lab: LabSummary;
-  subject: Subject;
-  of: RunLogFile["of"];
+  runLog: RunLogFile;
   reported: RunLogReport;
-  /** Whether the log came with a wrong dump of the same run. */
-  isDumpWrong: boolean;
-  isDiagnosing: boolean;
   question: ComponentChild;
-  /** The buttons that share the result. */
-  children: ComponentChild;
 }) {
+  const { lab, subject } = useRun();
+  const { isDiagnosing } = useSession().check.ofLog;
+  const isDumpWrong = useDumpSet().shown?.isCorrect === false;
+  const { verdict, sentence, tick, answer, blocks, divergence = null } = reported;
   const finding = answer.causes[0]?.findings[0] ?? null;
   const bug = finding && runnableBugId(finding);
   const isUnexplained = !isDiagnosing && !isExplained(answer);
@@ -58,7 +52,7 @@ export function RunLogResult({
   // The next step if the log matches but the dump is wrong. Events don't show every value, so
   // suggest digests. If the digests match too, only the dump file can be wrong.
   const afterMatch =
-    of === "events" && command
+    runLog.of === "events" && command
       ? suggestDigestsUpload(withPlaceholder(lab, command), lab.step_name)
       : CHECK_COMMAND;
   return (
@@ -73,7 +67,7 @@ export function RunLogResult({
       ) : (
         <div class="why" aria-busy={isDiagnosing}>
           <div>
-            <Causes answer={answer} lab={lab} isWorking={isDiagnosing} />
+            <Causes answer={answer} isWorking={isDiagnosing} />
             {isUnexplained &&
               divergence?.rules.map((rule) => (
                 <details key={rule.id} class="read-rule" open>
@@ -83,8 +77,8 @@ export function RunLogResult({
               ))}
           </div>
           <div>
-            <NextStep next={answer.next} lab={lab}>
-              {answer.next?.scenario !== undefined && <DumpScriptHint lab={lab} />}
+            <NextStep next={answer.next}>
+              {answer.next?.scenario !== undefined && <DumpScriptHint />}
             </NextStep>
             {bug === null && !isDiagnosing && (
               <p>
@@ -105,9 +99,9 @@ export function RunLogResult({
           {rest}
         </details>
       )}
-      {bug !== null && <CauseReplay key={bug} lab={lab} input={{ subject, bug, sha256: null }} />}
-      {verdict === "match" && isDumpWrong && <NextStep next={afterMatch} lab={lab} />}
-      {children}
+      {bug !== null && <CauseReplay key={bug} input={{ subject, bug, sha256: null }} />}
+      {verdict === "match" && isDumpWrong && <NextStep next={afterMatch} />}
+      <ShareRunLog {...{ runLog, reported }} />
     </>
   );
 }

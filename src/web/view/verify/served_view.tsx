@@ -3,11 +3,10 @@ import { defaultSubject, namesRun, type Subject } from "../../../report/page_url
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import { renderText } from "../../../report/text.ts";
 import type { InputFile } from "../../engine/protocol.ts";
-import { describeJobError } from "../../model/session/jobs.ts";
 import { newId } from "../../model/session/store.ts";
 import { Alert } from "../parts/alert.tsx";
 import { CopyLine } from "../parts/copy.tsx";
-import { choseRun, useSession, useTakeFiles } from "../parts/session.ts";
+import { choseRun, useSession } from "../parts/session.ts";
 import { FileDropPanel } from "./drop_panel.tsx";
 import { ExpectedHashView } from "./expected_hash.tsx";
 import { describeWithheld, PasteSourceNote, WithheldVerdict } from "./paste_notes.tsx";
@@ -16,9 +15,8 @@ import { DumpSet } from "./several_dumps.tsx";
 
 /** The Verify tab for a custom lab. It shows the same text report as the API. */
 export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subject }) {
-  const { check, alert, dispatch } = useSession();
+  const { check, dispatch } = useSession();
   const { runLog, guess, source, ofCustom } = check;
-  const takeFiles = useTakeFiles();
   const submitted = check.dump ?? check.sha256;
   const report = ofCustom.result;
   // The engine may have read the file as a hash.
@@ -34,9 +32,7 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
     <div class="verify served">
       <h1 class="unseen">Verify a dump</h1>
       <FileDropPanel
-        title={`Check a dump of ${lab.name}`}
-        error={alert ?? describeJobError(ofCustom.error) ?? lab.error}
-        onFiles={takeFiles}
+        lab={lab}
         before={
           <>
             <label>
@@ -60,7 +56,7 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
           </>
         }
       />
-      <DumpSet isBuiltIn={false} />
+      <DumpSet />
       <PasteSourceNote subject={subject} />
       <Announcement verdict={withheld ?? (report && renderText(report))} cause={null} />
       <div class="result">
@@ -76,7 +72,7 @@ export function ServedView({ lab, subject }: { lab: ServedPreview; subject: Subj
           <>
             <h2 class="verdict asking">Which scenario did you run?</h2>
             <p>
-              {held?.name ?? "The hash"} fits the recording of {suggested}, but a wrong output of
+              {held?.name ?? "The hash"} matches the recording of {suggested}, but a wrong output of
               another scenario could too.
             </p>
             <p>

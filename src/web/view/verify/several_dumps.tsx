@@ -4,16 +4,18 @@ import { specificationOf } from "../../../report/diagnosis/specification_address
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
+import { isBuiltIn } from "../../model/session/site.ts";
 import { newId } from "../../model/session/store.ts";
 import { type DumpInSet, hasRun } from "../../model/session/verify_inputs.ts";
 import { saveFile } from "../parts/copy.tsx";
-import { useSession } from "../parts/session.ts";
+import { useRun, useSession } from "../parts/session.ts";
 
 export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
 }
 
-export function DumpScriptHint({ lab }: { lab: LabSummary }) {
+export function DumpScriptHint() {
+  const { lab } = useRun();
   return (
     <p class="hint">
       If your port follows Assay's specification,{" "}
@@ -28,7 +30,7 @@ export function DumpScriptHint({ lab }: { lab: LabSummary }) {
 /** The dumps that were dropped with the submission, and the one whose result is shown. */
 export function useDumpSet() {
   const { session, check, dispatch } = useSession();
-  const set = session.verify.submission?.set;
+  const set = session.submission?.set;
   const dumps = set?.dumps ?? [];
   const { lab, scenario } = check.page.subject ?? {};
   return {
@@ -48,12 +50,8 @@ export function useDumpSet() {
 }
 
 /** Says how many of the submitted dumps are correct, with a button to open each of the others. */
-export function DumpSet({
-  isBuiltIn = true,
-}: {
-  /** Only a built-in lab checks event logs. */
-  isBuiltIn?: boolean;
-}) {
+export function DumpSet() {
+  const { session, page } = useSession();
   const { dumps: all, stated, shown, open } = useDumpSet();
   const set = all.filter(hasRun);
   if (set.length === 0) return null;
@@ -95,7 +93,10 @@ export function DumpSet({
           .
         </b>
         {others.length > 0 && label}
-        {isAllCorrect && isBuiltIn && eventLogCount === 0 && "No event logs were included."}
+        {isAllCorrect &&
+          isBuiltIn(session.site, page.subject) &&
+          eventLogCount === 0 &&
+          "No event logs were included."}
         {isAllCorrect &&
           eventLogCount > 0 &&
           others.length === 0 &&

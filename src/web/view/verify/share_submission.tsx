@@ -2,13 +2,7 @@ import type { ComponentChildren } from "preact";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { renderVerdict } from "../../../report/exam/verdict_text.ts";
 import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
-import {
-  EMPTY_STATE,
-  fragmentOf,
-  guessIn,
-  type PageState,
-  type Subject,
-} from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf, type PageState } from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import {
@@ -18,66 +12,45 @@ import {
 } from "../../../report/text.ts";
 import { type Block, block, renderParagraphs } from "../../../report/text_parts/block.ts";
 import type { RunLogFile, RunLogReport, VerifyResult } from "../../engine/protocol.ts";
-import type { SubmittedFile } from "../../model/session/verify_inputs.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
+import { useRun, useSession } from "../parts/session.ts";
 import { Share, withLink } from "../parts/share.tsx";
 
 /** The most characters of a run's parameters to put in a file name. */
 const MAX_NAME_LENGTH = 60;
 
-interface CheckedSubmission {
-  /** Null if the submission's run is unknown. */
-  readonly subject: Subject | null;
-  readonly state: PageState;
-}
-
-interface VerdictLink {
-  readonly url: string;
-  /** What the link contains. */
-  readonly holds: string;
-}
-
-/** Builds a link to the verdict on a dump or hash. */
-export function linkToVerdict(
-  { subject, state: { dump, files, at, guess, beside } }: CheckedSubmission,
-  held: SubmittedFile | null,
-  { actual: { sha256 }, first_divergence }: Report,
-): VerdictLink {
+/** Builds a link to the verdict on a dump or hash. `holds` says what it contains. */
+export function useVerdictLink({ actual: { sha256 }, first_divergence }: Report) {
+  const { subject } = useRun();
+  const { page, check } = useSession();
+  const { dump, files, at, guess, beside } = page;
   if ((dump ?? files) !== null) {
     const url = addressOf({ ...EMPTY_STATE, subject, dump, files, at, guess, beside });
     return { url, holds: "your dump" };
   }
-  if (subject === null)
-    return { url: addressOf({ ...EMPTY_STATE, sha256 }), holds: "only the hash" };
   const finding = linkedFinding(first_divergence);
   return {
     url: pageUrl(location.origin, subject, { sha256, dump, finding, at, guess, beside }),
-    holds: `only the hash${held !== null && finding !== null ? " and the first difference" : ""}`,
+    holds: `only the hash${check.dump !== null && finding !== null ? " and the first difference" : ""}`,
   };
 }
 
 export function ShareDump({
-  held,
-  verified: { report, sides, expected },
-  link,
-  dumpSetNote,
-  isDiagnosing,
+  report,
+  sides,
+  expected,
   children,
-  ...checked
-}: CheckedSubmission & {
-  held: SubmittedFile | null;
-  verified: VerifyResult;
-  link: VerdictLink;
-  dumpSetNote: string | null;
-  isDiagnosing: boolean;
-  children?: ComponentChildren;
-}) {
+}: VerifyResult & { children: ComponentChildren }) {
+  const { page, check } = useSession();
+  const held = check.dump;
+  const { dumpSetNote, isDiagnosing } = check.ofDump;
+  const link = useVerdictLink(report);
   const { lab, scenario } = report;
   const run = scenario ?? describeParameters(report);
-  const guess = guessIn(checked.state);
+  const { guess } = page;
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const sharedReport = withLink(report, link.url);
-  const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
+  const beside = [guessBlock(page), block("dumps", dumpSetNote)];
   const summarize = () => summarizeWithNextStep(report, { isWeb: true });
   const text = () => {
     const answer = summarize();
@@ -107,8 +80,7 @@ export function ShareDump({
       link={link.url}
       holds={link.holds}
       name={`${lab}-${run.slice(0, MAX_NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
-      // Offer no report if the run is unknown, since it might be for the wrong scenario.
-      report={checked.subject === null ? null : html}
+      report={html}
       {...{ text, isDiagnosing }}
     >
       {children}
@@ -116,23 +88,18 @@ export function ShareDump({
   );
 }
 
-function guessBlock(state: PageState): Block {
-  const guess = guessIn(state);
+function guessBlock({ guess }: PageState): Block {
   return block("scenario", guess && describeGuess(guess));
 }
 
-export function ShareRunLog({
-  runLog,
-  reported: { verdict, sentence, report, blocks, answer },
-  isDiagnosing,
-  ...checked
-}: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport; isDiagnosing: boolean }) {
-  const { subject, state } = checked;
-  const guess = guessIn(state);
+export function ShareRunLog({ runLog, reported }: { runLog: RunLogFile; reported: RunLogReport }) {
+  const { verdict, sentence, report, blocks, answer } = reported;
+  const { subject } = useRun();
+  const { page: state, check } = useSession();
+  const { guess, files } = state;
   const beside = renderParagraphs([[guessBlock(state)]]);
   const below = report.indexOf("\n") + 1;
   const text = report.slice(0, below) + beside + report.slice(below);
-  const { files } = state;
   const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
   const html = async () => {
     const { htmlOfRunLog } = await import("../../../report/formats/html.ts");
@@ -145,10 +112,10 @@ export function ShareRunLog({
     <Share
       link={link}
       holds={link === null ? "Your file is too large for a link." : "your file"}
-      name={`${subject?.lab}-${runLog.of}-report`}
+      name={`${subject.lab}-${runLog.of}-report`}
       report={html}
       text={() => text}
-      isDiagnosing={isDiagnosing}
+      isDiagnosing={check.ofLog.isDiagnosing}
     />
   );
 }

@@ -1,17 +1,8 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { SubmissionCheck } from "../../model/session/check.ts";
 
-export interface ShownBytes {
-  readonly areHidden: boolean;
-  /** Shows the bytes of this submission, and moves the focus to them. */
-  show(): void;
-}
-
 /** Hides the byte view until the user asks for it, unless a byte is wrong or selected (`at`). */
-export function useShownBytes(
-  { dump, sha256, page, ofDump }: SubmissionCheck,
-  at: string | null,
-): ShownBytes {
+export function useShownBytes({ dump, sha256, page, ofDump }: SubmissionCheck, at: string | null) {
   const submitted = dump?.id ?? sha256;
   const [bytesShownOf, showBytesOf] = useState<string | null>(null);
   useLayoutEffect(() => {
@@ -23,6 +14,7 @@ export function useShownBytes(
     verdict !== "match" && (dump !== null || page.finding !== null || rebuilt !== undefined);
   return {
     areHidden: !hasWrongByte && at === null && bytesShownOf !== submitted,
+    /** Shows the bytes of this submission, and moves the focus to them. */
     show: () => showBytesOf(submitted),
   };
 }
