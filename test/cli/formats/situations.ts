@@ -143,10 +143,17 @@ const MORE_FILES: Situation[] = [
   },
   {
     name: "an unreadable file in a folder",
-    files: { ...SEVERAL, "got/alpha.txt": { link: "nowhere" } },
+    files: { ...SEVERAL, "got/alpha.txt": { link: "alpha.txt" } },
     command: "diff want got",
     code: 2,
     essentials: ["alpha.txt", "not compared"],
+  },
+  {
+    name: "a dangling link in a folder",
+    files: { ...SEVERAL, "got/alpha.txt": { link: "nowhere" } },
+    command: "diff want got",
+    code: 1,
+    essentials: ["alpha.txt is a dangling link to nowhere"],
   },
 ];
 
