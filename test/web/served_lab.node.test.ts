@@ -1,5 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { dropFile, dropFiles, openPage } from "../../scripts/support/browser.ts";
+import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
@@ -105,4 +109,21 @@ test("the home page checks an output that nothing recognises against the selecte
   await page.getByRole("button", { name: "ZAB", exact: true }).click();
   await dropFile(page, "notes.txt", Buffer.from("no dump"));
   await page.waitForURL(/#compare/);
+});
+
+test("a case inside a JSON file accepts each of its right answers", { tags: "deep" }, async () => {
+  const lab = mkdtempSync(join(tmpdir(), "suite-"));
+  onTestFinished(() => rmSync(lab, { recursive: true }));
+  const config = 'assay: 1\nfiles: s.json\ncases: "[]"\ninput: in\nexpected: out[]';
+  writeFileSync(join(lab, "lab.yaml"), config);
+  writeFileSync(join(lab, "s.json"), '[{"in": "a", "out": ["a", "b"]}]');
+  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
+  onTestFinished(() => oracle.stop());
+  const link = `${oracle.url}/#verify?lab=${basename(lab)}&scenario=s/ca978112`;
+  const { page } = await openPage({ context }, link);
+  await page.getByRole("heading", { name: "Check a dump of suite-" }).waitFor();
+  await dropFile(page, "second.out", Buffer.from("b"));
+  await page.getByRole("heading", { name: /^MATCH second.out/ }).waitFor();
+  await dropFile(page, "wrong.out", Buffer.from("c"));
+  await page.getByRole("heading", { name: /^MISMATCH wrong.out/ }).waitFor();
 });
