@@ -46,5 +46,7 @@ export function engineChunks(): Rolldown.CodeSplittingGroup[] {
     { name: chunkOf, includeDependenciesRecursively: false },
     // Compare's job, with everything else that it imports at once.
     { name: "comparer", test: idOf("web/engine/compare_files.ts") },
+    // Other formats and custom labs share parts of the JSON reader, which would split it up.
+    { name: "json", test: idOf("files/formats/json/open_json.ts") },
   ];
 }
