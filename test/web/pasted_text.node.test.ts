@@ -233,6 +233,7 @@ test("a custom lab's text dump stays text, even if it looks like a listing or a 
   for (const [id, text] of Object.entries(dumps)) {
     const home = await openLab();
     await (id === "listing" ? intoBox : paste)(home, text);
+    await home.getByRole("button", { name: `Check as ${id}` }).click();
     await waitForVerdict(home, new RegExp(`^MATCH the pasted text, checked as ours ${id}`));
     const page = await openLab(`#verify?lab=ours&scenario=${id}`);
     await paste(page, text.replace(/[4n]/, "7"));
