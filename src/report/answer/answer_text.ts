@@ -169,8 +169,12 @@ function joinParagraphs(paragraphs: readonly (readonly string[])[]): string[] {
     .flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
 }
 
-/** For example, `5 of 6 cases failed: A, B, C, E, F`. Empty if an ordinary exam passed. */
-function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
+/**
+ * For example, `5 of 6 cases failed: A, B, C, E, F`. It begins with the kind of failure that the log
+ * explains first, and names every case that the log shows. Empty if an ordinary exam passed.
+ */
+function countLine(answer: Answer): string[] {
+  const { name, exam, lead, isOnlyDigests, failure, shownCase, trouble } = answer;
   const { cases, totals, not_run, conclusion, random, files } = exam;
   const program = name && `${formatName(name)}: `;
   if (random !== undefined) return [program + describeRandomRuns(random)];
@@ -182,8 +186,17 @@ function countLine({ name, exam, lead, isOnlyDigests }: Answer): string[] {
   if (badCases.length === 0) return files ? [visible(describeMatchingFolders(cases))] : [];
   const all = plural(total, files ? "file" : "case");
   const ordered = regressionsFirst(badCases, ({ outcome }) => [outcome]);
-  const counts = [...Map.groupBy(ordered, describeBadOutcome)].map(([outcome, group]) => {
-    const names = group.slice(0, LISTED_NAMES).map((testCase) => idOfCase(exam, testCase));
+  const explained = failure ?? trouble;
+  const firstOutcome = explained && describeBadOutcome(explained);
+  const groups = [...Map.groupBy(ordered, describeBadOutcome)].sort(
+    ([a], [b]) => Number(b === firstOutcome) - Number(a === firstOutcome),
+  );
+  const counts = groups.map(([outcome, group]) => {
+    const listed = group.slice(0, LISTED_NAMES);
+    const shown = group.find((testCase) => [shownCase, trouble?.name].includes(testCase.name));
+    const names = (shown && !listed.includes(shown) ? listed.with(-1, shown) : listed).map(
+      (testCase) => idOfCase(exam, testCase),
+    );
     const more = group.length > names.length ? ` and ${group.length - names.length} more` : "";
     return `${group.length} of ${all} ${outcome}: ${names.join(", ")}${more}`;
   });

@@ -87,6 +87,12 @@ const LAWS = {
     expect(lines.at(-1)).toBe(`${passed} passed, ${failed} failed, ${trouble} in trouble`);
   },
 
+  "the count names each case that the log shows"(_, __, log: string) {
+    const named = log.slice(0, log.indexOf("\n")).match(/\w+/g);
+    for (const [, id] of log.matchAll(/^(?:FAILED|TROUBLE) +zab\/(\w+)/gm))
+      expect(named).toContain(id);
+  },
+
   "a scenario that is said to fail does, and none that ran is left to try"(_, exam, log: string) {
     const outcomeOf = (id: string) => exam.cases.find(({ name }) => name === `zab/${id}`)?.outcome;
     const failed = /failed: ([A-Z\d, ]+)/.exec(log)?.[1].match(/\w+/g) ?? [];
