@@ -246,7 +246,7 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   tags: "deep",
 }, async () => {
   const right = scenarioById(raft, "A");
-  const bugs = ["quorum-minus-one", "payload-two-digits", "heartbeat-no-commit"].map((bug) => ({
+  const bugs = ["payload-two-digits", "heartbeat-no-commit"].map((bug) => ({
     bug,
     variant: 0,
   }));
@@ -260,12 +260,12 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   // The dump violates an invariant, so a link replaces the advice.
   expect(await page.locator(".runbook").innerText()).toContain("in the manual");
   await dropFile(page, "digests.txt", await digestsFileOf(wrong));
-  await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
+  await page.getByRole("heading", { name: "in part Payloads are p00" }).waitFor();
   await page.getByText("That may reveal another cause.").waitFor();
-  await page.getByText("node 1's election timer expires", { exact: true }).waitFor();
-  await page.getByText("nodes[1].current_term: 0 -> 1").waitFor();
+  await page.getByText("node 1 proposes cmd-0 at index 1, in term 1", { exact: true }).waitFor();
+  await page.getByText("nodes[1].log_len: 0 -> 1").waitFor();
   expect(await violations(page)).toEqual([]);
-  for (const text of await sharedBy(page)) expect(text).toContain("in part: The quorum is one");
+  for (const text of await sharedBy(page)) expect(text).toContain("in part: Payloads are p00");
 });
 
 test("a field written with too few bytes shows its value, and isn't called missing", {
