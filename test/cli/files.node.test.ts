@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { suiteCases } from "../../src/cli/exam/cases.ts";
-import { readKnownFailing } from "../../src/cli/exam/known_failing.ts";
+import { readKnownFailing } from "../../src/cli/exam/known_file.ts";
+import { readCommandLine } from "../../src/cli/options.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { caseOf } from "../report/exams.ts";
 import { published, temporaryFolder, write } from "./support.ts";
@@ -14,7 +15,8 @@ test("a suite and a known-failing list may be written by PowerShell", () => {
   const suite = write(folder, "s.txt", byPowerShell(`# mine\n${published("A").flags}\tfirst\n`));
   expect(suiteCases(zab, suite).map(({ name }) => name)).toEqual(["zab/first"]);
   const list = write(folder, "k.txt", byPowerShell("# wrong\nzab/A\n"));
-  const known = readKnownFailing(list, []);
+  const commandLine = readCommandLine({ args: ["--known-failing", list] }, ["known-failing"]);
+  const known = readKnownFailing({ commandLine, id: "zab" }, [], []);
   expect(known?.apply([[caseOf("zab/A", "passed")]])).toMatchObject({ stale: [] });
   expect(known?.correct([])).toBe("# wrong\n");
 });

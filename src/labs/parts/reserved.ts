@@ -47,6 +47,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "timeout",
   "endpoint",
   "known_failing",
+  "update_known_failing",
   "count",
   "budget",
   "host",

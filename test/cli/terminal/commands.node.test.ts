@@ -85,7 +85,7 @@ describe("a report wraps its prose, but no command", () => {
     ["a shrunk case", [...RANDOM, "--lab=kv", `--program=${zeros}`, "--details"], /sh \/.*/g],
     [
       "a shrunk case of several programs",
-      [...CUSTOM, "--cross", `--program=${echoes}`, "--details", ...FLAGS],
+      [...CUSTOM, "--cross", `--program=${echoes}`, "--details", "--seed=3", ...FLAGS],
       /shrunk from .*/g,
     ],
     ["a program that can't start", ["exam", "--lab=kv", `--program=${unexecutable}`], /chmod .*/g],
