@@ -33,10 +33,10 @@ describe("a list of digests", () => {
   test("has a known bug as a partial cause only if the bug reproduces the first wrong line", {
     tags: "deep",
   }, async () => {
-    const { causes } = (await reported(await withBug("quorum-minus-one"), 250)).answer;
+    const { causes } = (await reported(await withBug("payload-two-digits"), 250)).answer;
     expect(causes).toMatchObject([
       {
-        bug: "quorum-minus-one",
+        bug: "payload-two-digits",
         certainty: "consistent",
         evidence: expect.stringContaining("before tick 250"),
       },
