@@ -793,7 +793,7 @@ describe("assay random", () => {
     `case "$*" in *--dump*) printf x ;; *) printf x | sha256sum | head -c 64 ;; esac`,
   );
 
-  test("--details prints a command for each failure, and the first three are shrunk", {
+  test("--details prints a command for each failure, and the first is shrunk", {
     tags: "deep",
   }, async () => {
     const { code, stdout } = await random(ALWAYS_WRONG, "--count 4 --seed 1 --details");
@@ -811,13 +811,13 @@ describe("assay random", () => {
     expect(stdout.slice(stdout.indexOf("\nreproduce\n")).split("\n").slice(1, 7)).toEqual([
       "reproduce",
       `  ${names[0]}  ${simplest}`,
-      `  ${names[1]}  ${simplest}`,
-      `  ${names[2]}  ${simplest}`,
-      expect.stringMatching(/^ {2}zab\/x-[0-9a-f]{8} {2}sh .* --seed \d+ --nodes \d/),
+      ...names
+        .slice(1)
+        .map((name) => expect.stringMatching(`^  ${name}  sh .* --seed [1-9]\\d* --nodes \\d`)),
       "",
     ]);
     expect(stdout.match(/^ {2}note +shrunk from sh .*always-wrong\.sh --seed \d+/gm)).toHaveLength(
-      3,
+      1,
     );
     expect(stdout).toMatch(/\n0 passed, 4 failed, 0 in trouble\n$/);
   });
