@@ -142,6 +142,13 @@ test.each([
   expect(stdout).not.toContain("nondeterministic");
 });
 
+test("a known crash is run alone only once", async () => {
+  const list = write(temporaryFolder(), "known.txt", "ok/n3 (SIGSEGV)\n");
+  const { program, starts } = doubler({ each: "[ $n != 3 ] || kill -SEGV $$" });
+  expect((await exam(program, "--known-failing", list)).code).toBe(0);
+  expect(starts()).toEqual(["start --stream", "start ", "start --stream"]);
+});
+
 test("a failure that recurs alone doesn't blame the stream", async () => {
   expect((await exam(doubler(LEAKY).program)).stdout).not.toContain("runs alone");
 });
