@@ -16,8 +16,8 @@ const COMMANDS = "test/cli/**/*.test.ts";
 /** Tests of the main path of each command, and of the curl job. */
 const MAIN_PATHS = [
   "test/cli/main.node.test.ts",
-  "test/cli/commands/serve.node.test.ts",
-  "test/cli/commands/serve_host.node.test.ts",
+  "test/cli/commands/serve/serve.node.test.ts",
+  "test/cli/commands/serve/serve_host.node.test.ts",
   "test/cli/job_exit_code.node.test.ts",
   "test/cli/formats/formats_agree.node.test.ts",
 ];

@@ -4,7 +4,7 @@ import { listFields } from "../scripts/docs/route_fields.ts";
 import { routeReference } from "../scripts/docs/route_reference.ts";
 import { DECLARED_ENDPOINTS } from "../src/api/routes/index.ts";
 import { LABS } from "../src/labs/index.ts";
-import { anchorOfHeading } from "../src/report/diagnosis/specification_address.ts";
+import { anchorOfHeading } from "../src/report/links/specification_address.ts";
 
 const PAGE = routeReference();
 const [, ...SECTIONS] = PAGE.split(/^## /m);

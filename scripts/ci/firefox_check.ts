@@ -10,7 +10,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { MANUAL } from "../../src/report/manual_address.ts";
+import { MANUAL } from "../../src/report/links/manual_address.ts";
 import { Tally } from "../exam/tally.ts";
 import { type Firefox, startFirefox } from "../support/firefox.ts";
 

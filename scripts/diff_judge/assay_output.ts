@@ -1,7 +1,7 @@
 import { compareFiles } from "../../src/files/diff/compare_files.ts";
 import type { FilesFindings } from "../../src/files/diff/files_findings.ts";
 import type { LayoutFile } from "../../src/files/formats/kaitai/layout/read_layout.ts";
-import { renderVerdict } from "../../src/report/exam/verdict_text.ts";
+import { renderVerdict } from "../../src/report/dump/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import type { Report } from "../../src/report/schema.ts";
 

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { run } from "../../src/cli/commands/diff.ts";
-import { FULL_EFFORT } from "../../src/cli/effort.ts";
+import { run } from "../../src/cli/commands/diff/diff.ts";
+import { FULL_EFFORT } from "../../src/cli/program/effort.ts";
 import { type FalseStatement, StatementChecker } from "./assay_output.ts";
 import type { Choices } from "./choices.ts";
 

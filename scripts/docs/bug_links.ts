@@ -8,7 +8,7 @@ import { readReference } from "../../src/labs/parts/rule_id.ts";
 import type { Rule, RuleStep } from "../../src/labs/parts/rule_steps.ts";
 import { describeDetection } from "../../src/labs/parts/suite.ts";
 import { describeStance } from "../../src/report/course/course_messages.ts";
-import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
+import { anchorOfHeading } from "../../src/report/links/specification_address.ts";
 import { code, table } from "./reference.ts";
 
 /** Read from the pages, because the generated rule table may predate the last edit. */

@@ -4,7 +4,7 @@ import { DECLARED_ENDPOINTS, hasPostVariant } from "../../src/api/routes/index.t
 import { postVariantOf } from "../../src/api/routes/post_variant.ts";
 import { COMPARE_OPTIONS } from "../../src/engine/files/compare_options.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { anchorOfHeading } from "../../src/report/diagnosis/specification_address.ts";
+import { anchorOfHeading } from "../../src/report/links/specification_address.ts";
 import { sizeText } from "./limit_tables.ts";
 import { code, table } from "./reference.ts";
 import {

@@ -1,8 +1,8 @@
-import { scoreVerdicts } from "../../src/diagnose/check/check_suite.ts";
+import { scoreVerdicts } from "../../src/exam/verdict/check_suite.ts";
+import { countKnownBugs, scoreDocument } from "../../src/exam/verdict/score.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
-import { countKnownBugs, scoreDocument } from "../../src/report/exam/score.ts";
 import { code, table } from "./reference.ts";
 
 /** Counts the known bugs that passing the whole suite rules out, as an exam's log does. */

@@ -3,12 +3,12 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { areEqual } from "../../src/base/bytes.ts";
-import { inParallel } from "../../src/cli/in_parallel.ts";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
+import type { Exam } from "../../src/exam/exam.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
-import type { Exam } from "../../src/report/exam/exam.ts";
 import { BUILD_ENVIRONMENT } from "../support/build_environment.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { folderOf, type Port } from "./ports.ts";

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { inParallel } from "../../src/cli/in_parallel.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { sampleOf } from "../support/sample.ts";
 import type { DeepRun } from "./deep_part.ts";

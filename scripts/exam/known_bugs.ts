@@ -1,7 +1,7 @@
 import { areEqual } from "../../src/base/bytes.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { inParallel } from "../../src/cli/in_parallel.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { runScenarioSync, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";

@@ -1,8 +1,8 @@
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { FULL_EFFORT } from "../../src/cli/effort.ts";
-import { examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
-import { inParallel } from "../../src/cli/in_parallel.ts";
+import { examineAndDiagnose } from "../../src/cli/commands/exam/examine_scenario.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
+import { FULL_EFFORT } from "../../src/cli/program/effort.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { LocalChecker } from "../../src/engine/local_checker.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { renderText } from "../../src/report/text.ts";

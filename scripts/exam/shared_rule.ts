@@ -1,7 +1,7 @@
 import { shellWord } from "../../src/base/text/shell_word.ts";
+import { describeLogs } from "../../src/exam/cross/cross_messages.ts";
+import { examSchema } from "../../src/exam/exam.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { describeLogs } from "../../src/report/exam/cross_messages.ts";
-import { examSchema } from "../../src/report/exam/exam.ts";
 import { buildEdited } from "../planted/edited_port.ts";
 import { asKind } from "./program_kinds.ts";
 import { runAssay } from "./run_assay.ts";

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { type Case, programsExamSchema } from "../../src/report/exam/exam.ts";
+import { type Case, programsExamSchema } from "../../src/exam/exam.ts";
 import type { DeepRun } from "../exam/deep_part.ts";
 import { runAssay } from "../exam/run_assay.ts";
 import { formatScore, printPlanted, printRow } from "../exam/table.ts";

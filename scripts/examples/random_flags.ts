@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
+import { type Exam, examSchema } from "../../src/exam/exam.ts";
 import type { DeepRun } from "../exam/deep_part.ts";
 import { runAssay } from "../exam/run_assay.ts";
 import { formatScore, printPlanted, printRow } from "../exam/table.ts";

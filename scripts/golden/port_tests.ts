@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { exportLab } from "../../src/cli/export/exported_lab.ts";
-import { LANGUAGES } from "../../src/cli/export/languages.ts";
-import type { NewFiles } from "../../src/cli/export/new_files.ts";
-import { offsetTable } from "../../src/cli/export/offset_table.ts";
-import { BODY_MARK } from "../../src/cli/export/test_language.ts";
-import { casesOf } from "../../src/engine/plan/suite_case.ts";
+import { exportLab } from "../../src/cli/commands/export/exported_lab.ts";
+import { LANGUAGES } from "../../src/cli/commands/export/languages.ts";
+import type { NewFiles } from "../../src/cli/commands/export/new_files.ts";
+import { offsetTable } from "../../src/cli/commands/export/offset_table.ts";
+import { BODY_MARK } from "../../src/cli/commands/export/test_language.ts";
+import { OFFSET_TABLE } from "../../src/custom_labs/lab_files.ts";
+import { casesOf } from "../../src/exam/plan/suite_case.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { OFFSET_TABLE } from "../../src/recorded/lab_files.ts";
 
 const PORTS = join(import.meta.dirname, "../../conformance/ports");
 

@@ -24,9 +24,9 @@
 import { availableParallelism } from "node:os";
 import { shellWord } from "../../src/base/text/shell_word.ts";
 import { buildMutants } from "../../src/build/build_mutants.ts";
-import { randomCases } from "../../src/cli/exam/cases.ts";
-import { inParallel } from "../../src/cli/in_parallel.ts";
+import { randomCases } from "../../src/cli/commands/exam/cases.ts";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { PROGRAM_KINDS } from "../exam/program_kinds.ts";

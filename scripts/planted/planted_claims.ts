@@ -1,4 +1,4 @@
-import { LOCAL_BUDGET } from "../../src/cli/effort.ts";
+import { LOCAL_BUDGET } from "../../src/cli/program/effort.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { buildDumpSubmission } from "../../src/diagnose/check/submission.ts";

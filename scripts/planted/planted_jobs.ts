@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { inParallel } from "../../src/cli/in_parallel.ts";
 import {
   type MiniflareOracle,
   PROJECT_ROOT,
   startOracle,
 } from "../../src/cli/oracles/local_oracle.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { columnLines } from "../../src/report/text_parts/labelled.ts";
 import { runJob } from "../exam/curl_job.ts";

@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { firstDifference } from "../../src/base/bytes.ts";
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { inParallel } from "../../src/cli/in_parallel.ts";
+import { inParallel } from "../../src/cli/system/in_parallel.ts";
 import { instantiateScenario, scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";

@@ -7,8 +7,8 @@
 import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { HEADERS_FILE } from "../../src/api/http/headers_file.ts";
-import { builtDocuments } from "../../src/api/routes/openapi_document.ts";
-import { JOB_SCRIPT } from "../../src/api/routes/verify_suite.ts";
+import { builtDocuments } from "../../src/api/routes/docs/openapi_document.ts";
+import { JOB_SCRIPT } from "../../src/api/routes/exam/verify_suite.ts";
 import { manualFiles } from "../../src/build/manual_pages.ts";
 import { LABS } from "../../src/labs/index.ts";
 

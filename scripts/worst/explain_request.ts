@@ -1,6 +1,6 @@
 import { LIMITS } from "../../src/base/limits.ts";
-import { explainRunOutputs } from "../../src/diagnose/explain/explain.ts";
 import type { RunOutput } from "../../src/diagnose/explain/run_outputs.ts";
+import { explainRunOutputs } from "../../src/exam/explain/find_explanation.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { findHypothesis, hashRun, programWith } from "../support/evidence.ts";
 

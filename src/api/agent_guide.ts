@@ -1,4 +1,4 @@
-import { specificationOf } from "../report/diagnosis/specification_address.ts";
+import { specificationOf } from "../report/links/specification_address.ts";
 
 /** What /llms.txt and the MCP server both tell a coding agent. */
 

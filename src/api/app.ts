@@ -19,8 +19,8 @@ import {
 } from "./http/page.ts";
 import { rateLimit } from "./http/rate_limit.ts";
 import { requestLog } from "./http/request_log.ts";
+import { wantsWebUi } from "./routes/docs/home.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
-import { wantsWebUi } from "./routes/home.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 
 /** Creates the Hono app for a registry's labs. Middleware runs in registration order. */

@@ -1,6 +1,6 @@
 import { CLIENT_GONE, Problem } from "../base/errors.ts";
 import { OVERLOAD_PAUSE_SECONDS } from "../base/limits.ts";
-import { manualPageOf } from "../report/manual_address.ts";
+import { manualPageOf } from "../report/links/manual_address.ts";
 import { API_HEADERS, setHeaders } from "./http/headers.ts";
 import { problemResponse } from "./http/respond.ts";
 

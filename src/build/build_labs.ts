@@ -9,8 +9,15 @@ import {
 } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
-import { REGISTRY } from "../labs/registry.ts";
-import { fileListText, filesOfCases } from "../recorded/input_cases.ts";
+import { describeUnrecordedCases } from "../custom_labs/cases/unrecorded_cases.ts";
+import {
+  type CustomLab,
+  needsRecording,
+  openCustomLab,
+  readGoldenDigests,
+  readGoldenDump,
+} from "../custom_labs/custom_lab.ts";
+import { fileListText, filesOfCases } from "../custom_labs/inputs/input_cases.ts";
 import {
   FILE_LIST,
   indexText,
@@ -19,19 +26,12 @@ import {
   LabFileError,
   labAsset,
   type ServedLab,
-} from "../recorded/lab_files.ts";
-import {
-  needsRecording,
-  openRecordedLab,
-  type RecordedLab,
-  readGoldenDigests,
-  readGoldenDump,
-} from "../recorded/recorded_lab.ts";
-import { describeUnrecordedCases } from "../recorded/unrecorded_cases.ts";
+} from "../custom_labs/lab_files.ts";
+import { REGISTRY } from "../labs/registry.ts";
 import { folderFiles } from "./folder_files.ts";
 import { publishFolder } from "./publish_folder.js";
 
-type Check = (lab: RecordedLab) => Promise<unknown>;
+type Check = (lab: CustomLab) => Promise<unknown>;
 
 interface BuiltLabs {
   readonly ids: readonly string[];
@@ -105,7 +105,7 @@ function findLinkedLabs(labs: string): string[] {
     .sort();
 }
 
-async function findWarnings(folder: string, lab: RecordedLab): Promise<string[]> {
+async function findWarnings(folder: string, lab: CustomLab): Promise<string[]> {
   const warnings = [...lab.missingInputs, ...lab.warnings];
   const unrecorded = await describeUnrecordedCases(lab);
   if (unrecorded !== null) warnings.push(unrecorded);
@@ -131,7 +131,7 @@ export function checkAssetCount(folder: string, labFileCount: number, total: num
   return total > free_plan_assets ? [message] : [];
 }
 
-async function copyLab(folder: string, target: string, check?: Check): Promise<RecordedLab> {
+async function copyLab(folder: string, target: string, check?: Check): Promise<CustomLab> {
   const id = basename(folder);
   const refuse = (message: string): never => {
     throw new LabFileError(`${folder}: ${message}`);
@@ -150,7 +150,7 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<R
     return bytes;
   };
   try {
-    const lab = await openRecordedLab(id, { ...files, read });
+    const lab = await openCustomLab(id, { ...files, read });
     await check?.(lab);
     if (lab.hasInputs) write(FILE_LIST, fileListText(lab));
     for (const { path } of filesOfCases(lab.cases)) {

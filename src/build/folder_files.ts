@@ -2,7 +2,9 @@ import { hash } from "node:crypto";
 import { lstatSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
-import { type FilePattern, matchesAny } from "../recorded/file_pattern.ts";
+import { CASES_FILE, isLfsPointer } from "../custom_labs/custom_lab.ts";
+import { type FilePattern, matchesAny } from "../custom_labs/inputs/file_pattern.ts";
+import { isMetadataFile, isMetadataRequested } from "../custom_labs/inputs/metadata_files.ts";
 import {
   CONFIG_FILE,
   checkFileSize,
@@ -10,9 +12,7 @@ import {
   LabFileError,
   type LabFiles,
   type ListedFile,
-} from "../recorded/lab_files.ts";
-import { isMetadataFile, isMetadataRequested } from "../recorded/metadata_files.ts";
-import { CASES_FILE, isLfsPointer } from "../recorded/recorded_lab.ts";
+} from "../custom_labs/lab_files.ts";
 import { EntryError, type FolderEntry, walkFolder } from "./walk_folder.ts";
 
 /** Lower size limits for parsed files, since parsing takes many times a file's size in memory. */

@@ -3,7 +3,7 @@
  * entries have the served text and anchors.
  */
 
-import type { ManualEntry } from "../report/manual_entry.ts";
+import type { ManualEntry } from "../report/links/manual_entry.ts";
 import type { RenderedPage } from "./manual_markup.ts";
 import type { Page } from "./manual_sources.ts";
 

@@ -3,7 +3,7 @@
 import { dirname, join } from "node:path";
 import { Marked, type Token, type Tokens } from "marked";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
-import { anchorOfHeading } from "../report/diagnosis/specification_address.ts";
+import { anchorOfHeading } from "../report/links/specification_address.ts";
 import { withRedirectCheck } from "../report/text_parts/curl_command.ts";
 import { withoutBugMarkers } from "./bug_markers.ts";
 import { renderCodeBlock } from "./manual_code.ts";

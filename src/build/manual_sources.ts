@@ -2,8 +2,8 @@
 
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { SPECIFICATION, specificationOf } from "../report/diagnosis/specification_address.ts";
-import { MANUAL, manualPageOf } from "../report/manual_address.ts";
+import { MANUAL, manualPageOf } from "../report/links/manual_address.ts";
+import { SPECIFICATION, specificationOf } from "../report/links/specification_address.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 export const SPECIFICATION_FOLDER = "docs/specification";

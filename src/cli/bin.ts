@@ -1,7 +1,7 @@
-import { installSyncStdout } from "./file_stream.ts";
+import { typedCommand } from "./arguments/typed_command.ts";
+import { EXIT } from "./arguments/usage.ts";
 import { extractUserHeaders } from "./oracles/user_headers.ts";
-import { typedCommand } from "./typed_command.ts";
-import { EXIT } from "./usage.ts";
+import { installSyncStdout } from "./output/file_stream.ts";
 
 installSyncStdout();
 for (const stream of [process.stdout, process.stderr]) {

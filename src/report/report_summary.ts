@@ -1,5 +1,6 @@
 import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
+import type { QuotedRule, RunDivergence } from "../exam/explain/explain_schema.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { BYTE_ORDER_ROW } from "../labs/parts/runbook.ts";
 import { type Cause, fromOneScenario, isPartialProtocolBug, isProtocolMutation } from "./cause.ts";
@@ -12,7 +13,6 @@ import { describeShiftCause, hasMoved } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
 import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
-import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { hasDoubtfulDamage } from "./files/custom_lab.ts";
 import { causeOfFiles } from "./files/files_cause_messages.ts";
 import type {

@@ -1,4 +1,4 @@
-import { type Effort, FULL_EFFORT } from "../../src/cli/effort.ts";
+import { type Effort, FULL_EFFORT } from "../../src/cli/program/effort.ts";
 
 /**
  * Does all the work, however slow the machine is: the clock for time budgets is frozen, and the

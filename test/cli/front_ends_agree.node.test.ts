@@ -2,7 +2,10 @@ import { get } from "node:http";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { concatenated } from "../../src/base/bytes.ts";
 import { LIMITS } from "../../src/base/limits.ts";
-import { type ExamConfig, examineAndDiagnose } from "../../src/cli/exam/examine_scenario.ts";
+import {
+  type ExamConfig,
+  examineAndDiagnose,
+} from "../../src/cli/commands/exam/examine_scenario.ts";
 import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { LocalChecker } from "../../src/engine/local_checker.ts";
@@ -12,7 +15,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { formatScenarioQuery } from "../../src/report/build.ts";
-import { scenarioToSubject } from "../../src/report/page_url.ts";
+import { scenarioToSubject } from "../../src/report/links/page_url.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";

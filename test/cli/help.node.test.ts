@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { OPTION_NAMES } from "../../src/cli/arguments/options.ts";
 import { COMMAND_HELP, formatHelp } from "../../src/cli/help/index.ts";
-import { OPTION_NAMES } from "../../src/cli/options.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { parameterOption } from "../../src/report/text_parts/local_commands.ts";
 import { ROOT, runCli } from "./support.ts";

@@ -4,8 +4,8 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "nod
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
+import { REPORT_FORMAT_NAMES } from "../../src/exam/formats/media_types.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { REPORT_FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
 import { standIn } from "./mock_oracle.ts";
 import {
   expectEnded,

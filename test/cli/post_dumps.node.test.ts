@@ -6,8 +6,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { deployedSettings } from "../../scripts/support/deployment.ts";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import { examSchema } from "../../src/report/exam/exam.ts";
-import { REPORT_FORMAT_NAMES } from "../../src/report/formats/media_types.ts";
+import { examSchema } from "../../src/exam/exam.ts";
+import { REPORT_FORMAT_NAMES } from "../../src/exam/formats/media_types.ts";
 import { testRows } from "../support/deep.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import {

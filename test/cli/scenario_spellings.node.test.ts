@@ -6,7 +6,7 @@ import { afterStep } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { expected } from "../../src/library.ts";
-import { parseFragment, type Subject } from "../../src/report/page_url.ts";
+import { parseFragment, type Subject } from "../../src/report/links/page_url.ts";
 import { hashOfFlags, hashOfRun } from "../../src/web/engine/run_hash.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
 import { expandLinkedRun } from "../../src/web/model/named_scenario.ts";

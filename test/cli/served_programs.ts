@@ -3,7 +3,7 @@ import { chmodSync } from "node:fs";
 import { createServer } from "node:net";
 import { createInterface } from "node:readline";
 import { onTestFinished } from "vitest";
-import type { Answer } from "../engine/verdict/drawn_program.ts";
+import type { Answer } from "../exam/verdict/drawn_program.ts";
 import { temporaryFolder, write } from "./support.ts";
 
 /**

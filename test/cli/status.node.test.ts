@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { isOldReport } from "../../src/cli/output_files/recognise_report.ts";
+import { isOldReport } from "../../src/cli/output/files/recognise_report.ts";
 import { HASH_OF_A, mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Checks that every report format shows a pass if and only if the exit code is 0. */

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { manualFiles } from "../../src/build/manual_pages.ts";
-import { examSchema } from "../../src/report/exam/exam.ts";
+import { examSchema } from "../../src/exam/exam.ts";
 import { createManualSearch, type ManualSearch } from "../../src/web/search/ranking.ts";
 import { PATTERNS, writeLab } from "./lab_folder/input_lab.ts";
 import { HASH_OF_A, ROOT, runCli, script, temporaryFolder } from "./support.ts";

@@ -3,12 +3,8 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import type { MiniflareOracle } from "../../src/cli/oracles/local_oracle.ts";
-import {
-  decideSuite,
-  suiteOutcome,
-  summarizeTally,
-} from "../../src/engine/verdict/decide_suite.ts";
-import { examSchema } from "../../src/report/exam/exam.ts";
+import { examSchema } from "../../src/exam/exam.ts";
+import { decideSuite, suiteOutcome, summarizeTally } from "../../src/exam/verdict/decide_suite.ts";
 import { BRIEF } from "./efforts.ts";
 import { writeLab } from "./lab_folder/input_lab.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";

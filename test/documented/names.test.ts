@@ -4,7 +4,7 @@ import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import packageJson from "../../package.json" with { type: "json" };
 import * as library from "../../src/library.ts";
-import { parseFragment } from "../../src/report/page_url.ts";
+import { parseFragment } from "../../src/report/links/page_url.ts";
 
 /** The names that the manual shows, apart from commands and requests. */
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { suiteCases } from "../../src/cli/exam/cases.ts";
-import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
+import { suiteCases } from "../../src/cli/commands/exam/cases.ts";
+import { loadAutoSuite } from "../../src/exam/plan/auto_suite.ts";
 import { findLab } from "../../src/labs/index.ts";
 
 /**

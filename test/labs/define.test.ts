@@ -8,7 +8,7 @@ import { RESERVED_PARAMETERS } from "../../src/labs/parts/reserved.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
 import { EMPTY_SUITE_DATA, suitesOf } from "../../src/labs/parts/suite_data.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { PAGE_PARAMETERS } from "../../src/report/page_url.ts";
+import { PAGE_PARAMETERS } from "../../src/report/links/page_url.ts";
 import { findLabIssues } from "../support/lab_issues.ts";
 
 const [lab] = LABS;

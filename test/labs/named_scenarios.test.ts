@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
-import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
-import { casesOf } from "../../src/engine/plan/suite_case.ts";
+import { loadAutoSuite } from "../../src/exam/plan/auto_suite.ts";
+import { casesOf } from "../../src/exam/plan/suite_case.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { findScenario, listScenarioNames } from "../../src/labs/named_scenarios.ts";

@@ -7,8 +7,8 @@ import { parseResponse } from "../../src/report/parse_response.ts";
 import { bisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_response.ts";
 import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { reportSchema } from "../../src/report/schema.ts";
+import { mismatch } from "../exam/exams.ts";
 import { published } from "../support/scenarios.ts";
-import { mismatch } from "./exams.ts";
 
 type Json = Record<string, unknown>;
 

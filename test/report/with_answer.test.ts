@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { type Exam, examSchema } from "../../src/report/exam/exam.ts";
-import { examOfReport } from "../../src/report/exam/exam_of.ts";
-import { REPORT_FORMATS } from "../../src/report/formats/formats.ts";
-import { PROGRAMS_FORMATS } from "../../src/report/formats/programs_formats.ts";
+import { type Exam, examSchema } from "../../src/exam/exam.ts";
+import { examOfReport } from "../../src/exam/exam_of.ts";
+import { REPORT_FORMATS } from "../../src/exam/formats/formats.ts";
+import { PROGRAMS_FORMATS } from "../../src/exam/formats/programs_formats.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { renderText } from "../../src/report/text.ts";
 import { withAnswer } from "../../src/report/with_answer.ts";
-import { caseOf, examOf, examWithEveryOutcome, mismatch } from "./exams.ts";
+import { caseOf, examOf, examWithEveryOutcome, mismatch } from "../exam/exams.ts";
 
 const jsonOf = (exam: Exam): Exam => examSchema.parse(JSON.parse(REPORT_FORMATS.json.render(exam)));
 const CAUSE = expect.objectContaining({ certainty: "likely", bug: "propose-no-try-commit" });

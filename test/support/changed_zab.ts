@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
+import { fileOfAsset, indexText, LAB_INDEX } from "../../src/custom_labs/lab_files.ts";
 import { instantiateScenario } from "../../src/labs/define.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
 /** The custom lab myzab has ZAB's `catalogue` scenarios, with one extra byte in each dump. */
 

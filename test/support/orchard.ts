@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { manifestText } from "../../src/recorded/manifest.ts";
+import { manifestText } from "../../src/custom_labs/golden/manifest.ts";
 
 /** The layout of a small custom lab: trees with their heights. */
 export const ORCHARD_LAYOUT = `

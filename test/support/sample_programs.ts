@@ -5,7 +5,7 @@ import { scenarioById, scenarioOfFlags } from "../../src/labs/define.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { MutantAborted } from "../../src/labs/mutations/run.ts";
-import type { Answer } from "../engine/verdict/drawn_program.ts";
+import type { Answer } from "../exam/verdict/drawn_program.ts";
 import { memoize } from "./memoize.ts";
 
 /** In-process programs with known bugs or mutations. They accept only the course's flags. */

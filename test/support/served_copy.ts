@@ -1,9 +1,9 @@
-import { runbookHints } from "../../src/cli/export/runbook_hints.ts";
+import { runbookHints } from "../../src/cli/commands/export/runbook_hints.ts";
+import { fileOfAsset, indexText, LAB_INDEX } from "../../src/custom_labs/lab_files.ts";
 import { kaitaiText } from "../../src/dumps/layout/kaitai_text.ts";
 import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
 import { runScenarioSync } from "../../src/labs/expected.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
 
 /** Helpers for serving a copy of a lab, as `assay export` writes it, with nothing recorded. */
 

@@ -15,7 +15,7 @@ import { findScenario } from "../../src/labs/named_scenarios.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
+import { RECOGNISED_SCENARIO } from "../../src/report/dump/sentence.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { overflowsWindow, violations } from "./axe.ts";

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { manualSections } from "../../src/build/manual_sources.ts";
-import type { ManualEntry } from "../../src/report/manual_entry.ts";
+import type { ManualEntry } from "../../src/report/links/manual_entry.ts";
 import { createManualSearch, type ManualSearch } from "../../src/web/search/ranking.ts";
 import { testRows } from "../support/deep.ts";
 import { overflowsWindow, violations } from "./axe.ts";

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { pageUrl } from "../../src/report/page_link.ts";
+import { pageUrl } from "../../src/report/links/page_link.ts";
 import {
   EMPTY_STATE,
   fragmentOf,
@@ -10,7 +10,7 @@ import {
   parseFragment,
   scenarioToSubject,
   TABS,
-} from "../../src/report/page_url.ts";
+} from "../../src/report/links/page_url.ts";
 
 const OWN = [
   "lab",

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { scenarioSchema } from "../../src/api/labs/documents.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { loadAutoSuite } from "../../src/engine/auto_suite.ts";
+import { loadAutoSuite } from "../../src/exam/plan/auto_suite.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { call, dumpOf, getJson, post } from "./client.ts";
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { finalHashOf, hashRun } from "../../scripts/support/evidence.ts";
-import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
-import { findLab, LABS } from "../../src/labs/index.ts";
-import type { RunOptions } from "../../src/labs/lab.ts";
 import {
   type ExplainResponse,
   explainResponseSchema,
-} from "../../src/report/explain/explain_schema.ts";
+} from "../../src/exam/explain/explain_schema.ts";
+import { instantiateScenario, listedScenarios } from "../../src/labs/define.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import type { RunOptions } from "../../src/labs/lab.ts";
 import { type ProblemBody, post } from "./client.ts";
 
 const JSON_TYPE = { "Content-Type": "application/json" };

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { createApp } from "../../src/api/app.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
+import { RECOGNISED_SCENARIO } from "../../src/report/dump/sentence.ts";
 import { renderText } from "../../src/report/text.ts";
 import { CHANGED_CASES, readChangedZab, sha256Of } from "../support/changed_zab.ts";
 

@@ -4,14 +4,14 @@ import { createApp } from "../../src/api/app.ts";
 import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
+import { manifestText } from "../../src/custom_labs/golden/manifest.ts";
+import { fileOfAsset, indexText, LAB_INDEX } from "../../src/custom_labs/lab_files.ts";
 import {
   HEX_AS_BASE64,
   TEXT_FIELD,
   URL_ENCODED,
 } from "../../src/diagnose/transport/corruption_bugs.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
-import { fileOfAsset, indexText, LAB_INDEX } from "../../src/recorded/lab_files.ts";
-import { manifestText } from "../../src/recorded/manifest.ts";
 import type { Report } from "../../src/report/schema.ts";
 import { integrationRows, quickIf } from "../support/deep.ts";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";

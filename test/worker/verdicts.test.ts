@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Verdicts } from "../../src/report/verdicts_schema.ts";
+import type { Verdicts } from "../../src/exam/verdict/verdicts_schema.ts";
 import { getJson, type ProblemBody, post } from "./client.ts";
 
 const ask = (...cases: object[]) => post("/v1/labs/zab/verdicts", JSON.stringify({ cases }));

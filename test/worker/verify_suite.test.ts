@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { examSchema } from "../../src/exam/exam.ts";
 import { kv } from "../../src/labs/kv/index.ts";
-import { examSchema } from "../../src/report/exam/exam.ts";
 import { call, dumpOf, type ProblemBody, post } from "./client.ts";
 
 /**

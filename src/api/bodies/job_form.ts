@@ -2,8 +2,8 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { byteString } from "../../base/text/byte_characters.ts";
-import type { PostedExecution, PostedResults } from "../../engine/suite/posted_suite.ts";
-import { HEAD_BYTES } from "../../engine/verdict/outputs.ts";
+import type { PostedExecution, PostedResults } from "../../exam/curl_job/posted_suite.ts";
+import { HEAD_BYTES } from "../../exam/executions/outputs.ts";
 import type { FormPart } from "./multipart.ts";
 
 /**

@@ -4,12 +4,12 @@ import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import { hashInFile } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
-import { executionName } from "../../engine/suite/posted_executions.ts";
+import { executionName } from "../../exam/curl_job/posted_executions.ts";
 import type {
   PostedExecution,
   PostedOutput,
   PostedResults,
-} from "../../engine/suite/posted_suite.ts";
+} from "../../exam/curl_job/posted_suite.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { FormPart } from "./multipart.ts";
 

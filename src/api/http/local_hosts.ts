@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { isLoopback } from "../../report/text_parts/curl_command.ts";
 import type { Middleware } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
-import { servedLabs } from "./recorded_labs.ts";
+import { servedLabs } from "./custom_labs.ts";
 
 /**
  * Rejects other host names on a local server with custom labs. A site can point its own name at

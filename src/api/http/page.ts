@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
-import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
-import { MANUAL } from "../../report/manual_address.ts";
+import { MANUAL } from "../../report/links/manual_address.ts";
+import { SPECIFICATION } from "../../report/links/specification_address.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { DOCUMENT_CACHE } from "./conditional.ts";
@@ -23,7 +23,7 @@ export async function manualFile(c: AppContext): Promise<Response | null> {
 
 /** The 404 response for a browser that asks for a page that the manual doesn't have. */
 export async function missingManualPage(): Promise<Response> {
-  const { htmlDocument } = await import("../../report/formats/html_document.ts");
+  const { htmlDocument } = await import("../../report/text_parts/html_document.ts");
   const advice = `<p>The manual has no such page. <a href="${MANUAL}">Go to its first page</a>.</p>`;
   const headers = { ...SVG_HEADERS, "Content-Type": "text/html; charset=utf-8", Vary: "Accept" };
   return apiResponse(htmlDocument("Page not found", [advice]), 404, headers);

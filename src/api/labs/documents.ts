@@ -1,13 +1,13 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
-import { describeAutoRefusal } from "../../engine/auto_suite.ts";
+import { mutationScoreSchema } from "../../exam/exam.ts";
+import { describeAutoRefusal } from "../../exam/plan/auto_suite.ts";
 import { instantiateScenario } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import { courseMarkOfInvariant } from "../../labs/parts/course.ts";
 import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
 import { suiteSha256, type Versions } from "../../labs/version.ts";
-import { mutationScoreSchema } from "../../report/exam/exam.ts";
 import {
   courseMayBreakSchema,
   parametersSchema,

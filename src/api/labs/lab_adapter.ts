@@ -1,9 +1,9 @@
+import type { CustomLab } from "../../custom_labs/custom_lab.ts";
 import type { VerifyContext } from "../../engine/verify.ts";
 import type { VerifyOptions } from "../../engine/verify_options.ts";
 import type { AnyLab, ReferenceDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { PostedSubmission } from "../bodies/submission_body.ts";
@@ -28,7 +28,7 @@ export interface LabAdapter {
   readonly id: string;
   /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
-  readonly recorded?: RecordedLab;
+  readonly recorded?: CustomLab;
   readonly withCaching: CachingWrapper;
   document(): Promise<LabDocument>;
   /** The published scenarios. */

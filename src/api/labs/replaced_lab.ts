@@ -2,12 +2,12 @@ import { Problem } from "../../base/errors.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { AppContext } from "../http/app_env.ts";
-import { servedLabs } from "../http/recorded_labs.ts";
+import { servedLabs } from "../http/custom_labs.ts";
 
 /** Lists the custom labs that replace a built-in lab. */
 export async function replacingLabs(c: AppContext, registry: Registry): Promise<LabWithSource[]> {
   const labs = (await servedLabs(c)).map(async (served) => {
-    const { openLabAdapter } = await import("./recorded_adapter.ts");
+    const { openLabAdapter } = await import("./custom_adapter.ts");
     try {
       const lab = await openLabAdapter(c, registry, served);
       return lab.source === null ? [] : lab;

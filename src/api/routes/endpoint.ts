@@ -5,11 +5,11 @@ import { streamIfLarge } from "../capacity/large_response.ts";
 import { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
+import { servedLabs } from "../http/custom_labs.ts";
 import { readIndexFile } from "../http/index_files.ts";
 import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
-import { servedLabs } from "../http/recorded_labs.ts";
 import { NO_SCENARIO } from "../http/scenario_query.ts";
 import type { LabAdapter, RunAdapter } from "../labs/lab_adapter.ts";
 import { adaptSimulatedLab } from "../labs/simulated_adapter.ts";
@@ -147,8 +147,8 @@ async function loadRequestedLab(
   const labEntry = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
   c.set("labId", labEntry.id);
   if ("load" in labEntry) return adaptSimulatedLab(c, registry, await labEntry.load(), runContext);
-  const { adaptRecordedLab } = await import("../labs/recorded_adapter.ts");
-  return adaptRecordedLab(c, registry, labEntry, runContext);
+  const { adaptCustomLab } = await import("../labs/custom_adapter.ts");
+  return adaptCustomLab(c, registry, labEntry, runContext);
 }
 
 function needsSimulationError({ id }: LabAdapter, { operationId }: EndpointDoc): Problem {

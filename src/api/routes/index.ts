@@ -1,28 +1,28 @@
-import { bisectEndpoint } from "./bisect.ts";
-import { getBug, listBugs } from "./bugs.ts";
-import { diffEndpoint } from "./diff.ts";
-import { getDigests, verifyDigestsEndpoint } from "./digests.ts";
+import { diffEndpoint } from "./diff/diff.ts";
+import { home } from "./docs/home.ts";
+import { llms } from "./docs/llms.ts";
+import { openApi } from "./docs/openapi.ts";
 import type { Endpoint } from "./endpoint.ts";
-import { getEpisodes } from "./episodes.ts";
-import { getEvents, verifyEventsEndpoint } from "./events.ts";
-import { getAnnotated, getExpected } from "./expected.ts";
-import { explainEndpoint } from "./explain.ts";
+import { explainEndpoint } from "./exam/explain.ts";
+import { scoreSuite } from "./exam/score.ts";
+import { decideVerdicts } from "./exam/verdicts.ts";
+import { getJobScript, verifySuite } from "./exam/verify_suite.ts";
 import { healthz } from "./health.ts";
-import { home } from "./home.ts";
-import { getLabFile, readLabFiles } from "./lab_files.ts";
-import { getLab, getScenario, listLabs, listScenarios } from "./labs.ts";
-import { llms } from "./llms.ts";
+import { getBug, listBugs } from "./labs/bugs.ts";
+import { getAnnotated, getExpected } from "./labs/expected.ts";
+import { getLabFile, readLabFiles } from "./labs/lab_files.ts";
+import { getLab, getScenario, listLabs, listScenarios } from "./labs/labs.ts";
+import { getSuite, listSuites } from "./labs/suites.ts";
 import { mcp } from "./mcp.ts";
-import { openApi } from "./openapi.ts";
 import { postVariantOf } from "./post_variant.ts";
 import { listProblems } from "./problems.ts";
-import { scoreSuite } from "./score.ts";
-import { getSuite, listSuites } from "./suites.ts";
-import { getDiagram, getTrace, getTraceSchema } from "./trace.ts";
-import { decideVerdicts } from "./verdicts.ts";
-import { verifyEndpoint } from "./verify.ts";
-import { verifyAny } from "./verify_any.ts";
-import { getJobScript, verifySuite } from "./verify_suite.ts";
+import { bisectEndpoint } from "./run_logs/bisect.ts";
+import { getDigests, verifyDigestsEndpoint } from "./run_logs/digests.ts";
+import { getEpisodes } from "./run_logs/episodes.ts";
+import { getEvents, verifyEventsEndpoint } from "./run_logs/events.ts";
+import { getDiagram, getTrace, getTraceSchema } from "./run_logs/trace.ts";
+import { verifyEndpoint } from "./verify/verify.ts";
+import { verifyAny } from "./verify/verify_any.ts";
 
 /** The endpoints, in the order that the manual lists them. */
 export const DECLARED_ENDPOINTS: readonly Endpoint[] = [

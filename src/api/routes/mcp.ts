@@ -1,9 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
 import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
+import { servedLabs } from "../http/custom_labs.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { enforceRateLimit } from "../http/rate_limit.ts";
-import { servedLabs } from "../http/recorded_labs.ts";
 import type { ApiRequest } from "../mcp/tools.ts";
 import { plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";

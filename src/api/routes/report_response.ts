@@ -1,10 +1,10 @@
-import { choice } from "../../labs/parts/parameter_types.ts";
-import type { Exam } from "../../report/exam/exam.ts";
+import type { Exam } from "../../exam/exam.ts";
 import {
   MEDIA_TYPES,
   REPORT_FORMAT_NAMES,
   type ReportFormatName,
-} from "../../report/formats/media_types.ts";
+} from "../../exam/formats/media_types.ts";
+import { choice } from "../../labs/parts/parameter_types.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import { withAnswer } from "../../report/with_answer.ts";
@@ -70,7 +70,7 @@ export async function reportResponse(
     );
   }
   // Imported on demand, because few requests need the other formats.
-  const { examOfReport } = await import("../../report/exam/exam_of.ts");
+  const { examOfReport } = await import("../../exam/exam_of.ts");
   const exam = examOfReport(report, name, command, files && { files });
   return examResponse(exam, format, status, headers);
 }
@@ -81,7 +81,7 @@ export async function examResponse(
   status: number,
   headers: Readonly<Record<string, string>>,
 ): Promise<Response> {
-  const { mediaType, render } = (await import("../../report/formats/formats.ts")).REPORT_FORMATS[
+  const { mediaType, render } = (await import("../../exam/formats/formats.ts")).REPORT_FORMATS[
     format
   ];
   return textResponse(render(exam), status, {

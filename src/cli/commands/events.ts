@@ -1,23 +1,23 @@
 import { quotedLines } from "../../base/text/error_output.ts";
 import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
-import { buildSettingsFields } from "../../engine/verdict/capabilities.ts";
+import { buildSettingsFields } from "../../exam/executions/capabilities.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ReportSummary } from "../../report/report_summary.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
 import { summarizeRunLog } from "../../report/suggested_steps.ts";
-import { checkProgramEvents } from "../exam/first_event.ts";
 import {
   type CommandLine,
   loadLabOption,
   PROGRAM_OPTIONS,
   readScenarioCommandLine,
   resolveScenarioFlags,
-} from "../options.ts";
-import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output.ts";
+} from "../arguments/options.ts";
+import { EXIT, type Invocation, notice, UsageError } from "../arguments/usage.ts";
+import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output/output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_command.ts";
 import { checkScenarioFlags, invocationFields, settingsOf } from "../program/program_settings.ts";
-import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
+import { checkProgramEvents } from "./exam/first_event.ts";
 
 const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean, ReportSummary]> = {
   text: renderEventsReport,

@@ -8,11 +8,11 @@ import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import type { Bug, BugKind, BugVariant } from "../../labs/parts/bug.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
+import { builtInLab, readValue } from "../arguments/options.ts";
+import { describeStrayArguments } from "../arguments/stray_arguments.ts";
+import { EXIT, type Invocation, UsageError } from "../arguments/usage.ts";
 import { withLabFirst } from "../lab_folder/lab_option.ts";
-import { builtInLab, readValue } from "../options.ts";
 import { eventRangeOf } from "../program/event_range.ts";
-import { describeStrayArguments } from "../stray_arguments.ts";
-import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 interface InjectedBugs {
   readonly options: RunOptions;

@@ -1,15 +1,22 @@
 import { plural } from "../../base/text/plural.ts";
-import { mergeManifest } from "../../recorded/merge_manifest.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { needsRecording } from "../../recorded/recorded_lab.ts";
-import { remarkBlocks } from "../../report/exam/advice.ts";
-import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
-import { failedLine } from "../../report/exam/exam_text.ts";
-import { caseLines, formatName } from "../../report/exam/summary.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { needsRecording } from "../../custom_labs/custom_lab.ts";
+import { mergeManifest } from "../../custom_labs/golden/merge_manifest.ts";
+import type { Case, DigestsCheck } from "../../exam/exam.ts";
+import { remarkBlocks } from "../../exam/text/advice.ts";
+import { failedLine } from "../../exam/text/exam_text.ts";
+import { caseLines, formatName } from "../../exam/text/summary.ts";
 import { renderBlocks } from "../../report/text_parts/block.ts";
 import { findingLine, type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
-import { matchingCases, selectCasesByPattern } from "../exam/cases.ts";
-import { writeOutputs } from "../exam_output.ts";
+import {
+  type CommandLine,
+  PROGRAM_OPTIONS,
+  parseJobs,
+  REPORT_OPTIONS,
+  readCommandLine,
+  requireText,
+} from "../arguments/options.ts";
+import { exitCodeOf, type Invocation, UsageError } from "../arguments/usage.ts";
 import { type FolderLock, withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
@@ -20,18 +27,11 @@ import { recordCases } from "../lab_folder/record_cases.ts";
 import type { Recording } from "../lab_folder/recording.ts";
 import { recordingRows } from "../lab_folder/recording_rows.ts";
 import { rejectBareUpdate, updateCommand } from "../lab_folder/update_command.ts";
-import {
-  type CommandLine,
-  PROGRAM_OPTIONS,
-  parseJobs,
-  REPORT_OPTIONS,
-  readCommandLine,
-  requireText,
-} from "../options.ts";
-import { checkOutputs } from "../output.ts";
+import { writeOutputs } from "../output/exam_output.ts";
+import { checkOutputs } from "../output/output.ts";
 import { programOf } from "../program/program_command.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
+import { matchingCases, selectCasesByPattern } from "./exam/cases.ts";
 
 const OUTCOMES = {
   new: "passed",
@@ -73,13 +73,13 @@ async function recordIn(
       `${folder} has nothing to record: lab.yaml defines the expected results. Run assay exam`,
     );
   }
-  const all = lab.cases.map((recordedCase) => folderCase(lab, recordedCase));
+  const all = lab.cases.map((customCase) => folderCase(lab, customCase));
   const named = commandLine.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const updated = new Set(named.map(({ recordedCase }) => recordedCase.name));
+  const updated = new Set(named.map(({ customCase }) => customCase.name));
   const context = await createLabContext(commandLine, folder, lab);
   const program = new UserProgram(command, context.programSettings);
   const golden = new GoldenFolder(folder, lab, lock);
-  const mayChange = (recordedCase: RecordedCase) => updated.has(recordedCase.name);
+  const mayChange = (customCase: CustomCase) => updated.has(customCase.name);
   const recorder = {
     context,
     golden,
@@ -92,19 +92,19 @@ async function recordIn(
   // Record the disputed cases even with --scenario, or one side's entry would stay unchecked.
   const disputed = new Set(golden.lab.manifest?.disputed);
   const selected = all.filter(
-    (testCase) => requested.has(testCase) || disputed.has(testCase.recordedCase.name),
+    (testCase) => requested.has(testCase) || disputed.has(testCase.customCase.name),
   );
   const { recordings, notes, isWritten } = await recordCases(
     recorder,
-    selected.map(({ recordedCase }) => recordedCase),
+    selected.map(({ customCase }) => customCase),
     parseJobs(commandLine),
   );
-  const recorded = selected.map(({ name, recordedCase }, i) => {
+  const recorded = selected.map(({ name, customCase }, i) => {
     const recording = recordings[i] as Recording;
     return {
       name: formatName(name),
       recording,
-      result: caseOf(name, program, recordedCase, recording),
+      result: caseOf(name, program, customCase, recording),
     };
   });
   const cases = recorded.map(({ result }) => result);
@@ -117,7 +117,7 @@ async function recordIn(
   );
   const changed = selected
     .filter((_, i) => recordings[i]?.kind === "changed")
-    .map((testCase) => testCase.recordedCase.name);
+    .map((testCase) => testCase.customCase.name);
   warnOfOrphanDumps("record", folder, lab);
   writeOutputs(commandLine, exam, (paint, isDetailed) =>
     renderRecordingText(
@@ -150,7 +150,7 @@ interface RecordingResult {
 function caseOf(
   name: string,
   program: UserProgram,
-  recordedCase: RecordedCase,
+  customCase: CustomCase,
   recording: Recording,
 ): Case {
   const { kind } = recording;
@@ -158,9 +158,7 @@ function caseOf(
   return {
     name,
     outcome: OUTCOMES[kind],
-    command: concernsDigests
-      ? program.digestsCommand(recordedCase)
-      : program.dumpCommand(recordedCase),
+    command: concernsDigests ? program.digestsCommand(customCase) : program.dumpCommand(customCase),
     report: kind === "changed" ? recording.report : null,
     trouble: kind === "trouble" ? recording.trouble : null,
     ...(kind === "changed" && recording.digestsCheck && { listing: recording.digestsCheck }),

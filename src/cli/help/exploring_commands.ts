@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { labNames } from "../options.ts";
+import { labNames } from "../arguments/options.ts";
 import type { CommandHelp } from "./command_help.ts";
 import { EXAMPLE_LAB, SHARED } from "./shared_options.ts";
 

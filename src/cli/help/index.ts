@@ -1,7 +1,7 @@
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { type Paint, paragraphs } from "../../report/text_parts/labelled.ts";
-import { labNames } from "../options.ts";
-import { wrapText } from "../terminal/layout.ts";
+import { labNames } from "../arguments/options.ts";
+import { wrapText } from "../output/terminal/layout.ts";
 import { BASIC_COMMANDS } from "./basic_commands.ts";
 import type { CommandHelp } from "./command_help.ts";
 import { CUSTOM_LAB_COMMANDS } from "./custom_lab_commands.ts";

@@ -1,6 +1,6 @@
 import { REGISTRY } from "../../labs/registry.ts";
-import { labNames } from "../options.ts";
-import { FORMAT_LIST } from "../output.ts";
+import { labNames } from "../arguments/options.ts";
+import { FORMAT_LIST } from "../output/output.ts";
 import type { OptionHelp } from "./command_help.ts";
 
 export const EXAMPLE_LAB = REGISTRY[0]?.id;

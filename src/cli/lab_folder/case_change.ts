@@ -1,4 +1,4 @@
-import type { ManifestCase } from "../../recorded/manifest.ts";
+import type { ManifestCase } from "../../custom_labs/golden/manifest.ts";
 
 /** A file's new content: null deletes the file, and undefined leaves it unchanged. */
 export type NewContent = (() => Uint8Array) | null | undefined;

@@ -2,19 +2,19 @@ import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { plural } from "../../base/text/plural.ts";
-import { changedBetween } from "../../engine/files/compare_runs.ts";
-import type { DigestList } from "../../labs/any_lab.ts";
-import { compareDigests, digestText, readDigests } from "../../recorded/digest_list.ts";
-import { readLabText } from "../../recorded/lab_files.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import {
   CASES_FILE,
   digestsSha256,
   expectedFrom,
   goldenFile,
   isLfsPointer,
-} from "../../recorded/recorded_lab.ts";
-import type { DigestsCheck } from "../../report/exam/exam.ts";
+} from "../../custom_labs/custom_lab.ts";
+import { compareDigests, digestText, readDigests } from "../../custom_labs/golden/digest_list.ts";
+import { readLabText } from "../../custom_labs/lab_files.ts";
+import { changedBetween } from "../../engine/files/compare_runs.ts";
+import type { DigestsCheck } from "../../exam/exam.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import { type FailedRecording, type Recorder, recordingFailure } from "./recording.ts";
 import { updateCommand } from "./update_command.ts";
@@ -36,7 +36,7 @@ export interface DumpChoice {
  */
 export async function chooseDump(
   recorder: Recorder,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   dump: Uint8Array,
 ): Promise<DumpChoice | FailedRecording> {
   if (testCase.sha256 === undefined) return compareWithStored(recorder, testCase, dump);
@@ -53,7 +53,7 @@ export async function chooseDump(
 
 async function compareWithStored(
   { golden: { lab }, context, mayChange, call }: Recorder,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   dump: Uint8Array,
 ): Promise<DumpChoice | FailedRecording> {
   const file = goldenFile(testCase.name);
@@ -112,7 +112,7 @@ export interface DigestsChoice extends DigestsNotes {
  */
 export async function chooseDigests(
   recorder: Recorder,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   digests: DigestList | null,
   mayReplace: boolean,
 ): Promise<
@@ -146,7 +146,7 @@ export async function chooseDigests(
 /** Formats digests for storage. New ones are dropped if they are too many, or differ in a rerun. */
 async function usableDigests(
   { program }: Recorder,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   digests: DigestList | null,
   stored: string | null,
 ): Promise<({ readonly text: string | null } & DigestsNotes) | FailedRecording> {
@@ -169,7 +169,7 @@ async function usableDigests(
 
 function damageFailure(
   file: string,
-  { name }: RecordedCase,
+  { name }: CustomCase,
   call: Recorder["call"],
 ): FailedRecording {
   return recordingFailure(

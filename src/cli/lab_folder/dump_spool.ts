@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { UsageError } from "../usage.ts";
+import { UsageError } from "../arguments/usage.ts";
 
 const MEMORY_BYTES = 64 * 1024 * 1024;
 

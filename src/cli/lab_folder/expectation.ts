@@ -1,15 +1,15 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import type { DigestList, ExpectedHash, ReferenceDump } from "../../labs/any_lab.ts";
-import { digestText } from "../../recorded/digest_list.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import {
+  type CustomLab,
   digestsSha256,
   expectationOf,
   hasChangedInput,
-  type RecordedLab,
-} from "../../recorded/recorded_lab.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
-import { UsageError } from "../usage.ts";
+} from "../../custom_labs/custom_lab.ts";
+import { digestText } from "../../custom_labs/golden/digest_list.ts";
+import type { RunFailure } from "../../exam/exam.ts";
+import type { DigestList, ExpectedHash, ReferenceDump } from "../../labs/any_lab.ts";
+import { UsageError } from "../arguments/usage.ts";
 import {
   type ExpectedDumpSource,
   type ExpectedOutput,
@@ -58,7 +58,7 @@ export function expectationFrom({ dump, digests }: ExpectedOutput): Expectation 
 /** Eagerly loads a case's expected dump and digests. */
 export async function readExpectation(
   source: ExpectedDumpSource,
-  testCase: RecordedCase,
+  testCase: CustomCase,
 ): Promise<Expectation> {
   return expectationFrom(await orNoExpectation(source.of(testCase)));
 }
@@ -69,8 +69,8 @@ export async function readExpectation(
  */
 export async function servedExpectation(
   source: ExpectedDumpSource,
-  lab: RecordedLab,
-  testCase: RecordedCase,
+  lab: CustomLab,
+  testCase: CustomCase,
 ): Promise<Expectation> {
   const known = hasChangedInput(lab, testCase) ? undefined : expectationOf(lab, testCase);
   if (known === undefined) return readExpectation(source, testCase);

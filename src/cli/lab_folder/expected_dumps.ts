@@ -1,19 +1,19 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { errorSummary } from "../../base/text/error_output.ts";
-import type { AnyLab, DigestList, ReferenceDump } from "../../labs/any_lab.ts";
-import { adviceOnRules } from "../../recorded/execution_rules.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
+import { adviceOnRules } from "../../custom_labs/cases/execution_rules.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import {
+  type CustomLab,
   createAnnotator,
   expectedFrom,
-  type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
-} from "../../recorded/recorded_lab.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
+} from "../../custom_labs/custom_lab.ts";
+import type { RunFailure } from "../../exam/exam.ts";
+import type { AnyLab, DigestList, ReferenceDump } from "../../labs/any_lab.ts";
+import { UsageError } from "../arguments/usage.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import type { UserProgram } from "../program/user_program.ts";
-import { UsageError } from "../usage.ts";
 import { isServedLab } from "./lab_option.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 
@@ -33,20 +33,20 @@ export class ReferenceFailure extends UsageError {
 }
 
 /** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
-export class ExpectedDumpSource implements AnyLab<RecordedCase> {
+export class ExpectedDumpSource implements AnyLab<CustomCase> {
   /** The --reference program; null if recorded dumps are used. */
   readonly reference: UserProgram | null;
   /** Null if there is no recording, or a reference program replaces it. */
-  readonly manifest: RecordedLab["manifest"];
-  readonly annotate: AnyLab<RecordedCase>["annotate"];
+  readonly manifest: CustomLab["manifest"];
+  readonly annotate: AnyLab<CustomCase>["annotate"];
   readonly ignored: readonly string[];
   private readonly folder: string;
-  private readonly lab: RecordedLab;
+  private readonly lab: CustomLab;
   /** Whether the reference supports --digests; null until known. If false, it isn't tried again. */
   private hasDigests: boolean | null = null;
-  private readonly digestsFailures = new WeakMap<RecordedCase, RunFailure>();
+  private readonly digestsFailures = new WeakMap<CustomCase, RunFailure>();
 
-  constructor(folder: string, lab: RecordedLab, reference: UserProgram | null) {
+  constructor(folder: string, lab: CustomLab, reference: UserProgram | null) {
     this.folder = folder;
     this.lab = lab;
     this.reference = reference;
@@ -57,17 +57,17 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
 
   /** Notes on failures that may be due to the recording, not to the program. */
   adviceOn(
-    results: readonly { testCase: { recordedCase: RecordedCase }; result: { outcome: string } }[],
+    results: readonly { testCase: { customCase: CustomCase }; result: { outcome: string } }[],
   ): string[] {
     const folder = isServedLab(this.folder) ? `./${this.lab.id}` : this.folder;
     return adviceOnRules(
       this.manifest,
       folder,
-      results.map(({ testCase: { recordedCase }, result }) => ({ testCase: recordedCase, result })),
+      results.map(({ testCase: { customCase }, result }) => ({ testCase: customCase, result })),
     );
   }
 
-  async of(testCase: RecordedCase): Promise<ExpectedOutput> {
+  async of(testCase: CustomCase): Promise<ExpectedOutput> {
     const expected = await this.dumpOf(testCase);
     return { dump: expected, digests: await this.digestsOf(testCase, expected.dump) };
   }
@@ -77,7 +77,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
    * read.
    */
   async digestsOf(
-    testCase: RecordedCase,
+    testCase: CustomCase,
     dump: Uint8Array | null = null,
   ): Promise<DigestList | null> {
     if (testCase.input !== undefined) return null;
@@ -103,7 +103,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
    * Why the reference failed to print a case's digests; null if it succeeded or doesn't support
    * them.
    */
-  digestsFailure(testCase: RecordedCase): string | null {
+  digestsFailure(testCase: CustomCase): string | null {
     const failure = this.digestsFailures.get(testCase) ?? null;
     return failure && describeReferenceFailure(failure);
   }
@@ -112,7 +112,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
    * The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is
    * none.
    */
-  async dumpOf(testCase: RecordedCase, after: number | null = null): Promise<ReferenceDump> {
+  async dumpOf(testCase: CustomCase, after: number | null = null): Promise<ReferenceDump> {
     if (this.reference === null) {
       if (after !== null) {
         throw new UsageError("--after needs --reference CMD: only final dumps are recorded");

@@ -1,8 +1,8 @@
 import { join } from "node:path";
+import { CONFIG_FILE, LAYOUT_FILE } from "../../custom_labs/lab_files.ts";
 import { givenValues } from "../../engine/files/compare_options.ts";
-import { CONFIG_FILE, LAYOUT_FILE } from "../../recorded/lab_files.ts";
-import { isAbsent } from "../files.ts";
-import type { Invocation } from "../usage.ts";
+import type { Invocation } from "../arguments/usage.ts";
+import { isAbsent } from "../system/files.ts";
 import { labFolderOf, optionIn } from "./lab_option.ts";
 
 /**

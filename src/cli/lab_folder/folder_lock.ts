@@ -13,8 +13,8 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { RunContext } from "../../base/run_context.ts";
-import { withCleanUp } from "../clean_up.ts";
-import { notice, UsageError } from "../usage.ts";
+import { notice, UsageError } from "../arguments/usage.ts";
+import { withCleanUp } from "../system/clean_up.ts";
 
 const LOCK_FILE = ".assay-record";
 const POLL_MILLISECONDS = 100;

@@ -1,6 +1,6 @@
-import { digestText, readDigests } from "../../recorded/digest_list.ts";
-import { LabFileError, readLabText } from "../../recorded/lab_files.ts";
-import { goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
+import { type CustomLab, goldenFile } from "../../custom_labs/custom_lab.ts";
+import { digestText, readDigests } from "../../custom_labs/golden/digest_list.ts";
+import { LabFileError, readLabText } from "../../custom_labs/lab_files.ts";
 import type { CaseChange } from "./case_change.ts";
 import { renderDumpForReview } from "./review_text.ts";
 
@@ -13,7 +13,7 @@ const SHOWN_FILES = 6;
 
 /** Throws a LabFileError if one of the `planned` paths may be a file of the user's. */
 export async function protectForeignFiles(
-  lab: RecordedLab,
+  lab: CustomLab,
   changed: readonly CaseChange[],
   planned: ReadonlySet<string>,
 ): Promise<void> {
@@ -34,7 +34,7 @@ export async function protectForeignFiles(
  * the dump and the digests, so they give way only to --update.
  */
 async function findForeignFiles(
-  { files, layout }: RecordedLab,
+  { files, layout }: CustomLab,
   { name, dump: newDump, isRequested }: CaseChange,
 ): Promise<string[]> {
   const dump = await files.read(goldenFile(name));

@@ -1,40 +1,44 @@
 import { basename, resolve } from "node:path";
 import { shellWord } from "../../base/text/shell_word.ts";
+import { type CustomCase, readCases } from "../../custom_labs/cases/read_cases.ts";
+import { type CasesOverride, type CustomLab, customCase } from "../../custom_labs/custom_lab.ts";
+import { LabFileError } from "../../custom_labs/lab_files.ts";
+import { findNamedFiles } from "../../custom_labs/printed_files.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
+import {
+  checkLabOptions,
+  ignoresNothing,
+  labSettingsWith,
+} from "../../engine/custom_labs/lab_settings.ts";
 import { COMPARE_OPTIONS } from "../../engine/files/compare_options.ts";
-import { checkLabOptions, ignoresNothing, labSettingsWith } from "../../engine/lab_settings.ts";
+import type { Exam } from "../../exam/exam.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { LabFileError } from "../../recorded/lab_files.ts";
-import { findNamedFiles } from "../../recorded/printed_files.ts";
-import { type RecordedCase, readCases } from "../../recorded/read_cases.ts";
-import { type CasesOverride, type RecordedLab, recordedCase } from "../../recorded/recorded_lab.ts";
-import type { Exam } from "../../report/exam/exam.ts";
-import { compareOptionsIn } from "../compare_flags.ts";
-import { isAbsent, readTextFile } from "../files.ts";
+import { compareOptionsIn } from "../arguments/compare_flags.ts";
 import {
   type CommandLine,
   type CommandSyntax,
   integerOption,
   type OptionName,
   readCommandLine,
-} from "../options.ts";
-import { isOldReport } from "../output_files/recognise_report.ts";
+} from "../arguments/options.ts";
+import { type Invocation, UsageError, warn } from "../arguments/usage.ts";
+import { isOldReport } from "../output/files/recognise_report.ts";
 import { quoteProgram, requireCommand } from "../program/program_command.ts";
 import { type ProgramSettings, settingsOf } from "../program/program_settings.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { type Invocation, UsageError, warn } from "../usage.ts";
+import { isAbsent, readTextFile } from "../system/files.ts";
 import { ExpectedDumpSource } from "./expected_dumps.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folder.ts";
 
 /** A parsed command line, with the recorded lab that it names. */
-export interface RecordedLabContext {
+export interface CustomLabContext {
   readonly commandLine: CommandLine;
   readonly folder: string;
   /** Whether the case was given as flags after `--`, and isn't in the lab. */
   readonly isAdHocCase: boolean;
-  readonly lab: RecordedLab;
+  readonly lab: CustomLab;
   readonly expectedDumps: ExpectedDumpSource;
   /** The differences to tolerate, in addition to the fields that the layout ignores. */
   readonly settings: CompareSettings;
@@ -66,9 +70,9 @@ export function dumpOptionsIn(commandLine: CommandLine): [option: string, value:
 export async function createLabContext(
   parsed: CommandLine,
   folder: string,
-  lab: RecordedLab,
+  lab: CustomLab,
   isAdHocCase = false,
-): Promise<RecordedLabContext> {
+): Promise<CustomLabContext> {
   const texts = [...parsed.namedFiles, lab.manifest?.program ?? ""];
   const commandLine = { ...parsed, namedFiles: findNamedFiles(texts, lab.cases) };
   // `assay random` loads no cases, so use a placeholder with the lab's output settings.
@@ -104,7 +108,7 @@ export async function readLabContext(
   call: Invocation,
   optionNames: readonly OptionName[],
   syntax: CommandSyntax = {},
-): Promise<RecordedLabContext> {
+): Promise<CustomLabContext> {
   const { args } = call;
   const end = endOfOptions(args);
   const all = [
@@ -144,15 +148,15 @@ export async function readLabContext(
 /** A case with the name by which it is selected and reported: `orchard/spring`. */
 export interface FolderCase {
   readonly name: string;
-  readonly recordedCase: RecordedCase;
+  readonly customCase: CustomCase;
 }
 
-export function folderCase({ id }: RecordedLab, testCase: RecordedCase): FolderCase {
-  return { name: `${id}/${testCase.name}`, recordedCase: testCase };
+export function folderCase({ id }: CustomLab, testCase: CustomCase): FolderCase {
+  return { name: `${id}/${testCase.name}`, customCase: testCase };
 }
 
 /** Creates an ad hoc case from flags. */
-export function caseOfFlags(flags: string, lab?: RecordedLab): RecordedCase {
+export function caseOfFlags(flags: string, lab?: CustomLab): CustomCase {
   return {
     name: flags === "" ? "without flags" : flags,
     flags,
@@ -167,7 +171,7 @@ export function folderInfoOf({
   lab,
   expectedDumps,
   commandLine,
-}: RecordedLabContext): NonNullable<Exam["folder"]> {
+}: CustomLabContext): NonNullable<Exam["folder"]> {
   const ignored = commandLine.texts("ignore");
   const options = dumpOptionsIn(commandLine).filter(([name]) => name !== "ignore");
   const suite = commandLine.text("suite") ?? "published";
@@ -207,10 +211,10 @@ async function selectedSuite(
 }
 
 /** Returns the case that --scenario selects, or the lab's only case. */
-export function selectedCase({ commandLine, lab }: RecordedLabContext): RecordedCase {
+export function selectedCase({ commandLine, lab }: CustomLabContext): CustomCase {
   const name = commandLine.text("scenario");
-  if (name !== undefined) return recordedCase(lab, name);
-  const [only, ...others] = lab.cases as readonly [RecordedCase, ...RecordedCase[]];
+  if (name !== undefined) return customCase(lab, name);
+  const [only, ...others] = lab.cases as readonly [CustomCase, ...CustomCase[]];
   if (others.length === 0) return only;
   throw new UsageError(`missing --scenario; pass one of the lab's cases, such as ${only.name}`);
 }

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { REGISTRY } from "../../labs/registry.ts";
-import { isFile, isFolder } from "../files.ts";
+import { UsageError, warn } from "../arguments/usage.ts";
 import { readEndpoint } from "../oracles/http_oracle.ts";
-import { UsageError, warn } from "../usage.ts";
+import { isFile, isFolder } from "../system/files.ts";
 
 /** Returns `lab` if it is a folder, or null. A built-in lab's name wins over a folder's. */
 export function labFolderOf(lab: string | undefined): string | null {

@@ -1,16 +1,16 @@
 import { sha256Hex } from "../../base/sha256.ts";
+import { printedHashOf, withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { compareDigests } from "../../custom_labs/golden/digest_list.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
-import { describeParallelVariation } from "../../engine/verdict/parallel_runs.ts";
-import { printedHashOf, withOnlyOutput } from "../../recorded/case_output.ts";
-import { compareDigests } from "../../recorded/digest_list.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { Case, Exam } from "../../report/exam/exam.ts";
-import { isDigestsFailure } from "../../report/exam/summary.ts";
+import type { Case, Exam } from "../../exam/exam.ts";
+import { describeParallelVariation } from "../../exam/executions/parallel_runs.ts";
+import { isDigestsFailure } from "../../exam/text/summary.ts";
 import { digestsOfProgram } from "../program/collect_case.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
 import { findUninitialisedMemory } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
-import type { RecordedLabContext } from "./lab_context.ts";
+import type { CustomLabContext } from "./lab_context.ts";
 
 /**
  * Checks whether the program or the reference is nondeterministic, which would make the reported
@@ -18,9 +18,9 @@ import type { RecordedLabContext } from "./lab_context.ts";
  * ran alongside others.
  */
 export async function detectNondeterminism(
-  context: RecordedLabContext,
+  context: CustomLabContext,
   program: UserProgram,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   result: Case,
   isParallel = false,
 ): Promise<Exam["differing_runs"] | null> {
@@ -91,9 +91,9 @@ async function hasTurnedCorrect(
 
 /** Checks for uninitialised memory, except in fields that the lab ignores. */
 export function findUninitialisedMemoryOf(
-  { lab, settings }: RecordedLabContext,
+  { lab, settings }: CustomLabContext,
   program: UserProgram,
-  testCase: RecordedCase,
+  testCase: CustomCase,
 ): Promise<DifferingRuns | null> {
   return findUninitialisedMemory(
     program.dumpCommand(testCase),

@@ -1,13 +1,13 @@
 import { allOf } from "../../base/text/plural.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { knownScenario } from "../../diagnose/served/case_parameters.ts";
 import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Recording } from "./recording.ts";
 
 /** Compares the recording of an exported lab with the published hashes of its built-in lab. */
 export function notesOnPublishedHashes(
   { source }: LabWithSource,
-  cases: readonly RecordedCase[],
+  cases: readonly CustomCase[],
   recordings: readonly Recording[],
 ): string[] {
   if (source === null) return [];

@@ -1,22 +1,22 @@
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
+import { FORMER_RULES } from "../../custom_labs/cases/execution_rules.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { describeCases } from "../../custom_labs/cases/unrecorded_cases.ts";
+import { findInputConversion, needsRecording } from "../../custom_labs/custom_lab.ts";
+import { MANIFEST } from "../../custom_labs/golden/manifest.ts";
+import { CONFIG_FILE, LabFileError } from "../../custom_labs/lab_files.ts";
 import { withSource } from "../../diagnose/served/lab_source.ts";
-import { missingFlags } from "../../engine/verdict/capabilities.ts";
-import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
-import { type SuiteVerdict, summarizeTally } from "../../engine/verdict/decide_suite.ts";
-import type { CaseOutputs } from "../../engine/verdict/outputs.ts";
+import { missingFlags } from "../../exam/executions/capabilities.ts";
+import type { CaseOutputs } from "../../exam/executions/outputs.ts";
+import type { CaseVerdict } from "../../exam/verdict/decide_case.ts";
+import { type SuiteVerdict, summarizeTally } from "../../exam/verdict/decide_suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { FORMER_RULES } from "../../recorded/execution_rules.ts";
-import { CONFIG_FILE, LabFileError } from "../../recorded/lab_files.ts";
-import { MANIFEST } from "../../recorded/manifest.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { findInputConversion, needsRecording } from "../../recorded/recorded_lab.ts";
-import { describeCases } from "../../recorded/unrecorded_cases.ts";
-import { renewOffsetTable } from "../export/offset_table.ts";
-import { inParallel } from "../in_parallel.ts";
+import { renewOffsetTable } from "../commands/export/offset_table.ts";
+import { showProgress } from "../output/progress.ts";
+import { watchCase } from "../output/terminal/status_line.ts";
 import { decideWithValidInput } from "../program/collect_case.ts";
-import { showProgress } from "../progress.ts";
-import { watchCase } from "../terminal/status_line.ts";
+import { inParallel } from "../system/in_parallel.ts";
 import type { CaseChange } from "./case_change.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
@@ -25,7 +25,7 @@ import { type Recorder, type Recording, refusalOf } from "./recording.ts";
 import type { Rename } from "./renamed_cases.ts";
 import { updateCommand } from "./update_command.ts";
 
-export interface RecordedCases {
+export interface CustomCases {
   /** In the order of the cases. */
   readonly recordings: readonly Recording[];
   readonly notes: string[];
@@ -35,18 +35,18 @@ export interface RecordedCases {
 /** Runs all cases, decides them together, and only then writes those that passed. */
 export function recordCases(
   recorder: Recorder,
-  cases: readonly RecordedCase[],
+  cases: readonly CustomCase[],
   jobs: number,
-): Promise<RecordedCases> {
+): Promise<CustomCases> {
   const work = runAndStore(recorder, cases, jobs).finally(() => recorder.golden.spool.close());
   return withLabFileErrors(recorder.context.folder, work);
 }
 
 async function runAndStore(
   recorder: Recorder,
-  cases: readonly RecordedCase[],
+  cases: readonly CustomCase[],
   jobs: number,
-): Promise<RecordedCases> {
+): Promise<CustomCases> {
   const {
     context: { folder },
     golden,
@@ -90,8 +90,8 @@ const UNSETTLED = `nothing was written: ${MANIFEST} keeps its merge conflict unt
  */
 function findDisputedCases(
   { golden, mayChange, call }: Recorder,
-  cases: readonly RecordedCase[],
-): ReadonlySet<RecordedCase> {
+  cases: readonly CustomCase[],
+): ReadonlySet<CustomCase> {
   const names = new Set(golden.lab.manifest?.disputed);
   const disputed = cases.filter((testCase) => needsRecording(testCase) && names.has(testCase.name));
   const unnamed = disputed.filter((testCase) => !mayChange(testCase));
@@ -108,7 +108,7 @@ function findDisputedCases(
  */
 async function refuseConvertedInput(
   { context, golden, mayChange, call }: Recorder,
-  testCase: RecordedCase,
+  testCase: CustomCase,
 ): Promise<Recording | null> {
   const conversion = mayChange(testCase) ? null : await findInputConversion(golden.lab, testCase);
   if (conversion === null) return null;
@@ -119,7 +119,7 @@ async function refuseConvertedInput(
 }
 
 /** Runs all cases and decides them together. Writes nothing to the lab. */
-export async function runCases(recorder: Recorder, cases: readonly RecordedCase[], jobs: number) {
+export async function runCases(recorder: Recorder, cases: readonly CustomCase[], jobs: number) {
   let done = 0;
   showProgress(done, cases.length);
   const ran = await inParallel(cases, jobs, async (testCase) => {
@@ -156,7 +156,7 @@ async function decideRuns({ program, golden }: Recorder, ran: readonly Recording
  */
 async function reproduceByFormerRules(
   recorder: Recorder,
-  testCase: RecordedCase,
+  testCase: CustomCase,
 ): Promise<RecordingRun | null> {
   const { manifest } = recorder.golden.lab;
   // Trust only the original reference or --update: a buggy port must not change the rules.

@@ -1,20 +1,20 @@
-import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
-import { badOutput } from "../../engine/verdict/outputs.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { DigestsCheck, RunFailure } from "../../report/exam/exam.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import type { DigestsCheck, RunFailure } from "../../exam/exam.ts";
+import { badOutput } from "../../exam/executions/outputs.ts";
+import type { CaseVerdict } from "../../exam/verdict/decide_case.ts";
 import type { Report } from "../../report/schema.ts";
+import type { Invocation } from "../arguments/usage.ts";
 import type { UserProgram } from "../program/user_program.ts";
-import type { Invocation } from "../usage.ts";
 import type { CaseChange } from "./case_change.ts";
 import type { GoldenFolder } from "./golden_folder.ts";
-import type { RecordedLabContext } from "./lab_context.ts";
+import type { CustomLabContext } from "./lab_context.ts";
 
 export interface Recorder {
-  readonly context: RecordedLabContext;
+  readonly context: CustomLabContext;
   readonly golden: GoldenFolder;
   readonly program: UserProgram;
   /** Whether --update allows replacing this case's recording. */
-  readonly mayChange: (testCase: RecordedCase) => boolean;
+  readonly mayChange: (testCase: CustomCase) => boolean;
   /** The current `assay record` command, for suggesting it with `--update`. */
   readonly call: Pick<Invocation, "assay" | "args">;
   /** Whether to record a dump that the layout doesn't fit. */

@@ -1,7 +1,7 @@
-import { canonicalFlags } from "../../recorded/case_flags.ts";
-import type { Manifest, ManifestCase } from "../../recorded/manifest.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { goldenFile, needsRecording, type RecordedLab } from "../../recorded/recorded_lab.ts";
+import { canonicalFlags } from "../../custom_labs/cases/case_flags.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { type CustomLab, goldenFile, needsRecording } from "../../custom_labs/custom_lab.ts";
+import type { Manifest, ManifestCase } from "../../custom_labs/golden/manifest.ts";
 
 /**
  * A case without a recording was renamed if it has the arguments and the input of a recording that
@@ -14,9 +14,9 @@ export interface Rename {
   readonly entry: ManifestCase;
 }
 
-export function findRenames({ cases, manifest }: RecordedLab): Rename[] {
+export function findRenames({ cases, manifest }: CustomLab): Rename[] {
   const unused = new Map(manifest?.cases);
-  const unrecorded: RecordedCase[] = [];
+  const unrecorded: CustomCase[] = [];
   for (const testCase of cases.filter(needsRecording)) {
     const entry = unused.get(testCase.name);
     if (entry?.flags === testCase.flags && entry.input_sha256 === testCase.input?.sha256)
@@ -41,7 +41,7 @@ function runKeyOf(flags: string, inputSha256: string | undefined): string {
 }
 
 /** Presents the lab as if the renamed cases' recordings were already stored under their new names. */
-export function withRenames(lab: RecordedLab, renames: readonly Rename[]): RecordedLab {
+export function withRenames(lab: CustomLab, renames: readonly Rename[]): CustomLab {
   const { manifest, files } = lab;
   if (manifest === null || renames.length === 0) return lab;
   const sources = new Map<string, { readonly file: string; readonly isNewName: boolean }>();

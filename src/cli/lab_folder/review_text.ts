@@ -1,7 +1,7 @@
 import { isText } from "../../base/pasted/contents.ts";
 import { InputText } from "../../base/text/input_text.ts";
+import { createAnnotator } from "../../custom_labs/custom_lab.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
-import { createAnnotator } from "../../recorded/recorded_lab.ts";
 
 /**
  * Renders a dump for code review: its fields, or its text. Null for a binary dump without a layout.

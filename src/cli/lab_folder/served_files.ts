@@ -1,8 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import { LruCache } from "../../base/lru_cache.ts";
-import type { LabFiles } from "../../recorded/lab_files.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { goldenFile, needsRecording } from "../../recorded/recorded_lab.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { goldenFile, needsRecording } from "../../custom_labs/custom_lab.ts";
+import type { LabFiles } from "../../custom_labs/lab_files.ts";
 import { fetchLabFile, fetchSmallLabFiles } from "../oracles/http_oracle.ts";
 
 /**
@@ -37,7 +37,7 @@ export class ServedFiles implements LabFiles {
   }
 
   /** Registers the order in which the cases will run, for prefetching. */
-  expect(cases: readonly RecordedCase[]): void {
+  expect(cases: readonly CustomCase[]): void {
     const recorded = cases.filter(needsRecording);
     for (const paths of [
       cases.flatMap(({ input }) => input?.path ?? []),

@@ -1,6 +1,6 @@
-import { isFile } from "../files.ts";
-import { findOnPath, splitLeniently } from "../output_files/program_files.ts";
-import { findWindowsProgram, IS_WINDOWS } from "../program/windows_command.ts";
+import { findOnPath, splitLeniently } from "../output/files/program_files.ts";
+import { findWindowsProgram, IS_WINDOWS } from "../program/process/windows_command.ts";
+import { isFile } from "../system/files.ts";
 
 /**
  * Returns a command if each of its words names a file or a program, and otherwise null. Any other

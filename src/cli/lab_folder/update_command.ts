@@ -1,5 +1,5 @@
 import { visibleWord } from "../../report/text_parts/visible.ts";
-import { type Invocation, UsageError } from "../usage.ts";
+import { type Invocation, UsageError } from "../arguments/usage.ts";
 
 /** The user's `assay record` command, extended to replace the cases that match `globs`. */
 export function updateCommand(

@@ -1,8 +1,8 @@
 import { basename, join, resolve } from "node:path";
 import { folderFiles } from "../../build/folder_files.ts";
-import { checkRecordings } from "../../recorded/check_recordings.ts";
-import { openRecordedLab, type RecordedLab } from "../../recorded/recorded_lab.ts";
-import { statsOf } from "../files.ts";
+import { type CustomLab, openCustomLab } from "../../custom_labs/custom_lab.ts";
+import { checkRecordings } from "../../custom_labs/golden/check_recordings.ts";
+import { statsOf } from "../system/files.ts";
 
 /** How many of a lab's paths are checked for each request. The rest are checked once a second. */
 const MAX_ALWAYS_CHECKED = 150;
@@ -16,7 +16,7 @@ const TIMESTAMP_MILLISECONDS = 2_000;
  */
 export class WatchedLab {
   readonly folder: string;
-  private opened: Promise<RecordedLab> | null = null;
+  private opened: Promise<CustomLab> | null = null;
   private isOpening = false;
   /**
    * The ctime of each path read while opening the lab. A very recent ctime could hide a second
@@ -31,12 +31,12 @@ export class WatchedLab {
   }
 
   /** Returns the lab, reopening it if needed. Throws a LabFileError if it is invalid. */
-  current(): Promise<RecordedLab> {
+  current(): Promise<CustomLab> {
     if (this.opened === null || (!this.isOpening && this.hasChanged())) this.opened = this.open();
     return this.opened;
   }
 
-  private async open(): Promise<RecordedLab> {
+  private async open(): Promise<CustomLab> {
     const { folder, times } = this;
     const onRead = (path: string): void => {
       const file = join(folder, path);
@@ -50,7 +50,7 @@ export class WatchedLab {
     try {
       // Watch the folders first: git and `assay record` change them whenever they replace a file.
       for (const path of [".", "golden"]) onRead(path);
-      const lab = await openRecordedLab(basename(folder), folderFiles(folder, { onRead }));
+      const lab = await openCustomLab(basename(folder), folderFiles(folder, { onRead }));
       await checkRecordings(lab);
       return lab;
     } catch (error) {

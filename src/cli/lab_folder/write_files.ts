@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { UNFINISHED } from "../../recorded/lab_files.ts";
-import { statsOf } from "../files.ts";
-import { UsageError } from "../usage.ts";
+import { UNFINISHED } from "../../custom_labs/lab_files.ts";
+import { UsageError } from "../arguments/usage.ts";
+import { statsOf } from "../system/files.ts";
 
 /** A file to write, or to delete if `content` is null. A function loads large content lazily. */
 export type FileChange = readonly [

@@ -1,15 +1,15 @@
 import { LIMITS } from "../../base/limits.ts";
 import { LocalChecker } from "../../engine/local_checker.ts";
-import { type CaseOutputs, givenOutput, OUTPUT_NAMES } from "../../engine/verdict/outputs.ts";
-import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { OutputName } from "../../report/exam/exam.ts";
-import type { HashedCase } from "../../report/request_schemas.ts";
+import type { OutputName } from "../../exam/exam.ts";
+import { type CaseOutputs, givenOutput, OUTPUT_NAMES } from "../../exam/executions/outputs.ts";
 import {
   type OutputVerdicts,
   type Verdicts,
   verdictsSchema,
-} from "../../report/verdicts_schema.ts";
-import { OracleError } from "../usage.ts";
+} from "../../exam/verdict/verdicts_schema.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { HashedCase } from "../../report/request_schemas.ts";
+import { OracleError } from "../arguments/usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import { postToLab } from "./remote_checker.ts";
 

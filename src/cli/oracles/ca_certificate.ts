@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootCertificates } from "node:tls";
-import { makeTemporaryFolder } from "../temporary_folder.ts";
+import { makeTemporaryFolder } from "../system/temporary_folder.ts";
 
 interface CertificateFile {
   readonly file: string;

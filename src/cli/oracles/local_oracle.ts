@@ -4,8 +4,8 @@ import { buildInChildProcess } from "../../build/build_in_child_process.ts";
 import { buildLabs } from "../../build/build_labs.ts";
 import { buildPage, WEB_UI_FOLDER } from "../../build/build_page.ts";
 import { buildWorker } from "../../build/build_worker.ts";
-import { LabFileError } from "../../recorded/lab_files.ts";
-import { UsageError } from "../usage.ts";
+import { LabFileError } from "../../custom_labs/lab_files.ts";
+import { UsageError } from "../arguments/usage.ts";
 import {
   type Compatibility,
   type MiniflareOracle,

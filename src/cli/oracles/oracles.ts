@@ -6,9 +6,9 @@ import type { Expected } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";
-import { readIndex } from "../cause_index.ts";
-import type { CommandLine } from "../options.ts";
+import type { CommandLine } from "../arguments/options.ts";
 import type { BatchOracle } from "./batch_oracle.ts";
+import { readIndex } from "./cause_index.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import type { StateOracle } from "./state_oracle.ts";
 

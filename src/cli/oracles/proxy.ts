@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { BlockList, isIP } from "node:net";
 import { Readable } from "node:stream";
 import { isLoopback } from "../../report/text_parts/curl_command.ts";
-import { warn } from "../usage.ts";
+import { warn } from "../arguments/usage.ts";
 
 /**
  * The proxy that curl would take for a URL's protocol; null if there is none. Like curl, it ignores

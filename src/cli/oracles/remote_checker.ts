@@ -5,7 +5,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { formatScenarioQuery } from "../../report/build.ts";
 import { parseResponse } from "../../report/parse_response.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
-import { OracleError } from "../usage.ts";
+import { OracleError } from "../arguments/usage.ts";
 import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle.ts";
 
 const DIAGNOSIS_VALUES = { place: "0", bugs: "bugs", diagnosis: "1" } as const;

@@ -1,4 +1,4 @@
-import { NoResponseError } from "../usage.ts";
+import { NoResponseError } from "../arguments/usage.ts";
 
 /** Aborts requests after Ctrl-C or SIGTERM, so that a slow oracle can't delay the reports. */
 

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from "node:timers/promises";
-import { NoResponseError, warn } from "../usage.ts";
+import { NoResponseError, warn } from "../arguments/usage.ts";
 import { requestDeadline } from "./request_deadline.ts";
 
 /** The pauses between tries, if the oracle doesn't say how long to wait. */

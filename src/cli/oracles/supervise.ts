@@ -1,5 +1,5 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
-import { OracleError } from "../usage.ts";
+import { OracleError } from "../arguments/usage.ts";
 import type { MiniflareOracle } from "./miniflare_oracle.ts";
 import type { Workerd } from "./workerd_watcher.ts";
 

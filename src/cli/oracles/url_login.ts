@@ -1,4 +1,4 @@
-import { UsageError } from "../usage.ts";
+import { UsageError } from "../arguments/usage.ts";
 
 /** Handles the login in `https://USER:PASSWORD@host`, which no message may contain. */
 

@@ -1,4 +1,4 @@
-import { UsageError } from "../usage.ts";
+import { UsageError } from "../arguments/usage.ts";
 import { authorizationOf } from "./url_login.ts";
 
 const VARIABLE = "ASSAY_HEADERS";

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { ChildProcess } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { guardProcess, startGuard } from "../guard.ts";
+import { guardProcess, startGuard } from "../system/guard.ts";
 
 /** One workerd process. */
 export interface Workerd {

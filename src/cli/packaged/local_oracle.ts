@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import packageJson from "../../../package.json" with { type: "json" };
+import { UsageError } from "../arguments/usage.ts";
 import type {
   Compatibility,
   MiniflareOracle,
   OracleSettings,
 } from "../oracles/miniflare_oracle.ts";
-import { UsageError } from "../usage.ts";
 
 /** The oracle's files in the package. scripts/package/main.ts puts them there. */
 export const WORKER = "worker/worker.js";

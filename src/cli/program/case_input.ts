@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { copyName } from "../../recorded/input_cases.ts";
-import { canSubstitutePath } from "../../recorded/input_command.ts";
-import type { CaseInput } from "../../recorded/read_cases.ts";
-import { UsageError } from "../usage.ts";
+import type { CaseInput } from "../../custom_labs/cases/read_cases.ts";
+import { copyName } from "../../custom_labs/inputs/input_cases.ts";
+import { canSubstitutePath } from "../../custom_labs/inputs/input_command.ts";
+import { UsageError } from "../arguments/usage.ts";
 import type { RunFolder } from "./run_folder.ts";
 
 export async function readCaseInput(input: CaseInput): Promise<Uint8Array> {

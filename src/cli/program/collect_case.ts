@@ -1,24 +1,24 @@
 import { areEqual } from "../../base/bytes.ts";
 import { latin1Text } from "../../base/text/byte_characters.ts";
+import { withOnlyOutput } from "../../custom_labs/cases/case_output.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import {
   type CaseExecutions,
-  planRecordedCase,
+  planCustomCase,
   stateIn,
-} from "../../engine/verdict/case_executions.ts";
-import type { CaseVerdict } from "../../engine/verdict/decide_case.ts";
+} from "../../exam/executions/case_executions.ts";
+import type { Executor } from "../../exam/executions/execution_plan.ts";
+import type { CaseOutputs, Execution } from "../../exam/executions/outputs.ts";
+import { givenOutput, isEmpty, isExcused } from "../../exam/executions/outputs.ts";
+import { type ReadDigests, readDigestList, readState } from "../../exam/executions/read_outputs.ts";
+import type { CaseVerdict } from "../../exam/verdict/decide_case.ts";
 import {
   decideSuite,
   EMPTY_TALLY,
   needsValidInput,
   type SuiteVerdict,
-} from "../../engine/verdict/decide_suite.ts";
-import type { Executor } from "../../engine/verdict/execution_plan.ts";
-import type { CaseOutputs, Execution } from "../../engine/verdict/outputs.ts";
-import { givenOutput, isEmpty, isExcused } from "../../engine/verdict/outputs.ts";
-import { type ReadDigests, readDigestList, readState } from "../../engine/verdict/read_outputs.ts";
+} from "../../exam/verdict/decide_suite.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { withOnlyOutput } from "../../recorded/case_output.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { Collected } from "./collect_scenario.ts";
 import type { UserProgram } from "./user_program.ts";
 
@@ -47,13 +47,13 @@ export interface CollectedCase extends Collected {
 
 export async function collectCase(
   program: UserProgram,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   { wantsDigests, expectsDigests, countSteps, isPerturbed = true, known }: CollectOptions,
 ): Promise<CollectedCase> {
   let seconds = 0;
   let digests: DigestList | null = null;
   const planned = {
-    ...planRecordedCase(testCase, wantsDigests, program.command),
+    ...planCustomCase(testCase, wantsDigests, program.command),
     mayLackDigests: !expectsDigests,
   };
   const mayChoose = planned.required === "either";
@@ -113,7 +113,7 @@ function dumpIn(executions: CaseExecutions): Uint8Array | null {
  */
 export async function collectDigests(
   program: UserProgram,
-  testCase: RecordedCase,
+  testCase: CustomCase,
   dump: Uint8Array | null = null,
 ): Promise<ReadDigests | null> {
   if (testCase.input !== undefined || program.settings.without.includes("digests")) return null;
@@ -126,14 +126,14 @@ export async function collectDigests(
 /** Runs --digests and parses the output. Returns null if it is missing or malformed. */
 export async function digestsOfProgram(
   program: UserProgram,
-  testCase: RecordedCase,
+  testCase: CustomCase,
 ): Promise<DigestList | null> {
   return (await collectDigests(program, testCase))?.list ?? null;
 }
 
 export function commandForCase(
   program: UserProgram,
-  testCase: RecordedCase,
+  testCase: CustomCase,
 ): (verdict: CaseVerdict) => string {
   return ({ shownBy }) =>
     shownBy === "digests"
@@ -150,7 +150,7 @@ const MAX_VALID_INPUTS = 20;
  */
 export async function decideWithValidInput(
   program: UserProgram,
-  all: readonly RecordedCase[],
+  all: readonly CustomCase[],
   outputs: readonly CaseOutputs[],
   before = EMPTY_TALLY,
 ): Promise<SuiteVerdict> {

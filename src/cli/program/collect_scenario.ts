@@ -1,23 +1,23 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { ExecutionResult, PlannedCase } from "../../engine/verdict/case_executions.ts";
-import { type Executor, OutputCollector } from "../../engine/verdict/execution_plan.ts";
+import type { ExecutionResult, PlannedCase } from "../../exam/executions/case_executions.ts";
+import { type Executor, OutputCollector } from "../../exam/executions/execution_plan.ts";
 import {
   type CaseOutputs,
   type Execution,
   OUTPUT_NAMES,
   type Output,
-} from "../../engine/verdict/outputs.ts";
-import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
+} from "../../exam/executions/outputs.ts";
+import { readPrintedDigests } from "../../exam/executions/printed_digests.ts";
 import {
   type ExpectedHashLookup,
   readHash,
   readOptionalDump,
-} from "../../engine/verdict/read_outputs.ts";
-import { answersAsWithoutFlag, isBinary } from "../../engine/verdict/unsupported_flags.ts";
+} from "../../exam/executions/read_outputs.ts";
+import { answersAsWithoutFlag, isBinary } from "../../exam/executions/unsupported_flags.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Effort } from "../effort.ts";
 import type { DigestChecker } from "./digest_checker.ts";
+import type { Effort } from "./effort.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** Runs a scenario's planned executions, leaving the verdict to the caller. */

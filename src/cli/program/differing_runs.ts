@@ -1,17 +1,17 @@
 import { withLf } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
+import type { Exam, OutputName } from "../../exam/exam.ts";
 import {
   type CaseOutputs,
   type Execution,
   givenOutput,
   OUTPUT_NAMES,
   type Output,
-} from "../../engine/verdict/outputs.ts";
-import { describeParallelVariation } from "../../engine/verdict/parallel_runs.ts";
-import { readPrintedDigests } from "../../engine/verdict/printed_digests.ts";
-import { readDumpOutput, readHash } from "../../engine/verdict/read_outputs.ts";
+} from "../../exam/executions/outputs.ts";
+import { describeParallelVariation } from "../../exam/executions/parallel_runs.ts";
+import { readPrintedDigests } from "../../exam/executions/printed_digests.ts";
+import { readDumpOutput, readHash } from "../../exam/executions/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Exam, OutputName } from "../../report/exam/exam.ts";
 import { digestsParseError } from "./output_validators.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";

@@ -3,21 +3,21 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { ExecutionResult } from "../../engine/verdict/case_executions.ts";
-import type { Output } from "../../engine/verdict/outputs.ts";
-import { checkedDigests, type Execution, uncheckedOutput } from "../../engine/verdict/outputs.ts";
-import { locateWrongDigests, PrintedDigests } from "../../engine/verdict/printed_digests.ts";
+import type { DigestsCheck } from "../../exam/exam.ts";
+import type { ExecutionResult } from "../../exam/executions/case_executions.ts";
+import type { Output } from "../../exam/executions/outputs.ts";
+import { checkedDigests, type Execution, uncheckedOutput } from "../../exam/executions/outputs.ts";
+import { locateWrongDigests, PrintedDigests } from "../../exam/executions/printed_digests.ts";
 import {
   digestsByHash,
   readFailedExecution,
   unreadableDigests,
-} from "../../engine/verdict/read_outputs.ts";
+} from "../../exam/executions/read_outputs.ts";
 import { computeDigests } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
+import { NoResponseError, OracleError } from "../arguments/usage.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
-import { NoResponseError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
 import { runProgram, type Sink } from "./program.ts";
 import { ProgramFailure } from "./program_feed.ts";

@@ -1,8 +1,8 @@
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { u32 } from "../../labs/parts/parameter_types.ts";
-import { readValue } from "../options.ts";
-import { UsageError } from "../usage.ts";
+import { readValue } from "../arguments/options.ts";
+import { UsageError } from "../arguments/usage.ts";
 
 type GivenBounds = Readonly<Record<keyof EventRange, number | null>>;
 

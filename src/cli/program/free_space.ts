@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { TemporaryFolderError } from "../usage.ts";
+import { TemporaryFolderError } from "../arguments/usage.ts";
 
 /** As many as the curl job writes. They are random, so that no file system can compress them. */
 const PROBE_BYTES = 16 * 1024;

@@ -1,5 +1,5 @@
-import type { HashProbe } from "../../engine/shorter_runs/wrong_length.ts";
-import { readHash } from "../../engine/verdict/read_outputs.ts";
+import type { HashProbe } from "../../exam/divergence/wrong_length.ts";
+import { readHash } from "../../exam/executions/read_outputs.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A divergence search starts no new round after this time. */

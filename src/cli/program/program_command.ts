@@ -1,17 +1,17 @@
 import { spawnSync } from "node:child_process";
 import { fillPlaceholder, shellWord } from "../../base/text/shell_word.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
-import { DUMP_PLACEHOLDER } from "../../recorded/case_output.ts";
+import { DUMP_PLACEHOLDER } from "../../custom_labs/cases/case_output.ts";
 import {
   INPUT_PLACEHOLDER,
   type PlaceholderPaths,
   withPath,
-} from "../../recorded/input_command.ts";
-import { isFile, isFolder } from "../files.ts";
-import { type CommandLine, requireText } from "../options.ts";
-import { UsageError } from "../usage.ts";
-import type { Launch } from "./launcher_process.ts";
-import { findWindowsProgram, IS_WINDOWS, planWindowsLaunch } from "./windows_command.ts";
+} from "../../custom_labs/inputs/input_command.ts";
+import { type CommandLine, requireText } from "../arguments/options.ts";
+import { UsageError } from "../arguments/usage.ts";
+import { isFile, isFolder } from "../system/files.ts";
+import type { Launch } from "./process/launcher_process.ts";
+import { findWindowsProgram, IS_WINDOWS, planWindowsLaunch } from "./process/windows_command.ts";
 
 /** The command of `--program`, ready for flags. Throws a UsageError if it is missing. */
 export function programOf(commandLine: CommandLine): string {

@@ -1,8 +1,8 @@
-import { SHELL } from "../../engine/verdict/ending.ts";
-import type { ProcessEnd } from "../../engine/verdict/process_end.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../exam/exam.ts";
+import { SHELL } from "../../exam/executions/ending.ts";
+import type { ProcessEnd } from "../../exam/executions/process_end.ts";
+import { IS_WINDOWS, withCmdAdvice } from "./process/windows_command.ts";
 import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_command.ts";
-import { IS_WINDOWS, withCmdAdvice } from "./windows_command.ts";
 
 /** A shell's exit code for a command that it can't parse. */
 const SYNTAX_ERROR_CODE = 2;

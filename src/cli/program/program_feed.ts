@@ -1,6 +1,6 @@
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { FailedExecution } from "../../engine/verdict/outputs.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../exam/exam.ts";
+import type { FailedExecution } from "../../exam/executions/outputs.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** Thrown when a program fails or produces unusable output. */

@@ -9,13 +9,13 @@ import {
   lacks,
   updateCapabilities,
   withFlagResult,
-} from "../../engine/verdict/capabilities.ts";
-import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
-import { givenOutput } from "../../engine/verdict/outputs.ts";
-import { TimeoutLimit } from "../../engine/verdict/timeouts.ts";
+} from "../../exam/executions/capabilities.ts";
+import { OutputCollector } from "../../exam/executions/execution_plan.ts";
+import { givenOutput } from "../../exam/executions/outputs.ts";
+import { TimeoutLimit } from "../../exam/verdict/timeouts.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
-import { inParallel } from "../in_parallel.ts";
+import { inParallel } from "../system/in_parallel.ts";
 import { collectScenario, lacksFlag } from "./collect_scenario.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 

@@ -1,11 +1,11 @@
-import { readFlagSettings } from "../../engine/plan/flag_settings.ts";
-import type { FlagSettings } from "../../engine/verdict/capabilities.ts";
+import { dumpFileField } from "../../custom_labs/printed_files.ts";
+import type { Exam } from "../../exam/exam.ts";
+import type { FlagSettings } from "../../exam/executions/capabilities.ts";
+import { readFlagSettings } from "../../exam/plan/flag_settings.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { leftOutFlagOf } from "../../labs/scenario_flags.ts";
-import { dumpFileField } from "../../recorded/printed_files.ts";
-import type { Exam } from "../../report/exam/exam.ts";
-import { type CommandLine, timeoutOf } from "../options.ts";
-import { UsageError } from "../usage.ts";
+import { type CommandLine, timeoutOf } from "../arguments/options.ts";
+import { UsageError } from "../arguments/usage.ts";
 import type { ExecutionSettings } from "./program.ts";
 
 export interface ProgramSettings extends ExecutionSettings, FlagSettings {}

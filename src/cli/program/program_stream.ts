@@ -1,10 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
-import { describeProcessEnd } from "../../engine/verdict/ending.ts";
-import { waitForPendingIo } from "../clean_up.ts";
+import { describeProcessEnd } from "../../exam/executions/ending.ts";
+import { waitForPendingIo } from "../system/clean_up.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
-import { abortPrograms, type StartedProgram } from "./launcher.ts";
-import { awaitOutput } from "./output_writers.ts";
-import { TimeLimit } from "./time_limit.ts";
+import { abortPrograms, type StartedProgram } from "./process/launcher.ts";
+import { awaitOutput } from "./process/output_writers.ts";
+import { TimeLimit } from "./process/time_limit.ts";
 
 const HEADER = /^(\d{1,3}) (\d{1,12})\n/;
 const MAX_HEADER_BYTES = 17;

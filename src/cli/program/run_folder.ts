@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { addCleanUp } from "../clean_up.ts";
-import { makeTemporaryFolder, removeTemporaryFolder } from "../temporary_folder.ts";
-import { stopPrograms } from "./launcher.ts";
+import { addCleanUp } from "../system/clean_up.ts";
+import { makeTemporaryFolder, removeTemporaryFolder } from "../system/temporary_folder.ts";
+import { stopPrograms } from "./process/launcher.ts";
 
 /** A temporary folder for a program's files. It is created on first use, and removed even on a signal. */
 export class RunFolder {

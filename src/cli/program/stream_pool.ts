@@ -1,9 +1,9 @@
 import { crashIn, errorSummary } from "../../base/text/error_output.ts";
-import type { CaseKind } from "../../engine/verdict/ending.ts";
-import type { CaseInput } from "../../recorded/read_cases.ts";
-import { UsageError } from "../usage.ts";
+import type { CaseInput } from "../../custom_labs/cases/read_cases.ts";
+import type { CaseKind } from "../../exam/executions/ending.ts";
+import { UsageError } from "../arguments/usage.ts";
 import { readCaseInput } from "./case_input.ts";
-import { areProgramsStopped, PIPE, startProgram } from "./launcher.ts";
+import { areProgramsStopped, PIPE, startProgram } from "./process/launcher.ts";
 import { type ProgramResult, resultOfExit, withPerturbation } from "./program.ts";
 import { planLaunch } from "./program_command.ts";
 import { ProgramStream } from "./program_stream.ts";

@@ -1,10 +1,5 @@
 import { dirname } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
-import type { CaseKind } from "../../engine/verdict/ending.ts";
-import { OutputCollector } from "../../engine/verdict/execution_plan.ts";
-import { badOutput } from "../../engine/verdict/outputs.ts";
-import { readPrintedHash } from "../../engine/verdict/printed_hash.ts";
-import { requireDump } from "../../engine/verdict/read_outputs.ts";
 import {
   DUMP_PLACEHOLDER,
   needsDumpFlag,
@@ -14,13 +9,22 @@ import {
   withDumpPath,
   withOnlyOutput,
   writesFile,
-} from "../../recorded/case_output.ts";
-import { commandWithInput, INPUT_PLACEHOLDER, takesPath } from "../../recorded/input_command.ts";
-import { chooseFileName, DUMP_FILE } from "../../recorded/printed_files.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
-import { isFolder } from "../files.ts";
-import { OracleError, UsageError } from "../usage.ts";
+} from "../../custom_labs/cases/case_output.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import {
+  commandWithInput,
+  INPUT_PLACEHOLDER,
+  takesPath,
+} from "../../custom_labs/inputs/input_command.ts";
+import { chooseFileName, DUMP_FILE } from "../../custom_labs/printed_files.ts";
+import type { RunFailure } from "../../exam/exam.ts";
+import type { CaseKind } from "../../exam/executions/ending.ts";
+import { OutputCollector } from "../../exam/executions/execution_plan.ts";
+import { badOutput } from "../../exam/executions/outputs.ts";
+import { readPrintedHash } from "../../exam/executions/printed_hash.ts";
+import { requireDump } from "../../exam/executions/read_outputs.ts";
+import { OracleError, UsageError } from "../arguments/usage.ts";
+import { isFolder } from "../system/files.ts";
 import { provideInput } from "./case_input.ts";
 import { requireFreeSpace, throwIfDiskFull } from "./free_space.ts";
 import {
@@ -35,7 +39,7 @@ import { RunFolder } from "./run_folder.ts";
 import { StreamPool } from "./stream_pool.ts";
 import { readWrittenDump } from "./written_dump.ts";
 
-type CaseArguments = Pick<RecordedCase, "flags"> & OutputTraits & CaseKind;
+type CaseArguments = Pick<CustomCase, "flags"> & OutputTraits & CaseKind;
 
 interface DumpOptions {
   /** Asks for the dump after this step, not the final one. */

@@ -3,14 +3,14 @@ import { setImmediate } from "node:timers/promises";
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { EntryError, withEntryErrors } from "../../build/walk_folder.ts";
-import { badOutput } from "../../engine/verdict/outputs.ts";
-import { DUMP_PLACEHOLDER } from "../../recorded/case_output.ts";
-import type { RunFailure } from "../../report/exam/exam.ts";
-import { describeEntryError, readRegularFile } from "../files.ts";
-import { readFolderDump } from "../folder_dump.ts";
-import { isOutOfDescriptors } from "../usage.ts";
-import { areProgramsStopped } from "./launcher.ts";
-import { TimeLimit } from "./time_limit.ts";
+import { DUMP_PLACEHOLDER } from "../../custom_labs/cases/case_output.ts";
+import type { RunFailure } from "../../exam/exam.ts";
+import { badOutput } from "../../exam/executions/outputs.ts";
+import { isOutOfDescriptors } from "../arguments/usage.ts";
+import { describeEntryError, readRegularFile } from "../system/files.ts";
+import { readFolderDump } from "../system/folder_dump.ts";
+import { areProgramsStopped } from "./process/launcher.ts";
+import { TimeLimit } from "./process/time_limit.ts";
 
 /** The work of listing or reading one entry of a folder. */
 const ENTRY_UNITS = 100;

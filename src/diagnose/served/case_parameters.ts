@@ -1,7 +1,7 @@
 import { splitWords } from "../../base/text/split_words.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { scenarioOfFlags } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
 import type { LabWithSource } from "./lab_source.ts";
 
 /** Selects an exported lab's cases by their parameters, like the built-in lab's scenarios. */
@@ -28,7 +28,7 @@ export function parameterNames({ source, cases }: LabWithSource): string[] {
 export function caseOfParameters(
   { source, cases }: LabWithSource,
   requested: Parameters,
-): RecordedCase | null {
+): CustomCase | null {
   if (source === null) return null;
   const literal = cases.find((testCase) => {
     const caseParameters = parametersOf(testCase);
@@ -50,7 +50,7 @@ export function caseOfParameters(
  * Parses a case's flags as `--name VALUE` pairs. Returns null for any other form, or if a name
  * repeats.
  */
-function parametersOf({ flags }: RecordedCase): Parameters | null {
+function parametersOf({ flags }: CustomCase): Parameters | null {
   const words = splitWords(flags);
   const parameters = new Map<string, string>();
   for (let i = 0; i + 1 < words.length; i += 2) {

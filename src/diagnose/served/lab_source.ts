@@ -1,9 +1,9 @@
+import { type CustomLab, goldenFile } from "../../custom_labs/custom_lab.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import { AUTO } from "../../labs/parts/auto_data.ts";
 import type { Suite } from "../../labs/parts/suite.ts";
 import { AUTO_SUITES } from "../../labs/registry.ts";
-import { goldenFile, type RecordedLab } from "../../recorded/recorded_lab.ts";
 
 /**
  * The built-in lab that a custom lab was exported from. On an oracle, the custom lab replaces this
@@ -15,23 +15,23 @@ export interface LabSource {
   readonly suite: Pick<Suite, "id"> | null;
 }
 
-export interface LabWithSource extends RecordedLab {
+export interface LabWithSource extends CustomLab {
   readonly source: LabSource | null;
 }
 
 /** Keyed by the cases, which all copies of an opened lab share. */
-const sources = new WeakMap<RecordedLab["cases"], LabSource | null>();
+const sources = new WeakMap<CustomLab["cases"], LabSource | null>();
 
 /**
  * Adds a custom lab's source. Its folder doesn't record that, so it is inferred from the layout's
  * id and the case names, or else from a dump's magic.
  */
-export async function withSource(lab: RecordedLab, registry: Registry): Promise<LabWithSource> {
+export async function withSource(lab: CustomLab, registry: Registry): Promise<LabWithSource> {
   if (!sources.has(lab.cases)) sources.set(lab.cases, await findSource(lab, registry));
   return { ...lab, source: sources.get(lab.cases) ?? null };
 }
 
-async function findSource(recorded: RecordedLab, registry: Registry): Promise<LabSource | null> {
+async function findSource(recorded: CustomLab, registry: Registry): Promise<LabSource | null> {
   const { hasInputs, layoutId, manifest, files } = recorded;
   if (hasInputs) return null;
   const named = await registry.find(({ id }) => id === layoutId)?.load();
@@ -49,7 +49,7 @@ async function findSource(recorded: RecordedLab, registry: Registry): Promise<La
  * Finds the suite that best matches the case names. A majority of its scenarios suffices, because
  * teams remove cases and suites grow.
  */
-async function closestSuite(lab: Lab, { cases }: RecordedLab): Promise<LabSource["suite"]> {
+async function closestSuite(lab: Lab, { cases }: CustomLab): Promise<LabSource["suite"]> {
   const names = new Set(cases.map(({ name }) => name));
   const scoreOf = (ids: readonly string[]) =>
     ids.reduce((score, id) => score + (names.has(id) ? 1 : -1), 0);

@@ -1,15 +1,15 @@
 import { sha256Hex } from "../../base/sha256.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { type CustomLab, expectationOf, readGoldenDump } from "../../custom_labs/custom_lab.ts";
 import { offeredScenarios } from "../../labs/define.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import { expectationOf, type RecordedLab, readGoldenDump } from "../../recorded/recorded_lab.ts";
 import { recogniseLab, similarityTo } from "../recognition/recognise.ts";
 import type { LabWithSource } from "./lab_source.ts";
 
 export interface ServedRecognition {
   readonly lab: LabWithSource;
   /** The likeliest case; null if the submission identifies none. */
-  readonly testCase: RecordedCase | null;
+  readonly testCase: CustomCase | null;
 }
 
 /**
@@ -24,7 +24,7 @@ export async function recogniseServed(
 ): Promise<ServedRecognition | null> {
   const sha256 = typeof submission === "string" ? submission : await sha256Hex(submission);
   const labMatches = labs.map((lab) => {
-    const expectsIt = (testCase: RecordedCase) => expectationOf(lab, testCase)?.sha256 === sha256;
+    const expectsIt = (testCase: CustomCase) => expectationOf(lab, testCase)?.sha256 === sha256;
     const former = (lab.source === null ? [] : offeredScenarios(lab.source.lab))
       .filter((scenario) => scenario.sha256 === sha256)
       .map(({ id }) => id);
@@ -55,7 +55,7 @@ export async function recogniseServed(
 /** Kept low, because reading each case's dump costs the Worker a subrequest. */
 const MAX_COMPARED_CASES = 8;
 
-async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<RecordedCase | null> {
+async function mostSimilarCase(lab: CustomLab, dump: Uint8Array): Promise<CustomCase | null> {
   const nearest = lab.cases
     .flatMap((testCase) => {
       const size = expectationOf(lab, testCase)?.size_bytes;
@@ -66,7 +66,7 @@ async function mostSimilarCase(lab: RecordedLab, dump: Uint8Array): Promise<Reco
     .sort((a, b) => a.distance - b.distance)
     .slice(0, MAX_COMPARED_CASES);
   const similarity = similarityTo(dump);
-  let best: { testCase: RecordedCase | null; score: number } = { testCase: null, score: 0 };
+  let best: { testCase: CustomCase | null; score: number } = { testCase: null, score: 0 };
   for (const { testCase } of nearest) {
     const score = similarity((await readGoldenDump(lab, testCase)).dump);
     if (score > best.score) best = { testCase, score };

@@ -142,7 +142,7 @@ export class Comparer {
   async withServedLayout(files: readonly NamedFile[]): Promise<Comparer> {
     const { layout, lab, format, options, context } = this;
     if (!context.served?.length || layout || lab || format !== undefined) return this;
-    const { findServedLayout } = await import("../served_layout.ts");
+    const { findServedLayout } = await import("../custom_labs/served_layout.ts");
     // Ignore decoding errors here, because the comparison reports them later.
     const decoded = await decodeFiles(files, options.as, context.runContext).catch(() => []);
     const dumps = decoded.map(({ bytes }) => bytes);

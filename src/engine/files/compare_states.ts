@@ -1,11 +1,11 @@
 import { areEqual } from "../../base/bytes.ts";
 import { countLines } from "../../base/text/input_text.ts";
+import type { CustomLab } from "../../custom_labs/custom_lab.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
 import type { FormatDiff } from "../../files/diff/format_diff.ts";
 import { LINE_ENDS } from "../../files/formats/lines/text_value.ts";
-import type { RecordedLab } from "../../recorded/recorded_lab.ts";
 import { pathText } from "../../trees/path.ts";
-import { compareLabDumps } from "../check_recorded.ts";
+import { compareLabDumps } from "../custom_labs/check_recorded.ts";
 import { absentMembers } from "./field_selection.ts";
 
 export interface StateDifference {
@@ -19,7 +19,7 @@ export interface StateDifference {
 
 /** Compares two states. Returns null if they differ at most in ignored fields. */
 export async function stateDifference(
-  { lab, settings }: { readonly lab: RecordedLab; readonly settings: CompareSettings },
+  { lab, settings }: { readonly lab: CustomLab; readonly settings: CompareSettings },
   expected: Uint8Array,
   actual: Uint8Array,
 ): Promise<StateDifference | null> {

@@ -1,12 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import type { Work } from "../../base/work.ts";
+import { LabFileError } from "../../custom_labs/lab_files.ts";
+import { parseLayoutTexts } from "../../custom_labs/load_layout.ts";
 import { LayoutError } from "../../files/formats/kaitai/layout/layout_error.ts";
 import {
   type LayoutFile,
   readLayoutInSlices,
 } from "../../files/formats/kaitai/layout/read_layout.ts";
-import { LabFileError } from "../../recorded/lab_files.ts";
-import { parseLayoutTexts } from "../../recorded/load_layout.ts";
 import type { OptionFile } from "./compare_options.ts";
 
 /**

@@ -1,9 +1,9 @@
 import { joinList } from "../../base/text/lists.ts";
 import type { Errata } from "../../labs/parts/errata.ts";
 import type { Cause } from "../cause.ts";
+import { pointsToEncoding, type ShownEvidence } from "../dump/encoding_evidence.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
-import { pointsToEncoding, type ShownEvidence } from "../encoding_evidence.ts";
-import { linkToManual } from "../manual_address.ts";
+import { linkToManual } from "../links/manual_address.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block, prose } from "../text_parts/block.ts";
 

@@ -1,10 +1,10 @@
 import { isReproducing } from "../../diagnose/findings.ts";
+import type { RunDivergence } from "../../exam/explain/explain_schema.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "../cause.ts";
 import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 import type { Report } from "../schema.ts";
 
 /**

@@ -12,9 +12,7 @@ import {
   type RunbookExtent,
 } from "../diagnosis/runbook_line.ts";
 import { hasMoved } from "../diagnosis/shift_messages.ts";
-import { pointsToEncoding } from "../encoding_evidence.ts";
 import { hasCustomLayout } from "../files/custom_lab.ts";
-import { mayBeOtherRun } from "../guessed_report.ts";
 import {
   isExplained,
   namedCauseOf,
@@ -23,6 +21,8 @@ import {
   withoutGuesses,
 } from "../report_summary.ts";
 import type { NodeTable, Report, ValueSourceDocument } from "../schema.ts";
+import { pointsToEncoding } from "./encoding_evidence.ts";
+import { mayBeOtherRun } from "./guessed_report.ts";
 import { showsEmptyList } from "./node_table_text.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
 

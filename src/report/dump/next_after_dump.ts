@@ -7,7 +7,6 @@ import {
   suggestComparingDump,
   suggestExpectedDump,
 } from "../files/unknown_byte.ts";
-import { suggestConfirmingGuess } from "../guessed_report.ts";
 import {
   isExplained,
   namesExplanation,
@@ -24,6 +23,7 @@ import {
 } from "../suggested_steps.ts";
 import { downloadJobCommand } from "../text_parts/curl_command.ts";
 import { givenParameters } from "../text_parts/local_commands.ts";
+import { suggestConfirmingGuess } from "./guessed_report.ts";
 import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { describeFilesDivergence } from "../exam/verdict_text.ts";
+import { describeFilesDivergence } from "../dump/verdict_text.ts";
 import type { Report } from "../schema.ts";
 import { reportedOffset } from "./files_summary.ts";
 

@@ -2,7 +2,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type EventMark, isTimer, kindOf, type LocalEvent } from "../../labs/parts/events.ts";
 import type { TraceWindow } from "../../labs/trace/window.ts";
 import { formatScenarioQuery } from "../build.ts";
-import { escapeHtml } from "../formats/html_document.ts";
+import { escapeHtml } from "../text_parts/html_document.ts";
 import { visible } from "../text_parts/visible.ts";
 import { eventAsRow } from "./event_messages.ts";
 import {

@@ -1,5 +1,5 @@
 import type { RuleId } from "../../labs/parts/rule_id.ts";
-import { linkToRule } from "../diagnosis/specification_address.ts";
+import { linkToRule } from "../links/specification_address.ts";
 import {
   LABEL_WIDTH,
   type Paint,

@@ -1,11 +1,11 @@
-import type { Lab, Scenario } from "../../labs/lab.ts";
-import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import {
   chooseFileName,
   DUMP_FILE,
   EXPECTED_FILE,
   type NamedFiles,
-} from "../../recorded/printed_files.ts";
+} from "../../custom_labs/printed_files.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import type { Report } from "../schema.ts";
 import { postCommand } from "./curl_command.ts";
 import { parameterOptions } from "./local_commands.ts";

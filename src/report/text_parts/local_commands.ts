@@ -1,5 +1,5 @@
-import { recordingProgram } from "../../recorded/manifest_program.ts";
-import type { Case, Exam } from "../exam/exam.ts";
+import { recordingProgram } from "../../custom_labs/golden/manifest_program.ts";
+import type { Case, Exam } from "../../exam/exam.ts";
 import type { Report } from "../schema.ts";
 import { visibleCommand, visibleWord } from "./visible.ts";
 

@@ -1,4 +1,4 @@
-import { fragmentOf, parseFragment } from "../../report/page_url.ts";
+import { fragmentOf, parseFragment } from "../../report/links/page_url.ts";
 import { SessionController } from "../model/session/controller.ts";
 import type { Entry } from "../model/session/entry.ts";
 import type { Perform } from "../model/session/runner.ts";

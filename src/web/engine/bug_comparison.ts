@@ -10,7 +10,7 @@ import { runScenarioSync } from "../../labs/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { differenceOf } from "../../labs/parts/course.ts";
 import { describeMutation } from "../../report/diagnosis/mutation_messages.ts";
-import { defaultSubject, type Subject } from "../../report/page_url.ts";
+import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
 import { describeHarm } from "../../report/runs/effect_messages.ts";
 import { compareRunsAt } from "./compared_step.ts";
 import { findFirstWrongSteps } from "./first_wrong_steps.ts";

@@ -11,9 +11,9 @@ import { advance } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { fieldName, firstDifferingMember } from "../../report/runs/effect_messages.ts";
 import { describeEvent, describeEventBriefly } from "../../report/runs/event_messages.ts";
-import { comparedLogs } from "../model/drawn_logs.ts";
-import type { DrawnEvent, LogTail } from "../model/story_event.ts";
-import { electionDeadlineColumn } from "../model/timeline.ts";
+import { comparedLogs } from "../model/explore/drawn_logs.ts";
+import type { DrawnEvent, LogTail } from "../model/explore/story_event.ts";
+import { electionDeadlineColumn } from "../model/explore/timeline.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
 
 /** The state of all nodes at one moment. */

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { defaultWindow, windowOf } from "../../labs/trace/window.ts";
-import type { PageState } from "../../report/page_url.ts";
+import type { PageState } from "../../report/links/page_url.ts";
 import { diagram } from "../../report/runs/diagram.ts";
 import type { RunInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";

@@ -1,8 +1,8 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
-import { pairFolders, planFolders } from "../../engine/files/compare_folders.ts";
-import { judgeFolders } from "../../engine/files/folder_verdict.ts";
-import { filesSentence } from "../../report/exam/verdict_text.ts";
+import { pairFolders, planFolders } from "../../exam/folders/compare_folders.ts";
+import { judgeFolders } from "../../exam/folders/folder_verdict.ts";
+import { filesSentence } from "../../report/dump/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
 import {
   type ComparerInput,

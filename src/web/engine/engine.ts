@@ -9,7 +9,7 @@ import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { DEFAULT_EXAMPLE, REGISTRY } from "../../labs/registry.ts";
-import type { Subject } from "../../report/page_url.ts";
+import type { Subject } from "../../report/links/page_url.ts";
 import { describeRun } from "../../report/runs/scenario_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import { findOtherMatches } from "./other_matches.ts";
@@ -177,7 +177,7 @@ export const HANDLERS = {
   layout_fits: lazyHandler(async () => (await import("./layout_fit.ts")).doesLayoutFit),
 
   async timeline(input: BugRunInput) {
-    const { timelineOf } = await import("../model/timeline.ts");
+    const { timelineOf } = await import("../model/explore/timeline.ts");
     return timelineOf(await scenarioOfRun(input, "simulated"));
   },
 

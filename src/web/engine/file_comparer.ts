@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import type { FileSet } from "../model/packed_files.ts";
+import type { FileSet } from "../model/compare/packed_files.ts";
 import type { InputFile } from "./protocol.ts";
 
 export interface ComparerInput extends Omit<FileSet, "files"> {

@@ -3,13 +3,13 @@ import {
   comparePeers,
   differenceIn,
   namePeers,
-} from "../../engine/files/compare_peers.ts";
-import { groupOutputs } from "../../engine/files/group_outputs.ts";
+} from "../../exam/cross/compare_peers.ts";
 import {
   describeCross,
   describeSwapped,
   sidesOfDifference,
-} from "../../report/exam/cross_messages.ts";
+} from "../../exam/cross/cross_messages.ts";
+import { groupOutputs } from "../../exam/cross/group_outputs.ts";
 import { type ComparerInput, comparerFor } from "./file_comparer.ts";
 import type { GroupedFiles, InputFile } from "./protocol.ts";
 

@@ -1,4 +1,4 @@
-import { isSameRun } from "../../report/page_url.ts";
+import { isSameRun } from "../../report/links/page_url.ts";
 import type { HashMention, Log, LoggedHash } from "../model/paste/log.ts";
 import {
   distinctRuns,

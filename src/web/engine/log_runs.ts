@@ -2,8 +2,8 @@ import { offeredScenarios } from "../../labs/define.ts";
 import { loadLabs } from "../../labs/lab_entry.ts";
 import { loadUnlistedScenarios } from "../../labs/named_scenarios.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
-import { defaultSubject, isSameRun, type Subject } from "../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../report/links/lab_previews.ts";
+import { defaultSubject, isSameRun, type Subject } from "../../report/links/page_url.ts";
 import type { Log, LoggedCommand, LoggedHash } from "../model/paste/log.ts";
 import { chooseLabForText } from "../model/run_command.ts";
 import {

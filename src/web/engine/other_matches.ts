@@ -5,7 +5,7 @@ import { recogniseDump } from "../../diagnose/recognition/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { defaultSubject, type Subject, scenarioToSubject } from "../../report/page_url.ts";
+import { defaultSubject, type Subject, scenarioToSubject } from "../../report/links/page_url.ts";
 
 /** Another scenario or step for which the submission would be correct. */
 export interface OtherMatch {

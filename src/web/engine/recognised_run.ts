@@ -7,7 +7,7 @@ import {
 import { dumpParseError, endsEarly } from "../../dumps/layout/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { defaultSubject, type Subject } from "../../report/page_url.ts";
+import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
 import type { RecognisedSubject, RunLogFile, SubmittedInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 

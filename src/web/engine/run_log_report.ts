@@ -1,11 +1,11 @@
 import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import { verifyDigests } from "../../engine/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../engine/verify_events.ts";
-import type { Lab } from "../../labs/lab.ts";
 import {
   type DivergenceDescription,
   eventDivergence,
-} from "../../report/exam/divergence_messages.ts";
+} from "../../exam/divergence/divergence_messages.ts";
+import type { Lab } from "../../labs/lab.ts";
 import { EMPTY_SUMMARY } from "../../report/report_summary.ts";
 import {
   digestsBlocks,

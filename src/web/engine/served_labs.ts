@@ -4,22 +4,22 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { hashInFile, hashInsteadOf, isDumpInHex } from "../../base/text/sent_instead.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { finished } from "../../base/work.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import {
+  type CustomLab,
+  customCase,
+  expectationOf,
+  openCustomLab,
+  readGoldenDump,
+} from "../../custom_labs/custom_lab.ts";
+import { LabFileError } from "../../custom_labs/lab_files.ts";
 import { caseOfParameters } from "../../diagnose/served/case_parameters.ts";
 import { type LabWithSource, withSource } from "../../diagnose/served/lab_source.ts";
 import { recogniseServed } from "../../diagnose/served/recognise_served.ts";
-import { checkServed } from "../../engine/check_served.ts";
+import { checkServed } from "../../engine/custom_labs/check_served.ts";
 import { describeEmptyFolder, isJoinedFolder, joinFolder } from "../../engine/files/folder_dump.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { LabFileError } from "../../recorded/lab_files.ts";
-import type { RecordedCase } from "../../recorded/read_cases.ts";
-import {
-  expectationOf,
-  openRecordedLab,
-  type RecordedLab,
-  readGoldenDump,
-  recordedCase,
-} from "../../recorded/recorded_lab.ts";
-import { defaultSubject, type Subject } from "../../report/page_url.ts";
+import { defaultSubject, type Subject } from "../../report/links/page_url.ts";
 import type { Report } from "../../report/schema.ts";
 import { findCaseNamedBy } from "../model/file_names.ts";
 import type { Root } from "../model/roots.ts";
@@ -42,7 +42,7 @@ async function openLab(id: string): Promise<LabWithSource> {
       detail ?? `${id}/${path}: the oracle responded with HTTP ${response.status}`,
     );
   };
-  return withSource(await openRecordedLab(id, { read }), REGISTRY);
+  return withSource(await openCustomLab(id, { read }), REGISTRY);
 }
 
 /** Opens the labs, skipping any that fail, because files can be compared without them. */
@@ -52,8 +52,8 @@ export async function openUsableLabs(ids: readonly string[]): Promise<LabWithSou
 }
 
 async function check(
-  lab: RecordedLab,
-  testCase: RecordedCase,
+  lab: CustomLab,
+  testCase: CustomCase,
   submission: Submission,
 ): Promise<Report> {
   const expected = await readGoldenDump(lab, testCase);
@@ -135,13 +135,13 @@ export async function verifyServedRun(input: {
   return check(lab, caseOfSubject(lab, input.subject), input.submission);
 }
 
-function caseOfSubject(lab: LabWithSource, { scenario, parameters, after }: Subject): RecordedCase {
+function caseOfSubject(lab: LabWithSource, { scenario, parameters, after }: Subject): CustomCase {
   if (after !== null) throw new Error(`${lab.id} has only final dumps`);
   const query = new Map(Object.entries(parameters));
   if (scenario !== null) query.set("scenario", scenario);
   const testCase =
     scenario !== null && query.size === 1
-      ? recordedCase(lab, scenario)
+      ? customCase(lab, scenario)
       : caseOfParameters(lab, query);
   if (testCase === null) throw new Error(`no case in ${lab.id} has these parameters`);
   return testCase;

@@ -9,18 +9,18 @@ import { isReadable } from "../../dumps/layout/fields.ts";
 import { LayoutFields } from "../../files/formats/kaitai/layout/layout_fields.ts";
 import type { ParsedDump } from "../../files/formats/kaitai/walk/parsed_dump.ts";
 import { withEqualRanges } from "../../trees/edit_script.ts";
-import { bitFieldsOf } from "../model/bit_fields.ts";
+import { bitFieldsOf } from "../model/bytes/bit_fields.ts";
 import {
   cellOf,
   columnsByOffset,
   layOutColumns,
   sliceColumns,
   wrongBytes,
-} from "../model/columns.ts";
-import { listMarkedDifferences } from "../model/differences.ts";
-import { fieldsOfDump } from "../model/dump_fields.ts";
-import { cacheValues } from "../model/field_values.ts";
-import { fieldsByLayout, sidesWithoutLayout } from "../model/file_fields.ts";
+} from "../model/bytes/columns.ts";
+import { listMarkedDifferences } from "../model/bytes/differences.ts";
+import { fieldsOfDump } from "../model/bytes/dump_fields.ts";
+import { cacheValues } from "../model/bytes/field_values.ts";
+import { fieldsByLayout, sidesWithoutLayout } from "../model/bytes/file_fields.ts";
 import type { Sides } from "./protocol.ts";
 
 type Changes = Alignment["changes"];

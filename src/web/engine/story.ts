@@ -17,7 +17,7 @@ import {
   maxTailEntries,
   type Story,
   type StoryEvent,
-} from "../model/story_event.ts";
+} from "../model/explore/story_event.ts";
 
 /**
  * Events that change nothing are omitted if they recur within this many steps. Leaders send

@@ -2,7 +2,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn } from "../../labs/lab_entry.ts";
 import { resolveScenario } from "../../labs/named_scenarios.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import type { Subject } from "../../report/page_url.ts";
+import type { Subject } from "../../report/links/page_url.ts";
 import type { BugRunInput } from "./protocol.ts";
 
 /** Loads a lab by its id. For an unknown id, throws a Problem that lists the labs. */

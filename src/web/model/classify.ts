@@ -1,5 +1,5 @@
-import type { LabPreview } from "../../report/exam/lab_previews.ts";
-import type { Subject } from "../../report/page_url.ts";
+import type { LabPreview } from "../../report/links/lab_previews.ts";
+import type { Subject } from "../../report/links/page_url.ts";
 import type { RunLogFile } from "../engine/protocol.ts";
 import type { Root } from "./roots.ts";
 import { labOfCommand } from "./run_command.ts";

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { expandScenario, type LabNames, type NameFormatter } from "../../labs/expand_scenario.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
-import { defaultSubject, namesRun, type Subject } from "../../report/page_url.ts";
+import { defaultSubject, namesRun, type Subject } from "../../report/links/page_url.ts";
 
 /** Finds a scenario by name in any built-in suite. */
 export function scenarioNamed<Named extends { readonly id: string }>(

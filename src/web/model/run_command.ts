@@ -1,8 +1,8 @@
 import { didYouMean } from "../../base/text/near_names.ts";
 import { asSentence } from "../../base/text/sentences.ts";
 import { SCENARIO_FLAG } from "../../labs/expand_scenario.ts";
-import type { LabPreview, ServedPreview } from "../../report/exam/lab_previews.ts";
-import type { Subject } from "../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../report/links/lab_previews.ts";
+import type { Subject } from "../../report/links/page_url.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import { expandRun, type SummaryNames } from "./named_scenario.ts";
 import { parseTableRow } from "./table_row.ts";

@@ -1,13 +1,13 @@
 import { joinList } from "../../base/text/lists.ts";
 import type { HealedState } from "../../diagnose/recognition/healed_state.ts";
 import { missingParameter } from "../../labs/parts/parameter_types.ts";
-import type { LabPreview } from "../../report/exam/lab_previews.ts";
+import type { LabPreview } from "../../report/links/lab_previews.ts";
 import {
   defaultSubject,
   type GuessedScenario,
   isSameRun,
   type Subject,
-} from "../../report/page_url.ts";
+} from "../../report/links/page_url.ts";
 import { parameterOptions } from "../../report/text_parts/local_commands.ts";
 import type { JobError, LabSummary, RecognisedSubject } from "../engine/protocol.ts";
 import { expandRun, scenarioNamed } from "./named_scenario.ts";

@@ -1,11 +1,11 @@
 import { LIMITS } from "../../base/limits.ts";
-import type { SavedDumps } from "../../report/formats/html.ts";
+import type { SavedDumps } from "../../exam/formats/html.ts";
 import type { InputFile, Sides } from "../engine/protocol.ts";
-import { sliceCells } from "./columns.ts";
-import { listMarkedDifferences, type MarkedDifference } from "./differences.ts";
-import { hasNames } from "./dump_fields.ts";
-import { buildDifferenceRow } from "./field_values.ts";
-import { hexLineAt, rowsAround } from "./hex_rows.ts";
+import { sliceCells } from "./bytes/columns.ts";
+import { listMarkedDifferences, type MarkedDifference } from "./bytes/differences.ts";
+import { hasNames } from "./bytes/dump_fields.ts";
+import { buildDifferenceRow } from "./bytes/field_values.ts";
+import { hexLineAt, rowsAround } from "./bytes/hex_rows.ts";
 
 const BYTES_PER_ROW = 8;
 /** The most rows of bytes, or of fields, in a saved report. */

@@ -6,15 +6,15 @@ import {
   namesRun,
   type PageState,
   parseFragment,
-} from "../../report/page_url.ts";
+} from "../../report/links/page_url.ts";
 import {
   type CompareEvent,
   type CompareInputs,
   isNewEntry,
   NO_COMPARE_INPUTS,
   stepCompare,
-} from "./compare_inputs.ts";
-import { type CompareOutcome, deriveCompare } from "./comparison.ts";
+} from "./compare/compare_inputs.ts";
+import { type CompareOutcome, deriveCompare } from "./compare/comparison.ts";
 import { checkInputs } from "./session/check.ts";
 import { restoreComparison, saveComparison } from "./session/compare_entry.ts";
 import {

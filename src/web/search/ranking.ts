@@ -1,7 +1,7 @@
 /** Finds the sections of the manual that best match a query. */
 
 import MiniSearch, { type SearchOptions } from "minisearch";
-import type { ManualEntry } from "../../report/manual_entry.ts";
+import type { ManualEntry } from "../../report/links/manual_entry.ts";
 import { dropStopWords, expandToken, splitNames, splitTokens, stemToken } from "./terms.ts";
 
 /** Ranks a section that defines a term above one that mentions it, and sample output last. */

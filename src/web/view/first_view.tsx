@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from "preact";
-import type { LabPreview } from "../../report/exam/lab_previews.ts";
+import type { LabPreview } from "../../report/links/lab_previews.ts";
 import { Frame } from "./frame.tsx";
 import { PasteField } from "./verify/paste_field.tsx";
 import { initialSubject, Welcome } from "./verify/welcome.tsx";

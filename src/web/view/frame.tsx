@@ -1,6 +1,12 @@
 import type { ComponentChildren } from "preact";
-import { MANUAL } from "../../report/manual_address.ts";
-import { EMPTY_STATE, fragmentOf, type PageState, TABS, type Tab } from "../../report/page_url.ts";
+import { MANUAL } from "../../report/links/manual_address.ts";
+import {
+  EMPTY_STATE,
+  fragmentOf,
+  type PageState,
+  TABS,
+  type Tab,
+} from "../../report/links/page_url.ts";
 
 export const TITLES: Readonly<Record<Tab, string>> = {
   verify: "Verify",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { builtDocuments } from "../../../src/api/routes/openapi_document.ts";
+import { builtDocuments } from "../../../src/api/routes/docs/openapi_document.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { ring } from "../../support/ring/index.ts";

@@ -1,19 +1,19 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { examineAll, planProgram } from "../../../src/cli/exam/examine.ts";
-import { examinerOf } from "../../../src/cli/exam/examine_scenario.ts";
-import { customLabPlanner } from "../../../src/cli/exam/planned_runs.ts";
+import { examineAll, planProgram } from "../../../src/cli/commands/exam/examine.ts";
+import { examinerOf } from "../../../src/cli/commands/exam/examine_scenario.ts";
+import { customLabPlanner } from "../../../src/cli/commands/exam/planned_runs.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
-import { CASES, offeredBy, programs } from "../../engine/verdict/drawn_program.ts";
+import { CASES, offeredBy, programs } from "../../exam/verdict/drawn_program.ts";
 import {
   answersOf,
   byJob,
   cases,
   comparedInPass,
   outcomesOf,
-} from "../../engine/verdict/drawn_suite.ts";
+} from "../../exam/verdict/drawn_suite.ts";
 import { script, temporaryFolder } from "../support.ts";
 
 const folder = temporaryFolder();

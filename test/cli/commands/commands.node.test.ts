@@ -2,14 +2,14 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { randomCases, suiteCases } from "../../../src/cli/exam/cases.ts";
+import { randomCases, suiteCases } from "../../../src/cli/commands/exam/cases.ts";
+import { type Exam, examSchema } from "../../../src/exam/exam.ts";
+import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
 import { instantiateScenario, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
-import { type Exam, examSchema } from "../../../src/report/exam/exam.ts";
-import { REPORT_FORMATS } from "../../../src/report/formats/formats.ts";
 import { testRows } from "../../support/deep.ts";
 import {
   BIN_COMMAND,

@@ -286,7 +286,7 @@ const versioned = (version: number, before = ":") =>
     `case $* in *--digests) ${before}; echo 0 a${version} ;; *) echo ${version} $2 ;; esac`,
   );
 
-async function recordedLab(): Promise<string> {
+async function customLab(): Promise<string> {
   const lab = temporaryFolder();
   write(lab, "cases.tsv", "-n 1\ta\n-n 2\tb\n");
   await record(lab, versioned(1));
@@ -298,7 +298,7 @@ test.each([
   ["crash in their second run", "[ $2 = 2 ] || mkdir $0.ran || kill -9 $$"],
   ["are refused in only one case", "[ $2 = 2 ] || exit 2"],
 ])("a case keeps all its files if its digests %s", async (_, fault) => {
-  const lab = await recordedLab();
+  const lab = await customLab();
   const { code, stdout } = await record(lab, versioned(2, fault), "--update=*");
   expect([code, stdout.includes("Commit")]).toEqual([2, false]);
   expect(contents(lab)).toMatchObject({
@@ -309,7 +309,7 @@ test.each([
 });
 
 test("only --update removes digests that the program can't regenerate, and says so", async () => {
-  const lab = await recordedLab();
+  const lab = await customLab();
   await record(lab, versioned(1, "exit 2"));
   expect(contents(lab)["a.digests"]).toBeDefined();
   const { stdout } = await record(lab, versioned(1, "exit 2"), "--update=*");
@@ -318,7 +318,7 @@ test("only --update removes digests that the program can't regenerate, and says 
 });
 
 test("lost digests are an error until they are recorded again", async () => {
-  const lab = await recordedLab();
+  const lab = await customLab();
   const exam = async () => (await runCli(["exam", "--lab", lab, "--program", versioned(1)])).code;
   rmSync(join(lab, "golden/a.digests"));
   expect(await exam()).toBe(2);

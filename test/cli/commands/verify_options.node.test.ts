@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { verifyEndpoint } from "../../../src/api/routes/verify.ts";
+import { verifyEndpoint } from "../../../src/api/routes/verify/verify.ts";
 import { formatHelp } from "../../../src/cli/help/index.ts";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { splitWords } from "../../../src/base/text/split_words.ts";
-import { examSchema, programsExamSchema } from "../../../src/report/exam/exam.ts";
+import { examSchema, programsExamSchema } from "../../../src/exam/exam.ts";
 import { BRIEF } from "../efforts.ts";
 import { readFolder, run, runCli, temporaryFolder } from "../support.ts";
 import { SITUATIONS, type Situation, writeFiles } from "./situations.ts";

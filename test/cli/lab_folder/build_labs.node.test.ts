@@ -11,9 +11,9 @@ import {
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildLabs } from "../../../src/build/build_labs.ts";
-import { filesOfCases } from "../../../src/recorded/input_cases.ts";
-import { LabFileError, labAsset } from "../../../src/recorded/lab_files.ts";
-import { openRecordedLab, readListedFile } from "../../../src/recorded/recorded_lab.ts";
+import { openCustomLab, readListedFile } from "../../../src/custom_labs/custom_lab.ts";
+import { filesOfCases } from "../../../src/custom_labs/inputs/input_cases.ts";
+import { LabFileError, labAsset } from "../../../src/custom_labs/lab_files.ts";
 import { orchardFiles, writeOrchard } from "../../support/orchard.ts";
 import { ROOT, run, temporaryFolder } from "../support.ts";
 import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
@@ -127,7 +127,7 @@ test("a lab with inputs opens from its deployed files, which are only those of i
     const file = join(page, labAsset("suite", path));
     return existsSync(file) ? readFileSync(file) : null;
   };
-  const { cases, files } = await openRecordedLab("suite", { read });
+  const { cases, files } = await openCustomLab("suite", { read });
   expect(
     await Promise.all(filesOfCases(cases).map((file) => readListedFile(files, file))),
   ).toHaveLength(5);

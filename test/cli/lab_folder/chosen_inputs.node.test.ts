@@ -7,7 +7,7 @@ import { buildLabs, checkAssetCount } from "../../../src/build/build_labs.ts";
 import { folderFiles } from "../../../src/build/folder_files.ts";
 import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
 import { WatchedLab } from "../../../src/cli/lab_folder/watched_lab.ts";
-import { openRecordedLab } from "../../../src/recorded/recorded_lab.ts";
+import { openCustomLab } from "../../../src/custom_labs/custom_lab.ts";
 import { runCli, temporaryFolder, write } from "../support.ts";
 import { type Files, writeLab } from "./input_lab.ts";
 
@@ -53,7 +53,7 @@ test.each<[string, Files, string, number]>([
   const [folder, page] = [writeLab(config, files), temporaryFolder()];
   await buildLabs(join(folder, ".."), page);
   const { read } = folderFiles(join(page, "labs/suite"));
-  for (const lab of [await openLabFolder(folder), await openRecordedLab("suite", { read })]) {
+  for (const lab of [await openLabFolder(folder), await openCustomLab("suite", { read })]) {
     const caseNames = lab.cases.map(({ name, isRejected }) => (isRejected ? `!${name}` : name));
     expect([caseNames.join(" "), lab.leftOut]).toEqual([names, leftOut]);
   }

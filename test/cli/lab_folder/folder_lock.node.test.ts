@@ -112,7 +112,7 @@ test.each([
 ])("SIGTERM kills, and leaves no lock, if it is received %s", async (_, body) => {
   const lab = temporaryFolder();
   const source = `import { withFolderLock } from "${ROOT}/src/cli/lab_folder/folder_lock.ts";
-    import { Interruption } from "${ROOT}/src/cli/interruption.ts";
+    import { Interruption } from "${ROOT}/src/cli/system/interruption.ts";
     const lab = process.argv[1];
     const terminate = () => process.kill(process.pid, "SIGTERM");
     ${body}`;

@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { examSchema } from "../../../src/report/exam/exam.ts";
+import { examSchema } from "../../../src/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 import { COPY, EXIT_CASES, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
 

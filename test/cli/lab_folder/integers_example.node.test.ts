@@ -2,7 +2,7 @@ import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { filesDefinedIn } from "../../../scripts/examples/examples.ts";
-import { examSchema } from "../../../src/report/exam/exam.ts";
+import { examSchema } from "../../../src/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
 
 /** Tests conformance/examples/integers, the suite in docs/json_suites.md. */

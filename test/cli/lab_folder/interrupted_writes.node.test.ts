@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { expect, test, vi } from "vitest";
 import { DumpSpool } from "../../../src/cli/lab_folder/dump_spool.ts";
 import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
-import { readGoldenDigests, readGoldenDump } from "../../../src/recorded/recorded_lab.ts";
+import { readGoldenDigests, readGoldenDump } from "../../../src/custom_labs/custom_lab.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 
 /**

@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { buildLabs } from "../../../src/build/build_labs.ts";
 import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
-import { filesOfCases } from "../../../src/recorded/input_cases.ts";
-import { labAsset } from "../../../src/recorded/lab_files.ts";
-import { openRecordedLab, readListedFile } from "../../../src/recorded/recorded_lab.ts";
-import { examSchema } from "../../../src/report/exam/exam.ts";
+import { openCustomLab, readListedFile } from "../../../src/custom_labs/custom_lab.ts";
+import { filesOfCases } from "../../../src/custom_labs/inputs/input_cases.ts";
+import { labAsset } from "../../../src/custom_labs/lab_files.ts";
+import { examSchema } from "../../../src/exam/exam.ts";
 import { run, runCli, temporaryFolder, write } from "../support.ts";
 import { type Files, SEVERAL_ANSWERS, writeLab } from "./input_lab.ts";
 
@@ -232,7 +232,7 @@ test("a deployment has the same cases, and all their pieces", async () => {
   await buildLabs(dirname(several), page);
   const read = async (path: string) =>
     Promise.try(() => readFileSync(join(page, labAsset("suite", path)))).catch(() => null);
-  const deployed = await openRecordedLab("suite", { read });
+  const deployed = await openCustomLab("suite", { read });
   const local = await openLabFolder(several);
   expect(deployed.sha256).toBe(local.sha256);
   for (const file of filesOfCases(deployed.cases))

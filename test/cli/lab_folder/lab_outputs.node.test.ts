@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
-import { OUTPUT_ADVICE } from "../../../src/recorded/case_output.ts";
-import { examSchema } from "../../../src/report/exam/exam.ts";
+import { OUTPUT_ADVICE } from "../../../src/custom_labs/cases/case_output.ts";
+import { examSchema } from "../../../src/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 

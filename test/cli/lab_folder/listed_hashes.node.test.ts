@@ -2,9 +2,9 @@ import { hash } from "node:crypto";
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { goldenFile } from "../../../src/recorded/recorded_lab.ts";
-import { programsExamSchema } from "../../../src/report/exam/exam.ts";
-import { renderProgramsText } from "../../../src/report/formats/programs_text.ts";
+import { goldenFile } from "../../../src/custom_labs/custom_lab.ts";
+import { programsExamSchema } from "../../../src/exam/exam.ts";
+import { renderProgramsText } from "../../../src/exam/formats/programs_text.ts";
 import { BIN_COMMAND, run, runCli, script, temporaryFolder, write } from "../support.ts";
 import { writeLab } from "./input_lab.ts";
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { manifestText } from "../../../src/recorded/manifest.ts";
+import { manifestText } from "../../../src/custom_labs/golden/manifest.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../../support/orchard.ts";
 import { runCli, script, temporaryFolder, write } from "../support.ts";
 

@@ -3,19 +3,19 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { formatLogs, LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
-import { loadAutoSuite } from "../../../src/engine/auto_suite.ts";
 import { expected } from "../../../src/engine/expected.ts";
 import { verify } from "../../../src/engine/verify.ts";
+import { loadAutoSuite } from "../../../src/exam/plan/auto_suite.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { examineProgram } from "../../engine/store_job.ts";
-import { expectSameAdvice, expectSameAdviceInExam } from "../../report/answer/advice_law.ts";
+import { expectSameAdvice, expectSameAdviceInExam } from "../../exam/answer/advice_law.ts";
 import {
   expectCommandsToParse,
   expectCommandsToStayWhole,
   renderEveryFormat,
-} from "../../report/answer/command_law.ts";
-import { expectNoScenarioFlagAsNext } from "../../report/answer/next_law.ts";
+} from "../../exam/answer/command_law.ts";
+import { expectNoScenarioFlagAsNext } from "../../exam/answer/next_law.ts";
+import { examineProgram } from "../../exam/store_job.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";

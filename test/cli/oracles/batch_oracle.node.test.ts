@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { LIMITS } from "../../../src/base/limits.ts";
 import { BatchOracle } from "../../../src/cli/oracles/batch_oracle.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
-import type { Exam } from "../../../src/report/exam/exam.ts";
-import type { Verdicts } from "../../../src/report/verdicts_schema.ts";
+import type { Exam } from "../../../src/exam/exam.ts";
+import type { Verdicts } from "../../../src/exam/verdict/verdicts_schema.ts";
 import {
   BIN,
   flip,

@@ -13,8 +13,8 @@ import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { buildBroken } from "../../../scripts/exam/broken_ports.ts";
 import { PORTS } from "../../../scripts/exam/ports.ts";
+import { examSchema, programsExamSchema } from "../../../src/exam/exam.ts";
 import { findLab } from "../../../src/labs/index.ts";
-import { examSchema, programsExamSchema } from "../../../src/report/exam/exam.ts";
 import { testRows } from "../../support/deep.ts";
 import { orchardFolder, orchardProgram } from "../lab_folder/orchard_program.ts";
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Exam } from "../../../src/report/exam/exam.ts";
+import type { Exam } from "../../../src/exam/exam.ts";
 import { testRows } from "../../support/deep.ts";
 import { writeLab } from "../lab_folder/input_lab.ts";
 import { mutantProgram, runCli, script, temporaryFolder, write } from "../support.ts";

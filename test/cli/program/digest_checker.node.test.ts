@@ -1,20 +1,24 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { type ExamConfig, examine } from "../../../src/cli/exam/examine_scenario.ts";
-import { type Fingerprint, fingerprintFailure, isAlike } from "../../../src/cli/exam/shrink.ts";
+import { OracleError } from "../../../src/cli/arguments/usage.ts";
+import { type ExamConfig, examine } from "../../../src/cli/commands/exam/examine_scenario.ts";
+import {
+  type Fingerprint,
+  fingerprintFailure,
+  isAlike,
+} from "../../../src/cli/commands/exam/shrink.ts";
 import { stateOracleOf } from "../../../src/cli/oracles/oracles.ts";
 import { DigestChecker } from "../../../src/cli/program/digest_checker.ts";
-import { OracleError } from "../../../src/cli/usage.ts";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../../src/engine/local_checker.ts";
+import { caseSummary } from "../../../src/exam/text/summary.ts";
 import { computeDigests } from "../../../src/labs/digests/digests.ts";
 import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { caseSummary } from "../../../src/report/exam/summary.ts";
 import { digestsReport } from "../../../src/report/runs/digests_report.ts";
 import { HASH_OF_A, published, script, temporaryFolder, write } from "../support.ts";
 

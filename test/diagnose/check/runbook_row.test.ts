@@ -4,13 +4,13 @@ import { checkSubmission } from "../../../src/diagnose/check/check_submission.ts
 import { buildDumpSubmission } from "../../../src/diagnose/check/submission.ts";
 import { fieldsOf } from "../../../src/dumps/layout/fields.ts";
 import { Comparer } from "../../../src/engine/files/compare.ts";
+import { htmlOfReport } from "../../../src/exam/formats/html.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { computeVersions } from "../../../src/labs/version.ts";
 import { buildDumpPairReport, buildReport } from "../../../src/report/build.ts";
 import { describeRunbook as describeRow } from "../../../src/report/diagnosis/runbook_line.ts";
 import { chooseAdvice } from "../../../src/report/dump/dump_advice.ts";
-import { htmlOfReport } from "../../../src/report/formats/html.ts";
 import { parseResponse } from "../../../src/report/parse_response.ts";
 import { EMPTY_SUMMARY } from "../../../src/report/report_summary.ts";
 import { reportSchema } from "../../../src/report/schema.ts";

@@ -1,8 +1,8 @@
 import { encode } from "cbor2";
 import { gzipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { compareLabDumps } from "../../../src/engine/check_recorded.ts";
-import { offsetInFiles } from "../../../src/report/exam/verdict_text.ts";
+import { compareLabDumps } from "../../../src/engine/custom_labs/check_recorded.ts";
+import { offsetInFiles } from "../../../src/report/dump/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { reportOn as binaryReportOn } from "../../support/binary.ts";
 import { reportOn } from "../../support/differences.ts";

@@ -4,11 +4,11 @@ import { verify } from "../../../src/engine/verify.ts";
 import { afterStep, scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
-import { withGuess } from "../../../src/report/guessed_report.ts";
+import { withGuess } from "../../../src/report/dump/guessed_report.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { examineProgram } from "../../engine/store_job.ts";
-import { expectSameAdvice } from "../../report/answer/advice_law.ts";
+import { expectSameAdvice } from "../../exam/answer/advice_law.ts";
+import { examineProgram } from "../../exam/store_job.ts";
 import { applyEntry, decodeDraws, runStore } from "../../support/simple_store.ts";
 
 const A = "--seed 42 --ops 500 --keys 32 --scenario default";

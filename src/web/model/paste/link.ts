@@ -1,4 +1,4 @@
-import { TABS } from "../../../report/page_url.ts";
+import { TABS } from "../../../report/links/page_url.ts";
 
 const LINK = new RegExp(`^\\s*https?://[^\\s#]+(#(?:${TABS.join("|")})\\?\\S+)\\s*$`);
 

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { InputText } from "../../../base/text/input_text.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+import type { LabPreview } from "../../../report/links/lab_previews.ts";
 import { casesOfCommand, listFlagNames } from "../run_command.ts";
 import { detectRunLog } from "../run_log.ts";
 import { isTableRow } from "../table_row.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { SCENARIO_FLAG } from "../../../labs/expand_scenario.ts";
-import type { ScenarioPreview } from "../../../report/exam/lab_previews.ts";
+import type { ScenarioPreview } from "../../../report/links/lab_previews.ts";
 import { joinContinuedLines, listFlagGroups, listFlagNames } from "../run_command.ts";
 
 /** Splits text from a terminal or a CI log into lines, and finds the commands among them. */

@@ -5,7 +5,7 @@ import {
   namesRun,
   type PageState,
   type Subject,
-} from "../../../report/page_url.ts";
+} from "../../../report/links/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type {
   JobError,

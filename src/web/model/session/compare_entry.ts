@@ -1,13 +1,13 @@
 import { toBase64Url } from "../../../base/base64.ts";
 import { areEqual } from "../../../base/bytes.ts";
 import { joinList } from "../../../base/text/lists.ts";
-import type { PageState } from "../../../report/page_url.ts";
+import type { PageState } from "../../../report/links/page_url.ts";
 import {
   type Arrival,
   type CompareInputs,
   NO_COMPARE_INPUTS,
   suppliedIn,
-} from "../compare_inputs.ts";
+} from "../compare/compare_inputs.ts";
 import { recall, type Store } from "./store.ts";
 
 /** A history entry refers to Compare's inputs by their ids in the store. */

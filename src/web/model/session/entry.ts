@@ -1,5 +1,5 @@
 import { toBase64Url } from "../../../base/base64.ts";
-import type { PageState, Subject } from "../../../report/page_url.ts";
+import type { PageState, Subject } from "../../../report/links/page_url.ts";
 import { DUMP } from "../classify.ts";
 import type { SavedComparison } from "./compare_entry.ts";
 import { recall, type Store } from "./store.ts";

@@ -1,6 +1,6 @@
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { PasteAction } from "../../engine/resolve_paste.ts";
-import type { CompareEvent } from "../compare_inputs.ts";
+import type { CompareEvent } from "../compare/compare_inputs.ts";
 import type { Root } from "../roots.ts";
 import { type CallEngine, describeJobError, type Job, jobKey } from "./jobs.ts";
 import type { TextResult } from "./read_text.ts";
@@ -52,7 +52,7 @@ export function intakeJob(intake: Intake, site: Site): Job<IntakeResult, IntakeO
 async function read(intake: Intake, site: Site, engine: CallEngine): Promise<IntakeResult> {
   const { id, context } = intake;
   if (intake.type === "example of two files") {
-    const { exampleFiles } = await import("../example_files.ts");
+    const { exampleFiles } = await import("../compare/example_files.ts");
     return { type: "compare/opened", id, set: exampleFiles() };
   }
   const readers = await import("./readers.ts");

@@ -1,8 +1,8 @@
 import { InputText } from "../../../base/text/input_text.ts";
-import { namesRun } from "../../../report/page_url.ts";
+import { namesRun } from "../../../report/links/page_url.ts";
 import { readInputFile } from "../../engine/read_file.ts";
 import { classify, type DroppedRoot } from "../classify.ts";
-import type { CompareEvent } from "../compare_inputs.ts";
+import type { CompareEvent } from "../compare/compare_inputs.ts";
 import type { Root } from "../roots.ts";
 import type { CallEngine } from "./jobs.ts";
 import { EVENTS_FILE, holdFile, submitFile } from "./read_file.ts";

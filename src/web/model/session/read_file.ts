@@ -5,7 +5,7 @@ import { hashInFile } from "../../../base/text/sent_instead.ts";
 import type { InputFile } from "../../engine/protocol.ts";
 import { loadStoredDump } from "../../engine/stored_dumps.ts";
 import { type Appearance, DUMP, isOfOtherLab } from "../classify.ts";
-import { packFiles, unpackFiles } from "../packed_files.ts";
+import { packFiles, unpackFiles } from "../compare/packed_files.ts";
 import { detectRunLog } from "../run_log.ts";
 import type { Site } from "./site.ts";
 import { newId } from "./store.ts";

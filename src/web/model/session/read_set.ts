@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { defaultSubject, formatOtherDumps, type Subject } from "../../../report/page_url.ts";
+import { defaultSubject, formatOtherDumps, type Subject } from "../../../report/links/page_url.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import { readInputFile } from "../../engine/read_file.ts";
 import { DUMP, isOfOtherLab, readAs, startsWithMagic } from "../classify.ts";

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
-import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
-import type { Subject } from "../../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { HashChoices } from "../../engine/log_choices.ts";
 import type { PasteAction, PasteContext } from "../../engine/resolve_paste.ts";
 import { DUMP } from "../classify.ts";

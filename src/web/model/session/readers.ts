@@ -1,6 +1,6 @@
 /** The code that reads drops, pastes and links, which loads as one chunk after the home page. */
 
-export { readComparedDrop } from "../compare_drop.ts";
+export { readComparedDrop } from "../compare/compare_drop.ts";
 export { readDrop } from "./read_drop.ts";
 export { holdFile, restoreFile, submitFile } from "./read_file.ts";
 export { openSetDump } from "./read_set.ts";

@@ -3,7 +3,7 @@ import {
   type GuessedScenario,
   isSameRun,
   type Subject,
-} from "../../../report/page_url.ts";
+} from "../../../report/links/page_url.ts";
 import type { RecognisedSubject } from "../../engine/protocol.ts";
 import { type CallEngine, type Job, jobKey } from "./jobs.ts";
 import { customLabOf, firstLab, inServedLab, isBuiltIn, type Site } from "./site.ts";

@@ -1,5 +1,5 @@
-import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
-import type { Subject } from "../../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 
 /** What the oracle offers. It doesn't change while the page is open. */
 export interface Site {

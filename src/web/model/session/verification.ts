@@ -1,4 +1,4 @@
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { ScenarioGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import type {
@@ -52,7 +52,7 @@ export function checkDump(
     if (guess === null) return pending;
     const [result, { withAcceptedGuess, withGuess }] = await Promise.all([
       pending,
-      import("../../../report/guessed_report.ts"),
+      import("../../../report/dump/guessed_report.ts"),
     ]);
     const mark = guess.isAccepted ? withAcceptedGuess : withGuess;
     return { ...result, report: mark(result.report, guess) };
@@ -102,7 +102,7 @@ export function checkRunLog(
       async run(engine) {
         const [reported, { confirmsGuess }] = await Promise.all([
           engine(of, { subject, runLog, diagnoses }),
-          import("../../../report/confirm_guess.ts"),
+          import("../../../report/dump/confirm_guess.ts"),
         ]);
         const { verdict, answer } = reported;
         return { reported, confirmsGuess: confirmsGuess({ verdict, causes: answer.causes }) };

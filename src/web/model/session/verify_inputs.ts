@@ -3,7 +3,7 @@ import {
   isSameRun,
   type PageState,
   type Subject,
-} from "../../../report/page_url.ts";
+} from "../../../report/links/page_url.ts";
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import type { Appearance } from "../classify.ts";

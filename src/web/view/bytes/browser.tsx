@@ -3,14 +3,14 @@ import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { isUnnamed } from "../../../dumps/layout/unnamed_bytes.ts";
 import type { Sides } from "../../engine/protocol.ts";
-import { cellOf, sliceCells } from "../../model/columns.ts";
+import { cellOf, sliceCells } from "../../model/bytes/columns.ts";
 import {
   adjacentDifference,
   cellsOfField,
   listMarkedDifferences,
   type MarkedDifference,
-} from "../../model/differences.ts";
-import { fieldAt, hasNames, leafOf, nodeOf, startOf } from "../../model/dump_fields.ts";
+} from "../../model/bytes/differences.ts";
+import { fieldAt, hasNames, leafOf, nodeOf, startOf } from "../../model/bytes/dump_fields.ts";
 import {
   buildDifferenceRow,
   bytesOf,
@@ -18,7 +18,7 @@ import {
   describeFieldValue,
   describePath,
   MAX_VALUE_BYTES,
-} from "../../model/field_values.ts";
+} from "../../model/bytes/field_values.ts";
 import { useSession } from "../parts/session.ts";
 import { type BrowserProps, Checkbox, DifferenceButtons } from "./browser_parts.tsx";
 import { FieldTree } from "./field_tree.tsx";

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Sides } from "../../engine/protocol.ts";
-import type { MarkedDifference } from "../../model/differences.ts";
+import type { MarkedDifference } from "../../model/bytes/differences.ts";
 
 export interface BrowserProps {
   readonly sides: Sides;

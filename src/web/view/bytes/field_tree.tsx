@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { type BitField, leafOf } from "../../model/dump_fields.ts";
+import { type BitField, leafOf } from "../../model/bytes/dump_fields.ts";
 import {
   buildDifferenceRow,
   describeActualPath,
   describeFieldValue,
-} from "../../model/field_values.ts";
+} from "../../model/bytes/field_values.ts";
 import {
   type FieldGroup,
   groupsAround,
@@ -12,7 +12,7 @@ import {
   listVisibleRows,
   nameInGroup,
   type TreeRow,
-} from "../../model/tree.ts";
+} from "../../model/bytes/tree.ts";
 import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual_scroll.ts";
 import { type BrowserProps, Checkbox } from "./browser_parts.tsx";
 import { TINTS } from "./hex_lines.tsx";

@@ -1,5 +1,5 @@
 import { useRef, useState } from "preact/hooks";
-import { find, parseQuery, SEARCH_KINDS, type SearchKind } from "../../model/byte_search.ts";
+import { find, parseQuery, SEARCH_KINDS, type SearchKind } from "../../model/bytes/byte_search.ts";
 import type { BrowserProps } from "./browser_parts.tsx";
 
 const EXAMPLES: Readonly<Record<SearchKind, string>> = {

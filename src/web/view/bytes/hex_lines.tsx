@@ -1,10 +1,10 @@
 import type { VNode } from "preact";
 import { plural } from "../../../base/text/plural.ts";
 import type { Sides } from "../../engine/protocol.ts";
-import { type Cell, sliceCells } from "../../model/columns.ts";
-import { fieldAt } from "../../model/dump_fields.ts";
-import type { Line } from "../../model/hex_rows.ts";
-import type { PaneShape } from "../../model/pane_shape.ts";
+import { type Cell, sliceCells } from "../../model/bytes/columns.ts";
+import { fieldAt } from "../../model/bytes/dump_fields.ts";
+import type { Line } from "../../model/bytes/hex_rows.ts";
+import type { PaneShape } from "../../model/bytes/pane_shape.ts";
 import { toRem } from "../parts/virtual_scroll.ts";
 import type { BrowserProps } from "./browser_parts.tsx";
 

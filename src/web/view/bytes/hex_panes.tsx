@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
 import { useMemo, useRef } from "preact/hooks";
-import { firstWrongCell } from "../../model/differences.ts";
-import { fieldCount } from "../../model/dump_fields.ts";
-import { hexLineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
-import { choosePaneShape, widthOf } from "../../model/pane_shape.ts";
+import { firstWrongCell } from "../../model/bytes/differences.ts";
+import { fieldCount } from "../../model/bytes/dump_fields.ts";
+import { hexLineAt, lineOf, rowsAround } from "../../model/bytes/hex_rows.ts";
+import { choosePaneShape, widthOf } from "../../model/bytes/pane_shape.ts";
 import {
   rowsInView,
   toRem,

@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
-import type { MarkedDifference } from "../../model/differences.ts";
+import type { MarkedDifference } from "../../model/bytes/differences.ts";
 import type { BrowserProps } from "./browser_parts.tsx";
 
 const WIDTH = 16;

@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
 import { joinList } from "../../../base/text/lists.ts";
 import type { InputFile } from "../../engine/protocol.ts";
-import type { Sources } from "../../model/compare_inputs.ts";
-import { exampleFiles } from "../../model/example_files.ts";
-import { NO_FILES, type WholeResult } from "../../model/packed_files.ts";
+import type { Sources } from "../../model/compare/compare_inputs.ts";
+import { exampleFiles } from "../../model/compare/example_files.ts";
+import { NO_FILES, type WholeResult } from "../../model/compare/packed_files.ts";
 import "../../style/compare.css";
 import { Alert } from "../parts/alert.tsx";
 import { TwoFilesExample } from "../parts/example_link.tsx";

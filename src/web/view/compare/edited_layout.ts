@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
-import type { CompareInputs } from "../../model/compare_inputs.ts";
-import type { CompareOutcome } from "../../model/comparison.ts";
+import type { CompareInputs } from "../../model/compare/compare_inputs.ts";
+import type { CompareOutcome } from "../../model/compare/comparison.ts";
 
 /**
  * Returns the comparison to show. While the user edits a layout, the last difference stays on

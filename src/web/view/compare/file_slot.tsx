@@ -1,7 +1,7 @@
 import { useMemo, useState } from "preact/hooks";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
 import type { InputFile } from "../../engine/protocol.ts";
-import type { Slot } from "../../model/compare_drop.ts";
+import type { Slot } from "../../model/compare/compare_drop.ts";
 import { looseRoot } from "../../model/roots.ts";
 import { FilesButton } from "../parts/drop.tsx";
 import { useCompare } from "./use_compare.ts";

@@ -1,9 +1,9 @@
-import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { renderText } from "../../../report/text.ts";
 import type { InputFile } from "../../engine/protocol.ts";
-import type { CompareOutcome } from "../../model/comparison.ts";
-import type { PackedLink, WholeResult } from "../../model/packed_files.ts";
+import type { CompareOutcome } from "../../model/compare/comparison.ts";
+import type { PackedLink, WholeResult } from "../../model/compare/packed_files.ts";
 import { ResultDetails, Share, withLink } from "../parts/share.tsx";
 
 /** Offers the link and the report. Neither shows a match for a pair if the whole doesn't match. */
@@ -47,7 +47,7 @@ export function ShareComparison({
   const shared = toShare(diagnosed ?? report);
   const html = async () => {
     const [{ htmlOfReport }, { savedDumps }] = await Promise.all([
-      import("../../../report/formats/html.ts"),
+      import("../../../exam/formats/html.ts"),
       import("../../model/saved_dumps.ts"),
     ]);
     const title = files.map(({ name }) => name).join(" and ");
@@ -86,7 +86,7 @@ function textOfWhole({ verdict, lines }: WholeResult): string {
 
 async function htmlOfWhole({ verdict, lines: [headline = "", ...lines] }: WholeResult) {
   const { escapeHtml, escapeHtmlLines, htmlDocument } = await import(
-    "../../../report/formats/html_document.ts"
+    "../../../report/text_parts/html_document.ts"
   );
   const kind = verdict === "match" ? "verdict match" : "verdict";
   return htmlDocument("Assay: comparison", [

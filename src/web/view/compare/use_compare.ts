@@ -1,4 +1,4 @@
-import type { CompareAction } from "../../model/compare_inputs.ts";
+import type { CompareAction } from "../../model/compare/compare_inputs.ts";
 import { newId } from "../../model/session/store.ts";
 import { useSession } from "../parts/session.ts";
 

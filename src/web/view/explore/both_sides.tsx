@@ -3,7 +3,7 @@ import { capitalise } from "../../../base/text/sentences.ts";
 import { keyWithoutSeq } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import type { BugComparison, ComparedStep } from "../../engine/protocol.ts";
-import { cutLinks, FLIGHT_MS } from "../../model/story.ts";
+import { cutLinks, FLIGHT_MS } from "../../model/explore/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
 import { MessageLine, RuleLine } from "./event_lines.tsx";

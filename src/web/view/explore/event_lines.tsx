@@ -1,5 +1,5 @@
-import { describeContents } from "../../model/message_contents.ts";
-import type { DrawnEvent } from "../../model/story_event.ts";
+import { describeContents } from "../../model/explore/message_contents.ts";
+import type { DrawnEvent } from "../../model/explore/story_event.ts";
 import { SectionLink, withoutHyphenBreaks } from "../parts/rule_text.tsx";
 
 type Message = DrawnEvent["messages"][number] | undefined;

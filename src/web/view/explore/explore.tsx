@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from "preact/hooks";
-import type { Subject } from "../../../report/page_url.ts";
-import { firstActiveStep } from "../../model/moment.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
+import { firstActiveStep } from "../../model/explore/moment.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
 import { Alert } from "../parts/alert.tsx";

@@ -1,9 +1,9 @@
 import { useMemo, useRef } from "preact/hooks";
 import { capitalise } from "../../../base/text/sentences.ts";
-import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
 import type { BugComparison, ComparedStep, DivergentStep } from "../../engine/protocol.ts";
-import { stepsWithChanges } from "../../model/moment.ts";
-import type { Timeline } from "../../model/timeline.ts";
+import { stepsWithChanges } from "../../model/explore/moment.ts";
+import type { Timeline } from "../../model/explore/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { BothSides } from "./both_sides.tsx";
 import { listFirstWrongSteps } from "./explore_divergence.tsx";

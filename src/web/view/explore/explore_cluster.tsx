@@ -9,9 +9,9 @@ import {
   nodeAppearance,
   pressedState,
   unpluggedIn,
-} from "../../model/story.ts";
-import type { StoryEvent } from "../../model/story_event.ts";
-import { valueAt } from "../../model/timeline.ts";
+} from "../../model/explore/story.ts";
+import type { StoryEvent } from "../../model/explore/story_event.ts";
+import { valueAt } from "../../model/explore/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import type { CutProps } from "./explore_cuts.tsx";
 import { layOutNodes, Stage } from "./explore_stage.tsx";

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { CutSwitch, EditedScenario } from "../../../labs/parts/cut_plan.ts";
 import { type EngineError, type JobResult, runJob } from "../../engine/client.ts";
-import type { StepSpan } from "../../model/timeline.ts";
+import type { StepSpan } from "../../model/explore/timeline.ts";
 import { useSession } from "../parts/session.ts";
 import type { RequestedRun } from "./loaded_run.ts";
 

@@ -1,4 +1,4 @@
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import type { RunProps } from "../parts/props.ts";
 import { useSession } from "../parts/session.ts";

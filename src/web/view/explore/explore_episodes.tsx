@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { describeStepRange } from "../../../base/text/lists.ts";
 import type { Episode } from "../../../labs/parts/narration.ts";
-import { firstActiveStep, highlightedSpan, openingStep } from "../../model/moment.ts";
+import { firstActiveStep, highlightedSpan, openingStep } from "../../model/explore/moment.ts";
 import type { RunProps } from "../parts/props.ts";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 import { useDebouncedJob } from "./explore_hooks.ts";

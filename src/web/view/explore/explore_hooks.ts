@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import { type JobInput, type JobName, runJob } from "../../engine/client.ts";
-import { type Moment, momentOf } from "../../model/moment.ts";
+import { type Moment, momentOf } from "../../model/explore/moment.ts";
+import type { Timeline } from "../../model/explore/timeline.ts";
 import { describeJobError, jobKey } from "../../model/session/jobs.ts";
-import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { useJob, useSession } from "../parts/session.ts";
 

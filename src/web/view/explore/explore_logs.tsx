@@ -6,7 +6,7 @@ import {
   describeLog,
   describeLogEnd,
   noteOn,
-} from "../../model/drawn_logs.ts";
+} from "../../model/explore/drawn_logs.ts";
 import "../../style/logs.css";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { parseStep } from "../../model/moment.ts";
-import { SPEEDS } from "../../model/story.ts";
+import { parseStep } from "../../model/explore/moment.ts";
+import { SPEEDS } from "../../model/explore/story.ts";
 import type { RunProps } from "../parts/props.ts";
 
 interface PlayerProps {

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { ComparedSide, LabSummary } from "../../engine/protocol.ts";
-import { type DrawnMoment, nodeAppearance, type StagedRun } from "../../model/story.ts";
-import type { DrawnEvent } from "../../model/story_event.ts";
+import { type DrawnMoment, nodeAppearance, type StagedRun } from "../../model/explore/story.ts";
+import type { DrawnEvent } from "../../model/explore/story_event.ts";
 
 /** The fraction of its path that a lost message travels. */
 const LOST_AT_FRACTION = 0.55;

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { capitalise } from "../../../base/text/sentences.ts";
-import { drawnLogs } from "../../model/drawn_logs.ts";
-import { adjacentEventIndex, describeChanges, findEventIndex } from "../../model/story.ts";
-import type { StoryEvent } from "../../model/story_event.ts";
+import { drawnLogs } from "../../model/explore/drawn_logs.ts";
+import { adjacentEventIndex, describeChanges, findEventIndex } from "../../model/explore/story.ts";
+import type { StoryEvent } from "../../model/explore/story_event.ts";
 import type { RunProps } from "../parts/props.ts";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 import { MessageLine, RuleLine } from "./event_lines.tsx";

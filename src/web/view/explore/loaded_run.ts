@@ -1,8 +1,8 @@
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { EngineError, JobResult } from "../../engine/client.ts";
 import type { BugComparison } from "../../engine/protocol.ts";
+import type { Timeline } from "../../model/explore/timeline.ts";
 import { type CallEngine, jobKey } from "../../model/session/jobs.ts";
-import type { Timeline } from "../../model/timeline.ts";
 import { useJob } from "../parts/session.ts";
 
 /** The run that the URL and the form describe. */

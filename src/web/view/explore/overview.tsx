@@ -2,7 +2,7 @@ import { useMemo, useRef } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { type StepSpan, type Timeline, thinOut } from "../../model/timeline.ts";
+import { type StepSpan, type Timeline, thinOut } from "../../model/explore/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { toRem, useViewport } from "../parts/virtual_scroll.ts";
 

@@ -1,6 +1,6 @@
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import type { Timeline } from "../../model/timeline.ts";
+import type { Timeline } from "../../model/explore/timeline.ts";
 
 /** Props for the Explore panels: a run with at least one step, and the selected step. */
 export interface RunProps {

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { QuotableCause } from "../../../report/diagnosis/rule_quote.ts";
-import { ruleAddress } from "../../../report/diagnosis/specification_address.ts";
+import { ruleAddress } from "../../../report/links/specification_address.ts";
 import type { FindingDocument } from "../../../report/schema.ts";
 import type { ShownRule } from "../../model/shown_rule.ts";
 import { RuleText } from "./rule_text.tsx";

@@ -1,6 +1,6 @@
 import { type ComponentChildren, toChildArray } from "preact";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
-import { ruleAddress } from "../../../report/diagnosis/specification_address.ts";
+import { ruleAddress } from "../../../report/links/specification_address.ts";
 import { withCourseLink } from "./course_link.tsx";
 
 /** Keeps values such as `cmd-0` on one line: browsers break after a hyphen. */

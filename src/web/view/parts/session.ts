@@ -1,6 +1,6 @@
 import { createContext } from "preact";
 import { useContext, useEffect, useRef } from "preact/hooks";
-import type { PageState, Subject } from "../../../report/page_url.ts";
+import type { PageState, Subject } from "../../../report/links/page_url.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import type { Root } from "../../model/roots.ts";
 import { looseRoot } from "../../model/roots.ts";

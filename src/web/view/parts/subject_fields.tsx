@@ -1,5 +1,5 @@
 import { useId, useState } from "preact/hooks";
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { JobError, LabSummary, ParameterSummary } from "../../engine/protocol.ts";
 import { useSession } from "./session.ts";
 

@@ -1,4 +1,8 @@
-import { defaultSubject, type GuessedScenario, type Subject } from "../../../report/page_url.ts";
+import {
+  defaultSubject,
+  type GuessedScenario,
+  type Subject,
+} from "../../../report/links/page_url.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
 import { scenarioNamed } from "../../model/named_scenario.ts";
 import { useSession } from "./session.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { Tab } from "../../../report/page_url.ts";
+import type { Tab } from "../../../report/links/page_url.ts";
 
 /** Whether focus is still on the body, main area or heading, so a component may take it. */
 export function isFocusFree(): boolean {

@@ -1,7 +1,12 @@
 import { plural } from "../../../base/text/plural.ts";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
 import { describeStance, STANCE_CAVEAT } from "../../../report/course/course_messages.ts";
-import { defaultSubject, EMPTY_STATE, fragmentOf, type Tab } from "../../../report/page_url.ts";
+import {
+  defaultSubject,
+  EMPTY_STATE,
+  fragmentOf,
+  type Tab,
+} from "../../../report/links/page_url.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
 import { withCourseLink } from "../parts/course_link.tsx";

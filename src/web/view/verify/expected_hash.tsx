@@ -1,6 +1,6 @@
 import type { RenderableProps } from "preact";
 import { BEYOND_COURSE } from "../../../report/course/course_messages.ts";
-import type { Subject } from "../../../report/page_url.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import type { RunHash } from "../../engine/protocol.ts";
 import { describeJobError, engineJob } from "../../model/session/jobs.ts";
 import { CopyLine, Outdated, outdatedBy } from "../parts/copy.tsx";

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
-import { isSameRun } from "../../../report/page_url.ts";
+import { isSameRun } from "../../../report/links/page_url.ts";
 import type { HashChoice, HashChoices } from "../../engine/log_choices.ts";
 import { submitLoggedHash } from "../../model/session/verify_inputs.ts";
 import { useSession } from "../parts/session.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
+import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
 import type { PasteAction } from "../../engine/resolve_paste.ts";
 import { hashCommand } from "../../model/oracle_commands.ts";
 import { chooseLabForText } from "../../model/run_command.ts";

@@ -1,5 +1,5 @@
 import type { ComponentChildren, ComponentProps } from "preact";
-import type { LabPreview } from "../../../report/exam/lab_previews.ts";
+import type { LabPreview } from "../../../report/links/lab_previews.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
 /** The home page's input area and its result. It is stateless, because the build prerenders it. */

@@ -1,5 +1,5 @@
 import { plural } from "../../../base/text/plural.ts";
-import { isSameRun, type Subject } from "../../../report/page_url.ts";
+import { isSameRun, type Subject } from "../../../report/links/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import type { HashChoice, LoggedFailures } from "../../engine/log_choices.ts";
 import { type PasteSource, submitLoggedHash } from "../../model/session/verify_inputs.ts";

@@ -1,5 +1,5 @@
 import { capitalise } from "../../../base/text/sentences.ts";
-import { isImpossibleDump } from "../../../report/confirm_guess.ts";
+import { isImpossibleDump } from "../../../report/dump/confirm_guess.ts";
 import {
   describeAmbiguousScenario,
   describeHealedState,

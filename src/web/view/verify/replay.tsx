@@ -1,5 +1,5 @@
 import { capitalise } from "../../../base/text/sentences.ts";
-import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/links/page_url.ts";
 import type { BugComparison } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
 import { useRun } from "../parts/session.ts";

@@ -7,11 +7,11 @@ import { IF_SPECIFICATION } from "../../../report/course/course_messages.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_messages.ts";
 import { withRebuiltDump } from "../../../report/dump/rebuilt_dump.ts";
+import { sentenceOf, wrongFieldIn } from "../../../report/dump/sentence.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
-import { linkedValue } from "../../../report/page_link.ts";
-import type { LinkedFinding } from "../../../report/page_url.ts";
+import { linkedValue } from "../../../report/links/page_link.ts";
+import type { LinkedFinding } from "../../../report/links/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
-import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import {
   nextStepAfterMatch,
   suggestFullExam,
@@ -20,7 +20,13 @@ import {
 import { formatFieldValue } from "../../../report/text_parts/format_value.ts";
 import type { Sides, VerifyResult } from "../../engine/protocol.ts";
 import { deleteStoredDumps } from "../../engine/stored_dumps.ts";
-import { fieldAt, fieldEnd, formatFieldPath, leafOf, startOf } from "../../model/dump_fields.ts";
+import {
+  fieldAt,
+  fieldEnd,
+  formatFieldPath,
+  leafOf,
+  startOf,
+} from "../../model/bytes/dump_fields.ts";
 import { linesByLabel } from "../../model/report_lines.ts";
 import { hasRun } from "../../model/session/verify_inputs.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";

@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
-import { defaultSubject } from "../../../report/page_url.ts";
+import { defaultSubject } from "../../../report/links/page_url.ts";
 import { commandOfSelection, hasFlags, labOfDraft } from "../../model/run_draft.ts";
 import { parameterHints } from "../../model/unknown_run.ts";
 import { withoutFlagBreaks } from "../parts/flag_text.tsx";

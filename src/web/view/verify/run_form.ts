@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import { defaultSubject, isSameRun, type Subject } from "../../../report/page_url.ts";
+import { defaultSubject, isSameRun, type Subject } from "../../../report/links/page_url.ts";
 import type { JobError, LabSummary } from "../../engine/protocol.ts";
 import {
   askAbout,

@@ -1,6 +1,6 @@
 import type { ComponentChild } from "preact";
 import { runnableBugId } from "../../../report/diagnosis/findings.ts";
-import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
+import { EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
 import { isExplained } from "../../../report/report_summary.ts";
 import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/suggested_steps.ts";
 import { selectBlocks } from "../../../report/text_parts/block.ts";

@@ -1,5 +1,5 @@
-import type { ServedPreview } from "../../../report/exam/lab_previews.ts";
-import { defaultSubject, namesRun, type Subject } from "../../../report/page_url.ts";
+import type { ServedPreview } from "../../../report/links/lab_previews.ts";
+import { defaultSubject, namesRun, type Subject } from "../../../report/links/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import { renderText } from "../../../report/text.ts";
 import type { InputFile } from "../../engine/protocol.ts";

@@ -1,7 +1,7 @@
 import { allOf, plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../base/text/sentences.ts";
-import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import { YOUR_PROGRAM } from "../../../report/dump/unknown_program.ts";
+import { specificationOf } from "../../../report/links/specification_address.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { isBuiltIn } from "../../model/session/site.ts";

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
-import { renderVerdict } from "../../../report/exam/verdict_text.ts";
-import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
-import { EMPTY_STATE, fragmentOf, type PageState } from "../../../report/page_url.ts";
+import { renderVerdict } from "../../../report/dump/verdict_text.ts";
+import { linkedFinding, pageUrl } from "../../../report/links/page_link.ts";
+import { EMPTY_STATE, fragmentOf, type PageState } from "../../../report/links/page_url.ts";
 import { describeGuess } from "../../../report/runs/scenario_messages.ts";
 import type { Report } from "../../../report/schema.ts";
 import {
@@ -64,7 +64,7 @@ export function ShareDump({
   const html = async () => {
     const answer = summarize();
     const [{ htmlOfReport }, { savedDumps }, { quoteOfCause }] = await Promise.all([
-      import("../../../report/formats/html.ts"),
+      import("../../../exam/formats/html.ts"),
       import("../../model/saved_dumps.ts"),
       import("../../../report/diagnosis/rule_quote.ts"),
     ]);
@@ -102,7 +102,7 @@ export function ShareRunLog({ runLog, reported }: { runLog: RunLogFile; reported
   const text = report.slice(0, below) + beside + report.slice(below);
   const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
   const html = async () => {
-    const { htmlOfRunLog } = await import("../../../report/formats/html.ts");
+    const { htmlOfRunLog } = await import("../../../exam/formats/html.ts");
     const page = IS_LOCAL ? null : link;
     const eventSection = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
     const rules = [ruleOfSection(eventSection), answer.causes[0]?.rule ?? null];

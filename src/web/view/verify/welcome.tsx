@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { joinList } from "../../../base/text/lists.ts";
-import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
-import type { Subject } from "../../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
+import type { Subject } from "../../../report/links/page_url.ts";
 import { ExampleLink, TwoFilesExample } from "../parts/example_link.tsx";
 import { CiSection, HashesSection, LocalSection, type RenderCopy } from "./welcome_sections.tsx";
 

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
-import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
-import type { LabPreview, ServedPreview } from "../../../report/exam/lab_previews.ts";
-import { manualPageOf } from "../../../report/manual_address.ts";
-import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
+import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
+import { manualPageOf } from "../../../report/links/manual_address.ts";
+import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../../report/links/page_url.ts";
+import { specificationOf } from "../../../report/links/specification_address.ts";
 import { downloadJobCommand } from "../../../report/text_parts/curl_command.ts";
 import { withCourseLink } from "../parts/course_link.tsx";
 import { withoutFlagBreaks } from "../parts/flag_text.tsx";

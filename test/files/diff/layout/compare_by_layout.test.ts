@@ -11,7 +11,7 @@ import {
   readLayoutInSlices,
 } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
 import { ParsedDump } from "../../../../src/files/formats/kaitai/walk/parsed_dump.ts";
-import { filesSentence } from "../../../../src/report/exam/verdict_text.ts";
+import { filesSentence } from "../../../../src/report/dump/verdict_text.ts";
 import { reportOfFiles } from "../../../../src/report/files/files_report.ts";
 import { Selection } from "../../../../src/trees/selection.ts";
 import { fromHex } from "../../../support/hex.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { compareFiles } from "../../../../src/files/diff/compare_files.ts";
 import { readLayout } from "../../../../src/files/formats/kaitai/layout/read_layout.ts";
-import { renderVerdict } from "../../../../src/report/exam/verdict_text.ts";
+import { renderVerdict } from "../../../../src/report/dump/verdict_text.ts";
 import { reportOfFiles } from "../../../../src/report/files/files_report.ts";
 import { fromHex } from "../../../support/hex.ts";
 

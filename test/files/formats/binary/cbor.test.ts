@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../src/base/limits.ts";
 import { CBOR } from "../../../../src/files/formats/binary/cbor.ts";
-import { offsetInFiles } from "../../../../src/report/exam/verdict_text.ts";
+import { offsetInFiles } from "../../../../src/report/dump/verdict_text.ts";
 import {
   differencesOf,
   expectEveryByteToCount,

@@ -1,0 +1,81 @@
+import { toBase64 } from "../../../base/base64.ts";
+import { concatenated } from "../../../base/bytes.ts";
+import { Problem } from "../../../base/errors.ts";
+import { LIMITS } from "../../../base/limits.ts";
+import { CASES_FILE, type CustomLab, goldenFile } from "../../../custom_labs/custom_lab.ts";
+import { MANIFEST } from "../../../custom_labs/golden/manifest.ts";
+import {
+  CONFIG_FILE,
+  FILE_LIST,
+  LabFileError,
+  type ServedLab,
+} from "../../../custom_labs/lab_files.ts";
+import type { AppContext } from "../../http/app_env.ts";
+import { labFile, openServedLab } from "../../http/custom_labs.ts";
+import { withLabFileProblems } from "../../labs/custom_adapter.ts";
+
+export async function serveLabFile(
+  c: AppContext,
+  served: ServedLab,
+  path: string,
+): Promise<Response> {
+  const { id } = served;
+  const lab = await withLabFileProblems(id, openServedLab(c, served));
+  const file = await withLabFileProblems(id, usedFile(c, lab, path));
+  if (file === null) {
+    const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
+    throw new Problem("not-found", [{ parameter: "path", detail }]);
+  }
+  const headers = { "Content-Type": "application/octet-stream", "Cache-Control": "no-cache" };
+  return new Response(file.body, { headers });
+}
+
+/**
+ * Reads files as base64 until the response is full. A large, missing or unreadable file is null.
+ */
+export async function readSmallFiles(
+  c: AppContext,
+  served: ServedLab,
+  paths: readonly string[],
+): Promise<(string | null)[]> {
+  const lab = await withLabFileProblems(served.id, openServedLab(c, served));
+  const files: (string | null)[] = [];
+  let total = 0;
+  for (const path of paths) {
+    const file = await usedFile(c, lab, path).catch((error) => {
+      if (error instanceof LabFileError) return null;
+      throw error;
+    });
+    const bytes = file && (await bodyUpTo(file, LIMITS.batch_file_bytes));
+    files.push(bytes && toBase64(bytes));
+    total += bytes?.length ?? 0;
+    if (total >= LIMITS.batch_answer_bytes) break;
+  }
+  return files;
+}
+
+/** Fetches a file only if the lab uses it, so that other files in its folder stay private. */
+async function usedFile(c: AppContext, lab: CustomLab, path: string): Promise<Response | null> {
+  const { id, cases, layout, options, hasInputs } = lab;
+  const isUsed =
+    [CASES_FILE, MANIFEST, CONFIG_FILE].includes(path) ||
+    (hasInputs && path === FILE_LIST) ||
+    cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
+    cases.some(({ otherAnswers }) => otherAnswers?.some((answer) => path === answer.path)) ||
+    options.proto?.some(({ name }) => path === name) ||
+    cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
+    [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
+  return isUsed ? labFile(c, id, path) : null;
+}
+
+/** Reads a response body; null if it exceeds `max` bytes. */
+async function bodyUpTo({ body }: Response, max: number): Promise<Uint8Array | null> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of body ?? []) {
+    size += chunk.length;
+    if (size > max) return null;
+    chunks.push(chunk);
+  }
+  return concatenated(chunks);
+}

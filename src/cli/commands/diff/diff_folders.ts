@@ -1,0 +1,109 @@
+import { join } from "node:path";
+import { Problem } from "../../../base/errors.ts";
+import type { CompareContext, Comparer } from "../../../engine/files/compare.ts";
+import type { CompareOptions } from "../../../engine/files/compare_options.ts";
+import type { Case } from "../../../exam/exam.ts";
+import { buildExam, TWO_FOLDERS } from "../../../exam/exam_of.ts";
+import { pairFolders, planFolders } from "../../../exam/folders/compare_folders.ts";
+import {
+  describeAgreeing,
+  describeMatchingFolders,
+  wrongFilesTable,
+} from "../../../exam/folders/folder_messages.ts";
+import { judgeFolders } from "../../../exam/folders/folder_verdict.ts";
+import { labOfFiles } from "../../../report/files/files_report.ts";
+import type { Report } from "../../../report/schema.ts";
+import { renderText } from "../../../report/text.ts";
+import { type Paint, verdictLine } from "../../../report/text_parts/labelled.ts";
+import { visible } from "../../../report/text_parts/visible.ts";
+import type { CommandLine } from "../../arguments/options.ts";
+import { EXIT, messagesOf, UsageError } from "../../arguments/usage.ts";
+import { findArtifact } from "../../output/artifact.ts";
+import { writeOutputs } from "../../output/exam_output.ts";
+import { protectInput } from "../../output/files/check_files.ts";
+import { listFolderFiles } from "../../system/files.ts";
+import { areEqualFiles, compareDanglingLinks } from "./folder_pairs.ts";
+
+/** The formats that include the reports on matching files. */
+const FULL_FORMATS = ["json", "html"];
+
+/**
+ * Compares two folders file by file, reports the first differing pair, and lists the others.
+ * Returns the exit code.
+ */
+export async function diffFolders(
+  a: string,
+  b: string,
+  commandLine: CommandLine,
+  reportOn: (a: string, b: string, comparer: Comparer) => Promise<Report>,
+  options: CompareOptions,
+  context: CompareContext,
+): Promise<number> {
+  const paired = pairFolders(
+    { name: a, paths: listFolderFiles(a) },
+    { name: b, paths: listFolderFiles(b) },
+  );
+  const plan = await planFolders(paired, options, context);
+  for (const { names } of plan.pairs) {
+    protectInput(commandLine, join(a, names[0]), "one of the compared files");
+    protectInput(commandLine, join(b, names[1]), "one of the compared files");
+  }
+  const listsReports = commandLine.outputs.some(({ format }) => FULL_FORMATS.includes(format));
+  const { verdict, cases, wrong, uncompared, shown, notes } = await judgeFolders(plan, {
+    names: [a, b],
+    async compare(pair) {
+      const { names, comparer } = pair;
+      const paths = [join(a, names[0]), join(b, names[1])] as const;
+      // The last pair always gets a report, which supplies the lab and versions of a match.
+      const mayOmitReport = !listsReports && pair !== plan.pairs.at(-1);
+      if (mayOmitReport && areEqualFiles(paths, (head) => comparer.matchesIfEqual(head))) {
+        return { isMatch: true, finding: null };
+      }
+      return compareDanglingLinks(paths) ?? reportOn(...paths, comparer);
+    },
+    describeError(error) {
+      if (!(error instanceof UsageError || error instanceof Problem)) throw error;
+      return messagesOf(error).join("; ");
+    },
+  });
+  const mismatch = shown?.verdict === "match" ? null : shown;
+  const isMatch = mismatch === null;
+  const agreeing = cases.length - wrong.length;
+  const [first, ...others] = wrong;
+  const agree = first === undefined ? describeMatchingFolders(cases) : describeAgreeing(agreeing);
+  // Several wrong files get a table, and one mismatch gets its report. A single uncompared file
+  // appears only in this note.
+  const singleFileNote = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
+  const total =
+    others.length > 0
+      ? `, ${wrong.length} ${verdict === "no verdict" ? "not compared" : "don't"}`
+      : singleFileNote;
+  const end = [...(isMatch ? [] : [agree + total]), ...notes];
+  const describe = (paint: Paint) => [
+    isMatch
+      ? `${verdictLine(verdict, visible(`${b}: ${agree}${total}`), paint)}\n`
+      : renderText(mismatch, paint, commandLine.has("details")),
+    others.length > 0 ? wrongFilesTable(wrong) : "",
+    end.map((text) => `  ${paint("prose", visible(text))}\n`).join(""),
+  ];
+  const { lab, versions } = shown ?? labOfFiles(null);
+  const facts = { program: "", lab, suite: TWO_FOLDERS, versions };
+  const located = cases.map((testCase) => withArtifact(testCase, a, b));
+  const artifact = isMatch ? null : findArtifact("", [mismatch.files?.actual ?? b]);
+  const more = { artifact, files: [a, b], ...(notes.length > 0 && { notes }) };
+  writeOutputs(commandLine, buildExam(facts, located, [], more), (paint) =>
+    describe(paint)
+      .filter((text) => text !== "")
+      .join("\n"),
+  );
+  if (uncompared > 0) return EXIT.noVerdict;
+  return wrong.length === 0 ? EXIT.match : EXIT.divergence;
+}
+
+/** Points a failing case's alert at its file in `b`, or in `a` if only that folder has it. */
+function withArtifact(testCase: Case, a: string, b: string): Case {
+  const { name, outcome, report } = testCase;
+  if (outcome === "passed") return testCase;
+  const artifact = findArtifact("", [report?.files?.actual ?? join(b, name), join(a, name)]);
+  return artifact === null ? testCase : { ...testCase, artifact };
+}

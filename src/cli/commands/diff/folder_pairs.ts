@@ -1,0 +1,70 @@
+/** Decides pairs of files in two folders that need no report: equal files, and dangling links. */
+
+import { closeSync, lstatSync, openSync, readlinkSync, readSync, statSync } from "node:fs";
+import { LIMITS } from "../../../base/limits.ts";
+import { losslessText } from "../../../base/text/lossless_text.ts";
+import type { PlainResult } from "../../../exam/folders/folder_verdict.ts";
+
+type TwoPaths = readonly [expected: string, actual: string];
+
+const CHUNK_BYTES = 64 * 1024;
+/** Reused for all pairs, because allocating costs more than reading a small file. */
+const CHUNKS = [Buffer.alloc(CHUNK_BYTES), Buffer.alloc(CHUNK_BYTES)] as const;
+
+/**
+ * Whether two files have equal bytes, and `accepts` their beginning. False for files that the full
+ * comparison has more to say about: empty, unreadable or very long ones.
+ */
+export function areEqualFiles(paths: TwoPaths, accepts: (head: Uint8Array) => boolean): boolean {
+  const descriptors: number[] = [];
+  try {
+    for (const path of paths) descriptors.push(openSync(path, "r"));
+    for (let size = 0; size <= LIMITS.file_bytes; ) {
+      const expected = readChunk(descriptors[0] as number, CHUNKS[0]);
+      const actual = readChunk(descriptors[1] as number, CHUNKS[1]);
+      if (!expected.equals(actual) || (size === 0 && !accepts(expected))) return false;
+      size += expected.length;
+      if (expected.length < CHUNK_BYTES) return size > 0 && size <= LIMITS.file_bytes;
+    }
+    return false;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    return false;
+  } finally {
+    for (const descriptor of descriptors) closeSync(descriptor);
+  }
+}
+
+function readChunk(descriptor: number, chunk: Buffer): Buffer {
+  let [filled, read] = [0, 1];
+  while (read > 0 && filled < chunk.length) {
+    read = readSync(descriptor, chunk, filled, chunk.length - filled, null);
+    filled += read;
+  }
+  return chunk.subarray(0, filled);
+}
+
+/**
+ * Compares links whose targets don't exist by their target paths; null if neither path is such a
+ * link. It never matches a readable file, because its target may be a dump that wasn't written.
+ */
+export function compareDanglingLinks(paths: TwoPaths): PlainResult | null {
+  const [expected = null, actual = null] = paths.map(missingTargetOf);
+  if (expected === null && actual === null) return null;
+  const describe = (target: string | null) =>
+    target === null ? "a file" : `a dangling link to ${target}`;
+  return expected === actual
+    ? { isMatch: true, finding: `is ${describe(actual)} in both folders` }
+    : { isMatch: false, finding: `is ${describe(actual)}, expected ${describe(expected)}` };
+}
+
+function missingTargetOf(path: string): string | null {
+  try {
+    statSync(path);
+    return null;
+  } catch (error) {
+    const isMissing = ["ENOENT", "ENOTDIR"].includes((error as NodeJS.ErrnoException).code ?? "");
+    const isLink = isMissing && lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink();
+    return isLink ? losslessText(readlinkSync(path, "buffer")) : null;
+  }
+}

@@ -1,0 +1,230 @@
+import { arch, cpus, platform } from "node:os";
+import { concludedCases } from "../../../exam/cause/conclusion.ts";
+import type { Exam } from "../../../exam/exam.ts";
+import { buildExam, leftOutOf } from "../../../exam/exam_of.ts";
+import { assumedCapabilities } from "../../../exam/executions/capabilities.ts";
+import { renderProgramsText } from "../../../exam/formats/programs_text.ts";
+import { renderExamText } from "../../../exam/text/exam_text.ts";
+import { isBad } from "../../../exam/text/summary.ts";
+import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
+import { summarizeTally } from "../../../exam/verdict/decide_suite.ts";
+import { parseJobs, REPORT_OPTIONS, RUN_OPTIONS } from "../../arguments/options.ts";
+import { EXIT, exitCodeOf, UsageError } from "../../arguments/usage.ts";
+import { findLabFolder } from "../../lab_folder/lab_option.ts";
+import { findArtifact } from "../../output/artifact.ts";
+import { writeExams } from "../../output/exam_output.ts";
+import { clearOutputs, clearStaleReports } from "../../output/files/clear_reports.ts";
+import { localWebUiUrl } from "../../output/local_web_ui.ts";
+import { isDetailsFlagUnavailable, writeAll } from "../../output/output.ts";
+import { createFirstFailureLogger } from "../../output/progress.ts";
+import { invocationFields } from "../../program/program_settings.ts";
+import { inParallel } from "../../system/in_parallel.ts";
+import { type Interruption, interruptible } from "../../system/interruption.ts";
+import { type NamedCase, selectCasesByPattern } from "./cases.ts";
+import { prepareSimulatedExam } from "./exam_simulated.ts";
+import {
+  caseOfRun,
+  type ExaminedLab,
+  examineAll,
+  examineLargeRun,
+  type PlannedProgram,
+  planProgram,
+  type ResultRow,
+  resultsForProgram,
+} from "./examine.ts";
+import {
+  printCorrection,
+  readKnownFailing,
+  updateKnownFailing,
+} from "./known_failing/known_file.ts";
+import { interruptionFields } from "./planned_runs.ts";
+import { type NamedProgram, namesByPath, parsePrograms } from "./program_names.ts";
+import { markStreamOnlyFailures } from "./streamed_failures.ts";
+
+const OPTIONS = [
+  ...RUN_OPTIONS,
+  ...([
+    "names",
+    "suite",
+    "scenario",
+    "skip",
+    "require",
+    "list",
+    "fail-fast",
+    "known-failing",
+    "update-known-failing",
+    "cross",
+    "invariants",
+  ] as const),
+  ...REPORT_OPTIONS,
+] as const;
+
+export const hasProgress = true;
+
+export const run = interruptible(async (call, interruption) => {
+  await clearStaleReports(call.args);
+  const folder = findLabFolder(call.args);
+  if (folder === null) return runExam(await prepareSimulatedExam(call, OPTIONS), interruption);
+  const { prepareCustomExam } = await import("./exam_custom_lab.ts");
+  return runExam(await prepareCustomExam(folder, call, OPTIONS), interruption);
+});
+
+/**
+ * Selects the cases, runs the programs, applies the known-failing list and writes the reports.
+ * Returns the exit code.
+ */
+async function runExam<TCase extends NamedCase>(
+  lab: ExaminedLab<TCase>,
+  interruption: Interruption,
+): Promise<number> {
+  const { commandLine, suite } = lab;
+  if (commandLine.has("invariants") && !commandLine.has("cross"))
+    throw new UsageError("--invariants needs --cross and at least two programs");
+  const isListWithoutProgram = commandLine.has("list") && commandLine.text("program") === undefined;
+  const programs = isListWithoutProgram
+    ? [{ name: "", command: "PROGRAM" }]
+    : parsePrograms(commandLine);
+  const requestedCases = selectCasesByPattern(lab.cases, {
+    scenario: commandLine.text("scenario"),
+    skip: commandLine.texts("skip"),
+  });
+  const largeCases = lab.large && requestedCases.length === lab.cases.length ? [lab.large] : [];
+  const planner = await lab.createPlanner([...requestedCases, ...largeCases]);
+  const isOrdinary = (testCase: TCase) => testCase !== lab.large;
+  if (commandLine.has("list"))
+    return listCases(
+      lab,
+      programs,
+      [...planner.plan(assumedCapabilities(planner.settings)).keys()].filter(isOrdinary),
+    );
+  if (commandLine.has("cross")) {
+    const { runCrossExam } = await import("./cross/cross_exam.ts");
+    return runCrossExam(lab, planner, interruption);
+  }
+  const examiners = await lab.createExaminers(programs, interruption);
+  const candidates = planner.candidates.filter(isOrdinary);
+  const allCases = [...new Set([...lab.cases, ...candidates, ...largeCases])];
+  const isNamed = programs.length > 1 || commandLine.text("names") !== undefined;
+  const names = isNamed ? programs.map(({ name }) => name) : [];
+  const legacyNames =
+    commandLine.text("names") === undefined ? namesByPath(commandLine.all("program")) : [];
+  const knownFailing = readKnownFailing(lab, allCases, names, legacyNames);
+
+  const shouldStopAfter = (row: ResultRow): boolean =>
+    commandLine.has("fail-fast") &&
+    (knownFailing?.check(row) ?? row).some((result) => result && isBad(result.outcome));
+  const logFailure = createFirstFailureLogger("exam", names);
+  const onRow = (row: ResultRow) => logFailure(knownFailing?.check(row) ?? row);
+  const schedule = { jobs: parseJobs(commandLine), interruption, shouldStopAfter, onRow };
+  clearOutputs(commandLine);
+  const plannedPrograms = await inParallel(examiners, 1, (examiner) =>
+    planProgram(examiner, planner, schedule),
+  );
+  let examResults = await examineAll(plannedPrograms, candidates, schedule);
+  for (const testCase of largeCases)
+    examResults = await examineLargeRun(
+      plannedPrograms,
+      candidates,
+      examResults,
+      testCase,
+      interruption,
+    );
+  let rows: readonly ResultRow[] = examResults.rows;
+  for (const [i, examiner] of examiners.entries()) {
+    if (!examiner.hasStreamed) continue;
+    rows = await markStreamOnlyFailures(commandLine, knownFailing, rows, i, async (index) => {
+      const testCase = candidates[index] as TCase;
+      return caseOfRun(testCase.name, await examiner.run(testCase));
+    });
+  }
+
+  // Track the cases that no program ran, so their known-failing entries aren't reported as stale.
+  const hasRun = rows.map((row) => row.some((result) => result !== null));
+  const examined = new Set([...candidates, ...largeCases].filter((_, index) => hasRun[index]));
+  const notRunNames = allCases
+    .filter((testCase) => !examined.has(testCase))
+    .map(({ name }) => name);
+  const examinedRows = rows.filter((_, index) => hasRun[index]);
+  const list = updateKnownFailing(lab, knownFailing, examinedRows, notRunNames, interruption);
+  const checked = list?.apply(examinedRows, notRunNames) ?? {
+    rows: examinedRows,
+    stale: [],
+    correction: null,
+  };
+
+  const concluded: { name: string; exam: Exam }[] = [];
+  for (const [i, examiner] of examiners.entries()) {
+    const { name, command: program } = programs[i] as NamedProgram;
+    const artifact = findArtifact(program, [
+      commandLine.text("known-failing"),
+      commandLine.text("suite"),
+    ]);
+    const results = resultsForProgram([...examined], checked.rows, i);
+    const tally = examResults.tallies[i] as SuiteTally;
+    const { versions, ...findings } = await examiner.conclude(results, interruption, tally);
+    const cases = concludedCases(
+      results.map(({ result }) => result),
+      findings.conclusion ?? null,
+    );
+    const { plan } = plannedPrograms[i] as PlannedProgram<TCase>;
+    const plannedCases = [...plan.keys()].filter(isOrdinary);
+    const not_run =
+      plannedCases.length - results.filter(({ testCase }) => isOrdinary(testCase)).length;
+    const facts = { program, lab: lab.id, suite, versions };
+    const tallyFindings = summarizeTally(tally, lab.large !== undefined);
+    const exam = buildExam(facts, cases, checked.stale, {
+      ...tallyFindings,
+      ...findings,
+      ...(findings.notes && { notes: [...(tallyFindings.notes ?? []), ...findings.notes] }),
+      ...leftOutOf(lab),
+      artifact,
+      not_run,
+    });
+    concluded.push({
+      name,
+      exam: { ...exam, ...invocationFields(commandLine), machine: machineName() },
+    });
+  }
+  // Record interruptions last, since a signal can arrive while a later program is being diagnosed.
+  const exams = concluded.map(({ name, exam }, i) => {
+    const { runner } = plannedPrograms[i] as PlannedProgram<TCase>;
+    return { name, exam: { ...exam, ...interruptionFields(interruption, runner) } };
+  });
+
+  // Link to the local web UI only on a terminal: logs are read on other machines.
+  const webUiUrl = process.stdout.isTTY ? localWebUiUrl() : null;
+  const single = exams.length === 1 ? exams[0] : undefined;
+  const hidesDetailsHints = isDetailsFlagUnavailable();
+  writeExams(commandLine, exams, (paint, isDetailed) =>
+    single
+      ? renderExamText(single.exam, { paint, isDetailed, hidesDetailsHints }, webUiUrl)
+      : renderProgramsText({ programs: exams }, { paint, isDetailed, hidesDetailsHints }),
+  );
+  printCorrection(checked.correction);
+  return exitCodeOf(...exams.map(({ exam }) => exam));
+}
+
+/** Implements --list: prints the case name, a tab and the command for each case and program. */
+function listCases<TCase extends NamedCase>(
+  lab: ExaminedLab<TCase>,
+  programs: readonly NamedProgram[],
+  cases: readonly TCase[],
+): number {
+  if (lab.commandLine.outputs.some(({ format }) => format !== "text")) {
+    throw new UsageError("--list supports only --format text");
+  }
+  const lines = cases.flatMap((testCase) =>
+    programs.map(({ command }) => `${testCase.name}\t${lab.commandOf(command, testCase)}\n`),
+  );
+  writeAll(lab.commandLine, () => lines);
+  return EXIT.match;
+}
+
+/**
+ * Describes this machine, such as `linux x64, AMD EPYC 7B13`. Reports include it because
+ * floating-point results and hash map order can vary between machines.
+ */
+function machineName(): string {
+  const model = cpus()[0]?.model.replaceAll(/\s+/g, " ").trim() ?? "";
+  return `${platform()} ${arch()}${model === "" || model === "unknown" ? "" : `, ${model}`}`;
+}

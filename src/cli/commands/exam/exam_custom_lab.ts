@@ -1,0 +1,327 @@
+import { withOnlyOutput } from "../../../custom_labs/cases/case_output.ts";
+import { adviseOnGuessedFlags } from "../../../custom_labs/cases/guessed_flags.ts";
+import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
+import { needsRecording } from "../../../custom_labs/custom_lab.ts";
+import { shortInputField } from "../../../custom_labs/inputs/short_input.ts";
+import { checkRecordedHash, recordedVersions } from "../../../engine/custom_labs/check_recorded.ts";
+import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
+import { changedBetween } from "../../../engine/files/compare_runs.ts";
+import type { Case } from "../../../exam/exam.ts";
+import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
+import { failedOutput, givenOutput, withReport } from "../../../exam/executions/outputs.ts";
+import { mayBeUninitialised } from "../../../exam/executions/perturbation.ts";
+import { checkDigestList } from "../../../exam/executions/read_outputs.ts";
+import type { ProgramTraits } from "../../../exam/verdict/decide_case.ts";
+import { decideCase } from "../../../exam/verdict/decide_case.ts";
+import type { SuiteTally, SuiteVerdict } from "../../../exam/verdict/decide_suite.ts";
+import { withDoubtOnRules } from "../../../exam/verdict/former_rules.ts";
+import { type OptionName, parseJobs } from "../../arguments/options.ts";
+import { type Invocation, UsageError } from "../../arguments/usage.ts";
+import {
+  type Expectation,
+  NoExpectationError,
+  readExpectation,
+  servedExpectation,
+} from "../../lab_folder/expectation.ts";
+import { checkRecordedDump, customLabCommands } from "../../lab_folder/folder_report.ts";
+import {
+  type CustomLabContext,
+  DUMP_OPTIONS,
+  type FolderCase,
+  folderCase,
+  folderInfoOf,
+  readLabContext,
+} from "../../lab_folder/lab_context.ts";
+import { isServedLab } from "../../lab_folder/lab_option.ts";
+import {
+  detectNondeterminism,
+  findUninitialisedMemoryOf,
+} from "../../lab_folder/nondeterminism.ts";
+import { warnOfOrphanDumps } from "../../lab_folder/open_folder.ts";
+import { checkOutputs } from "../../output/output.ts";
+import {
+  collectCase,
+  commandForCase,
+  decideWithValidInput,
+  digestsOfProgram,
+} from "../../program/collect_case.ts";
+import { UserProgram } from "../../program/user_program.ts";
+import type { Interruption } from "../../system/interruption.ts";
+import type { CaseRun } from "./examine.ts";
+import {
+  type ConcludingExaminer,
+  caseOfRun,
+  type ExaminedCase,
+  type ExaminedLab,
+  type ExamReportFields,
+} from "./examine.ts";
+import { customLabPlanner } from "./planned_runs.ts";
+
+/** Parses the command line of an exam in a custom lab. */
+export async function prepareCustomExam(
+  folder: string,
+  call: Invocation,
+  optionNames: readonly OptionName[],
+): Promise<ExaminedLab<FolderCase>> {
+  const context = await readLabContext(folder, call, [...optionNames, ...DUMP_OPTIONS], {
+    repeated: ["program"],
+  });
+  const { commandLine, lab, expectedDumps, programSettings } = context;
+  await checkOutputs(call, commandLine);
+  if (commandLine.has("invariants"))
+    throw new UsageError("a custom lab has no invariants to check; omit --invariants");
+  // Creating a program searches the PATH, so --list does it only once for each.
+  const listed = new Map<string, UserProgram>();
+  const suite = commandLine.text("suite") ?? "published";
+  const createProgram = (command: string, streamCommand?: string) =>
+    new UserProgram(command, programSettings, streamCommand);
+  return {
+    commandLine,
+    id: lab.id,
+    isCustom: true,
+    suite,
+    cases: lab.cases.map((customCase) => folderCase(lab, customCase)),
+    leftOut: lab.leftOut,
+    missingInputs: lab.missingInputs,
+    createPlanner: async (selected) => customLabPlanner(selected, programSettings),
+    commandOf(command, { customCase }) {
+      const program = listed.get(command) ?? createProgram(command);
+      listed.set(command, program);
+      return program.dumpCommand(customCase);
+    },
+    crossLab: async () => (await import("./cross/cross_custom_lab.ts")).folderCrossLab(context),
+    async createExaminers(programs) {
+      if (
+        expectedDumps.reference === null &&
+        lab.manifest === null &&
+        lab.cases.some(needsRecording) &&
+        !lab.cases.some(({ sha256 }) => sha256)
+      ) {
+        throw new UsageError(
+          `${folder} has no recorded dumps; run assay record, or pass --reference CMD`,
+        );
+      }
+      const isAll = !context.isAdHocCase && suite === "published";
+      if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
+      // All programs share each expected dump, so it is read or generated only once.
+      const isFetched = isServedLab(folder) && expectedDumps.reference === null;
+      const expectedOf = cacheRecent(parseJobs(commandLine), (customCase) =>
+        isFetched
+          ? servedExpectation(expectedDumps, lab, customCase)
+          : readExpectation(expectedDumps, customCase),
+      );
+      return programs.map(
+        ({ command, streamCommand }) =>
+          new CustomLabProgram(context, createProgram(command, streamCommand), expectedOf),
+      );
+    },
+  };
+}
+
+/** Memoises `make` for the latest few cases. That is enough, because tasks are ordered by case. */
+function cacheRecent<T>(
+  cases: number,
+  make: (customCase: CustomCase) => Promise<T>,
+): (customCase: CustomCase) => Promise<T> {
+  const cached = new Map<CustomCase, Promise<T>>();
+  return (customCase) => {
+    const made = cached.get(customCase) ?? make(customCase);
+    cached.set(customCase, made);
+    for (const oldest of cached.keys()) if (cached.size > cases) cached.delete(oldest);
+    return made;
+  };
+}
+
+/**
+ * Collects a case's outputs, and compares each with the expected one. `expected` is null for an
+ * invalid input.
+ */
+export async function collectAndCompare(
+  context: CustomLabContext,
+  program: UserProgram,
+  customCase: CustomCase,
+  expected: Expectation | null,
+  { reportsEqualDumps = true } = {},
+): Promise<Pick<CaseRun, "outputs" | "seconds">> {
+  const hasDigests = expected?.hasDigests === true;
+  const isCovered = hasDigests && !ignoresNothing(context.settings);
+  const wantsDigests = hasDigests && !isCovered;
+  // If any field is ignored, ask for the dump: fields can't be excluded from a hash.
+  const asked =
+    customCase.mayPrintHash && !ignoresNothing(context.settings)
+      ? withOnlyOutput("dump", customCase)
+      : customCase;
+  const { outputs, seconds, ...actual } = await collectCase(program, asked, {
+    wantsDigests,
+    expectsDigests: hasDigests,
+    countSteps: hasDigests
+      ? async () => (await expected.digestsFor(null))?.words.length
+      : undefined,
+  });
+  if (expected === null || actual.dump === null) return { outputs, seconds };
+
+  const compared = { ...outputs };
+  for (const name of ["hash", "dump"] as const) {
+    const output = givenOutput(outputs, name);
+    if (output === undefined) continue;
+    if (!reportsEqualDumps && output.sha256 === expected.hash.sha256) {
+      compared[name] = { ...output, isExpected: true };
+      continue;
+    }
+    const asking = withOnlyOutput(name, customCase);
+    const report =
+      name === "hash"
+        ? checkRecordedHash(
+            context.lab,
+            asking,
+            expected.hash,
+            output.sha256,
+            customLabCommands(context, program, asking),
+          )
+        : await checkRecordedDump(
+            context,
+            program,
+            asking,
+            await expected.dumpFor(actual.dump),
+            actual.dump,
+          );
+    compared[name] = withReport(output, report);
+  }
+  let { digests } = outputs;
+  const why = isCovered
+    ? "digests may include ignored fields"
+    : context.expectedDumps.digestsFailure(customCase);
+  if (why !== null) digests = { kind: "skipped", why };
+  else if (actual.digests) {
+    const list = await expected.digestsFor(actual.digests);
+    if (list) digests = await checkDigestList(list, actual.digests);
+  }
+  const withDump = () => program.executeWith(customCase, "--dump");
+  const { manifest } = context.expectedDumps;
+  return {
+    outputs: await withDoubtOnRules(manifest, customCase, { ...compared, digests }, withDump),
+    seconds,
+  };
+}
+
+export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
+  private readonly program: UserProgram;
+  private readonly context: CustomLabContext;
+  private readonly expectedOf: (customCase: CustomCase) => Promise<Expectation>;
+
+  constructor(
+    context: CustomLabContext,
+    program: UserProgram,
+    expectedOf = (customCase: CustomCase) => readExpectation(context.expectedDumps, customCase),
+  ) {
+    this.program = program;
+    this.context = context;
+    this.expectedOf = expectedOf;
+  }
+
+  /** Examines the program on one case, outside an exam. */
+  async examine(customCase: CustomCase, traits?: ProgramTraits): Promise<Case> {
+    const named = folderCase(this.context.lab, customCase);
+    const run = await this.run(named);
+    return caseOfRun(named.name, run, decideCase(run.outputs, traits));
+  }
+
+  /** Decides a case from outputs that were already collected. */
+  caseOf(customCase: CustomCase, outputs: CaseOutputs, traits: ProgramTraits): Case {
+    const run = { outputs, commandFor: commandForCase(this.program, customCase), seconds: null };
+    return caseOfRun(
+      folderCase(this.context.lab, customCase).name,
+      run,
+      decideCase(outputs, traits),
+    );
+  }
+
+  async run({ customCase }: FolderCase): Promise<CaseRun> {
+    const commandFor = commandForCase(this.program, customCase);
+    try {
+      const expected = customCase.isRejected ? null : await this.expectedOf(customCase);
+      const run = await collectAndCompare(this.context, this.program, customCase, expected);
+      const hasPassed = decideCase(run.outputs).outcome === "passed";
+      const shown = hasPassed ? {} : await shortInputField(this.context.lab, customCase);
+      return { ...run, ...shown, commandFor };
+    } catch (error) {
+      if (!(error instanceof NoExpectationError)) throw error;
+      return {
+        outputs: { required: "dump", dump: failedOutput(error.trouble) },
+        commandFor,
+        seconds: null,
+      };
+    }
+  }
+
+  get hasStreamed(): boolean {
+    return this.program.hasStreamed;
+  }
+
+  async endStreams(): Promise<(testCase: FolderCase) => boolean> {
+    const isRevised = await this.program.endStreams();
+    return ({ customCase }) => isRevised(customCase);
+  }
+
+  decideAll(outputs: readonly CaseOutputs[], before: SuiteTally): Promise<SuiteVerdict> {
+    return decideWithValidInput(this.program, this.context.lab.cases, outputs, before);
+  }
+
+  /**
+   * Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count
+   * the steps.
+   */
+  async conclude(
+    results: readonly ExaminedCase<FolderCase>[],
+    interruption: Interruption,
+  ): Promise<ExamReportFields> {
+    const { context, program } = this;
+    const notes = [
+      ...context.expectedDumps.adviceOn(results),
+      ...adviseOnGuessedFlags(context.lab, results),
+    ];
+    const facts = { versions: recordedVersions(context.lab), ...(notes.length > 0 && { notes }) };
+    const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
+    const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
+    if (interruption.isOver) return { ...facts, folder: folder(false) };
+    if (failed === undefined) {
+      const suspect = results.find(
+        ({ result }) => result.outcome !== "known-failing" && mayBeUninitialised(result),
+      )?.testCase;
+      const uninitialised =
+        suspect && (await findUninitialisedMemoryOf(context, program, suspect.customCase));
+      return {
+        ...facts,
+        folder: folder(false),
+        ...(uninitialised && { differing_runs: uninitialised }),
+      };
+    }
+    const { customCase } = failed.testCase;
+    const nondeterminism = await detectNondeterminism(
+      context,
+      program,
+      customCase,
+      failed.result,
+      parseJobs(context.commandLine) > 1 && results.length > 1,
+    );
+    const isCounted =
+      interruption.isOver ||
+      (await context.expectedDumps.digestsOf(customCase)) !== null ||
+      (await digestsOfProgram(program, customCase)) !== null;
+    const hasSteps = isCounted || (await this.showsEarlierState(customCase));
+    return {
+      ...facts,
+      folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }) },
+      ...(nondeterminism && { differing_runs: nondeterminism }),
+    };
+  }
+
+  /** Whether the program supports --dump-after, rather than ignoring it. */
+  private async showsEarlierState(customCase: CustomCase): Promise<boolean> {
+    if (customCase.input !== undefined) return false;
+    const { context, program } = this;
+    const [first, last] = [await program.dump(customCase, 0), await program.dump(customCase)];
+    if (!Buffer.isBuffer(first) || !Buffer.isBuffer(last)) return false;
+    return (await changedBetween(context.lab.layout, first, last, context.settings)) !== null;
+  }
+}

@@ -1,0 +1,172 @@
+import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../../../base/text/line_cells.ts";
+import type { Standing } from "../../../../exam/verdict/standing.ts";
+import { pathText, readPath, wildcardPath } from "../../../../trees/path.ts";
+import { UsageError } from "../../../arguments/usage.ts";
+import { globMatcher, type NamedCase, nameMatcher, spellingsOfName } from "../cases.ts";
+
+/**
+ * The syntax of a known-failing list: one `GLOB [FIELD]` per line, with `#` comments.
+ * `PROGRAM:GLOB` applies to one program, and is ignored if that program isn't in the exam. A
+ * spreadsheet export may have a heading row, and comments in another column.
+ */
+
+/** An entry of a known-failing list: the cases that fail, and the first wrong field if given. */
+export interface KnownEntry {
+  readonly glob: string;
+  /**
+   * The program before the colon; null if the entry is for all programs, of which at least one must
+   * fail.
+   */
+  readonly prefix: string | null;
+  readonly appliesTo: (program: number) => boolean;
+  /** The glob without its prefix. */
+  readonly pattern: string;
+  /** A pattern for the first wrong field, with or without indexes; null for any field. */
+  readonly field: string | null;
+  /**
+   * The line's trailing comment with its `#`, or a table row's other cells as `# …`. Empty if there
+   * is neither.
+   */
+  readonly comment: string;
+}
+
+/** Takes the place of a field's name if there is no dump. Only a wildcard matches it. */
+export const UNKNOWN_FIELD = "*";
+
+/** The column indexes of the case and the field, unless a heading row says otherwise. */
+const PLAIN_COLUMNS = [0, 1];
+const FIELD_HEADING = /^(first )?(wrong )?fields?$/i;
+
+/** A line of the list. `entry` is null for comments, headings and blank lines. */
+export interface KnownLine {
+  readonly text: string;
+  readonly entry: KnownEntry | null;
+}
+
+/**
+ * Throws a UsageError for an invalid line. `suite` supplies the cases' aliases. `programs` has the
+ * programs' names, if any, and `formerNames` those that earlier versions gave them.
+ */
+export function parseKnownLines(
+  text: string,
+  file: string,
+  suite: readonly NamedCase[],
+  programs: readonly string[],
+  formerNames: readonly string[],
+): KnownLine[] {
+  const names = suite.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
+  let isFirst = true;
+  let columns = PLAIN_COLUMNS;
+  return text.split(/\r?\n/).map((line, index) => {
+    const content = line.replace(/#.*/, "");
+    if (isIgnorableLine(content.trim())) return { text: line, entry: null };
+    const isTable = /[,;]/.test(content);
+    const cells = splitLineCells(content);
+    const [first = ""] = cells;
+    const heading = isFirst ? cells.findIndex((cell) => CASE_HEADING.test(cell)) : -1;
+    isFirst = false;
+    if ((heading === 0 || (heading > 0 && isTable)) && !names.some(nameMatcher(first))) {
+      const named = cells.findIndex((cell) => FIELD_HEADING.test(cell));
+      columns = [heading, named >= 0 ? named : heading === 0 ? 1 : 0];
+      return { text: line, entry: null };
+    }
+    // Choose the columns per line, because a corrected list has plain lines below a table's
+    // heading.
+    const used = isTable ? columns : PLAIN_COLUMNS;
+    const [glob = "", field = ""] = used.map((at) => cells[at]);
+    const others = cells.filter((cell, at) => cell !== "" && !used.includes(at));
+    const unread = isTable ? [glob, field].find((word) => /\s/.test(word)) : others[0];
+    if (unread !== undefined || glob === "") {
+      throw new UsageError(
+        `${file}, line ${index + 1}: unexpected word ${JSON.stringify(unread ?? field)}; expected GLOB [FIELD]`,
+      );
+    }
+    const reason = isTable ? others.join(", ") : "";
+    const comment = reason === "" ? line.slice(content.length) : `# ${reason}`;
+    const colon = glob.indexOf(":");
+    const prefix = colon < 0 ? null : glob.slice(0, colon);
+    const listed = prefix === null || programs.some(globMatcher(prefix)) ? programs : formerNames;
+    const appliesTo =
+      prefix === null
+        ? () => true
+        : (program: number) =>
+            program < programs.length && globMatcher(prefix)(listed[program] ?? "");
+    const pattern = glob.slice(colon + 1);
+    return {
+      text: line,
+      entry: { glob, prefix, appliesTo, pattern, field: field === "" ? null : field, comment },
+    };
+  });
+}
+
+/**
+ * Returns a function that lists the entries for a case, in their order. A list may have thousands,
+ * so those without wildcards are looked up by name, and each result is kept.
+ */
+export function indexEntries(
+  entries: readonly KnownEntry[],
+  suite: readonly NamedCase[],
+): (name: string) => readonly KnownEntry[] {
+  const aliases = new Map(suite.map(({ name, aliases = [] }) => [name, aliases]));
+  const positions = new Map(entries.map((entry, position) => [entry, position]));
+  const byName = Map.groupBy(entries, ({ pattern }) => (/[*?]/.test(pattern) ? null : pattern));
+  const results = new Map<string, KnownEntry[]>();
+  const search = (name: string): KnownEntry[] => {
+    const names = [name, ...(aliases.get(name) ?? [])];
+    const matching = new Set([
+      ...names.flatMap(spellingsOfName).flatMap((spelling) => byName.get(spelling) ?? []),
+      ...(byName.get(null) ?? []).filter(({ pattern }) => names.some(nameMatcher(pattern))),
+    ]);
+    return [...matching].sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0));
+  };
+  return (name) => {
+    const result = results.get(name) ?? search(name);
+    results.set(name, result);
+    return result;
+  };
+}
+
+/** Writes an entry for exactly one case. A null `program` or `field` is omitted. */
+export function formatKnownEntry(
+  program: string | null,
+  name: string,
+  field: string | null,
+  comment: string,
+): string {
+  const glob = `${program === null ? "" : `${program}:`}${patternOf(name).replaceAll(/[:"*]/g, "?")}`;
+  return [glob, field && patternOf(field), comment].filter(Boolean).join(" ");
+}
+
+/** Turns a name into a glob without separators: `line 3` becomes `line?3`. */
+function patternOf(name: string): string {
+  return name.replaceAll(/[\s#,;]/g, "?") || "*";
+}
+
+/** Whether an entry's FIELD covers a failure. */
+export function coversField({ field }: Pick<KnownEntry, "field">, standing: Standing): boolean {
+  const { fields, shownFields, crash } = standing;
+  if (crash !== undefined) return field === crash;
+  if (field === null) return true;
+  // A wildcard that spells out no part of a path would match by accident: `line?1?` means lines 10
+  // to 19, not `line[1]`.
+  const isLoose = /[*?]/.test(field) && !/[[.]/.test(field);
+  const names = [
+    ...(fields.length > 0 ? fields : [UNKNOWN_FIELD]),
+    ...(isLoose ? [] : shownFields),
+  ];
+  return names.flatMap(spellingsOfField).some(globMatcher(field));
+}
+
+/** Chooses the FIELD that pins a failure; null if nothing is known about it. */
+export function chooseField(standing: Standing): string | null {
+  const { crash, shownFields, fields } = standing;
+  const covers = (name: string) => coversField({ field: patternOf(name) }, standing);
+  return crash ?? [...shownFields, ...fields].find(covers) ?? null;
+}
+
+/** A field's name as it is, with `[]` for each index, and with `[]` for each index and key. */
+function spellingsOfField(name: string): string[] {
+  const path = readPath(name) ?? [];
+  const withoutKeys = path.some((step) => "key" in step) ? [pathText(wildcardPath(path))] : [];
+  return [name, name.replace(/\[\d+\]/g, "[]"), ...withoutKeys];
+}

@@ -1,0 +1,135 @@
+import { LIMITS } from "../../../base/limits.ts";
+import { LocalChecker } from "../../../engine/local_checker.ts";
+import type { Case, Exam } from "../../../exam/exam.ts";
+import { lacks } from "../../../exam/executions/capabilities.ts";
+import { describeChoice, loadAutoSuite } from "../../../exam/plan/auto_suite.ts";
+import { type CasePlan, EVERY_OUTPUT, takesParameters } from "../../../exam/plan/plan_suite.ts";
+import { casesOf } from "../../../exam/plan/suite_case.ts";
+import { requestSuite } from "../../../exam/plan/suite_request.ts";
+import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
+import { listedScenarios } from "../../../labs/define.ts";
+import { Draws } from "../../../labs/kernel/draws.ts";
+import { assayFlagsOf } from "../../../labs/scenario_flags.ts";
+import { stateOracleOf } from "../../oracles/oracles.ts";
+import { DigestChecker } from "../../program/digest_checker.ts";
+import { batchedExaminer } from "../exam/batched_examiner.ts";
+import { largeCaseOf, nameScenario, type SuiteCase } from "../exam/cases.ts";
+import type { Results } from "../exam/exam_cause.ts";
+import { examineAll, examineLargeRun, planProgram, resultsForProgram } from "../exam/examine.ts";
+import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
+import { plannerOf, withEveryOutput } from "../exam/planned_runs.ts";
+import type { ExplainInput } from "./explain_input.ts";
+
+/** Runs the exam of `assay explain`: the `auto` suite, then more scenarios if it passes. */
+
+/** Heavier random scenarios are skipped: small ones reveal protocol bugs as well, and faster. */
+const MAX_WEIGHT = 50_000;
+
+const FINAL_STATE: CasePlan = { outputs: ["hash", "dump"] };
+
+export interface ExaminedProgram extends Pick<Exam, "auto"> {
+  /** The checkers to use from now on, which may be local ones despite --endpoint. */
+  readonly examConfig: ExamConfig;
+  readonly results: Results;
+  readonly tally: SuiteTally;
+  /** How many results come from random scenarios. */
+  readonly randomCount: number;
+}
+
+/**
+ * Examines the program. If a remote oracle fails, the built-in engine takes over, but it may only
+ * fail the program: a pass would claim a verdict that the oracle never gave.
+ */
+export async function findFailures(input: ExplainInput): Promise<ExaminedProgram> {
+  const examined = await examineProgram(input);
+  const unchecked = examined.results.find(({ result }) => isUnchecked(result));
+  if (unchecked === undefined) return examined;
+  input.log(
+    "fallback",
+    `continuing with the built-in engine: ${unchecked.result.trouble?.message}`,
+  );
+  const examConfig = {
+    ...input.examConfig,
+    checker: new LocalChecker(input.invocation.assay),
+    digestChecker: new DigestChecker(input.examConfig, stateOracleOf(undefined)),
+  };
+  const local = await examineProgram({ ...input, examConfig, batchOracle: null });
+  return local.results.some(({ result }) => result.outcome === "failed") ? local : examined;
+}
+
+function isUnchecked(result: Case | null): boolean {
+  return result?.trouble?.kind === "oracle";
+}
+
+async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
+  const { lab, examConfig, batchOracle, userScenario, interruption, log } = input;
+  const auto = await loadAutoSuite(lab);
+  const suite: readonly SuiteCase[] =
+    auto?.cases ?? casesOf(lab, { scenarios: listedScenarios(lab) });
+  const large = largeCaseOf(lab);
+  const planner = plannerOf(await requestSuite(lab, auto, suite.concat(large ?? []), examConfig));
+  const batched = batchOracle && batchedExaminer(examConfig, batchOracle, input);
+  log("exam", "running the auto suite");
+  const planned = await planProgram(batched ?? examinerOf(examConfig), planner, input);
+  const results: Results[number][] = [];
+  let tally = planned.before;
+  const hasPassed = () => results.every(({ result }) => result.outcome === "passed");
+  const run = async (plan: typeof planned.plan, shouldStop = isUnchecked) => {
+    const cases = [...plan.keys()].filter((testCase) => testCase !== large);
+    const schedule = {
+      ...input,
+      shouldStopAfter: (row: readonly (Case | null)[]) => row.some(shouldStop),
+    };
+    const examined = await examineAll([{ ...planned, plan, before: tally }], cases, schedule);
+    const added = resultsForProgram(cases, examined.rows, 0);
+    results.push(...added);
+    tally = examined.tallies[0] as SuiteTally;
+    return added;
+  };
+  const ran = (await run(planned.plan)).map(({ testCase }) => testCase);
+
+  if (userScenario !== null && !ran.some(({ scenario }) => scenario.flags === userScenario.flags)) {
+    const missing = assayFlagsOf(userScenario).find((flag) => lacks(tally.probeResults, flag));
+    const cases = missing ? [] : [{ name: nameScenario(userScenario), scenario: userScenario }];
+    // A long run's digests take quadratic time, and shorter failures already show the first step.
+    const skipsDigests = userScenario.steps > LIMITS.kept_lines && !hasPassed();
+    const plan = skipsDigests ? FINAL_STATE : EVERY_OUTPUT;
+    const [added] = await run(new Map(cases.map((testCase) => [testCase, plan])));
+    if (missing)
+      log("scenario", `skipping your scenario: the program doesn't support --${missing}`);
+    const verdict = skipsDigests ? "has the correct final state in" : "passes";
+    if (added?.result.outcome === "passed") log("scenario", `the program ${verdict} your scenario`);
+  }
+  if (large !== null && hasPassed()) {
+    const before = { rows: [], tallies: [tally] };
+    const { rows, tallies } = await examineLargeRun([planned], [], before, large, interruption);
+    results.push(...resultsForProgram([large], rows, 0));
+    tally = tallies[0] as SuiteTally;
+  }
+  const suiteCount = results.length;
+  if (hasPassed() && !interruption.isOver) {
+    log("random", "the suite passes; running random scenarios");
+    const isInTime = interruption.startTimeLimit(input.seconds / 2);
+    const plan = withEveryOutput(drawCases(input, tally));
+    await run(plan, (result) => result?.outcome !== "passed" || !isInTime());
+  }
+  return {
+    examConfig: batched?.examConfig() ?? examConfig,
+    results,
+    tally,
+    randomCount: results.length - suiteCount,
+    ...(auto && { auto: describeChoice(auto, ran, tally.probeResults, tally.without) }),
+  };
+}
+
+/** Draws small scenarios that the program supports. The seed is fixed. */
+function drawCases({ lab, examConfig }: ExplainInput, { probeResults }: SuiteTally): SuiteCase[] {
+  const draws = new Draws({ hi: 0, lo: 1 });
+  return Array.from({ length: examConfig.effort.extraScenarios }, (_, i) =>
+    (i % 2 === 0 ? (lab.directed ?? lab.random) : lab.random)(draws),
+  )
+    .filter((parameters) => takesParameters(lab, parameters, probeResults))
+    .map((parameters) => lab.scenario(parameters))
+    .filter(({ steps, weight }) => steps > 0 && weight <= MAX_WEIGHT)
+    .map((scenario) => ({ name: nameScenario(scenario), scenario }));
+}

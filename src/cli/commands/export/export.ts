@@ -1,0 +1,116 @@
+import { basename, join, resolve } from "node:path";
+import { plural } from "../../../base/text/plural.ts";
+import { shellWord } from "../../../base/text/shell_word.ts";
+import { LAB_ID, OFFSET_TABLE, readLabText } from "../../../custom_labs/lab_files.ts";
+import { assumedCapabilities } from "../../../exam/executions/capabilities.ts";
+import { readFlagSettings } from "../../../exam/plan/flag_settings.ts";
+import { planSuite } from "../../../exam/plan/plan_suite.ts";
+import { requestSuite } from "../../../exam/plan/suite_request.ts";
+import { REGISTRY } from "../../../labs/registry.ts";
+import { type Paint, paragraphs } from "../../../report/text_parts/labelled.ts";
+import { type CommandLine, loadLabOption, readCommandLine } from "../../arguments/options.ts";
+import { EXIT, type Invocation, notice, UsageError } from "../../arguments/usage.ts";
+import { labFolderOf } from "../../lab_folder/lab_option.ts";
+import {
+  openLabFolder,
+  printLabWarnings,
+  withLabFileErrors,
+} from "../../lab_folder/open_folder.ts";
+import { renderForStdout } from "../../output/output.ts";
+import { autoSuiteIn, suiteCases } from "../exam/cases.ts";
+import { type ExportedLab, exportLab, takesConfig } from "./exported_lab.ts";
+import { LANGUAGES } from "./languages.ts";
+import { type NewFiles, writeNewFiles } from "./new_files.ts";
+import { hasDigests, isForeignTable, offsetTable } from "./offset_table.ts";
+import { testFile } from "./test_file.ts";
+import type { TestLanguage } from "./test_language.ts";
+import { ONLY_DUMPS } from "./test_messages.ts";
+import { describeTest } from "./test_steps.ts";
+
+export async function run(call: Invocation): Promise<number> {
+  const commandLine = readCommandLine(call, ["lab", "suite", "require", "test"], {
+    positionals: 1,
+  });
+  const languages = [...new Set(commandLine.texts("test"))].map(languageOf);
+  const existing = labFolderOf(commandLine.text("lab"));
+  const folder = commandLine.positionals[0] ?? existing;
+  if (!folder) throw new UsageError("missing folder; usage: assay export --lab LAB FOLDER");
+  const labFolder = existing ?? folder;
+  const { files, recorded } = await (existing === null ? newLab : existingLab)(
+    commandLine,
+    labFolder,
+  );
+
+  const all: NewFiles = new Map();
+  const table = join(labFolder, OFFSET_TABLE);
+  const tests = languages.map((language) => testFile(language, folder, labFolder));
+  for (const { path, source } of tests) if (source !== null) all.set(path, source);
+  const skipsDigests = tests.length > 0 && (await hasDigests(recorded));
+  const render = (paint: Paint) => [
+    `${existing === null ? folder : table} has ${plural(recorded.cases.length, "case")}.`,
+    ...tests.flatMap((test) => describeTest(test, paint)),
+    ...(skipsDigests ? [paint("prose", ONLY_DUMPS)] : []),
+    ...(existing === null && tests.length === 0 ? adviceOnRecording(folder, paint) : []),
+  ];
+  // Render now, because the instructions depend on which files don't exist yet.
+  const text = renderForStdout(commandLine, (paint) => paragraphs([render(paint)]));
+  const renewed: NewFiles = new Map();
+  if (languages.length > 0 || existing !== null) {
+    const isForeign = isForeignTable((await readLabText(recorded.files, OFFSET_TABLE)) ?? "");
+    const content = await withLabFileErrors(labFolder, offsetTable(recorded));
+    (isForeign ? all : renewed).set(table, content);
+  }
+  for (const [path, content] of files) all.set(join(labFolder, path), content);
+  writeNewFiles(all, renewed);
+  process.stdout.write(text);
+  if (!LAB_ID.test(recorded.id) || REGISTRY.some(({ id }) => id === recorded.id)) {
+    notice(
+      `assay export: an oracle can't serve a lab named ${recorded.id}; rename the folder to serve it`,
+    );
+  }
+  return EXIT.match;
+}
+
+function adviceOnRecording(folder: string, paint: Paint): string[] {
+  // Add ./ so that the name can't be mistaken for a built-in lab.
+  const lab = shellWord(folder.includes("/") ? folder : `./${folder}`);
+  return [
+    paint(
+      "prose",
+      "They follow Assay's specification. To use one of your ports as the reference instead, run:",
+    ),
+    `  assay record --lab ${lab} --program PROGRAM --update '*'`,
+  ];
+}
+
+function languageOf(name: string): TestLanguage {
+  const language = LANGUAGES.get(name);
+  if (language !== undefined) return language;
+  throw new UsageError(
+    `--test is ${JSON.stringify(name)}; expected one of ${[...LANGUAGES.keys()].join(", ")}`,
+  );
+}
+
+async function newLab(commandLine: CommandLine, folder: string): Promise<ExportedLab> {
+  const lab = await loadLabOption(commandLine);
+  const suite = commandLine.text("suite") ?? lab.suites[0].id;
+  const settings = readFlagSettings((option) => commandLine.texts(option), lab);
+  const auto = await autoSuiteIn(lab, suite);
+  const request = await requestSuite(lab, auto, auto?.cases ?? suiteCases(lab, suite), settings);
+  const cases = [...planSuite(request, assumedCapabilities(settings)).keys()];
+  const options = { hasConfig: takesConfig(folder) };
+  return withLabFileErrors(folder, exportLab(lab, cases, basename(resolve(folder)), options));
+}
+
+async function existingLab(commandLine: CommandLine, folder: string): Promise<ExportedLab> {
+  if (commandLine.texts("test").length === 0 && commandLine.positionals.length > 0) {
+    throw new UsageError(`${folder} is already a custom lab; to add a test, pass --test LANGUAGE`);
+  }
+  const option = (["suite", "require"] as const).find((name) => commandLine.all(name).length > 0);
+  if (option !== undefined) {
+    throw new UsageError(`--${option} is for built-in labs; a test runs all cases of ${folder}`);
+  }
+  const recorded = await openLabFolder(folder);
+  printLabWarnings(folder, recorded, recorded.missingInputs);
+  return { files: new Map(), recorded };
+}

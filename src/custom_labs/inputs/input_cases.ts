@@ -1,0 +1,158 @@
+import type { CustomCase } from "../cases/read_cases.ts";
+import type { Manifest } from "../golden/manifest.ts";
+import { casesOfPieces } from "../json_suites/suite_pieces.ts";
+import type { CasePatterns } from "../lab_config.ts";
+import {
+  CONFIG_FILE,
+  FILE_LIST,
+  type FolderListing,
+  LabFileError,
+  type LabFiles,
+  type ListedFile,
+  readLabText,
+} from "../lab_files.ts";
+import { chooseFileName, type NamedFiles } from "../printed_files.ts";
+import { chooseInputs, searchedPatterns } from "./choose_inputs.ts";
+import { type PairedInput, pairInputs } from "./pair_inputs.ts";
+
+export interface FoundCases {
+  /** Whether reading `cases.tsv` literally would give different cases. */
+  readonly isInferred?: boolean | undefined;
+  /** The column that the flags came from, such as `column "run"`, unless its title means flags. */
+  readonly guessedFlagsColumn?: string | undefined;
+  readonly cases: readonly CustomCase[];
+  /** How many more cases there would be without `skip` and `list` in `lab.yaml`. */
+  readonly leftOut: number;
+  /** Why the lab lacks inputs, each with its remedy. Its cases still run, but no exam passes. */
+  readonly missingInputs: readonly string[];
+  /** Warnings about the lab's files, such as inputs that seem to have been missed. */
+  readonly warnings: readonly string[];
+  /** The inputs and answers that were split from JSON files on disk, by path. */
+  readonly pieces?: ReadonlyMap<string, string> | undefined;
+}
+
+/** Whether a recorded case that the lab doesn't list may return, so its recording must stay. */
+export function mayHideCases({ leftOut, missingInputs }: FoundCases): boolean {
+  return leftOut > 0 || missingInputs.length > 0;
+}
+
+const NO_VALID_INPUT = `the lab has no valid input, so any broken program would pass; add one that matches input in ${CONFIG_FILE}, and check skip and list`;
+
+/**
+ * Creates a case for each input file, or for each case inside JSON files. Throws a LabFileError if
+ * files are missing.
+ */
+export async function findInputCases(
+  files: LabFiles,
+  patterns: CasePatterns,
+  manifest: Manifest | null,
+): Promise<FoundCases> {
+  const listing = files.list?.(searchedPatterns(patterns));
+  if (listing !== undefined) {
+    const found = await findCasesOnDisk(files, listing, patterns, manifest);
+    const hasValidInput = found.cases.some(({ isRejected }) => !isRejected);
+    return {
+      ...found,
+      missingInputs: found.missingInputs.concat(hasValidInput ? [] : NO_VALID_INPUT),
+    };
+  }
+  // A served lab's file list is already split, and filtered by `skip` and `list`.
+  const { byPath, ...others } = await readFileList(files);
+  const describe = (path: string) => byPath.get(path) ?? refuseFileList();
+  const cases = patterns.shape
+    ? casesOfPieces(byPath.values())
+    : casesOf(pairInputs([...byPath.keys()].sort(), patterns), describe);
+  if (cases.length === 0) refuseFileList();
+  return { cases, ...others, warnings: [] };
+}
+
+async function findCasesOnDisk(
+  files: LabFiles,
+  listing: FolderListing,
+  patterns: CasePatterns,
+  manifest: Manifest | null,
+): Promise<FoundCases> {
+  const { chosen, ...others } = await chooseInputs(files, listing, patterns, manifest);
+  const { shape, skip } = patterns;
+  if (shape === undefined) return { ...others, cases: casesOf(chosen, listing.describe) };
+  const paths = new Set(chosen.map(({ input }) => input));
+  const sources = { paths: [...paths], skipped: listing.paths.filter((path) => !paths.has(path)) };
+  const { splitSuite } = await import("../json_suites/split_suite.ts");
+  const { pieces, texts, leftOut } = await splitSuite(files, sources, shape, skip);
+  return { ...others, cases: casesOfPieces(pieces), leftOut, pieces: texts };
+}
+
+function casesOf(
+  inputs: readonly PairedInput[],
+  describe: (path: string) => ListedFile,
+): CustomCase[] {
+  // Keep the extensions in all names if any would clash, as `a.good` and `a.bad` do.
+  const areDistinct = new Set(inputs.map(({ name }) => name)).size === inputs.length;
+  return inputs.map(({ name, input, expected, isRejected }) => ({
+    name: areDistinct ? name : input,
+    flags: "",
+    input: describe(input),
+    ...(expected !== undefined && { expected: describe(expected) }),
+    ...(isRejected && { isRejected }),
+  }));
+}
+
+/** Lists the cases' inputs and expected outputs, without duplicates. */
+export function filesOfCases(cases: readonly CustomCase[]): ListedFile[] {
+  const all = cases
+    .flatMap(({ input, expected, otherAnswers = [] }) => [input, expected, ...otherAnswers])
+    .filter((file) => !!file);
+  return [...new Map(all.map((file) => [file.path, file])).values()];
+}
+
+interface FileList {
+  readonly files: readonly ListedFile[];
+  readonly left_out: number;
+  readonly missing: readonly string[];
+}
+
+export function fileListText({ cases, leftOut, missingInputs: missing }: FoundCases): string {
+  const list: FileList = { files: filesOfCases(cases), left_out: leftOut, missing };
+  return JSON.stringify(list, ["files", "left_out", "missing", "path", "size_bytes", "sha256"]);
+}
+
+async function readFileList(labFiles: LabFiles) {
+  const text = await readLabText(labFiles, FILE_LIST);
+  try {
+    const { files, left_out, missing }: FileList = JSON.parse(text ?? "");
+    const listed = files.map(({ path, size_bytes, sha256 }) => ({
+      path: `${path}`,
+      size_bytes,
+      sha256,
+    }));
+    const byPath = new Map(listed.map((file) => [file.path, file]));
+    return { byPath, leftOut: Number(left_out), missingInputs: missing.map(String) };
+  } catch (error) {
+    if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
+    return refuseFileList();
+  }
+}
+
+function refuseFileList(): never {
+  throw new LabFileError(`${FILE_LIST}: the list of inputs can't be read; serve the lab again`);
+}
+
+/** Returns a shell-safe name for a copy of an input, keeping the extension for the program. */
+export function copyName({ path }: ListedFile): string {
+  return `input${/(\.\w{1,16}){1,2}$/.exec(path)?.[0] ?? ""}`;
+}
+
+/** Names the copy in a printed command, which runs among the user's files. */
+export function printedCopyName(input: ListedFile, named?: NamedFiles): string {
+  return chooseFileName(`assay-${copyName(input)}`, named);
+}
+
+/** The URL from which an oracle serves an input. */
+export function inputHref(lab: string, { path }: ListedFile): string {
+  return `/v1/lab-files?lab=${lab}&path=${queryValue(path)}`;
+}
+
+/** Encodes a query value so that the URL is safe in single quotes. Slashes stay readable. */
+export function queryValue(name: string): string {
+  return encodeURIComponent(name).replaceAll("%2F", "/").replaceAll("'", "%27");
+}

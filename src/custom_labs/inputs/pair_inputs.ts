@@ -1,0 +1,44 @@
+import type { CasePatterns } from "../lab_config.ts";
+import { type FilePattern, matchesAny } from "./file_pattern.ts";
+
+export interface PairedInput {
+  readonly name: string;
+  readonly input: string;
+  /** The path of the expected output; undefined if the output is recorded instead. */
+  readonly expected?: string | undefined;
+  readonly isRejected?: true;
+}
+
+/**
+ * Lists the valid inputs among `paths`, then the invalid ones. A file that matches both `input` and
+ * `rejected` is invalid, unless it has an expected output.
+ */
+export function pairInputs(paths: readonly string[], patterns: CasePatterns): PairedInput[] {
+  const existing = new Set(paths);
+  const pairs = inputsAmong(paths, patterns.input, patterns.expected);
+  const outputOf = ({ input, expected = input }: PairedInput) =>
+    expected !== input && existing.has(expected) ? expected : null;
+  // `*.json` also matches the output `a.out.json`, so exclude outputs. But a file may be its own
+  // expected output.
+  const outputs = new Set(pairs.map(outputOf));
+  const valid = pairs
+    .filter(({ input }) => !outputs.has(input))
+    .filter((pair) => outputOf(pair) !== null || !matchesAny(patterns.rejected, pair.input));
+  const taken = new Set(valid.flatMap(({ input, expected }) => [input, expected]));
+  const invalid = inputsAmong(paths, patterns.rejected).filter(({ input }) => !taken.has(input));
+  return [...valid, ...invalid.map((pair) => ({ ...pair, isRejected: true as const }))];
+}
+
+function inputsAmong(
+  paths: readonly string[],
+  patterns: readonly FilePattern[],
+  outputs: readonly FilePattern[] = [],
+): PairedInput[] {
+  return paths.flatMap((input) => {
+    const index = patterns.findIndex((candidate) => candidate.matches(input));
+    const [pattern, output] = [patterns[index], outputs[index]];
+    if (pattern === undefined) return [];
+    const name = input.slice(0, input.length - pattern.extension.length) || input;
+    return { name, input, expected: output && pattern.pair(input, output) };
+  });
+}

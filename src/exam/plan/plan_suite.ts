@@ -1,0 +1,150 @@
+import type { Lab } from "../../labs/lab.ts";
+import {
+  assayFlagsIn,
+  assayFlagsOf,
+  catchUpFlagsOf,
+  leftOutFlagOf,
+} from "../../labs/scenario_flags.ts";
+import { type Capabilities, type FlagSettings, lacks } from "../executions/capabilities.ts";
+import type { PlannedCase } from "../executions/case_executions.ts";
+import { OUTPUT_NAMES } from "../executions/outputs.ts";
+import type { LabCase } from "./suite_case.ts";
+
+/**
+ * Chooses an exam's cases and the outputs to compare, for every command and the curl job.
+ * execution_plan.ts then plans each case.
+ */
+
+/** The suite that the user asked for, as built by suite_request.ts. */
+export interface SuiteRequest<One extends LabCase = LabCase> extends FlagSettings {
+  /** Whether to skip the cases that a program doesn't support. */
+  readonly adapts: boolean;
+  readonly selected: readonly One[];
+  /** The cases that test the required flags and outputs, even if they weren't selected. */
+  readonly checks: readonly One[];
+  /**
+   * The probes: cases that run first, to detect a program's capabilities. They count towards the
+   * verdict only if the plan includes them too.
+   */
+  readonly probes: readonly One[];
+}
+
+export type CasePlan = Pick<PlannedCase, "outputs" | "isProbe" | "dumpsIfWrong">;
+
+/** The plan for each case, in report order. */
+export type SuitePlan<TCase> = ReadonlyMap<TCase, CasePlan>;
+
+export const EVERY_OUTPUT: CasePlan = { outputs: OUTPUT_NAMES };
+
+export function planProbes<TCase extends LabCase>({
+  probes,
+  without,
+}: Pick<SuiteRequest<TCase>, "probes" | "without">): SuitePlan<TCase> {
+  return planOutputs(
+    probes.filter((testCase) => !usesAnyFlag(without, testCase)),
+    {},
+  );
+}
+
+/**
+ * Chooses the cases and outputs for the capabilities that the probes detected. When comparing
+ * programs with each other, pass their `commonCapabilities`.
+ */
+export function planSuite<TCase extends LabCase>(
+  request: SuiteRequest<TCase>,
+  capabilities: Capabilities,
+): SuitePlan<TCase> {
+  const { adapts, selected, checks, required, without } = request;
+  const allowed = selected.filter((testCase) => !usesAnyFlag(without, testCase));
+  const suited = adapts
+    ? allowed.filter((testCase) => suitsProgram(testCase, capabilities))
+    : allowed;
+  // If the program supports none of the selected cases, run them anyway so the errors show why.
+  const chosen = new Set(suited.length > 0 ? suited : allowed);
+  const isUsable = (flag: string) => required.includes(flag) || capabilities[flag] === "offered";
+  const isUnmet = (flag: string) => required.includes(flag) && lacks(capabilities, flag);
+  for (const testCase of checks) {
+    const flags = assayFlagsOf(testCase.scenario);
+    // Keep the probe for an unsupported required flag, even if its other flags are unusable. No
+    // other case may show the problem.
+    if (flags.every(isUsable) || flags.some(isUnmet)) chosen.add(testCase);
+  }
+  return planOutputs(
+    listCandidateCases(request).filter((testCase) => chosen.has(testCase)),
+    capabilities,
+  );
+}
+
+export function listCandidateCases<TCase extends LabCase>({
+  selected,
+  checks,
+}: SuiteRequest<TCase>): TCase[] {
+  return [...new Set([...selected, ...checks])];
+}
+
+export function takesParameters(
+  lab: Lab,
+  parameters: ReadonlyMap<string, string>,
+  capabilities: Capabilities,
+): boolean {
+  const isMissing = (flag: string) => lacks(capabilities, flag);
+  if (assayFlagsIn(lab, [...parameters.keys()]).some(isMissing)) return false;
+  if (hasAssayFlag(lab, capabilities)) return true;
+  return Object.entries(lab.published_max ?? {}).every(
+    ([name, max]) => Number(parameters.get(name)) <= max,
+  );
+}
+
+export function usesAnyFlag(flags: readonly string[], testCase: LabCase): boolean {
+  return flags.length > 0 && leftOutFlagOf(testCase.scenario, flags) !== undefined;
+}
+
+/**
+ * Cases that `auto` shares with a fixed suite compare every output, as they do in that suite. Most
+ * of the others need only one execution.
+ */
+export function comparesEveryOutput({ part }: LabCase): boolean {
+  return part === undefined || ["published", "basic", "thorough"].includes(part);
+}
+
+function suitsProgram({ part, scenario }: LabCase, capabilities: Capabilities): boolean {
+  const has = (name: string): boolean => capabilities[name] === "offered";
+  // If the program produced no final state, run only the published cases. The rest would repeat the
+  // same error.
+  if (!has("hash") && !has("dump")) return part === "published";
+  if (part === "thorough" && !hasAssayFlag(scenario.lab, capabilities)) return false;
+  if (part === "recovery" && has("digests")) return false;
+  // All replicas are equal after a heal, so the replica flag may look ignored even if it works.
+  // Running the case is safe, because a program that does ignore the flag still passes.
+  const mayHave = (name: string): boolean =>
+    part === "heal" &&
+    name === catchUpFlagsOf(scenario.lab)?.replica &&
+    capabilities[name] === "ignored";
+  return assayFlagsOf(scenario).every((name) => has(name) || mayHave(name));
+}
+
+/**
+ * Whether the program supports any of Assay's own flags. If not, it may also reject values beyond
+ * the published ranges.
+ */
+function hasAssayFlag(lab: Lab, capabilities: Capabilities): boolean {
+  return assayFlagsIn(lab, Object.keys(lab.parameters)).some(
+    (flag) => capabilities[flag] === "offered",
+  );
+}
+
+function planOutputs<TCase extends LabCase>(
+  cases: readonly TCase[],
+  capabilities: Capabilities,
+): SuitePlan<TCase> {
+  const probe: CasePlan = { outputs: ["hash", "dump"], isProbe: true };
+  const finalState: CasePlan = {
+    outputs: [lacks(capabilities, "hash") ? "dump" : "hash"],
+    dumpsIfWrong: !lacks(capabilities, "dump"),
+  };
+  const choosePlan = (testCase: TCase): CasePlan => {
+    if (comparesEveryOutput(testCase)) return EVERY_OUTPUT;
+    return testCase.part === "probes" ? probe : finalState;
+  };
+  return new Map(cases.map((testCase) => [testCase, choosePlan(testCase)]));
+}

@@ -1,0 +1,236 @@
+import { joinList } from "../../base/text/lists.ts";
+import { plural } from "../../base/text/plural.ts";
+import { describeShift } from "../../report/diagnosis/shift_messages.ts";
+import { stepNameOf } from "../../report/dump/verdict_text.ts";
+import { linkedFinding, pageUrl } from "../../report/links/page_link.ts";
+import { block, prose, type RenderOptions, renderBlocks } from "../../report/text_parts/block.ts";
+import {
+  columnLines,
+  type Paint,
+  paragraphs,
+  UNPAINTED,
+} from "../../report/text_parts/labelled.ts";
+import { givenParameters } from "../../report/text_parts/local_commands.ts";
+import type { Answer } from "../answer/answer.ts";
+import { chooseAnswer } from "../answer/choose_answer.ts";
+import { notableCases } from "../cross/cross_conclusion.ts";
+import { crossTable } from "../cross/cross_messages.ts";
+import { describeOffset, shownDivergence } from "../divergence/shown_divergence.ts";
+import type { Case, Exam } from "../exam.ts";
+import type { ExamFailure } from "../verdict/exam_status.ts";
+import { hasRandomSuite } from "./advice.ts";
+import { renderAnswers, renderRemarks } from "./answer_text.ts";
+import { passesWithKnownFailures, regressionsFirst } from "./case_order.ts";
+import { isRepeatOf, renderTitledCase } from "./case_text.ts";
+import {
+  caseSummary,
+  describeOutcome,
+  formatName,
+  isDigestsFailure,
+  noteLine,
+  type SummarizedCase,
+  totalsLine,
+} from "./summary.ts";
+
+/**
+ * Above this many cases, the table omits those that passed. Also limits the full reports under
+ * --details.
+ */
+export const LISTED_CASES = 50;
+
+/**
+ * Renders the exam for a CI log: the answer first, and the totals last. `page` is the URL of the
+ * web UI if it runs on this machine. `commands` are printed after the answer.
+ */
+export function renderExamText(
+  exam: Exam,
+  renderOptions: RenderOptions = {},
+  page: string | null = null,
+  commands: readonly string[] = [],
+): string {
+  const { paint = UNPAINTED, isDetailed } = renderOptions;
+  const answer = chooseAnswer(exam);
+  const isBrief =
+    (exam.conclusion !== null || !!exam.cross) && exam.totals.failed > 0 && !isDetailed;
+  const short = exam.cases.filter(({ outcome }) => outcome === "unexpectedly-passed");
+  const onlyCounts = passesWithKnownFailures([exam]) && !isDetailed;
+  return paragraphs([
+    ...(onlyCounts ? [] : renderAnswers([answer], renderOptions)),
+    commands,
+    isBrief || onlyCounts ? [] : tableLines(exam, renderOptions),
+    ...otherCaseLines(answer, renderOptions),
+    [
+      ...short.map((testCase) =>
+        failedLine(`${formatName(testCase.name)}: ${caseSummary(testCase)}`, paint),
+      ),
+      ...failureLines(answer.failures, paint),
+    ],
+    [
+      // A brief log omits the unsupported flags, because its `next` line suggests the most useful
+      // one.
+      ...caveatLines(isBrief ? { ...exam, lacks: [] } : exam, paint),
+      ...machineLines([exam], paint),
+      ...(page === null ? [] : pageLines(answer, page, paint)),
+    ],
+    renderRemarks([answer], renderOptions, !isBrief),
+    [paint("totals", totalsLine(exam))],
+  ]);
+}
+
+/**
+ * Renders the table of cases. For a suite posted over HTTP (no `program`), only the detailed log
+ * has one.
+ */
+function tableLines(exam: Exam, renderOptions: RenderOptions): string[] {
+  const cases = regressionsFirst(exam.cases, ({ outcome }) => [outcome]);
+  if (exam.cross) return crossTableLines(exam, cases, renderOptions);
+  return exam.program === "" && !renderOptions.isDetailed ? [] : table(cases, renderOptions);
+}
+
+export function failedLine(text: string, paint: Paint, word = "FAILED"): string {
+  return `${paint("bad", word)}  ${paint("prose", text)}`;
+}
+
+export function failureLines(failures: readonly ExamFailure[], paint: Paint): string[] {
+  return failures.map(({ kind, message }) =>
+    failedLine(message, paint, kind === "unfinished" ? "ENDED" : "FAILED"),
+  );
+}
+
+/** Lists the optional flags that the program lacks, and the first note on a passed case. */
+export function caveatLines(
+  { lacks, required = [], cases, folder }: Exam,
+  paint = UNPAINTED,
+  program = "Your program",
+): string[] {
+  const optional = lacks.filter((flag) => !required.includes(flag));
+  const unsupported = `${program} doesn't support ${joinList(optional, "or")}`;
+  const [first, ...others] = cases.filter(
+    ({ outcome, note }) => outcome === "passed" && note !== null,
+  );
+  const more = others.length === 0 ? "" : ` (and ${plural(others.length, "more case")})`;
+  const consequence =
+    folder === undefined
+      ? `which ${optional.length === 1 ? "helps" : "help"} to explain failures`
+      : `so only its ${lacks.includes("--dump") ? "hashes" : "final dumps"} were compared`;
+  const blocks = [
+    block("optional", prose(optional.length === 0 ? null : `${unsupported}, ${consequence}.`)),
+    block("note", prose(first && `${formatName(first.name)}: ${noteLine(first)}${more}`)),
+  ];
+  return renderBlocks(blocks, { paint });
+}
+
+/** Names the machine if a custom lab has failures, since the output may depend on the platform. */
+export function machineLines(exams: readonly Exam[], paint = UNPAINTED): string[] {
+  const failedExam = exams.find(({ folder, totals }) => folder !== undefined && totals.failed > 0);
+  return renderBlocks([block("machine", prose(failedExam?.machine))], { paint });
+}
+
+/**
+ * Links to the shown failure in the web UI. Only for built-in labs, and only if the report has no
+ * link yet.
+ */
+function pageLines({ failure }: Answer, origin: string, paint: Paint): string[] {
+  const { report } = failure ?? {};
+  if (!report || report.files !== undefined || report.reproduce.page !== null) return [];
+  const { lab, scenario, after, actual, first_divergence: first } = report;
+  const parameters = scenario === null ? Object.fromEntries(givenParameters(report)) : {};
+  const subject = { lab, scenario, parameters, after: after === null ? null : String(after) };
+  const submission = { sha256: actual.sha256, dump: null, finding: linkedFinding(first) };
+  return renderBlocks([block("page", pageUrl(origin, subject, submission))], { paint });
+}
+
+/** The most rows shown from a long table without --details. One bug often fails most cases. */
+export const LISTED_ROWS = 12;
+
+function table(cases: readonly Case[], { isDetailed }: RenderOptions): string[] {
+  const isLong = cases.length > LISTED_CASES;
+  const listed = isLong ? cases.filter(({ outcome }) => outcome !== "passed") : cases;
+  if (listed.length === 0) return [];
+  const rows = listed.slice(0, isLong && !isDetailed ? LISTED_ROWS : undefined).map((testCase) => {
+    const place = shownDivergence(testCase.report);
+    const what = testCase.report?.files === undefined ? "digests, " : "";
+    const digestsNote = isDigestsFailure(testCase)
+      ? `(${what}${describeFirstWrongStep(testCase)})`
+      : "";
+    const shift = testCase.report && describeShift(testCase.report);
+    // A sentence that names no field takes the field's place.
+    const field = place && (shift === null && place.field !== "" ? place.field : place.actual);
+    const offset = place ? describeOffset(place.offset) : "";
+    return [formatName(testCase.name), describeOutcome(testCase), offset, field ?? digestsNote];
+  });
+  const more = rows.length < listed.length ? [`and ${listed.length - rows.length} more`] : [];
+  return [...columnLines([["case", "outcome", "offset", "field"], ...rows]), ...more];
+}
+
+function crossTableLines(
+  exam: Exam,
+  cases: readonly Case[],
+  { isDetailed }: RenderOptions,
+): string[] {
+  const { cross, auto } = exam;
+  const others = cases.filter(({ outcome }) => outcome !== "passed");
+  const isLong = cross?.is_random || (others.length > 0 && cases.length > LISTED_CASES);
+  if (!isLong) return columnLines(crossTable(isDetailed ? cases : notableCases(exam, cases)));
+  const isCut = (auto || cross?.is_random) && !isDetailed;
+  const listed = others.slice(0, isCut ? LISTED_ROWS : undefined);
+  const more = listed.length < others.length ? [`and ${others.length - listed.length} more`] : [];
+  return [...columnLines(crossTable(listed)), ...more];
+}
+
+function describeFirstWrongStep({ listing, report }: Case): string {
+  const step = listing?.first_step ?? null;
+  if (step === null) return listing?.extra_lines ? "line count" : `${stepNameOf(report)} unknown`;
+  return `${stepNameOf(report)} ${step}`;
+}
+
+/** The most cases that the short log of a random run prints in full. */
+const RANDOM_CASES = 3;
+
+/** Whether a random run's short log also prints this case, such as a timeout after a crash. */
+function addsTroubleKind({ trouble }: Case, printed: readonly Case[]): boolean {
+  if (trouble === null || printed.length >= RANDOM_CASES) return false;
+  return printed.every((known) => known.trouble?.kind !== trouble.kind);
+}
+
+/**
+ * Counts the failures and errors that the answer doesn't show or, with --details, prints each
+ * distinct one in full.
+ */
+export function otherCaseLines(answer: Answer, renderOptions: RenderOptions): string[][] {
+  const { exam, name, isFailureShown, shownCase, trouble } = answer;
+  const { paint = UNPAINTED, isDetailed } = renderOptions;
+  // If the log shows a shorter run that is also a case, don't count that case again. --details
+  // still prints its report.
+  const failure = exam.cases.find(
+    (testCase) => testCase.name === shownCase && (isFailureShown || !isDetailed),
+  );
+  const shown = [failure, trouble].filter((testCase) => testCase !== undefined);
+  const others: SummarizedCase[] = [];
+  const left = { failed: 0, trouble: 0 };
+  for (const testCase of exam.cases) {
+    if (testCase.outcome !== "failed" && testCase.outcome !== "trouble") continue;
+    const printed = [...shown, ...others];
+    if (printed.some((known) => isRepeatOf(testCase, known))) continue;
+    const isPrinted = isDetailed
+      ? others.length < LISTED_CASES
+      : hasRandomSuite(exam) && addsTroubleKind(testCase, printed);
+    if (isPrinted) others.push(testCase);
+    else left[testCase.outcome]++;
+  }
+  const counts = [
+    ...(left.failed > 0
+      ? [plural(left.failed, failure || isDetailed ? "more failure" : "failure")]
+      : []),
+    ...(left.trouble > 0 ? [`${left.trouble} more in trouble`] : []),
+  ];
+  const where = isDetailed ? "--format json has" : "--details shows";
+  // Neither the curl job, whose exam has no `program`, nor the action has a --details option.
+  const hasOption = (exam.program !== "" || exam.cross) && !renderOptions.hidesDetailsHints;
+  const isSaid = counts.length > 0 && (hasOption || isDetailed);
+  const hint = `${where} ${counts.join(" and ")}${name && ` for ${formatName(name)}`}.`;
+  return [
+    ...others.map((testCase) => renderTitledCase(testCase, answer, renderOptions)),
+    isSaid ? [paint("prose", hint)] : [],
+  ];
+}

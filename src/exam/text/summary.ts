@@ -1,0 +1,397 @@
+import { crashIn, errorLines, quotedLines } from "../../base/text/error_output.ts";
+import { plural } from "../../base/text/plural.ts";
+import { causeSuffix } from "../../report/blocks.ts";
+import type { DumpAdvice } from "../../report/dump/dump_advice.ts";
+import { withRebuiltDump } from "../../report/dump/rebuilt_dump.ts";
+import {
+  describeFilesDivergence,
+  describeMismatch,
+  describeWithoutPlace,
+  offsetInFiles,
+  renderVerdict,
+  stepNameOf,
+} from "../../report/dump/verdict_text.ts";
+import {
+  EMPTY_SUMMARY,
+  type ReportSummary,
+  type SummaryOptions,
+  summarizeReport,
+  withoutCourseLine,
+} from "../../report/report_summary.ts";
+import type { Report } from "../../report/schema.ts";
+import { reportBlocks, summarizeWithNextStep } from "../../report/text.ts";
+import {
+  asDetails,
+  type Block,
+  block,
+  prose,
+  type RenderOptions,
+  renderBlocks,
+  renderParagraphs,
+} from "../../report/text_parts/block.ts";
+import { curlVerifyCommand } from "../../report/text_parts/dump_commands.ts";
+import { findingLine, indented, UNPAINTED, verdictLine } from "../../report/text_parts/labelled.ts";
+import {
+  dumpFileIn,
+  formatCommand,
+  withDumpSaved,
+} from "../../report/text_parts/runnable_command.ts";
+import { shorten, visible } from "../../report/text_parts/visible.ts";
+import {
+  describeCross,
+  describeSwapped,
+  differenceBlocks,
+  differingCommands,
+  orientDifference,
+} from "../cross/cross_messages.ts";
+import { describeOffset } from "../divergence/shown_divergence.ts";
+import type { Case, Cross, Exam, Outcome, RunFailure } from "../exam.ts";
+
+/**
+ * Helpers shared by all exam formats. They escape text, because names, messages and stderr come
+ * from the program under test and may contain markup or control characters.
+ */
+
+export const TOOL = "Assay";
+
+/** Limits for quoted text, in UTF-16 units. JSON reports aren't truncated. */
+const NAME_LENGTH = 200;
+const LINE_LENGTH = 500;
+const STDERR_FIRST_LINES = 8;
+const STDERR_LAST_LINES = 12;
+
+/** A case with what the exam has chosen to show for it, where that isn't the default. */
+export interface SummarizedCase extends Case {
+  readonly summary?: ReportSummary;
+  /** Replaces the commands in the case and its report. */
+  readonly rerun?: string;
+  /** Replaces a name that means nothing to people, such as `files/diff`. */
+  readonly title?: string;
+  /** Whether the case is a pair of files, for which no program ran. */
+  readonly isFile?: boolean;
+  /** The file that the exam's commands save a dump to. */
+  readonly dump_file?: string | undefined;
+}
+
+export function reportSummaryOf({ summary, report }: SummarizedCase): ReportSummary {
+  return summary ?? (report === null ? EMPTY_SUMMARY : summarizeCase(report));
+}
+
+export function formatName(name: string): string {
+  return visible(shorten(name, NAME_LENGTH));
+}
+
+export function formatTitle({ title, name }: SummarizedCase): string {
+  return formatName(title ?? name);
+}
+
+/** A case's name without its lab. The files in a folder have no such prefix. */
+export function idOfCase({ lab, files }: Pick<Exam, "lab" | "files">, { name }: Case): string {
+  return formatName(files === undefined ? name.slice(lab.length + 1) : name);
+}
+
+/** The command that shows a case's wrong output or crash. Empty if there is nothing to run. */
+export function formatCaseCommand(testCase: SummarizedCase): string {
+  const { rerun, trouble, command, report, isFile } = testCase;
+  if (rerun !== undefined) return rerun;
+  if (trouble !== null || report === null || isFile)
+    return formatCommand(withDumpSaved(trouble?.command ?? command, dumpFileIn(testCase)));
+  // In a custom lab, the command already includes --digests.
+  if (isDigestsFailure(testCase))
+    return formatCommand(command + (report.files === undefined ? " --digests | sha256sum" : ""));
+  // The report's command needs --dump. Without that, the plain command prints the wrong hash.
+  return formatCommand(testCase.dump_fault === "unsupported" ? command : report.reproduce.program);
+}
+
+/** Whether a case makes the exam fail. */
+export function isBad(outcome: Outcome): boolean {
+  return outcome === "failed" || outcome === "trouble" || outcome === "unexpectedly-passed";
+}
+
+export function describeOutcome(testCase: SummarizedCase): string {
+  const { outcome, trouble } = testCase;
+  if (isBad(outcome) && trouble !== null) return `${outcome}: ${labelOfTrouble(testCase, trouble)}`;
+  return outcome.replace("-", " ");
+}
+
+export function labelOfTrouble({ isFile }: SummarizedCase, { kind }: RunFailure): string {
+  return isFile ? "not compared" : kind;
+}
+
+export function reportInOneLine(submitted: Report, summary = summarizeReport(submitted)): string {
+  const { verdict } = submitted;
+  const report = withRebuiltDump(submitted);
+  const first = report.first_divergence;
+  if (verdict === "match") return "match";
+  const cause = causeSuffix(summary.causes, summary.isAmbiguous);
+  if (first === null) return `${verdict}: ${describeWithoutPlace(report)}${cause}`;
+  const leadsWithDamage = report.files?.damage && summary.causes[0]?.kind === "transport";
+  const wrong =
+    report.files === undefined
+      ? `${first.field}${describeMismatch(report)}${cause}`
+      : describeFilesDivergence(report, first) + (leadsWithDamage ? cause : "");
+  const guessed = report.guess ? " in a guessed scenario" : "";
+  return `${verdict}${guessed} at ${describeOffset(offsetInFiles(report, first))}, ${wrong}`;
+}
+
+/** Whether the program printed something other than a valid hash of its dump. */
+export function hasMalformedHash({ trouble, trouble_in }: Case): boolean {
+  return trouble?.kind === "bad-output" && trouble_in === "hash";
+}
+
+/** Whether a case has wrong digests but the expected final dump. */
+export function isDigestsFailure({ listing, report }: Pick<Case, "listing" | "report">): boolean {
+  return listing?.verdict === "mismatch" && report?.verdict === "match";
+}
+
+/** Describes wrong digests in one sentence without a full stop. */
+function describeWrongDigests({ listing, report }: Case): string {
+  const step = stepNameOf(report);
+  const { first_step = null, agrees_again = null, extra_lines = 0 } = listing ?? {};
+  const where = first_step === null ? "" : `: the first wrong ${step} is ${first_step}`;
+  const again = agrees_again === null ? "" : `, and ${step} ${agrees_again} is correct again`;
+  const ends =
+    extra_lines === 0
+      ? ""
+      : `${first_step === null ? ":" : ", and"} ${describeLineCount(extra_lines, step)}`;
+  return `the final dump is correct, but the digests aren't${where}${again}${ends}`;
+}
+
+function describeLineCount(extraLines: number, step: string): string {
+  return extraLines > 0
+    ? `the output has ${plural(extraLines, "line")} after the last ${step}`
+    : `the output stops ${plural(-extraLines, step)} early`;
+}
+
+export function caseSummary(testCase: SummarizedCase): string {
+  const { report, trouble, note } = testCase;
+  const parts: string[] = [];
+  if (testCase.cross !== undefined) parts.push(...describeCross(testCase.cross));
+  else if (trouble !== null) parts.push(`${labelOfTrouble(testCase, trouble)}: ${trouble.message}`);
+  else if (isDigestsFailure(testCase)) parts.push(describeWrongDigests(testCase));
+  else if (report !== null) parts.push(reportInOneLine(report, testCase.summary));
+  if (note !== null) parts.push(note);
+  return parts.map((part) => visible(shorten(part, LINE_LENGTH))).join("; ");
+}
+
+/**
+ * Renders a case in full: the text report, or the run failure with an excerpt of stderr. Without
+ * `advice`, the report gets the advice that it would get outside an exam.
+ */
+export function caseLines(
+  testCase: SummarizedCase,
+  renderOptions: RenderOptions = {},
+  advice?: DumpAdvice,
+): string[] {
+  if (testCase.cross !== undefined) return crossLines(testCase, testCase.cross, renderOptions);
+  const { report, trouble } = testCase;
+  const { paint = UNPAINTED } = renderOptions;
+  const render = (...blocks: readonly Block[]) => indented(renderBlocks(blocks, { paint }));
+  const lines: string[] = [];
+  if (trouble !== null) {
+    const label = labelOfTrouble(testCase, trouble);
+    const message = visible(shorten(`${label}: ${trouble.message}`, LINE_LENGTH));
+    const { printed, expected } = trouble.hashes ?? {};
+    lines.push(
+      // If the program couldn't be started, the message may suggest a command.
+      trouble.kind === "not-started" ? paint("finding", message) : findingLine(message, paint),
+      ...render(block("printed", printed), block("expected", expected)),
+      ...stderrLines(trouble.stderr, paint),
+      ...render(block("rerun", formatCaseCommand(testCase) || null)),
+    );
+  }
+  if (isDigestsFailure(testCase)) lines.push(...wrongDigestsLines(testCase, renderOptions));
+  else if (report !== null) {
+    const shown = withCaseCommands(testCase, report);
+    const blocks = reportBlocks(shown, reportSummaryOf(testCase), false, renderOptions, advice);
+    const text = `${renderVerdict(report, renderOptions.paint)}${renderParagraphs(blocks, renderOptions)}`;
+    lines.push(...text.trimEnd().split("\n"));
+    // The plain command prints only a hash, so show the hash to compare it with.
+    if (testCase.dump_fault === "unsupported" && !renderOptions.isDetailed)
+      lines.push(...render(block("expected", report.expected.sha256)));
+  }
+  return [...lines, ...render(noteBlock(testCase))];
+}
+
+/** A shrunk case's note isn't marked as prose, because it has the original command. */
+function noteBlock(testCase: Case): Block {
+  const note = testCase.note === null ? null : noteLine(testCase);
+  return block("note", testCase.shrunk_from === undefined ? prose(note) : note);
+}
+
+/** Gives a case's report the rerun commands that suit the case. */
+export function withCaseCommands(testCase: SummarizedCase, report: Report): Report {
+  const program = formatCaseCommand(testCase);
+  const isUsual = program === formatCommand(report.reproduce.program);
+  const plain = { ...report.reproduce, program, curl: null, assay: undefined };
+  return { ...report, reproduce: isUsual ? withoutDiagnosis(report, dumpFileIn(testCase)) : plain };
+}
+
+/**
+ * Turns off the diagnosis in a case's rerun commands, because a single dump may fit a cause that
+ * the exam's other cases rule out. A comparison of two given dumps has no diagnosis to turn off.
+ */
+function withoutDiagnosis(
+  { lab, reproduce, files, provenance }: Report,
+  file: string,
+): Report["reproduce"] {
+  const { curl, assay, origin, arguments: parts } = reproduce;
+  if (files !== undefined || provenance === "given") return reproduce;
+  return {
+    ...reproduce,
+    curl:
+      origin && parts
+        ? curlVerifyCommand(origin, lab, { ...parts.query, diagnosis: "0" }, file)
+        : curl,
+    assay: assay && `${assay} --no-cause`,
+  };
+}
+
+/**
+ * Renders a report under a verdict that blames its expected side. Omits the causes, which would
+ * describe the actual side.
+ */
+function swappedLines(report: Report, sentence: string, renderOptions: RenderOptions): string[] {
+  const { paint = UNPAINTED } = renderOptions;
+  const rest = renderParagraphs(reportBlocks(report, EMPTY_SUMMARY, true), renderOptions);
+  return [verdictLine("mismatch", sentence, paint), ...rest.trimEnd().split("\n")];
+}
+
+/** Lists the groups that agree, then prints each difference and failure like a separate case. */
+function crossLines(
+  testCase: SummarizedCase,
+  cross: Cross,
+  renderOptions: RenderOptions,
+): string[] {
+  const { paint = UNPAINTED } = renderOptions;
+  const { differences, failures = [], own_failures = [], outputs = [] } = cross;
+  const { name, outcome, command, seconds, dump_file } = testCase;
+  const plain = {
+    name,
+    outcome,
+    command,
+    seconds,
+    dump_file,
+    report: null,
+    trouble: null,
+    note: null,
+  };
+  // Omit the cause of shifted bytes, which assumes that the built-in specification is correct.
+  const summarize = (report: Report) =>
+    report.first_divergence?.shift ? EMPTY_SUMMARY : withoutCourseLine(summarizeCase(report));
+  const differing = differences.flatMap((difference) => {
+    const { report } = difference;
+    const commands = report === null ? differingCommands(cross, difference) : [];
+    const blocks = [...differenceBlocks(difference, cross.baseline), block("rerun", ...commands)];
+    const swapped = describeSwapped(orientDifference(difference, cross));
+    return [
+      "",
+      ...indented(renderBlocks(blocks, renderOptions)),
+      ...(report && swapped
+        ? swappedLines(report, swapped, renderOptions)
+        : caseLines(
+            { ...plain, report, ...(report && { summary: summarize(report) }) },
+            renderOptions,
+          )),
+    ];
+  });
+  const failed = failures.flatMap(({ name, ...failure }) => {
+    const [first, ...rest] = caseLines({ ...plain, ...failure }, { paint });
+    return ["", paint("heading", `${formatName(name)}: ${first}`), ...rest];
+  });
+  const failingAlone = outputs.filter(({ name }) =>
+    own_failures.some((failure) => failure.name === name),
+  );
+  const rerun = block(
+    "rerun",
+    ...failingAlone.map(({ command }) => withDumpSaved(command, dumpFileIn(testCase))),
+  );
+  return [
+    ...describeCross(cross).map((sentence) => findingLine(visible(sentence), paint)),
+    ...indented(renderBlocks([noteBlock(testCase), rerun], { paint })),
+    ...differing,
+    ...failed,
+  ];
+}
+
+/**
+ * Summarizes one case. For a built-in lab it omits the next step and "cause not found", which the
+ * exam prints once.
+ */
+export function summarizeCase(report: Report, options?: SummaryOptions): ReportSummary {
+  return report.files === undefined
+    ? { ...summarizeReport(report, options), searchTarget: null }
+    : summarizeWithNextStep(report);
+}
+
+function wrongDigestsLines(testCase: Case, renderOptions: RenderOptions): string[] {
+  const isCustomLab = testCase.report?.files !== undefined;
+  const { expected_sha256 = null, actual_sha256 = "" } = testCase.listing ?? {};
+  const hashes = [
+    block("expected", expected_sha256 ?? "(not stored in a suite)"),
+    block("actual", actual_sha256),
+  ];
+  return indented([
+    findingLine(describeWrongDigests(testCase), renderOptions.paint),
+    ...renderBlocks([block("rerun", formatCaseCommand(testCase))], renderOptions),
+    ...renderBlocks(isCustomLab ? [] : asDetails(hashes, expected_sha256 === null), renderOptions),
+  ]);
+}
+
+export function noteLine({ note }: Case): string {
+  return visible(shorten(note ?? "", LINE_LENGTH));
+}
+
+/** Quotes the first and last lines of stderr, plus any crash message between them. */
+export function stderrLines(stderr: string, paint = UNPAINTED): string[] {
+  const all = quotedLines(stderr);
+  if (all.length === 1 && all[0] === "") return [];
+  const reason = errorLines(stderr);
+  const isReason = (line: string) => reason.includes(line.replaceAll("\t", " ").trim());
+  const format = (lines: readonly string[]): string[] =>
+    lines.map((line) => {
+      const quote = `  | ${visible(shorten(line.replaceAll("\t", "    "), LINE_LENGTH))}`;
+      return isReason(line) ? paint("crash", quote) : quote;
+    });
+  const middle = all.slice(STDERR_FIRST_LINES, -STDERR_LAST_LINES);
+  if (middle.length === 0) return format(all);
+  const isCrash = crashIn(stderr) !== null;
+  const at = middle.findIndex((line) => isCrash && (isReason(line) || crashIn(line) !== null));
+  const gap = (count: number) =>
+    count > 0 ? [`  (${plural(count, "line")} of stderr left out)`] : [];
+  return [
+    ...format(all.slice(0, STDERR_FIRST_LINES)),
+    ...(at < 0
+      ? gap(middle.length)
+      : [...gap(at), ...format(middle.slice(at, at + 2)), ...gap(middle.length - at - 2)]),
+    ...format(all.slice(-STDERR_LAST_LINES)),
+  ];
+}
+
+/** Formats the log's last line. Rare outcomes appear only if they occurred. */
+export function totalsLine({
+  totals,
+  not_run,
+  interrupted,
+  left_out,
+  missing_inputs,
+  stale_entries,
+}: Exam): string {
+  const parts = [
+    `${totals.passed} passed`,
+    `${totals.failed} failed`,
+    `${totals.trouble} in trouble`,
+  ];
+  if (totals.known_failing > 0) parts.push(`${totals.known_failing} known failing`);
+  if (totals.unexpectedly_passed > 0) {
+    parts.push(`${totals.unexpectedly_passed} unexpectedly passed`);
+  }
+  if (not_run > 0) parts.push(`${not_run} not run`);
+  else if (interrupted) parts.push("interrupted");
+  if (left_out) parts.push(`${left_out} left out`);
+  if (missing_inputs) parts.push("inputs missing");
+  if (stale_entries.length > 0) {
+    parts.push(plural(stale_entries.length, "stale entry", "stale entries"));
+  }
+  return parts.join(", ");
+}

@@ -1,0 +1,259 @@
+import type { InputFile, InputFolder, InputLayout } from "../../engine/protocol.ts";
+import type { Root } from "../roots.ts";
+import type { Held } from "../session/store.ts";
+import type { ComparedDrop, Slot } from "./compare_drop.ts";
+import type { FileSet, LinkedOptions, LinkedSet, WholeResult } from "./packed_files.ts";
+
+/** Compare's part of the session. Its result is derived in comparison.ts. */
+export interface CompareInputs {
+  /** These two are stored apart, so that the files count once against the memory budget. */
+  readonly sources: Sources & Held;
+  readonly choices: Choices & Held;
+}
+
+export type Sources =
+  /** `whole` is set if a link took the pair out of a larger comparison. */
+  | { readonly kind: "pair"; readonly files: FileSet["files"]; readonly whole?: WholeResult }
+  | { readonly kind: "peers"; readonly files: readonly InputFile[] }
+  | { readonly kind: "folders"; readonly folders: readonly [InputFolder, InputFolder] };
+
+interface Choices {
+  readonly layouts: readonly InputLayout[];
+  /**
+   * The files' bytes or the folders that the layouts were given for, as far as they are still open; null
+   * before the first arrive. If none is left, the layouts apply only where they fit.
+   */
+  readonly layoutsFor: readonly (Uint8Array | Named)[] | null;
+  readonly options: LinkedOptions;
+  /** Whether the layouts and the schema are an example's or a lab's, rather than the user's. */
+  readonly isPreset: boolean;
+  /** The label of the pair that the user opened among several; null for the first that differs. */
+  readonly open: string | null;
+  /** The inputs that are still being read, oldest first. Compare shows no result meanwhile. */
+  readonly incoming: readonly Incoming[];
+  /** Why the last files were refused. It hides the result, but the earlier files stay. */
+  readonly refusal: string | null;
+  /** The link that these inputs came from; null once they have changed. */
+  readonly link: string | null;
+  /** The names of the files and layouts that the last arrival replaced. */
+  readonly replaced: readonly string[];
+}
+
+type Named = { readonly name: string; readonly bytes?: Uint8Array };
+
+/** Asks for a custom lab's expected dump. With `file`, only that lab's rules may apply to the two. */
+interface RecordedRequest {
+  readonly lab: string;
+  readonly scenario: string;
+  readonly file?: InputFile;
+}
+
+export type Incoming = { readonly id: string } & (
+  | { readonly roots: readonly Root[]; readonly slot?: Slot }
+  | RecordedRequest
+  | { readonly link: string }
+  | { readonly arrival: Arrival }
+);
+
+/** What reading an {@link Incoming} gives. */
+export type Arrival =
+  | { readonly drop: ComparedDrop; readonly slot: Slot }
+  | { readonly preset: FileSet }
+  | { readonly recorded: FileSet }
+  | { readonly linked: LinkedSet }
+  | { readonly refusal: string };
+
+export type CompareAction =
+  | { readonly type: "compare/dropped"; readonly roots: readonly Root[]; readonly slot?: Slot }
+  | ({ readonly type: "compare/fetched" } & RecordedRequest)
+  | { readonly type: "compare/arrived"; readonly arrival: Arrival }
+  | { readonly type: "compare/opened"; readonly set: FileSet }
+  | { readonly type: "compare/pasted"; readonly side: 0 | 1; readonly file: InputFile | null }
+  | { readonly type: "compare/swapped" }
+  | { readonly type: "compare/cleared" }
+  | { readonly type: "compare/selected"; readonly open: string }
+  | { readonly type: "compare/layouts"; readonly layouts: readonly InputLayout[] }
+  | { readonly type: "compare/options"; readonly options: LinkedOptions };
+
+/** `id` is new for each event, and identifies the inputs that it creates. */
+export type CompareEvent = CompareAction & { readonly id: string };
+
+const NO_PAIR = { kind: "pair", files: [null, null] } as const;
+
+export const NO_COMPARE_INPUTS: CompareInputs = {
+  sources: { ...NO_PAIR, id: "no sources", size: 0 },
+  choices: {
+    ...{ layouts: [], layoutsFor: null, options: {}, isPreset: false, open: null },
+    ...{ incoming: [], refusal: null, link: null, replaced: [], id: "no choices", size: 0 },
+  },
+};
+
+type Change = Partial<Choices> & { readonly sources?: Sources };
+
+export function stepCompare(before: CompareInputs, event: CompareEvent): CompareInputs {
+  const { sources, ...change } = changeFor(before, event);
+  const choices = { ...before.choices, refusal: null, link: null, replaced: [], ...change };
+  const { layoutsFor } = choices;
+  const compared = comparedIn(sources ?? before.sources).map((item) => item.bytes ?? item);
+  const remaining = compared.filter((item) => layoutsFor?.includes(item) ?? true);
+  const after = {
+    sources: sources
+      ? { ...sources, id: `${event.id} sources`, size: sizeOf(sources) }
+      : before.sources,
+    choices: {
+      ...choices,
+      layoutsFor: layoutsFor === null && compared.length === 0 ? null : remaining,
+      open: sources ? null : choices.open,
+      id: `${event.id} choices`,
+      size: textsOf(choices).reduce((sum, { text }) => sum + text.length, 0),
+    },
+  };
+  // Only these events can replace something that the user didn't point at.
+  if (event.type !== "compare/arrived" && event.type !== "compare/opened") return after;
+  const kept = suppliedIn(after);
+  const replaced = suppliedIn(before).flatMap((item) => (kept.includes(item) ? [] : item.name));
+  return { ...after, choices: { ...after.choices, replaced } };
+}
+
+/** Whether the event gets a history entry of its own, so that Back restores what it removes. */
+export function isNewEntry({ choices }: CompareInputs, event: CompareEvent): boolean {
+  if (event.type === "compare/layouts") return event.layouts.length < choices.layouts.length;
+  if (event.type === "compare/options") return "proto" in event.options;
+  return /dropped|fetched|opened|cleared/.test(event.type);
+}
+
+function changeFor(inputs: CompareInputs, event: CompareEvent): Change {
+  const { sources, choices } = inputs;
+  switch (event.type) {
+    case "compare/dropped":
+    case "compare/fetched":
+      return { incoming: [...choices.incoming, event] };
+    case "compare/arrived": {
+      const { link, incoming } = choices;
+      return { ...afterArrival(inputs, event.arrival), link, incoming: incoming.slice(1) };
+    }
+    case "compare/opened":
+      return withPreset(choices, event.set);
+    case "compare/pasted":
+      return { sources: withFile(sources, event.side, event.file), ...withSameLayouts(choices) };
+    case "compare/swapped": {
+      if (sources.kind === "peers") return {};
+      if (sources.kind === "pair")
+        return { sources: { ...sources, ...pairOf(sources.files[1], sources.files[0]) } };
+      return { sources: { ...sources, folders: [sources.folders[1], sources.folders[0]] } };
+    }
+    case "compare/cleared":
+      return { ...NO_COMPARE_INPUTS.choices, sources: NO_PAIR };
+    case "compare/selected":
+      return { open: event.open };
+    case "compare/layouts":
+      return { layouts: event.layouts, layoutsFor: null, isPreset: false };
+    case "compare/options":
+      return { options: { ...choices.options, ...event.options } };
+  }
+}
+
+function afterArrival({ sources, choices }: CompareInputs, arrival: Arrival): Change {
+  if ("refusal" in arrival) return arrival;
+  if ("preset" in arrival) return withPreset(choices, arrival.preset);
+  if ("linked" in arrival) {
+    const { files, layouts, whole, ...options } = arrival.linked;
+    const linked = { ...pairOf(...files), ...(whole && { whole }) };
+    return { sources: linked, layouts, layoutsFor: null, options, isPreset: false };
+  }
+  if ("recorded" in arrival) {
+    const { files, layouts, ...options } = arrival.recorded;
+    const [recorded, file] = files;
+    const opened = withPreset(choices, arrival.recorded);
+    if (file !== null) return { ...opened, options, layoutsFor: layouts.length > 0 ? null : [] };
+    // The user's only file becomes the one to check, whichever side it was on.
+    const [a, b] = sources.kind === "pair" ? sources.files : NO_PAIR.files;
+    return { ...opened, sources: pairOf(recorded, b ?? (a?.isRecorded ? null : a)) };
+  }
+  const { files, folders, layouts, proto } = arrival.drop;
+  const [a, b] = files;
+  const repeated = folders && optionsForSameFolders(sources, choices, folders);
+  // New files don't inherit options such as `ignore`, which could hide their differences.
+  const isNewComparison = folders !== null || b !== undefined;
+  const kept = isNewComparison ? suppliedOptions(choices) : choices;
+  const base = repeated ? { ...choices, options: repeated } : kept;
+  const byName = new Map([...base.layouts, ...layouts].map((layout) => [layout.name, layout]));
+  const change = {
+    layouts: [...byName.values()],
+    ...(repeated && withSameLayouts(choices)),
+    ...(layouts.length > 0 && { layoutsFor: null }),
+    options: { ...base.options, ...(proto.length > 0 && { proto }) },
+    isPreset: choices.isPreset && !isNewComparison && layouts.length + proto.length === 0,
+  };
+  if (folders !== null) return { ...change, sources: { kind: "folders", folders } };
+  if (a === undefined) return change;
+  if (files.length > 2) return { ...change, sources: { kind: "peers", files } };
+  if (b !== undefined) return { ...change, sources: pairOf(a, b) };
+  const hasA = sources.kind === "pair" && sources.files[0] !== null;
+  const side = arrival.slot === 1 || (arrival.slot === null && hasA) ? 1 : 0;
+  return { ...change, sources: withFile(sources, side, a) };
+}
+
+/** For an edit of the open files: layouts that applied to them go on applying. */
+function withSameLayouts({ layoutsFor }: Choices): Change {
+  return layoutsFor?.length === 0 ? {} : { layoutsFor: null };
+}
+
+/** The options of the open or linked comparison, if it is of folders with these names; else null. */
+function optionsForSameFolders(sources: Sources, { options }: Choices, folders: readonly Named[]) {
+  const { names = [], selection } = (sources.kind === "pair" && sources.whole?.folders) || {};
+  const open = sources.kind === "folders" ? sources.folders.map(({ name }) => name) : names;
+  return folders.every(({ name }) => open.includes(name)) ? { ...options, ...selection } : null;
+}
+
+/** The layouts and the schema that the user supplied, which outlast the files. */
+function suppliedOptions({ layouts, options, isPreset }: Choices) {
+  if (isPreset) return NO_COMPARE_INPUTS.choices;
+  const { proto, message } = options;
+  return { layouts, options: proto === undefined ? {} : { proto, message } };
+}
+
+/** Opens an example or a lab's files. The user's layout stays if they come without one. */
+function withPreset(choices: Choices, { files, layouts, ...options }: FileSet): Change {
+  const isDescribed = layouts.length > 0 || options.proto !== undefined;
+  const kept = isDescribed ? NO_COMPARE_INPUTS.choices : suppliedOptions(choices);
+  return {
+    sources: pairOf(...files),
+    layouts: [...kept.layouts, ...layouts],
+    ...(layouts.length > 0 && { layoutsFor: null }),
+    options: { ...kept.options, ...options },
+    isPreset: textsOf(kept).length === 0,
+  };
+}
+
+function withFile(sources: Sources, side: 0 | 1, file: InputFile | null): Sources {
+  const [a, b] = sources.kind === "pair" ? sources.files : NO_PAIR.files;
+  return side === 0 ? pairOf(file, b) : pairOf(a, file);
+}
+
+/** Pasted text is named A or B, after its side. */
+function pairOf(a: InputFile | null, b: InputFile | null) {
+  const named = (file: InputFile | null, name: string) =>
+    file?.isPasted && file.name !== name ? { ...file, name } : file;
+  return { kind: "pair", files: [named(a, "A"), named(b, "B")] } as const;
+}
+
+function textsOf({ layouts, options }: Pick<Choices, "layouts" | "options">): InputLayout[] {
+  return [...layouts, ...(options.proto ?? [])];
+}
+
+/** Lists the files, folders and layouts that the user would miss. */
+export function suppliedIn({ sources, choices }: CompareInputs): Named[] {
+  return [...comparedIn(sources), ...(choices.isPreset ? [] : textsOf(choices))];
+}
+
+function comparedIn(sources: Sources): Named[] {
+  const compared = sources.kind === "folders" ? sources.folders : sources.files;
+  return compared.filter((item) => item !== null);
+}
+
+/** A folder's files stay on disk. */
+function sizeOf(sources: Sources): number {
+  if (sources.kind === "folders") return 0;
+  return [...sources.files].reduce((sum, file) => sum + (file?.bytes.length ?? 0), 0);
+}

@@ -1,0 +1,94 @@
+import { describe, expect, test } from "vitest";
+import { sha256Hex } from "../../../src/base/sha256.ts";
+import { NO_SETTINGS } from "../../../src/exam/executions/capabilities.ts";
+import {
+  buildChosenSuite,
+  describeChoice,
+  loadAutoSuite,
+} from "../../../src/exam/plan/auto_suite.ts";
+import { planSuite } from "../../../src/exam/plan/plan_suite.ts";
+import { requestSuite } from "../../../src/exam/plan/suite_request.ts";
+import { simulate } from "../../../src/labs/expected.ts";
+import { LABS } from "../../../src/labs/index.ts";
+import { isBasic, isRuledOut } from "../../../src/labs/parts/suite.ts";
+import { assayFlagsOf } from "../../../src/labs/scenario_flags.ts";
+
+describe.each(LABS)("the auto suite of $id", async (lab) => {
+  const auto = await loadAutoSuite(lab);
+  const own = [...new Set(auto.cases.flatMap(({ scenario }) => assayFlagsOf(scenario)))];
+  const offering = (...names: string[]) =>
+    Object.fromEntries(
+      ["hash", "dump", "digests", ...own].map((name) => [
+        name,
+        names.includes(name) ? "offered" : "missing",
+      ]),
+    );
+  const request = await requestSuite(lab, auto, auto.cases, NO_SETTINGS);
+  const chosenFor = (capabilities) => [...planSuite(request, capabilities).keys()];
+  const plain = chosenFor(offering("hash"));
+
+  test("has probes that only add Assay's flags to a published scenario", () => {
+    for (const { scenario } of auto.cases.filter(({ part }) => part === "probes")) {
+      const rest = scenario.query.filter(([name]) => !lab.parameters[name].extension);
+      expect(lab.scenarios).toContain(lab.scenario(new Map(rest)).listed);
+    }
+  });
+
+  test("stores the hashes and sizes that the simulation produces", async () => {
+    for (const { listed, scenario } of auto.cases.filter(
+      (testCase) => testCase.scenario.listed === null,
+    )) {
+      const dump = simulate(scenario);
+      expect([await sha256Hex(dump), dump.length], listed.id).toEqual([
+        listed.sha256,
+        listed.size_bytes,
+      ]);
+    }
+  });
+
+  test("uses only published flags and ranges if the program supports no others", () => {
+    const max = lab.published_max?.nodes ?? Number.POSITIVE_INFINITY;
+    expect(
+      plain.filter(
+        ({ scenario }) => assayFlagsOf(scenario).length > 0 || scenario.parameters.nodes > max,
+      ),
+    ).toEqual([]);
+    const shortened = plain.flatMap(
+      ({ scenario }) => scenario.shortened(Math.max(0, scenario.steps - 3)) ?? [],
+    );
+    expect(shortened.filter((run) => assayFlagsOf(run).length === 0).length).toBeGreaterThan(120);
+  });
+
+  test("rules out every known bug that the basic suite does", () => {
+    const ruledOut = (suite) =>
+      lab.bugs
+        .filter((bug) => isRuledOut(suite, bug, new Set(suite.scenarios.map(({ id }) => id))))
+        .map(({ id }) => id);
+    expect(ruledOut(buildChosenSuite(auto, plain, offering("hash")))).toEqual(
+      expect.arrayContaining(ruledOut(lab.suites.find(isBasic))),
+    );
+  });
+
+  test("rules out every observable bug if the program supports all flags", () => {
+    const capabilities = offering("hash", ...own);
+    const suite = buildChosenSuite(auto, chosenFor(capabilities), capabilities);
+    const all = new Set(suite.scenarios.map(({ id }) => id));
+    const missed = lab.bugs.filter((bug) => !isRuledOut(suite, bug, all));
+    expect(missed).toEqual(lab.bugs.filter(({ is_observable }) => !is_observable));
+  });
+
+  const last = { zab: " fixed", kv: " fixed heal" }[lab.id] ?? "";
+  test.each([
+    [["hash"], "published basic short", expect.stringMatching(/^--(outage|replica)$/)],
+    [["hash", ...own], `published probes basic thorough short recovery${last}`, "--dump"],
+    [["dump", ...own], `published probes basic thorough short recovery${last}`, "--digests"],
+    [["hash", "dump", "digests", ...own], `published probes basic thorough short${last}`, null],
+  ])("for a program that supports %j, runs the parts %s", (names, parts, flag) => {
+    const capabilities = offering(...names);
+    const choice = describeChoice(auto, chosenFor(capabilities), capabilities);
+    expect([choice.parts.map(({ part }) => part).join(" "), choice.next_flag]).toEqual([
+      parts,
+      flag,
+    ]);
+  });
+});

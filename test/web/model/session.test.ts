@@ -1,0 +1,499 @@
+import { hash } from "node:crypto";
+import * as fc from "fast-check";
+import { afterAll, expect, test, vi } from "vitest";
+import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import { LABS } from "../../../src/labs/index.ts";
+import { raft } from "../../../src/labs/raft/index.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { labPreviews } from "../../../src/report/links/lab_previews.ts";
+import { defaultSubject, EMPTY_STATE, fragmentOf } from "../../../src/report/links/page_url.ts";
+import { exampleFiles } from "../../../src/web/model/compare/example_files.ts";
+import { looseRoot } from "../../../src/web/model/roots.ts";
+import { newId } from "../../../src/web/model/session/store.ts";
+import type { SessionEvent } from "../../../src/web/model/session.ts";
+import { dumpWith } from "../../support/bugs.ts";
+import { sampled } from "../../support/deep.ts";
+import { published } from "../../support/scenarios.ts";
+import { FakeBrowser } from "../fake_browser.ts";
+
+/** A custom lab in which a wrong output of `summer` can equal the recording of `autumn`. */
+const RECORDED = { spring: '{"height":15}', summer: '{"height":47}', autumn: '{"height":48}' };
+const CASES = Object.entries(RECORDED).map(([id, dump], i) => ({
+  ...{ id, dump, title: id, command: "", flags: `--days ${i}` },
+  ...{ size_bytes: dump.length, sha256: hash("sha256", dump) },
+}));
+const ORCHARD_FILES = new Map([
+  ["cases.tsv", CASES.map(({ flags, id }) => `${flags}\t${id}\n`).join("")],
+  [
+    "golden/manifest.json",
+    JSON.stringify({
+      assay: 1,
+      cases: Object.fromEntries(
+        CASES.map(({ id, flags, size_bytes, sha256 }) => [id, { flags, size_bytes, sha256 }]),
+      ),
+    }),
+  ],
+  ...CASES.map(({ id, dump }) => [`golden/${id}.bin`, dump]),
+]);
+vi.stubGlobal("location", { origin: "http://assay.example" });
+vi.stubGlobal("fetch", async (url: string) => {
+  const query = new URLSearchParams(url.split("?")[1]);
+  const body = query.has("path")
+    ? ORCHARD_FILES.get(query.get("path"))
+    : (RECORDED[query.get("scenario")] ?? "{}");
+  return new Response(body ?? "{}", { status: body === undefined ? 404 : 200 });
+});
+afterAll(() => vi.unstubAllGlobals());
+
+const ORCHARD = { id: "orchard", name: "orchard", replaces: null, scenarios: CASES, total: 3 };
+const SITE = { labs: labPreviews(LABS), served: [], origin: null };
+const ORCHARD_SITE = { ...SITE, served: [ORCHARD] };
+
+const [A, D] = [published(zab, "A"), published(zab, "D")];
+const OWN = zab.scenario(new Map([...A.query, ["proposals", "4"]]));
+const WRONG = dumpWith(A, { bug: "counter-from-zero", variant: 0 });
+/** Doesn't compress, so that no link can hold it. */
+const NOISE = Array.from({ length: 1000 }, (_, i) => hash("sha256", `${i}`, "buffer"));
+
+/** A layout that ignores the byte after its first field. */
+const layoutAfter = (first: string) =>
+  `meta: {id: save}\nseq: [{id: head, ${first}}, {id: clock, type: u1, -assay-ignore: varies}, {id: rest, size-eos: true}]`;
+
+const FILES = {
+  "zab-A.bin": dumpWith(A),
+  "zab-D.bin": dumpWith(D),
+  "raft.bin": dumpWith(published(raft, "D")),
+  "own.bin": dumpWith(OWN),
+  "wrong.bin": WRONG,
+  "packed.bin": Buffer.concat([WRONG, Buffer.alloc(5000)]),
+  "large.bin": Buffer.concat([WRONG, ...NOISE]),
+  "run.events": [...streamEventLog(A, wholeRun(A))].join(""),
+  "hash.txt": hash("sha256", dumpWith(D)),
+  "run.sh": D.command,
+  "empty.bin": "",
+  "notes.txt": "no dump",
+  "own.ksy": "meta: {id: own}\nseq: [{id: letters, type: u1, repeat: eos}]",
+  "zab-B.out": dumpWith(D),
+  "D.bin": dumpWith(D),
+  "spring.json": RECORDED.spring,
+  "autumn.json": RECORDED.autumn,
+  "summer.json": RECORDED.autumn,
+  "rust.json": RECORDED.summer,
+  "go.json": RECORDED.autumn,
+  "v1.txt": "ver 1 ok",
+  "v2.txt": "ver 2 ok",
+  "1.sav": "SAVE1 ok",
+  "2.sav": "SAVE2 ok",
+  "magic.ksy": layoutAfter("contents: SAVE"),
+  "plain.ksy": layoutAfter("size: 4"),
+};
+
+const run = (scenario: string, lab = "zab") => ({ ...defaultSubject(lab), scenario });
+const linkTo = (state: object) => fragmentOf({ ...EMPTY_STATE, ...state });
+
+type Action = (browser: FakeBrowser) => unknown;
+const send = (event: SessionEvent) => (browser: FakeBrowser) =>
+  browser.dispatch({ id: newId(), ...event });
+const drop = (...names: (keyof typeof FILES)[]) =>
+  send({ type: "dropped", roots: names.map((name) => looseRoot(new File([FILES[name]], name))) });
+const paste = (text: string) => send({ type: "pasted", text });
+const openTab = (tab: string) => (browser: FakeBrowser) => {
+  const { subject, sha256, dump } = browser.view.page;
+  const fragment = linkTo(tab === "verify" ? {} : { tab, subject, sha256, dump });
+  browser.dispatch({ type: "followed", fragment, isTab: true });
+};
+
+const save = (clock: number, hp: number) => JSON.stringify({ clock, hp });
+const FOLDERS = {
+  host: { "1.json": save(1, 5), "2.json": save(1, 5), "3.json": save(1, 5) },
+  client: { "1.json": save(1, 5), "2.json": save(2, 5), "3.json": save(2, 6) },
+  partial: { "1.json": save(1, 5) },
+  crashed: {},
+  outputs: { "rust.json": RECORDED.summer, "go.json": RECORDED.autumn },
+};
+const dropFolders = (...names: (keyof typeof FOLDERS)[]) => {
+  const roots = names.map((name) => ({
+    ...{ name, isFolder: true, emptyFolders: [] },
+    files: Object.entries(FOLDERS[name]).map(([path, text]) => ({
+      path,
+      file: new File([text], path),
+    })),
+  }));
+  return send({ type: "dropped", roots });
+};
+/** Uses one of Compare's controls, if that tab is open. */
+const inCompare = (event: SessionEvent) => (browser: FakeBrowser) =>
+  browser.view.page.tab === "compare" && send(event)(browser);
+
+const COMPARE_ACTIONS: Record<string, Action> = {
+  compare: openTab("compare"),
+  pair: drop("zab-A.bin", "wrong.bin"),
+  "large pair": drop("zab-A.bin", "large.bin"),
+  peers: drop("zab-A.bin", "wrong.bin", "zab-A.bin"),
+  folders: dropFolders("host", "client"),
+  "partial folder": dropFolders("host", "partial"),
+  "empty folder": dropFolders("host", "crashed"),
+  "three folders": dropFolders("host", "client", "partial"),
+  "two files": send({ type: "compare/opened", set: exampleFiles() }),
+  "open 1.json": inCompare({ type: "compare/selected", open: "1.json" }),
+  "ignore clock": inCompare({ type: "compare/options", options: { ignore: ["clock"] } }),
+  "ignore both": inCompare({ type: "compare/options", options: { ignore: ["clock", "hp"] } }),
+  "remove layout": inCompare({ type: "compare/layouts", layouts: [] }),
+  texts: drop("v1.txt", "v2.txt"),
+  saves: drop("1.sav", "2.sav"),
+  "replace A": inCompare({
+    type: "compare/dropped",
+    roots: [looseRoot(new File([FILES["v1.txt"]], "v1.txt"))],
+    slot: 0,
+  }),
+  "apply layout": (browser) => {
+    const { layouts } = browser.controller.session.compare.choices;
+    inCompare({ type: "compare/layouts", layouts })(browser);
+  },
+  "recorded summer": inCompare({ type: "compare/fetched", lab: "orchard", scenario: "summer" }),
+  "recorded spring": inCompare({ type: "compare/fetched", lab: "orchard", scenario: "spring" }),
+  "show the bytes": send({
+    ...{ type: "compare/fetched", lab: "orchard", scenario: "summer" },
+    file: { name: "go.json", bytes: Buffer.from(FILES["go.json"]) },
+  }),
+  swap: inCompare({ type: "compare/swapped" }),
+  clear: inCompare({ type: "compare/cleared" }),
+  "old link": send({ type: "linked", fragment: "#compare?dump=AAEC&dump_b=AAED" }),
+  "cut link": send({ type: "linked", fragment: "#compare?files=7Y8x" }),
+  "own link": (browser) => browser.dispatch({ type: "linked", fragment: browser.entry.fragment }),
+};
+
+const inExplore = (how: string) => (browser: FakeBrowser) => {
+  browser.dispatch({ type: "followed", fragment: "#explore" });
+  browser.dispatch({ type: "changed", changes: { subject: run("A") }, how });
+};
+
+const ACTIONS: Record<string, Action> = {
+  ...Object.fromEntries(Object.keys(FILES).map((name) => [name, drop(name)])),
+  set: drop("zab-A.bin", "zab-D.bin"),
+  "unnamed set": drop("wrong.bin", "own.bin"),
+  "set with B wrong": drop("zab-A.bin", "zab-B.out"),
+  "bare names": drop("zab-A.bin", "D.bin"),
+  "two outputs": drop("rust.json", "go.json"),
+  "folder of outputs": dropFolders("outputs"),
+  "named outputs": drop("spring.json", "autumn.json"),
+  "misnamed output": drop("spring.json", "summer.json"),
+  "choose summer": send({
+    type: "chose",
+    run: { subject: run("summer", "orchard"), chooser: "user" },
+  }),
+  "ZAB's page": send({ type: "linked", fragment: "#verify?lab=zab" }),
+  ...COMPARE_ACTIONS,
+  example: send({ type: "example", subject: run("A") }),
+  "choose A": send({ type: "chose", run: { subject: run("A"), chooser: "user" } }),
+  "choose Raft": send({ type: "chose", run: { subject: run("D", "raft"), chooser: "user" } }),
+  "type flags": send({ type: "typed", changes: { text: OWN.flags } }),
+  "type command": send({ type: "typed", changes: { text: OWN.command } }),
+  "type nonsense": send({ type: "typed", changes: { text: "--sed 1" } }),
+  "paste flags": paste(A.command),
+  "paste hash": paste(`${A.command}\n${hash("sha256", WRONG)}`),
+  "paste log": paste(`secret: got ${hash("sha256", WRONG)}, want ${A.listed?.sha256}`),
+  "paste nonsense": paste("make: *** [all] Error 2"),
+  link: paste(`https://assay.example/${linkTo({ subject: run("A"), dump: WRONG })}`),
+  "guessed link": send({
+    type: "linked",
+    fragment: linkTo({ subject: run("A"), guess: { id: "A", others: [] }, dump: WRONG }),
+  }),
+  "broken link": send({ type: "linked", fragment: "#verify?lab=zab&scenario=A&dump_bytes=9" }),
+  home: send({ type: "followed", fragment: "#verify" }),
+  explore: openTab("explore"),
+  verify: openTab("verify"),
+  "explore A": inExplore("push"),
+  "cut a link": inExplore("experiment"),
+  back: (browser) => browser.go(-1),
+  // The field that Back removes commits its text afterwards.
+  "back from an edit": (browser) => {
+    const { visit } = browser.controller.session;
+    if (browser.index === 0) return;
+    browser.go(-1);
+    const { session } = browser.controller;
+    browser.dispatch({ type: "chose", run: { subject: run("D"), chooser: "user" }, visit });
+    browser.dispatch({ type: "changed", changes: { subject: run("D") }, how: "push", visit });
+    browser.dispatch({ type: "compare/options", id: newId(), options: { as: "text" }, visit });
+    expect(browser.controller.session).toBe(session);
+  },
+  scroll: send({ type: "leaving", place: { scrollY: 900, open: ["suite-basic"] } }),
+  forward: (browser) => browser.go(1),
+  reload: (browser) => browser.reload(),
+};
+
+/** Sums up what Compare shows: the whole result, the open pair's, and the layouts. */
+function comparisonOf({ view: { comparison }, controller }: FakeBrowser): string {
+  const { error, whole, set, compared, areLayoutsSetAside } = comparison;
+  const { verdict, first_divergence: first } = compared?.report ?? {};
+  const names = set?.files.flatMap((file) => file?.name ?? []) ?? [];
+  const { layouts } = controller.session.compare.choices;
+  const parts = [error, whole && `${whole.verdict} overall`, ...names, first?.field ?? verdict];
+  return ["compare", ...parts, ...layouts.map(({ name }) => name), areLayoutsSetAside && "aside"]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** Sums up what the page shows. */
+function verdictOf(browser: FakeBrowser): string {
+  const { page, check, isHome } = browser.view;
+  if (page.tab === "compare") return comparisonOf(browser);
+  if (page.tab !== "verify") return page.tab;
+  if (page.parseErrors.length > 0) return "invalid link";
+  if (!check.hasSubmission) return isHome ? "home" : "prompt";
+  const name = (check.dump ?? check.runLog)?.name ?? "hash";
+  if (check.run !== "known") return `${name} ${check.run}`;
+  const report = check.ofDump.verified?.report ?? check.ofCustom.result;
+  const scenario = report?.scenario ?? page.subject?.scenario;
+  const verdict = (report ?? check.ofLog.reported)?.verdict;
+  return `${name} ${verdict} ${scenario ?? "flags"}${check.guess ? "?" : ""}`;
+}
+
+async function browse(actions: string, site = SITE): Promise<FakeBrowser> {
+  const browser = new FakeBrowser(site);
+  for (const name of actions.split(", ")) {
+    ACTIONS[name](browser);
+    await browser.settle();
+  }
+  return browser;
+}
+
+test.each([
+  ["own.bin", "own.bin asked"],
+  ["zab-A.bin", "zab-A.bin match A?"],
+  ["notes.txt", "compare notes.txt"],
+  // Assay's own choices don't choose the next dump's run.
+  ["example, own.bin", "own.bin asked"],
+  ["example, reload, own.bin", "own.bin asked"],
+  ["example, home, back, own.bin", "own.bin asked"],
+  ["example, explore, own.bin", "own.bin asked"],
+  ["example, explore, reload, verify, own.bin", "own.bin asked"],
+  ["zab-A.bin, reload, zab-D.bin", "zab-D.bin match D?"],
+  ["cut a link, zab-D.bin", "zab-D.bin match D?"],
+  ["guessed link, zab-D.bin", "zab-D.bin match D?"],
+  ["set, zab-D.bin", "zab-D.bin match D?"],
+  ["paste log, zab-D.bin", "zab-D.bin match D?"],
+  ["own.bin, explore, reload, verify", "the linked dump asked"],
+  // The user's choices do, unless the dump is from another lab.
+  ["type flags, own.bin", "own.bin match flags"],
+  ["type flags, empty.bin, own.bin", "own.bin match flags"],
+  ["type flags, paste nonsense, own.bin", "own.bin match flags"],
+  ["type flags, type nonsense, own.bin", "own.bin asked"],
+  ["paste hash, reload, zab-D.bin", "zab-D.bin mismatch A"],
+  ["explore A, zab-D.bin", "zab-D.bin mismatch A"],
+  ["link, zab-D.bin", "zab-D.bin mismatch A"],
+  ["example, link, zab-D.bin", "zab-D.bin mismatch A"],
+  ["choose A, example, zab-D.bin", "zab-D.bin mismatch A"],
+  ["choose A, raft.bin", "raft.bin match D?"],
+  ["zab-A.bin, run.sh", "zab-A.bin mismatch D"],
+  // Every entry keeps its own result.
+  ["own.bin, link", "the linked dump mismatch A"],
+  ["own.bin, link, back", "own.bin asked"],
+  ["choose A, run.events, zab-A.bin, back", "run.events match A"],
+  ["choose A, run.events, reload", "run.events match A"],
+  ["choose A, large.bin, home, back", "large.bin mismatch A"],
+  ["choose A, large.bin, explore, verify", "large.bin mismatch A"],
+  ["choose A, packed.bin, reload", "packed.bin mismatch A"],
+  ["choose A, hash.txt, reload", "hash mismatch A"],
+  ["broken link, reload", "invalid link"],
+  ["notes.txt, back", "home"],
+  ["choose A, back from an edit", "home"],
+  ["zab-A.bin, explore, run.sh", "zab-A.bin mismatch D"],
+  ["zab-A.bin, empty.bin, back", "zab-A.bin match A?"],
+])("%s shows: %s", async (actions, verdict) => {
+  expect(verdictOf(await browse(actions))).toBe(verdict);
+});
+
+test.each([
+  ["zab-A.bin, empty.bin", "home", "empty.bin is empty"],
+  ["choose A, zab-A.bin, empty.bin", "prompt", "empty.bin is empty"],
+  ["zab-A.bin, paste nonsense", "zab-A.bin match A?", "Found no flags"],
+  ["choose A, large.bin, reload", "prompt", "no longer has large.bin. Drop it again"],
+])("%s shows %s, and an error until the next action", async (actions, verdict, error) => {
+  const browser = await browse(actions);
+  expect([verdictOf(browser), browser.view.alert]).toEqual([
+    verdict,
+    expect.stringContaining(error),
+  ]);
+  for (const next of ["home", "zab-A.bin"]) {
+    expect((await browse(`${actions}, ${next}`)).view.alert).toBeNull();
+  }
+});
+
+function correctInSet({ controller }: FakeBrowser): string[] | undefined {
+  const dumps = controller.session.submission?.set?.dumps;
+  return dumps?.filter(({ isCorrect }) => isCorrect).map(({ name }) => name);
+}
+
+test.each([
+  // The stated run applies to all files, and to the next one.
+  ["choose summer, go.json", "go.json mismatch summer", undefined],
+  ["choose summer, autumn.json", "autumn.json mismatch summer", undefined],
+  ["choose summer, two outputs", "go.json mismatch summer", ["rust.json"]],
+  ["choose summer, folder of outputs", "go.json mismatch summer", ["rust.json"]],
+  ["choose summer, two outputs, autumn.json", "autumn.json mismatch summer", undefined],
+  ["choose A, pair", "wrong.bin mismatch A", ["zab-A.bin"]],
+  ["type command, unnamed set", "wrong.bin mismatch flags", ["own.bin"]],
+  // Names decide if each file has another case's.
+  ["choose summer, named outputs", "autumn.json match autumn", ["autumn.json", "spring.json"]],
+  ["misnamed output", "summer.json mismatch summer", ["spring.json"]],
+  ["choose A, set", "zab-A.bin match A", ["zab-A.bin", "zab-D.bin"]],
+  ["choose A, bare names", "D.bin match D", ["D.bin", "zab-A.bin"]],
+  ["set with B wrong", "zab-B.out mismatch B", ["zab-A.bin"]],
+  ["summer.json", "summer.json mismatch summer", undefined],
+  ["autumn.json, reload", "the linked dump match autumn", undefined],
+  // A preselected scenario doesn't count.
+  ["ZAB's page, bare names", "D.bin match D?", ["D.bin", "zab-A.bin"]],
+  // Content alone doesn't identify a custom lab's case.
+  ["go.json", "go.json asked", undefined],
+  ["go.json, own link", "the linked dump asked", undefined],
+  ["go.json, choose summer", "go.json mismatch summer", undefined],
+  ["two outputs", "go.json asked", []],
+])("beside a custom lab, %s shows: %s", async (actions, verdict, correct) => {
+  const browser = await browse(actions, ORCHARD_SITE);
+  expect([verdictOf(browser), correctInSet(browser)]).toEqual([verdict, correct]);
+});
+
+const OLD_PAIR = "a.bin b.bin @0x02";
+const FIRST_PAIR = "mismatch overall host/2.json client/2.json clock";
+
+test.each([
+  // Options apply to all files, and the first pair that differs is open.
+  ["folders", FIRST_PAIR],
+  ["folders, ignore clock", "mismatch overall host/3.json client/3.json hp"],
+  ["folders, ignore both", "match overall"],
+  // They last as long as the same folders are dropped.
+  ["folders, ignore both, folders", "match overall"],
+  ["folders, ignore both, own link, folders", "match overall"],
+  ["folders, ignore clock, own link, folders", "mismatch overall host/3.json client/3.json hp"],
+  ["folders, ignore both, partial folder, folders", FIRST_PAIR],
+  ["folders, swap", "mismatch overall client/2.json host/2.json clock"],
+  // A link that lacks some files has the whole result.
+  ["folders, open 1.json, own link", "mismatch overall host/1.json client/1.json match"],
+  ["partial folder, reload", "mismatch overall"],
+  ["peers, reload", expect.stringMatching(/^mismatch overall zab-A.bin wrong.bin /)],
+  // The user's layout outlasts the files, but an example's doesn't.
+  ["own.ksy, old link, back, folders", expect.stringMatching(/letters\[9\] own.ksy$/)],
+  ["own.ksy, home, notes.txt", "notes.txt own.ksy"],
+  ["two files, folders", FIRST_PAIR],
+  // It applies to later files only if its constants fit them, or the user says so.
+  ["plain.ksy, texts", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, 1.sav, 2.sav", "1.sav 2.sav match plain.ksy"],
+  ["magic.ksy, texts, saves", "1.sav 2.sav match magic.ksy"],
+  ["magic.ksy, saves, texts", expect.stringMatching(/^v1.txt v2.txt line.* magic.ksy aside$/)],
+  ["plain.ksy, saves, texts", expect.stringMatching(/^v1.txt v2.txt line.* plain.ksy aside$/)],
+  ["plain.ksy, saves, v2.txt, replace A", expect.stringMatching(/ line.* plain.ksy aside$/)],
+  ["plain.ksy, saves, texts, apply layout", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, saves, texts, plain.ksy", "v1.txt v2.txt match plain.ksy"],
+  ["plain.ksy, saves, folders", `${FIRST_PAIR} plain.ksy aside`],
+  ["own.ksy, folders, folders", expect.stringMatching(/letters\[9\] own.ksy$/)],
+  ["plain.ksy, show the bytes", "orchard/summer go.json height plain.ksy aside"],
+  // A recorded dump is the expected file.
+  ["compare, go.json, recorded summer", "summer.bin go.json height"],
+  ["compare, recorded spring, recorded summer", "summer.bin"],
+  // Every entry keeps its own result.
+  ["old link, folders, back", OLD_PAIR],
+  ["old link, clear, back", OLD_PAIR],
+  ["old link, explore, compare", OLD_PAIR],
+  ["old link, folders, back, forward", FIRST_PAIR],
+  ["folders, three folders", expect.stringMatching(/^Can't compare .* or two folders.$/)],
+  ["folders, three folders, back", FIRST_PAIR],
+  ["old link, empty folder", expect.stringContaining("crashed is empty")],
+  ["old link, cut link", expect.stringMatching(/^The files in this link .* incomplete.$/)],
+  ["large pair, reload", expect.stringContaining("no longer has zab-A.bin and large.bin")],
+])("after %s, Compare shows: %s", async (actions, shown) => {
+  expect(verdictOf(await browse(actions)).replace("compare ", "")).toEqual(shown);
+});
+
+test.each([
+  ["own.ksy, folders, two files", ["host", "client", "own.ksy"]],
+  ["old link, notes.txt", ["b.bin"]],
+  ["old link, own.ksy", []],
+])("after %s, Compare says that it replaced %j", async (actions, names) => {
+  const { session } = (await browse(actions)).controller;
+  expect(session.compare.choices.replaced).toEqual(names);
+});
+
+test("an entry keeps the place where the user left it, and the next one doesn't", async () => {
+  const placeAfter = async (actions: string) => (await browse(actions)).controller.session.place;
+  expect(await placeAfter("choose A, scroll, explore")).toBeNull();
+  expect(await placeAfter("choose A, scroll, explore, back")).toMatchObject({ scrollY: 900 });
+});
+
+test("a failed job runs again after the next action", async () => {
+  const browser = await browse("choose A");
+  const { engine } = browser;
+  browser.engine = (name, input) =>
+    name === "lab" ? Promise.reject(new Error("offline")) : engine(name, input);
+  for (const verdict of ["zab-A.bin undefined A", "zab-A.bin match A"]) {
+    ACTIONS["zab-A.bin"](browser);
+    await browser.settle();
+    expect(verdictOf(browser)).toBe(verdict);
+    browser.engine = engine;
+  }
+});
+
+/** An action, and the jobs that finish before the next one. */
+const MOVE = fc.tuple(
+  fc.oneof(
+    fc.constantFrom(...Object.keys(ACTIONS)),
+    fc.constantFrom(...Object.keys(FILES), "back"),
+    fc.constantFrom(...Object.keys(COMPARE_ACTIONS)),
+  ),
+  fc.array(fc.nat(5), { maxLength: 6 }),
+);
+
+sampled("after any events, the verdict is that of a fresh session", 300, (samples) =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom(SITE, ORCHARD_SITE),
+      fc.array(MOVE, { maxLength: 12, size: "max" }),
+      async (site, moves) => {
+        const browser = new FakeBrowser(site);
+        for (const [action, finished] of moves) {
+          ACTIONS[action](browser);
+          expectCurrentReport(browser);
+          for (const choice of finished) {
+            await browser.finish(choice);
+            expectCurrentReport(browser);
+          }
+        }
+        await browser.settle();
+        const fresh = new FakeBrowser(site, browser.entry, browser.controller.session.store);
+        await fresh.settle();
+        expect(verdictOf(fresh)).toBe(verdictOf(browser));
+        expect(fresh.entry.fragment).toBe(browser.entry.fragment);
+        // Whoever opens the link has no files in memory, but must not see a match that wasn't one.
+        const visitor = new FakeBrowser(site, { fragment: browser.entry.fragment, state: null });
+        await visitor.settle();
+        if (isMatchInCompare(visitor)) expect(isMatchInCompare(browser)).toBe(true);
+        expect(browser.entries.filter(({ fragment }) => fragment.includes("secret"))).toEqual([]);
+      },
+    ),
+    samples,
+  ),
+);
+
+function isMatchInCompare({ view: { comparison } }: FakeBrowser): boolean {
+  return (comparison.whole ?? comparison.compared?.report)?.verdict === "match";
+}
+
+/** Even for a moment, no report may be about another submission, run or pair of files. */
+function expectCurrentReport({ view: { check, comparison } }: FakeBrowser): void {
+  const { expected, actual } = comparison.compared?.report ?? {};
+  if (expected !== undefined) {
+    const hashes = comparison.set.files.map(({ bytes }) => hash("sha256", bytes));
+    expect([expected.sha256, actual.sha256].sort()).toEqual(hashes.sort());
+  }
+  // A guess never passes in a custom lab.
+  if (check.guess !== null) expect(check.ofCustom.result?.verdict).not.toBe("match");
+  const report = check.ofDump.verified?.report;
+  if (report === undefined) return;
+  const { lab, scenario } = check.page.subject;
+  expect([report.lab, report.scenario, report.actual.sha256]).toEqual([
+    lab,
+    scenario ?? report.scenario,
+    check.sha256 ?? hash("sha256", check.dump.bytes),
+  ]);
+}
