@@ -12,6 +12,6 @@ export const COMMAND_CHUNKS = {
       priority: 1,
       test: /[\\/]src[\\/](base[\\/]base64|engine[\\/]files[\\/]compare|report[\\/]text|labs[\\/](registry|named_scenarios)|files[\\/]formats[\\/](csv|lines[\\/]lines|json[\\/]open_json))\.ts$/,
     },
-    { name: "command_line", test: /[\\/]src[\\/]cli[\\/](main|commands[\\/]diff)\.ts$/ },
+    { name: "command_line", test: /[\\/]src[\\/]cli[\\/](main|commands[\\/]diff[\\/]diff)\.ts$/ },
   ],
 };

@@ -29,5 +29,5 @@ export const z = new Proxy(() => z, {
 /** Tells rolldown that schema calls have no side effects, so it drops unused schemas and files. */
 export const PURE_SCHEMAS = {
   manualPureFunctions: ["z"],
-  moduleSideEffects: (id: string) => !/\/src\/report\//.test(id),
+  moduleSideEffects: (id: string) => !/\/src\/(report|exam)\//.test(id),
 };

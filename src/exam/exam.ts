@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { runDivergenceSchema } from "../report/divergence_schema.ts";
 import {
   courseFields,
   diagnosisSchema,
@@ -12,7 +13,6 @@ import {
   differingRunsSchema,
   ignoredFlagsSchema,
   refusedFlagsSchema,
-  runDivergenceSchema,
 } from "./explain/explain_schema.ts";
 import { untestedFields } from "./untested_schema.ts";
 

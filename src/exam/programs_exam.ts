@@ -3,13 +3,9 @@ import { plural } from "../base/text/plural.ts";
 import { formatAssayCommand } from "../report/suggested_steps.ts";
 import { block, prose, renderBlocks } from "../report/text_parts/block.ts";
 import { UNPAINTED } from "../report/text_parts/labelled.ts";
-import {
-  folderCommand,
-  mayAddCases,
-  requiredInRerun,
-} from "../report/text_parts/local_commands.ts";
 import { visible, visibleWord } from "../report/text_parts/visible.ts";
 import type { Case, Exam, ProgramsExam } from "./exam.ts";
+import { folderCommand, mayAddCases, requiredInRerun } from "./exam_commands.ts";
 import {
   describeCompared,
   describeMissingFlags,

@@ -1,6 +1,5 @@
 import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
-import type { QuotedRule, RunDivergence } from "../exam/explain/explain_schema.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { BYTE_ORDER_ROW } from "../labs/parts/runbook.ts";
 import { type Cause, fromOneScenario, isPartialProtocolBug, isProtocolMutation } from "./cause.ts";
@@ -11,6 +10,7 @@ import { bugOf, isOnlyCause, likelyCauses, WRONG_STEP_ID } from "./diagnosis/fin
 import { comparesUserFiles, hasReversedField, isOnlyHint } from "./diagnosis/runbook_line.ts";
 import { describeShiftCause, hasMoved } from "./diagnosis/shift_messages.ts";
 import { describeSkippedCandidates } from "./diagnosis/tried_messages.ts";
+import type { QuotedRule, RunDivergence } from "./divergence_schema.ts";
 import { withCurlAdvice } from "./dump/curl_advice.ts";
 import { withRebuiltDump } from "./dump/rebuilt_dump.ts";
 import { hasDoubtfulDamage } from "./files/custom_lab.ts";

@@ -1,10 +1,7 @@
-import type {
-  ExplainReport,
-  ExplainResponse,
-  RunDivergence,
-} from "../../exam/explain/explain_schema.ts";
+import type { ExplainReport, ExplainResponse } from "../../exam/explain/explain_schema.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { quoteOfCause, quoteOfSection } from "../../report/diagnosis/rule_quote.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 
 /** Quotes the sections of the specification that a report names, if they are short. */
 export function quotedSections(

@@ -1,8 +1,8 @@
 import { joinList } from "../../base/text/lists.ts";
 import { isFromBuiltInLab, rerunWithPlaceholder } from "../../report/dump/unknown_program.ts";
-import { BISECTION } from "../../report/text_parts/local_commands.ts";
 import { dumpFileIn } from "../../report/text_parts/runnable_command.ts";
 import type { Case, Exam } from "../exam.ts";
+import { BISECTION } from "../exam_commands.ts";
 import { isOneComparison, isSingleReport } from "../exam_of.ts";
 import { buildCaseCommand } from "../programs_exam.ts";
 import type { SummarizedCase } from "../text/summary.ts";

@@ -1,7 +1,7 @@
 import { isEncodingOrTransport, isSure } from "../../report/cause.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import { isExplained, isWrongFromStart, type ReportSummary } from "../../report/report_summary.ts";
 import { FOUNDATIONS } from "../../report/runs/event_cause_messages.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 import type { InvariantFinding } from "./broken_invariant.ts";
 import type { Pattern, Patterns } from "./pattern.ts";
 

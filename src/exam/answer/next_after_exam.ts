@@ -18,16 +18,11 @@ import {
   textStep,
 } from "../../report/suggested_steps.ts";
 import { asDetails, type Block, block, prose, proseAround } from "../../report/text_parts/block.ts";
-import {
-  BISECTION,
-  EXPLANATION,
-  folderCommand,
-  givenParameters,
-  referenceToBisect,
-} from "../../report/text_parts/local_commands.ts";
+import { givenParameters } from "../../report/text_parts/local_commands.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../cross/cross_conclusion.ts";
 import type { Case, Exam } from "../exam.ts";
+import { BISECTION, EXPLANATION, folderCommand, referenceToBisect } from "../exam_commands.ts";
 import {
   ADD_DUMP,
   lacksDump,

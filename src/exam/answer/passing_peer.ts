@@ -1,6 +1,7 @@
 import type { SuggestedStep } from "../../report/report_summary.ts";
-import { folderCommand, quotedOption } from "../../report/text_parts/local_commands.ts";
+import { quotedOption } from "../../report/text_parts/local_commands.ts";
 import type { Case, Exam } from "../exam.ts";
+import { folderCommand } from "../exam_commands.ts";
 import type { Programs } from "../programs_exam.ts";
 
 /**

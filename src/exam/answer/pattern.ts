@@ -1,7 +1,7 @@
 import { allOf, plural } from "../../base/text/plural.ts";
 import { capitalise } from "../../base/text/sentences.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import type { Case, CatchUpFinding, Exam, SharedProperty } from "../exam.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 import { hasMalformedHash, idOfCase } from "../text/summary.ts";
 
 /**

@@ -12,11 +12,11 @@ import {
 } from "../../diagnose/program/evidence.ts";
 import { expectedHash } from "../../engine/expected.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import type { DivergenceFinder } from "../divergence/divergence_finder.ts";
 import { findUnbegunRun } from "../divergence/unbegun_run.ts";
 import type { HashProbe } from "../divergence/wrong_length.ts";
 import type { AutoPart, Case, Exam } from "../exam.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 import { loadProbes } from "../plan/auto_suite.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "../verdict/ignored_flags.ts";
 import { conclusionOf, isFailure } from "./conclusion.ts";

@@ -12,9 +12,9 @@ import {
   isReproduced,
   reproducingFindings,
 } from "../../report/diagnosis/findings.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "../../report/schema.ts";
 import type { Case, Conclusion, Exam, Outcome } from "../exam.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 import { summarizeDumpCause } from "../text/advice.ts";
 import {
   areOnlyFollowersWrong,

@@ -1,8 +1,8 @@
 import type { Scenario } from "../../labs/lab.ts";
 import { dumpCommand } from "../../labs/parts/dump_command.ts";
 import { findCourseViolation } from "../../report/course/may_follow_course.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import type { Report } from "../../report/schema.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 
 /** Finds an invariant that the dump violates and that also holds under the course's rules. */
 export function findBrokenState(

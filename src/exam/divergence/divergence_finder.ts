@@ -22,6 +22,7 @@ import { compareByCut } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { isFixedByCourse } from "../../labs/parts/course.ts";
 import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import { describeDeadline } from "../../report/runs/event_cause_messages.ts";
 import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import type { Report } from "../../report/schema.ts";
@@ -31,7 +32,6 @@ import {
   lacks,
   withFlagResult,
 } from "../executions/capabilities.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 import { findBrokenState } from "./broken_state.ts";
 import { endedInStep } from "./choose_runs.ts";
 import {

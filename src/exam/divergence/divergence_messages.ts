@@ -21,6 +21,7 @@ import { isMalformed } from "../../report/course/may_follow_course.ts";
 import { entrySuffix } from "../../report/diagnosis/entry_messages.ts";
 import { describeShift, wrongWidthIn } from "../../report/diagnosis/shift_messages.ts";
 import { wrongStringSuffix } from "../../report/diagnosis/string_messages.ts";
+import type { QuotedRule, RunDivergence } from "../../report/divergence_schema.ts";
 import { alignmentSentences } from "../../report/files/alignment_messages.ts";
 import {
   describeEventCause,
@@ -38,7 +39,6 @@ import type { Report } from "../../report/schema.ts";
 import { type Block, block } from "../../report/text_parts/block.ts";
 import { formatExpectedValue, formatFieldValue } from "../../report/text_parts/format_value.ts";
 import { labelled } from "../../report/text_parts/labelled.ts";
-import type { QuotedRule, RunDivergence } from "../explain/explain_schema.ts";
 import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
 import type { StateOnly } from "./state_only_messages.ts";
 

@@ -8,9 +8,9 @@ import type { SilentProcedure } from "../../labs/parts/events.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { describeHidden } from "../../report/blocks.ts";
 import { namesOfRules, quoteOf } from "../../report/diagnosis/rule_quote.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import { eventsLink, linkToRule } from "../../report/links/specification_address.ts";
 import { describeDeadline, messageTypes } from "../../report/runs/event_cause_messages.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
 
 /**
  * Lists possible earlier causes of a wrong state or timer, which only shows where a bug becomes

@@ -1,5 +1,5 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import type { RunDivergence } from "../explain/explain_schema.ts";
+import type { RunDivergence } from "../../report/divergence_schema.ts";
 import type { HashedScenario } from "../verdict/ignored_flags.ts";
 
 /**

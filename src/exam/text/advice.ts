@@ -18,10 +18,10 @@ import {
   prose,
   proseAround,
 } from "../../report/text_parts/block.ts";
-import { EXPLANATION } from "../../report/text_parts/local_commands.ts";
 import { describeDifferingRuns } from "../cross/cross_messages.ts";
 import { describeInvariantCoverage } from "../cross/invariant_messages.ts";
 import type { AutoPart, Exam } from "../exam.ts";
+import { EXPLANATION } from "../exam_commands.ts";
 import { decideExamStatus } from "../verdict/exam_status.ts";
 import { suggestHealTest, suggestPartitionTest, untestedBlock, untestedIn } from "./heal_advice.ts";
 import { autoCommand, crossCommand, describeNextExams } from "./next_exams.ts";

@@ -1,9 +1,9 @@
 import { isReproducing } from "../../diagnose/findings.ts";
-import type { RunDivergence } from "../../exam/explain/explain_schema.ts";
 import { CATCH_UP_ROW } from "../../labs/parts/catch_up.ts";
 import type { CourseMarks } from "../../labs/parts/course.ts";
 import { type Cause, isEncodingOrTransport, isSure } from "../cause.ts";
 import { WRONG_STEP_ID } from "../diagnosis/findings.ts";
+import type { RunDivergence } from "../divergence_schema.ts";
 import { withRebuiltDump } from "../dump/rebuilt_dump.ts";
 import type { Report } from "../schema.ts";
 

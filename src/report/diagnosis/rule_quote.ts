@@ -20,9 +20,9 @@ import {
   stepsOfChange,
   withParents,
 } from "../../diagnose/rules/rule_table.ts";
-import type { QuotedRule } from "../../exam/explain/explain_schema.ts";
 import { type RuleId, readReference, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { Rule, RuleStep } from "../../labs/parts/rule_steps.ts";
+import type { QuotedRule } from "../divergence_schema.ts";
 import { wrapped } from "../text_parts/labelled.ts";
 
 /** The maximum number of lines quoted for the rule of a known cause. */

@@ -1,7 +1,5 @@
-import { recordingProgram } from "../../custom_labs/golden/manifest_program.ts";
-import type { Case, Exam } from "../../exam/exam.ts";
 import type { Report } from "../schema.ts";
-import { visibleCommand, visibleWord } from "./visible.ts";
+import { visibleWord } from "./visible.ts";
 
 /** The default port of `assay serve`. */
 export const DEFAULT_PORT = 8787;
@@ -48,83 +46,9 @@ export function settingsFor(name: ProgramCommand, settings: RunSettings): RunSet
 }
 
 /**
- * Lists the flags to require when rerunning one case. Without the other cases to show that the
- * program supports an output, a failure to print it would be mistaken for an unsupported flag.
- */
-export function requiredInRerun(
-  { required = [], compared, folder }: Exam,
-  { trouble_in }: Case,
-): string[] {
-  // Skip --dump in a custom lab without hashes, which requires it anyway.
-  const optional =
-    folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
-  const declined = optional.filter((name) => name === trouble_in && compared?.[name]);
-  return [...new Set([...required, ...declined.map((name) => `--${name}`)])];
-}
-
-/**
- * Whether --require names a scenario flag. If so, the exam may add a case that isn't in the suite
- * file, which --scenario can't select.
- */
-export function mayAddCases({ required = [] }: RunSettings): boolean {
-  return required.some((flag) => !["--hash", "--dump", "--digests"].includes(flag));
-}
-
-/**
  * Formats an option with a shell-quoted value. A value that starts with `-` is joined with `=`, or
  * it would be parsed as an option.
  */
 export function quotedOption(name: string, value: string): string {
   return `--${name}${value.startsWith("-") ? "=" : " "}${visibleWord(value)}`;
-}
-
-/** The `suite` of the exam that `assay bisect` writes. */
-export const BISECTION = "bisection";
-
-/** The `suite` of `assay explain`'s exam, whose report must not suggest that command again. */
-export const EXPLANATION = "explanation";
-
-/**
- * Finds a reference program for `assay bisect`. Returns null if none is known, or if --without
- * excludes --dump-after.
- */
-export function referenceToBisect(
-  { program, without }: Pick<Exam, "program"> & RunSettings,
-  { reference, recorded_by }: NonNullable<Exam["folder"]>,
-): string | null {
-  const known = reference ?? recordingProgram(recorded_by);
-  // The program that recorded the lab can't be its own reference: it would always agree with
-  // itself.
-  return known === program || without?.includes("--dump-after") ? null : known;
-}
-
-/**
- * Formats the `assay NAME` command for one case of a custom lab. `reference` is the program that
- * writes the expected dump; null to use the recorded dump. `more` has further formatted options.
- */
-export function folderCommand(
-  name: "exam" | "bisect",
-  exam: Pick<Exam, "assay" | "program"> & RunSettings,
-  { path, flags, suite, ignored = [], options: others = [] }: NonNullable<Exam["folder"]>,
-  scenario: string,
-  {
-    reference,
-    steps = null,
-    more = [],
-  }: { reference: string | null; steps?: string | null; more?: readonly string[] },
-): string {
-  const { assay = "assay", program } = exam;
-  const options = [
-    ["lab", path],
-    ...(suite === undefined ? [] : [["suite", suite]]),
-    ...(flags === null ? [["scenario", scenario]] : []),
-    ...(reference === null ? [] : [["reference", reference]]),
-    ["program", program],
-    ...(steps === null ? [] : [["steps", steps]]),
-    ...ignored.map((field) => ["ignore", field]),
-    ...others.map(({ name, value }) => [name, value]),
-  ].map(([option = "", value = ""]) => quotedOption(option, value));
-  const end = flags === null ? "" : ` -- ${flags}`.trimEnd();
-  const settings = settingsOptions(settingsFor(name, exam));
-  return visibleCommand(`${assay} ${name} ${[...options, ...more].join(" ")}${settings}${end}`);
 }

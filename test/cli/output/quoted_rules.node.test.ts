@@ -12,16 +12,13 @@ import {
   type SuspectedRules,
   withInputs,
 } from "../../../src/diagnose/rules/suspect.ts";
-import type {
-  ExplainedChange,
-  ExplainResponse,
-  RunDivergence,
-} from "../../../src/exam/explain/explain_schema.ts";
+import type { ExplainedChange, ExplainResponse } from "../../../src/exam/explain/explain_schema.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import type { RuleId } from "../../../src/labs/parts/rule_id.ts";
 import { ruleBlocks } from "../../../src/report/blocks.ts";
 import { quoteOf, quoteOfCause } from "../../../src/report/diagnosis/rule_quote.ts";
+import type { RunDivergence } from "../../../src/report/divergence_schema.ts";
 import { renderBlocks } from "../../../src/report/text_parts/block.ts";
 
 const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({

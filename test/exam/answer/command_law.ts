@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import { splitWords } from "../../../src/base/text/split_words.ts";
+import { COMMANDS } from "../../../src/cli/main.ts";
 import { renderSpans } from "../../../src/cli/output/terminal/spans.ts";
 import { FULL_EFFORT } from "../../../src/cli/program/effort.ts";
 import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
@@ -43,7 +44,7 @@ export async function expectCommandsToParse(...outputs: string[]): Promise<strin
   const commands = [...new Set(lines.filter((line) => line.includes("--lab ")))];
   for (const command of commands.filter((line) => !accepted.has(line))) {
     const [name, ...args] = splitWords(command);
-    const { run } = await import(`../../../src/cli/commands/${name}.ts`);
+    const { run } = await COMMANDS[name]();
     const call = { assay: "assay", args: [...args, ...EXTRA_ARGUMENTS], effort: FULL_EFFORT };
     await expect(run(call), command).rejects.toThrow(
       name === "diff" ? /no such file/ : /^unexpected arguments? "EXTRA"/,

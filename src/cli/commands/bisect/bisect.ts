@@ -1,9 +1,9 @@
 import type { Exam } from "../../../exam/exam.ts";
+import { BISECTION } from "../../../exam/exam_commands.ts";
 import { buildExam } from "../../../exam/exam_of.ts";
 import { buildSettingsFields } from "../../../exam/executions/capabilities.ts";
 import { renderExamText } from "../../../exam/text/exam_text.ts";
 import { UNPAINTED } from "../../../report/text_parts/labelled.ts";
-import { BISECTION } from "../../../report/text_parts/local_commands.ts";
 import {
   type CommandLine,
   loadLabOption,

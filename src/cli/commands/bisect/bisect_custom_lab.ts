@@ -9,6 +9,7 @@ import { recordingProgram } from "../../../custom_labs/golden/manifest_program.t
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
 import { stateDifference } from "../../../engine/files/compare_states.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
+import { folderCommand, referenceToBisect } from "../../../exam/exam_commands.ts";
 import { badOutput } from "../../../exam/executions/outputs.ts";
 import { isDigestsFailure } from "../../../exam/text/summary.ts";
 import type { DigestList, ReferenceDump } from "../../../labs/any_lab.ts";
@@ -21,7 +22,6 @@ import {
   renderParagraphs,
 } from "../../../report/text_parts/block.ts";
 import { type Paint, paragraphs, verdictLine } from "../../../report/text_parts/labelled.ts";
-import { folderCommand, referenceToBisect } from "../../../report/text_parts/local_commands.ts";
 import { visible, visibleWord } from "../../../report/text_parts/visible.ts";
 import { integerOption } from "../../arguments/options.ts";
 import { notice, UsageError } from "../../arguments/usage.ts";

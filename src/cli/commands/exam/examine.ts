@@ -52,7 +52,7 @@ export interface ExaminedLab<TCase extends NamedCase> extends AbsentCases {
   ): Promise<ConcludingExaminer<TCase>[]>;
 }
 
-/** Runs one program. The verdict on its outputs comes from engine/verdict. */
+/** Runs one program. The verdict on its outputs comes from exam/verdict. */
 export interface Examiner<TCase> {
   run(testCase: TCase, plan?: CasePlan): Promise<CaseRun>;
   /** Looks for the cause of a wrong final state. Only simulated labs implement this. */

@@ -9,10 +9,10 @@ import {
 } from "../../../exam/cause/choose_cause.ts";
 import { concludedCases } from "../../../exam/cause/conclusion.ts";
 import type { Conclusion, Exam } from "../../../exam/exam.ts";
+import { EXPLANATION } from "../../../exam/exam_commands.ts";
 import { buildExam } from "../../../exam/exam_of.ts";
 import type { ContractCheck } from "../../../exam/executions/contract.ts";
 import { explainResponse } from "../../../exam/explain/explain_document.ts";
-import type { RunDivergence } from "../../../exam/explain/explain_schema.ts";
 import {
   describeCauses,
   type FirstWrongStep,
@@ -20,7 +20,7 @@ import {
 } from "../../../exam/explain/find_explanation.ts";
 import { knownCapabilities, summarizeTally } from "../../../exam/verdict/decide_suite.ts";
 import type { CourseMarks } from "../../../labs/parts/course.ts";
-import { EXPLANATION } from "../../../report/text_parts/local_commands.ts";
+import type { RunDivergence } from "../../../report/divergence_schema.ts";
 import { applyCause, createDriver, listOutcomes } from "../exam/exam_cause.ts";
 import { oracleVersions } from "../exam/examine_scenario.ts";
 import type { ExplainInput } from "./explain_input.ts";

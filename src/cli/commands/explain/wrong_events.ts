@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
 import type { Capabilities } from "../../../exam/executions/capabilities.ts";
-import type { RunDivergence } from "../../../exam/explain/explain_schema.ts";
 import type { TracedStep } from "../../../exam/explain/explain_text.ts";
+import type { RunDivergence } from "../../../report/divergence_schema.ts";
 import { DivergenceSearch } from "../exam/divergence_search.ts";
 import type { Results } from "../exam/exam_cause.ts";
 import { firstEventIn } from "../exam/first_event.ts";

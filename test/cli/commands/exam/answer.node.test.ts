@@ -12,7 +12,7 @@ import { BRIEF } from "../../efforts.ts";
 import { mutantProgram, runCli, script, temporaryFolder, write } from "../../support.ts";
 import { linesAt, routesOf } from "./routes.ts";
 
-/** Tests real programs in an exam and the curl job. test/report/answer/ tests random ones. */
+/** Tests real programs in an exam and the curl job. test/exam/answer/ tests random ones. */
 
 let oracle: MiniflareOracle;
 let splitBrain: string;

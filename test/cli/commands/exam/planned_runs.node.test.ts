@@ -8,7 +8,7 @@ import { zab } from "../../../../src/labs/zab/index.ts";
 import { BRIEF } from "../../efforts.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../../support.ts";
 
-/** Checks that exam, random and the curl job all follow the plan tested in test/engine/plan. */
+/** Checks that exam, random and the curl job all follow the plan tested in test/exam/plan. */
 
 const go = PORTS.find(({ name }) => name === "go");
 const FULL = programOf(go, "zabctl");
