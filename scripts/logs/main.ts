@@ -1,4 +1,4 @@
-/** Rewrites fixtures/logs by running its test, and says what changed. */
+/** Rewrites fixtures/logs by running its tests, and says what changed. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,10 +7,10 @@ import { describeLogChanges } from "./log_changes.ts";
 import { readLogs } from "./log_files.ts";
 
 const VITEST = "node_modules/vitest/vitest.mjs";
-const TEST = "test/cli/logs/logs.node.test.ts";
+const TESTS = "test/cli/logs/";
 
 const before = readLogs();
-const vitest = spawn(process.execPath, [VITEST, "run", "--project=shells", TEST, "--update"], {
+const vitest = spawn(process.execPath, [VITEST, "run", "--project=shells", TESTS, "--update"], {
   cwd: PROJECT_ROOT,
   stdio: "inherit",
 });

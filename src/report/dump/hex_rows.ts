@@ -1,6 +1,7 @@
 import { hasCustomLayout } from "../files/custom_lab.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../text_parts/block.ts";
+import { dataLabel } from "../text_parts/label.ts";
 
 type FirstDivergence = NonNullable<Report["first_divergence"]>;
 type Edit = NonNullable<Report["alignment"]>["edits"][number];
@@ -81,7 +82,7 @@ function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
 
 /** Renders one row of both dumps and marks the differing bytes. Equal rows take one line. */
 function hexBlock(row: readonly Column[]): Block {
-  const label = (row[0]?.offset ?? 0).toString(16).padStart(8, "0");
+  const label = dataLabel((row[0]?.offset ?? 0).toString(16).padStart(8, "0"));
   const expected = row.map((column) => column.expected).join(" ");
   const actual = row.map((column) => column.actual).join(" ");
   if (expected === actual) return block(label, `  ${expected}`);

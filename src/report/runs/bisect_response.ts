@@ -25,6 +25,7 @@ import {
 import { summarizeDiagnosis, withoutStepSearch } from "../suggested_steps.ts";
 import { asDetails, block, renderParagraphs } from "../text_parts/block.ts";
 import { postCommand } from "../text_parts/curl_command.ts";
+import { dataLabel } from "../text_parts/label.ts";
 import { describeVersions } from "../text_parts/versions_messages.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
@@ -195,7 +196,10 @@ export function renderBisectResponse(
       ...summaryBlocks(summary),
       block("rerun", reproduce.program, reproduce.curl),
     ],
-    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(summary)),
+    asDetails(
+      [block(dataLabel(lab.step_name), ...step.filter((line) => line !== ""))],
+      isExplained(summary),
+    ),
     asDetails([
       block("expected", first?.expected_sha256),
       block("actual", first?.actual_sha256),

@@ -25,6 +25,7 @@ import {
 import { summarizeRunLog } from "../suggested_steps.ts";
 import { asDetails, type Block, block, renderParagraphs } from "../text_parts/block.ts";
 import { postCommand } from "../text_parts/curl_command.ts";
+import { dataLabel } from "../text_parts/label.ts";
 import { describeVersions } from "../text_parts/versions_messages.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_messages.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
@@ -217,7 +218,10 @@ export function digestsBlocks(
       block("rerun", reproduce.program, reproduce.curl),
     ],
     // If the cause is known, only --details shows the step.
-    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(summary)),
+    asDetails(
+      [block(dataLabel(lab.step_name), ...step.filter((line) => line !== ""))],
+      isExplained(summary),
+    ),
     asDetails([
       block("lines", describeExtent(lab, report)),
       block("tried", diagnosis && describeTried(diagnosis)),

@@ -1,5 +1,6 @@
 import type { RuleId } from "../../labs/parts/rule_id.ts";
 import { linkToRule } from "../links/specification_address.ts";
+import type { Label } from "./label.ts";
 import {
   LABEL_WIDTH,
   type Paint,
@@ -12,7 +13,7 @@ import { visible, visibleCommand } from "./visible.ts";
 
 /** A label and its lines: the unit that text, Markdown, HTML and the web UI all render. */
 export interface Block {
-  readonly label: string;
+  readonly label: Label;
   readonly lines: readonly string[];
   /** The same lines, split like a {@link ProseLine}. */
   readonly lineParts: readonly ProseLine["parts"][];
@@ -69,7 +70,7 @@ const COMMAND_LABELS = ["rerun", "shown by"];
 
 /** Creates a block, skipping null and undefined lines. */
 export function block(
-  label: string,
+  label: Label,
   ...content: readonly (BlockLine | readonly BlockLine[] | null | undefined)[]
 ): Block {
   const verbatim = (line: string) => (COMMAND_LABELS.includes(label) ? visibleCommand(line) : line);
@@ -89,7 +90,7 @@ export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
 }
 
 /** Builds a list that is truncated to `max` lines, except with `--details`. */
-export function truncatedBlocks(label: string, lines: readonly BlockLine[], max: number): Block[] {
+export function truncatedBlocks(label: Label, lines: readonly BlockLine[], max: number): Block[] {
   const hidden = lines.length - max;
   if (hidden <= 0) return [block(label, lines)];
   const first = max === 0 ? [] : [...lines.slice(0, max), `and ${hidden} more in the details`];

@@ -1,7 +1,9 @@
+import type { Label } from "./label.ts";
+
 export const LABEL_WIDTH = 10;
 
 /** Puts a label before the first line and aligns the others below it. Skips null lines. */
-export function labelled(label: string, ...lines: readonly (string | null)[]): string[] {
+export function labelled(label: Label, ...lines: readonly (string | null)[]): string[] {
   return lines
     .filter((text) => text !== null)
     .map((text, i) => `${(i === 0 ? label : "").padEnd(LABEL_WIDTH)}${text}`);

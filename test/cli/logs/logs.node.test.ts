@@ -1,7 +1,7 @@
-import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { globSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { formatLogs, LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
+import { LOGS_FOLDER } from "../../../scripts/logs/log_files.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
 import { expected } from "../../../src/engine/expected.ts";
 import { verify } from "../../../src/engine/verify.ts";
@@ -20,6 +20,7 @@ import { servedCauseIndex } from "../../support/cause_index.ts";
 import { listWrongDumps, type Outputs, type SampleProgram } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";
 import { runCli, write } from "../support.ts";
+import { expectPinned } from "./pinned.ts";
 import {
   CORRECT,
   COUNTER_FROM_ZERO,
@@ -29,10 +30,7 @@ import {
   UNFINISHED,
 } from "./programs.ts";
 
-/**
- * Compares whole logs with fixtures/logs, which records behaviour and isn't known to be right. If a
- * test fails, run `npm run generate` and read the diff ("Pinned logs" in CONTRIBUTING.md).
- */
+/** Pins the logs of exams, the curl job and reports on one dump. */
 
 /** The settings of a deployed oracle that is asked for text. */
 const context = {
@@ -94,9 +92,6 @@ async function collectExamLog(ports: Record<string, SampleProgram>, outputs: Out
     text: `${stdout}(exit code ${code})\n`,
   };
 }
-
-const expectPinned = (file: string, logs) =>
-  expect(formatLogs(logs)).toMatchFileSnapshot(join(LOGS_FOLDER, `${file}.txt`));
 
 const PROGRAMS_BY_FILE = listProgramsByFile();
 
@@ -167,7 +162,10 @@ test("a custom lab's logs match custom_labs.txt", async () => {
 });
 
 test("fixtures/logs has no file that these tests don't compare", () => {
-  const compared = [...Object.keys({ ...PROGRAMS_BY_FILE, ...EXAMS_BY_FILE }), "custom_labs"].map(
+  const named = globSync(join(import.meta.dirname, "*.test.ts")).flatMap((path) =>
+    [...readFileSync(path, "utf8").matchAll(/expectPinned\("(\w+)"/g)].map(([, file]) => file),
+  );
+  const compared = [...Object.keys({ ...PROGRAMS_BY_FILE, ...EXAMS_BY_FILE }), ...named].map(
     (file) => `${file}.txt`,
   );
   expect(readdirSync(LOGS_FOLDER).filter((file) => !compared.includes(file))).toEqual([]);
