@@ -42,8 +42,8 @@ export class ProgramStream {
       this.stderr.push(chunk);
       this.recentStderr.push(chunk);
     });
-    // Whoever waits for the process has a time limit already.
     const readProgress = () => program.stdout.bytesRead + program.stderr.bytesRead;
+    // This wait needs no time limit, because `ask` and `end` have their own.
     void program.ended.then(() => awaitOutput(program, { hasPassed: false }, readProgress));
     void program.closed.then(() => this.onAnswer());
   }

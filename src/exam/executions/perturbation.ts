@@ -23,14 +23,14 @@ export function uninitialisedMemory(command: string): NonNullable<Exam["differin
 
 /**
  * Whether a result justifies extra executions to look for uninitialised memory. Repeating a timeout
- * would take too long.
+ * would take too long, and logs don't explain known failures.
  */
 export function mayBeUninitialised({
   outcome,
   trouble,
 }: Pick<Case, "outcome" | "trouble">): boolean {
   if (trouble?.kind === "timed-out") return false;
-  return outcome === "failed" || outcome === "known-failing" || trouble?.kind === "crashed";
+  return outcome === "failed" || trouble?.kind === "crashed";
 }
 
 /**

@@ -335,7 +335,7 @@ export type SessionView = ReturnType<typeof deriveView>;
 /** The history entry that reproduces the session's open tab. */
 export function entryOf(session: Session, { page, check, isHome }: SessionView): Entry {
   const { intake, home, run, submission, lastVerify, place, invalidFragment } = session;
-  // Leave out a guess that is in question, so that whoever opens the link is asked too.
+  // Omit an unconfirmed guess from the URL, so that a shared link asks for the scenario too.
   const isAsking = page.tab === "verify" && check.run === "asked";
   return {
     fragment: invalidFragment ?? fragmentOf(isAsking ? { ...page, subject: null } : page),

@@ -285,9 +285,7 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
     if (interruption.isOver) return { ...facts, folder: folder(false) };
     if (failed === undefined) {
-      const suspect = results.find(
-        ({ result }) => result.outcome !== "known-failing" && mayBeUninitialised(result),
-      )?.testCase;
+      const suspect = results.find(({ result }) => mayBeUninitialised(result))?.testCase;
       const uninitialised =
         suspect && (await findUninitialisedMemoryOf(context, program, suspect.customCase));
       return {

@@ -38,7 +38,10 @@ export interface EntryState {
   readonly place?: Place | null;
 }
 
-/** What a browser can't restore by itself, because a view's content arrives after Back. */
+/**
+ * The scroll position and open sections of a history entry. Browsers can't restore them after Back,
+ * because the view's content loads later.
+ */
 export interface Place {
   readonly scrollY: number;
   /** The ids of the expanded sections. */
