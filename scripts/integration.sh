@@ -19,7 +19,7 @@ test_suites() {
 other_checks() {
   step "deployment dry run" node scripts/ci/dry_run.ts
   step "bindings" node scripts/ci/bindings.ts --check
-  counted deep_exam node scripts/ci/deep_exam.ts examples life depot vectors jobs cross
+  counted deep_exam node scripts/ci/deep_exam.ts examples life jobs
 }
 
 shopt -s globstar

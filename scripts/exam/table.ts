@@ -1,5 +1,5 @@
 export function printRow(name: string, columns: readonly string[]): void {
-  console.log((name.padEnd(18) + columns.map((text) => text.padEnd(10)).join("")).trimEnd());
+  console.log((`${name} `.padEnd(18) + columns.map((text) => text.padEnd(10)).join("")).trimEnd());
 }
 
 /** Formats a pass count as `3/4`, or as `ok` or `FAILED` for a single check. */

@@ -151,7 +151,9 @@ describe.each(ROWS)("a program that $name", ({ name, labs, fault, outcome, excep
       const expected = except?.[command]?.[0] ?? outcome;
       const isException = kind === labs[0] && except?.[command] !== undefined;
       const isQuick = command === "exam" || isException || ROWS_FOR_EVERY_COMMAND.includes(name);
-      const tags = isQuick ? [] : ["deep"];
+      // `explain` runs the whole `auto` suite, so it gets only one quick row.
+      const tags =
+        isQuick && (command !== "explain" || name === "crashes in some cases") ? [] : ["deep"];
       test(`${command}, ${kind}: ${expected}`, { tags }, async () => {
         const { code, stdout, stderr } = await runCommand(kind, command, fault);
         expect(["passed", "failed", "trouble"][code], stdout + stderr).toBe(expected);

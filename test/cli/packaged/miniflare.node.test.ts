@@ -123,7 +123,9 @@ test("the shell example gets the oracle's URL, then stops the oracle", async () 
   await expectStopped(url);
 });
 
-test("several oracles run at once, print nothing, and leave signals to the caller", () => {
+test("several oracles run at once, print nothing, and leave signals to the caller", {
+  tags: "deep",
+}, () => {
   writeOrchard(join(project, "orchard"));
   const { code, stdout, stderr } = runModule(`
     await using plain = await serve();
@@ -163,7 +165,9 @@ test.each(["process.exit()", "process.kill(process.pid, 'SIGKILL')"])(
   },
 );
 
-test("a workerd that replaces a crashed one ends with the process too", async () => {
+test("a workerd that replaces a crashed one ends with the process too", {
+  tags: "deep",
+}, async () => {
   const workerd = controlWorkerd();
   const { stdout } = runModule(`
     import { readFileSync } from "node:fs";

@@ -2,7 +2,6 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { install, installNode } from "../../../scripts/package/packed.ts";
-import { testRows } from "../../support/deep.ts";
 import { HASH_OF_A, run, temporaryFolder, write } from "../support.ts";
 import { copyOfCheckout } from "./checkout_copy.ts";
 
@@ -31,7 +30,7 @@ describe("Debian 12's Node 18 and npm 9", () => {
   // Remove this large folder here, because the usual cleanup would time out.
   afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
-  test("a fresh clone installs and builds itself", async () => {
+  test("a fresh clone installs and builds itself", { tags: "deep" }, async () => {
     const args = ["expected", "--lab=zab", "--scenario=A"];
     const { code, stdout, stderr } = await run(join(checkout, "bin/assay"), args, { env });
     expect([code, stdout], stderr).toEqual([0, HASH_OF_A]);
@@ -66,23 +65,27 @@ describe("Debian 12's Node 18 and npm 9", () => {
   });
 });
 
-testRows(1, ["22.0.0", "20.12.0"])("the package works on Node %s", async (version) => {
-  const node = installNode(version, temporaryFolder());
-  const env = { PATH: pathWith(dirname(node), join(project, "node_modules/.bin")) };
-  const exam = ["exam", "--lab=zab", "--scenario=D", "--program"];
-  const cwd = temporaryFolder();
-  write(cwd, "go.mod", "module port\n");
-  for (const [expectedCode, args] of [
-    [0, [...exam, "assay mutant zab none"]],
-    [1, [...exam, "assay mutant zab counter-from-zero"]],
-    [0, ["bugs", "--lab=zab"]],
-    [0, ["export", "--lab=zab", "--test=go", "tests"]],
-  ] as const) {
-    const { code, stdout, stderr } = await run("assay", args, { cwd, env });
-    expect(code, stdout + stderr).toBe(expectedCode);
-  }
-  const script = `const { verify } = await import("assay");
+test.each(["22.0.0", "20.12.0"])(
+  "the package works on Node %s",
+  { tags: "deep" },
+  async (version) => {
+    const node = installNode(version, temporaryFolder());
+    const env = { PATH: pathWith(dirname(node), join(project, "node_modules/.bin")) };
+    const exam = ["exam", "--lab=zab", "--scenario=D", "--program"];
+    const cwd = temporaryFolder();
+    write(cwd, "go.mod", "module port\n");
+    for (const [expectedCode, args] of [
+      [0, [...exam, "assay mutant zab none"]],
+      [1, [...exam, "assay mutant zab counter-from-zero"]],
+      [0, ["bugs", "--lab=zab"]],
+      [0, ["export", "--lab=zab", "--test=go", "tests"]],
+    ] as const) {
+      const { code, stdout, stderr } = await run("assay", args, { cwd, env });
+      expect(code, stdout + stderr).toBe(expectedCode);
+    }
+    const script = `const { verify } = await import("assay");
     console.log((await verify({ lab: "zab", scenario: "D" }, "0".repeat(64))).verdict);`;
-  const result = await run(node, ["--input-type=module", "-e", script], { cwd: project });
-  expect(result).toMatchObject({ code: 0, stdout: "mismatch\n" });
-});
+    const result = await run(node, ["--input-type=module", "-e", script], { cwd: project });
+    expect(result).toMatchObject({ code: 0, stdout: "mismatch\n" });
+  },
+);

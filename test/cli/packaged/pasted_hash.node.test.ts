@@ -10,7 +10,9 @@ import { dumpWith } from "../../support/bugs.ts";
 import { xxd } from "../../support/xxd.ts";
 import { published, ROOT, temporaryFolder } from "../support.ts";
 
-test("the installed web UI reports the wrong byte behind a pasted hash, log or listing", async () => {
+test("the installed web UI reports the wrong byte behind a pasted hash, log or listing", {
+  tags: "deep",
+}, async () => {
   const cwd = install(inject("tarball"), temporaryFolder());
   symlinkSync(join(ROOT, "node_modules/miniflare"), join(cwd, "node_modules/miniflare"));
   const args = ["node_modules/assay/dist/assay.js", "serve", "--port", "0"];

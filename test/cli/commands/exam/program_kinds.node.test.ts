@@ -142,7 +142,9 @@ describe.each(Object.keys(ROUTES))("auto by %s", (route) => {
       `if [ $# != 8 ]; then ${answer}; fi; exec ${right} "$1" "$2" "$3" "$4" "$5" "$6" "$7" "$8"`,
     );
 
-  test("leaves out flags that are ignored like any unknown one, unless they are required", async () => {
+  test("leaves out flags that are ignored like any unknown one, unless they are required", {
+    tags: "deep",
+  }, async () => {
     expect((await ROUTES[route](withOwnFlags(":"), "auto")).code).toBe(0);
     expect((await ROUTES[route](withOwnFlags(":"), "auto", "replica")).code).toBe(1);
   });

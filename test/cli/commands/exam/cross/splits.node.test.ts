@@ -7,6 +7,7 @@ import { asKind } from "../../../../../scripts/exam/program_kinds.ts";
 import { examSchema } from "../../../../../src/exam/exam.ts";
 import { renderExamText } from "../../../../../src/exam/text/exam_text.ts";
 import { zab } from "../../../../../src/labs/zab/index.ts";
+import { testRows } from "../../../../support/deep.ts";
 import { BRIEF } from "../../../efforts.ts";
 import { run, runCli, script, temporaryFolder } from "../../../support.ts";
 
@@ -59,7 +60,7 @@ test("ports that share a nonstandard timeout pass, with a short log", async () =
   expect(stdout.split("\n").length).toBeLessThan(14);
 });
 
-test.each([
+testRows(2, [
   ["hash", []],
   ["dump", []],
   ["hash", ["random", "--count=40"]],
@@ -99,7 +100,9 @@ test("the JSON attributes Assay's events only to a port whose earlier states mat
   expect(await sideOf(programs.map((program) => `${detour} ${program}`))).toBeNull();
 });
 
-test("if its peers follow Assay's specification, a differing port is diagnosed as in a plain exam", async () => {
+test("if its peers follow Assay's specification, a differing port is diagnosed as in a plain exam", {
+  tags: "deep",
+}, async () => {
   const leadOf = async (...programs: string[]) => {
     const { stdout, exam } = await cross(programs);
     expect(exam.cross.odd).toMatchObject([{ name: "rust", like: "go" }]);

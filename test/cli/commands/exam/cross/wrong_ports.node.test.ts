@@ -5,6 +5,7 @@ import { scenarioOfFlags } from "../../../../../src/labs/define.ts";
 import { simulate } from "../../../../../src/labs/expected.ts";
 import { zab } from "../../../../../src/labs/zab/index.ts";
 import { dumpWith } from "../../../../support/bugs.ts";
+import { testRows } from "../../../../support/deep.ts";
 import { unfinishedDump } from "../../../../support/unfinished_zab.ts";
 import { servePrograms } from "../../../served_programs.ts";
 import { runCli, write } from "../../../support.ts";
@@ -66,7 +67,7 @@ test("a case that is known to fail isn't explained", async () => {
   expect(wrong).toEqual([["b", "a", "D", 25]]);
 });
 
-test.each([
+testRows(1, [
   ["./good first", ["good", "bad"], "good", false],
   ["./bad first", ["bad", "good"], "bad", false],
 ])(
@@ -91,7 +92,7 @@ test("neither port is blamed if both miss the published hash", async () => {
 const misnumbered = (scenario) => dumpWith(scenario, { bug: "role-from-one", variant: 0 });
 const inEveryScenario = (dump) => Object.fromEntries(zab.scenarios.map(({ id }) => [id, dump]));
 
-test.each([
+testRows(1, [
   ["all", inEveryScenario(misnumbered), ["role-from-one"]],
   ["only some", { A: misnumbered }, undefined],
 ])(
@@ -122,7 +123,7 @@ test("a reversed integer gets its row's advice, and no request for --events", as
 let runs = 0;
 const varying = (scenario) => (runs++ === 0 ? idle(scenario) : Uint8Array.of(runs));
 
-test.each([
+testRows(1, [
   ["neither has the published hash", { D: idle }, { D: miscounted }, "Add --dump"],
   ["the hash reveals nothing", {}, { D: damaged }, "Add --dump"],
   ["its output varies", {}, { D: varying }, "run twice"],
