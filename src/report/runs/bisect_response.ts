@@ -1,5 +1,4 @@
 import * as z from "zod";
-import { plural } from "../../base/text/plural.ts";
 import type { BisectionFindings } from "../../diagnose/check/check_bisection.ts";
 import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -176,9 +175,8 @@ export function renderBisectResponse(
   response: BisectResponse,
   isDetailed = false,
 ): string {
-  const { status, message, known, next, diagnosis, account, reproduce } = response;
+  const { status, message, next, diagnosis, account, reproduce } = response;
   const { first_divergence: first, versions } = response;
-  const right = known.filter(({ agrees }) => agrees).length;
   const diagnosed = withCourseVerdict(
     summarizeDiagnosis(diagnosis, "these states", false),
     response,
@@ -203,10 +201,6 @@ export function renderBisectResponse(
     asDetails([
       block("expected", first?.expected_sha256),
       block("actual", first?.actual_sha256),
-      block(
-        "known",
-        known.length === 0 ? null : `${plural(known.length, "state")}, ${right} of them correct`,
-      ),
       block("tried", diagnosis && describeTried(diagnosis)),
       block("versions", first && describeVersions(versions)),
     ]),

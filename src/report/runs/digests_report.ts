@@ -223,7 +223,6 @@ export function digestsBlocks(
       isExplained(summary),
     ),
     asDetails([
-      block("lines", describeExtent(lab, report)),
       block("tried", diagnosis && describeTried(diagnosis)),
       block("versions", describeVersions(report.versions)),
     ]),
@@ -269,15 +268,6 @@ function partAdvice(scenario: Scenario, { verdict, part, listing }: DigestsRepor
   return `To check only this range, add this to the query: ${meant}`;
 }
 
-/** Says which steps the digests cover: `50 lines, ticks 0 .. 980 of 0 .. 999, 20 apart`. */
-function describeExtent({ step_name }: Lab, { listing, steps }: DigestsReport): string {
-  const { lines, first_step, last_step, stride, extra_lines } = listing;
-  if (first_step === null || last_step === null) return "none for this run";
-  const apart = stride === 1 ? "" : `, ${stride} apart`;
-  const extra = extra_lines > 0 ? `; ${extra_lines} after the last ${step_name}` : "";
-  return `${plural(lines, "line")}, ${step_name}s ${first_step} .. ${last_step} of 0 .. ${steps - 1}${apart}${extra}`;
-}
-
 function placeBlocks(
   { step_name }: Pick<Lab, "step_name">,
   { listing, first_divergence: first }: DigestsReport,
@@ -289,7 +279,8 @@ function placeBlocks(
   return [
     block("shifted", shift && describeDigestShift(shift, step_name)),
     block("where", first.is_exact ? null : where),
-    block("wrong", `${differing_lines} of ${plural(listing.lines, "line")}${again}`),
+    // After a shift, a line is correct only if its step changes nothing, so a count would mislead.
+    block("wrong", shift ? null : `${differing_lines} of ${plural(listing.lines, "line")}${again}`),
     ...asDetails([block("expected", first.expected_sha256), block("actual", first.actual_sha256)]),
   ];
 }

@@ -2,7 +2,6 @@ import { joinList } from "../../base/text/lists.ts";
 import type { EventCause } from "../../diagnose/events/event_cause.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { Deadline, TimerCause } from "../../diagnose/events/timer_cause.ts";
-import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { ArrivedMessage, FoundationDefect } from "../../labs/parts/events.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
@@ -64,35 +63,6 @@ export function describeDeadline(
 export function messageTypes(causes: readonly EventCause[]): string[] {
   const messages = causes.filter(({ by }) => by === "message");
   return [...new Set(messages.map(({ event }) => String(event?.["type"])))];
-}
-
-/**
- * Lists clues about a wrong value, as sentences without a full stop. `when` says which of the
- * node's states was compared, such as `before tick 5`.
- */
-export function describeClues(
-  { scope }: LabVocabulary,
-  { cause, members }: { cause: EventCause; members: readonly { member: string }[] },
-  clues: readonly ValueClue[],
-  when: string,
-): string[] {
-  const member = members[0]?.member.replace(/^contents\./, "");
-  const equal = (kind: "message" | "state", whose: string): string[] => {
-    const places = clues.flatMap((clue) => (clue.kind === kind ? [clue] : []));
-    const names = places.map(({ name }) => name).join(" and ");
-    return places
-      .slice(0, 1)
-      .map(({ value }) => `you sent ${value}, which equals ${names} in ${whose}`);
-  };
-  return [
-    ...clues.flatMap((clue) =>
-      clue.kind === "off"
-        ? `your value for ${member} is 1 too ${clue.by > 0 ? "high" : "low"}`
-        : [],
-    ),
-    ...equal("message", `the incoming ${cause.event?.["type"]}`),
-    ...equal("state", `a correct ${scope.row_name} ${when}`),
-  ];
 }
 
 /** The sections that specify random numbers and message delivery, which all labs share. */

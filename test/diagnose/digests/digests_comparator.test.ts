@@ -378,7 +378,6 @@ describe("the text report", () => {
 
   test("names the possible ticks if the digest list has every tenth line", async () => {
     const text = await rendered(D, digestText(OF_D.with(40, NOBODY), 0, 200, 10));
-    expect(text).toContain("20 lines, ticks 0 .. 190 of 0 .. 199, 10 apart");
     expect(text).toContain("one of 31 .. 40: send all their lines to see which");
     expect(text).not.toContain("correct run does this");
   });
@@ -396,7 +395,7 @@ describe("the text report", () => {
       /shifted {3}every line has the previous tick's hash; number the lines from 0, not 1\n/,
     );
     expect(text).not.toContain("correct run does this");
-    expect(text).not.toMatch(/behind|missing|extra line/);
+    expect(text).not.toMatch(/behind|missing|extra line|correct again/);
   });
 
   test("says how many lines are missing, and how to check only the submitted range", async () => {

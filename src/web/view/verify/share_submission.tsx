@@ -50,7 +50,7 @@ export function ShareDump({
   const { guess } = page;
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const sharedReport = withLink(report, link.url);
-  const beside = [guessBlock(page), block("dumps", dumpSetNote)];
+  const beside = [guessBlock(page), block("note", dumpSetNote)];
   const summarize = () => summarizeWithNextStep(report, { isWeb: true });
   const text = () => {
     const answer = summarize();
