@@ -268,7 +268,10 @@ export function partOfLine({ form }: Difference): string | null {
 }
 
 function describePart(difference: Difference, subject: string): string {
-  const more = difference.count === 1 ? "" : `; it differs in ${describeLocation(difference)[1]}`;
+  const { count, listSize } = difference;
+  // The count leaves out the lines that also differ in other ways.
+  const atLeast = count === listSize?.elements ? "" : "at least ";
+  const more = count === 1 ? "" : `; it differs in ${atLeast}${describeLocation(difference)[1]}`;
   return `${subject} ${describePair(difference)}${more}`;
 }
 

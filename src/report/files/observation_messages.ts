@@ -25,7 +25,7 @@ function describeObservation(observation: RunOutput): string {
       return `the ${what} ${type} at ${unnamedPath(first.offset)} is the length of the ${plural(first.length, "byte")} after it${others}, and nothing else differs: likely ${isAdded ? "an" : "a"} ${what} length prefix`;
     }
     case "zeros":
-      return `only zero bytes were ${describeZeros(observation)}: likely a different number width or padding`;
+      return `only zero bytes were ${describeZeros(observation)}: likely a different number width, padding or string terminator`;
     case "digests":
       return `both look like ${observation.bits}-bit hashes, which don't show where their inputs differ; compare the inputs instead`;
   }

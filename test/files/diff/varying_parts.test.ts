@@ -29,7 +29,7 @@ test("a word that differs in every line is reported once, and hides no other dif
   expect(await reportLines(a, b)).toEqual([
     other,
     expect.stringContaining("the time in line[1]"),
-    "the pid= value in line[1] is 33, expected 7; it differs in 39 of 40 lines",
+    "the pid= value in line[1] is 33, expected 7; it differs in at least 39 of 40 lines",
   ]);
   expect(renderText(await reportOf(a, b)).replace(/\s+/g, " ")).toContain(
     "is on line 31. To ignore them: --ignore timestamps --ignore pid=",

@@ -100,7 +100,7 @@ describe("an observation about raw bytes", () => {
     [
       "01 f1f2",
       "01 000000 f1f2",
-      "only zero bytes were added (3 in total): likely a different number width or padding",
+      "only zero bytes were added (3 in total): likely a different number width, padding or string terminator",
     ],
   ])("is the hint for %s and %s", async (expected, actual, hint) => {
     expect((await compareHex(expected, actual)).files?.hint).toBe(hint);
