@@ -35,7 +35,7 @@ function listNewLabels(oldLog: string, log: string): string[] {
 }
 
 /** Lists a log's line labels, such as `runbook`, and its certainties, such as `cause (likely)`. */
-function listLabels(log: string): Set<string> {
+export function listLabels(log: string): Set<string> {
   return new Set(
     parseLabelledLines(log).flatMap(({ label, text }) => {
       const certainty = label === "cause" && /^[a-z ]+(?=:)/.exec(text)?.[0];
@@ -49,9 +49,10 @@ function findCause(log: string): string {
   return causes.map(({ text }) => text).join("; ") || "no cause line";
 }
 
+/** A line that is indented by a whole label column only continues the line above. */
 function parseLabelledLines(log: string): { label: string; text: string }[] {
   return log.split("\n").flatMap((line) => {
-    const [, padded = "", text = ""] = /^(?: {2})?([a-z]{2,}(?: [a-z]+)? +)(\S.*)/.exec(line) ?? [];
+    const [, padded = "", text = ""] = /^ {0,8}([a-z]{2,}(?: [a-z]+)? +)(\S.*)/.exec(line) ?? [];
     return padded.length === LABEL_WIDTH ? { label: padded.trimEnd(), text } : [];
   });
 }
