@@ -87,7 +87,7 @@ function onDeployedOracle(
 
 async function examineManual(run: DeepRun): Promise<void> {
   await examineExamples(run);
-  // docs/api.md includes the Go client, so test that too.
+  // docs/api.md recommends the Go client, so test that too.
   await examineClients(run, ["go"]);
 }
 

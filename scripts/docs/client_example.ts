@@ -6,10 +6,6 @@ import { withAnswer } from "../../src/report/with_answer.ts";
 const textOf = (path: string): string =>
   readFileSync(join(import.meta.dirname, "../..", path), "utf8");
 
-export function goTest(): string {
-  return `\`\`\`go\n${textOf("conformance/examples/clients/go/oracle_test.go")}\`\`\``;
-}
-
 /**
  * A golden report, cut down to the fields that most clients read and the first line of `answer`.
  */

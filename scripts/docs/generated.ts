@@ -1,6 +1,6 @@
 import { LABS } from "../../src/labs/index.ts";
 import { checkBugMarkers, knownBugsSection } from "./bug_links.ts";
-import { goTest, shortReply } from "./client_example.ts";
+import { shortReply } from "./client_example.ts";
 import { buildCommandReference } from "./command_reference.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
@@ -19,7 +19,6 @@ function generatedParts(): ReadonlyMap<string, string> {
     ["commands", buildCommandReference()],
     ["suites", suiteTable()],
     ["reply", shortReply()],
-    ["go test", goTest()],
     ["limits", limitTables()],
     ["routes", routeReference()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),

@@ -44,9 +44,11 @@ export function attachments(): ReadonlyMap<string, string> {
   const text = pageFiles().map(readSource).join();
   const isLinked = (file: string) => text.includes(`/${basename(file)})`);
   const images = filesMatching("docs/images/*").filter(isLinked);
-  const examples = filesMatching("action.yml", "conformance/examples/{*.*,Dockerfile}").filter(
-    isLinked,
-  );
+  const examples = filesMatching(
+    "action.yml",
+    "conformance/examples/{*.*,Dockerfile}",
+    "conformance/examples/clients/**/*.{go,rs,cpp}",
+  ).filter(isLinked);
   return new Map([
     ...images.map((file) => [file, manualPageOf(`images/${basename(file)}`)] as const),
     // Add `.txt`, so that browsers display these files instead of downloading them.
