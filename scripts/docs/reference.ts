@@ -65,7 +65,7 @@ function labRunbook(lab: Lab, index: number): string {
 export function errorsPage(): string {
   return pageOf(
     "# Error codes",
-    "When Assay can't process a request, it reports one of these error codes. The table shows the status and title of the HTTP response. On the command line, `assay` [exits with 2](commands.md#exit-codes) for all of them.",
+    "When Assay can't process a request, it reports one of these error codes. On the command line, `assay` [exits with 2](commands.md#exit-codes) for all of them.",
     problemTable(),
   );
 }

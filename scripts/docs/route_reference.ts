@@ -2,6 +2,7 @@ import { JSON_TYPE } from "../../src/api/http/media_type.ts";
 import type { Endpoint } from "../../src/api/routes/endpoint.ts";
 import { DECLARED_ENDPOINTS, hasPostVariant } from "../../src/api/routes/index.ts";
 import { postVariantOf } from "../../src/api/routes/post_variant.ts";
+import { LIMITS } from "../../src/base/limits.ts";
 import { COMPARE_OPTIONS } from "../../src/engine/files/compare_options.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { anchorOfHeading } from "../../src/report/links/specification_address.ts";
@@ -43,10 +44,14 @@ const STATES_PURPOSE = /^(Describes|Lists|Reports|Returns|Shows) /;
 /** The headings of the examples outside the generated part of the page, by operation id. */
 const EXAMPLES: Readonly<Record<string, string>> = {
   getExpected: "Get an expected hash",
-  verify: "Verify a dump",
   scoreSuite: "Score a program on a suite",
   diff: "Compare two files",
 };
+
+/** The body of `/v1/verify` differs from that of a lab's `verify` route only in its size limit. */
+const VERIFY_ANY_BODY =
+  `**Body:** A dump of up to ${sizeText(LIMITS.kept_submission_bytes)}, or its hash, sent as for ` +
+  `${linkTo(code("POST /v1/labs/{lab}/verify"))}.`;
 
 export function routeReference(): string {
   const endpoints = DECLARED_ENDPOINTS;
@@ -89,7 +94,7 @@ function routeSection(endpoint: Endpoint, shared: RouteRows): string {
       ...describeRows("Response header", own("response")),
       ...otherStatuses(endpoint),
     }),
-    bodyOf(endpoint),
+    endpoint.operationId === "verifyAny" ? VERIFY_ANY_BODY : bodyOf(endpoint),
   );
 }
 
@@ -114,13 +119,8 @@ function otherStatuses({ responses }: Endpoint): Record<string, string[]> {
 function bodyOf({ requestBody, operationId }: Endpoint): string {
   if (requestBody === undefined) return "";
   const { description, content } = requestBody;
-  const fields = buildFieldCells(Object.values(content)).map(
-    ([name = "", type = "", meaning = ""]) => [
-      name,
-      type,
-      operationId === "diff" ? (linkToDiffOption(name) ?? meaning) : meaning,
-    ],
-  );
+  const cells = buildFieldCells(Object.values(content));
+  const fields = operationId === "diff" ? linkDiffOptions(cells) : cells;
   return paragraphs(
     `**Body:** ${description}`,
     `**Content-Type:** ${Object.keys(content).map(code).join(", ")}`,
@@ -128,10 +128,16 @@ function bodyOf({ requestBody, operationId }: Endpoint): string {
   );
 }
 
-/** The form fields of `/v1/diff` share their descriptions with the options of `assay diff`. */
-function linkToDiffOption(cell: string): string | undefined {
-  const option = COMPARE_OPTIONS.find(({ name }) => code(name) === cell);
-  return option && `See [${code(`--${option.name}`)}](commands.md#assay-diff).`;
+/** Merges the form fields that are options of `assay diff` into one row per type, with a link. */
+function linkDiffOptions(rows: readonly string[][]): string[][] {
+  const isOption = ([cell]: string[]) => COMPARE_OPTIONS.some(({ name }) => code(name) === cell);
+  const byType = Map.groupBy(rows.filter(isOption), ([, type = ""]) => type);
+  const linked = [...byType].map(([type, options]) => [
+    options.map(([name]) => name).join(", "),
+    type,
+    "See [`assay diff`](commands.md#assay-diff).",
+  ]);
+  return [...rows.filter((row) => !isOption(row)), ...linked];
 }
 
 /** `endpoint` can be any endpoint with a POST variant, since they all take the same body. */
@@ -139,7 +145,7 @@ function scenarioSection(endpoint: Endpoint): string {
   const post = postVariantOf(endpoint);
   return paragraphs(
     `## ${SCENARIOS}`,
-    "A scenario is one run of a lab's simulation. Specify it in the query string, either by id or with the lab's parameters.",
+    "A scenario is one run of a lab's simulation. Specify it in the query string, either by id or with the lab's parameters. Without an id, every parameter that has no default is required.",
     rowTable("parameter", scenarioRows()),
     ...labParameterSections(),
     "### Send a scenario in the request body",

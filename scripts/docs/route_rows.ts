@@ -15,6 +15,9 @@ import { listFields } from "./route_fields.ts";
 
 const ALTERNATIVES = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
+/** A description that starts like this needs no list of values. */
+const IS_SWITCH = /^Set to [01] /;
+
 export interface Row {
   readonly name: string;
   readonly meaning: string;
@@ -33,7 +36,9 @@ export function routeRows({ query, headers = {}, responses }: Endpoint): RouteRo
   return {
     query: parameters.map(([name, { description, type }]) => ({
       name,
-      meaning: `${sentence(description)} ${valuesOf(type)}`,
+      meaning: IS_SWITCH.test(description)
+        ? sentence(description)
+        : `${sentence(description)} ${valuesOf(type)}`,
     })),
     request: rowsOf(headers),
     response: rowsOf(responses[200]?.headers ?? {}),
@@ -51,11 +56,9 @@ export function scenarioRows(): Row[] {
 export function labParameterRows({ parameters }: Lab): Row[] {
   return Object.entries(parameters).map(([name, parameter]) => {
     const { description, type, is_view: isView } = parameter;
+    const fallback = parameter.required ? "" : ` ${describeDefault(parameter)}`;
     const view = isView ? " Can be combined with `scenario`." : "";
-    return {
-      name,
-      meaning: `${description} ${valuesOf(type)} ${describeDefault(parameter)}${view}`,
-    };
+    return { name, meaning: `${description} ${valuesOf(type)}${fallback}${view}` };
   });
 }
 
