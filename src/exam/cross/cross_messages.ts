@@ -172,7 +172,9 @@ export function differenceBlocks(
   const isSettledByList = baseline?.is_listed && agreeingCount === 1;
   const doubt = missesPublishedHash || isSettledByList || broken ? "" : " Either may be wrong.";
   const [expected, actual] = sidesOfDifference(difference);
-  const step = digests && `${digests.step_name} ${digests.first_step}`;
+  // If the final dumps agree, the case's first line already names the step.
+  const step =
+    digests && !digests.has_equal_end ? `${digests.step_name} ${digests.first_step}` : null;
   return [
     block("digests", prose(step && `${from} and ${name} first differ in ${step}`)),
     block("note", prose(note)),

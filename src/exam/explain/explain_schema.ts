@@ -239,9 +239,6 @@ export const explainReportSchema = z
         shrunk_from: z.string().nullable().describe("The scenario that it was shrunk from"),
       })
       .nullable(),
-    unweighed: z
-      .int()
-      .describe("Scenarios that ran after the cause was found and were not compared with it"),
     beyond_suites: z
       .int()
       .describe(
@@ -257,27 +254,6 @@ export const explainReportSchema = z
       .describe(
         "The rule that the program breaks. It comes from the cause if one was found, and otherwise from the first wrong state or event",
       ),
-    has_other_events: z
-      .boolean()
-      .describe(
-        "True if the cause reproduces the program's states but not its messages or events, which means that the real bug is similar but not identical",
-      ),
-    rules: z
-      .record(z.string(), z.array(z.string()))
-      .describe(
-        "The lines of each specification section that this report cites. Long sections are omitted",
-      ),
-    first_event: z
-      .strictObject({
-        sentence: z.string().describe("What is wrong"),
-        section: z
-          .string()
-          .nullable()
-          .describe("The specification section that contains the broken rule"),
-        lines: z.array(z.string()).describe("The event and its context"),
-      })
-      .nullable()
-      .describe("The first wrong event; null if the program doesn't support --events"),
     assay: z
       .string()
       .optional()

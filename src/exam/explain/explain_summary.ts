@@ -1,4 +1,3 @@
-import { plural } from "../../base/text/plural.ts";
 import { withoutFullStop } from "../../base/text/sentences.ts";
 import { healBefore } from "../../labs/healed.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -12,10 +11,10 @@ import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 export function summarizeExplanation(lab: Lab, response: ExplainResponse): ReportSummary {
   const { status, explanations, explanations_total, closest, seen: observed } = response;
   const isOnly = explanations_total === 1;
-  const evidence = `This reproduces everything your program printed in ${plural(observed.scenarios, "scenario")}`;
+  // The headline gives the evidence: it says which scenarios the causes explain.
   const fitting = explanations.map(({ certainty, changes, departure, harm }) => ({
     ...causeOfSet(changes),
-    ...{ certainty, isOnly, evidence, departure, harm },
+    ...{ certainty, isOnly, evidence: null, departure, harm },
   }));
   const causes = observed.scenarios === 1 ? fromOneScenario(fitting) : fitting;
   const partial = closest && {

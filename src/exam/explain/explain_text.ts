@@ -1,14 +1,10 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { asQuote, causeListBlocks, nextBlocks, ruleBlocks } from "../../report/blocks.ts";
+import { causeListBlocks, nextBlocks, ruleBlocks } from "../../report/blocks.ts";
 import { isEncodingOrTransport } from "../../report/cause.ts";
 import type { SuggestedStep } from "../../report/report_summary.ts";
-import {
-  formatAssayCommand,
-  suggestFullExam,
-  suggestRandomRuns,
-} from "../../report/suggested_steps.ts";
+import { suggestFullExam, suggestRandomRuns } from "../../report/suggested_steps.ts";
 import {
   asDetails,
   type Block,
@@ -29,14 +25,7 @@ import { describeMissingFlags } from "../text/advice.ts";
 import { renderAnswers, renderRemarks } from "../text/answer_text.ts";
 import { caveatLines } from "../text/exam_text.ts";
 import type { ExplainReport, ExplainResponse } from "./explain_schema.ts";
-import {
-  describeStatus,
-  joinTitle,
-  seenBlock,
-  stateBlocks,
-  type Title,
-  triedBlocks,
-} from "./response_text.ts";
+import { describeStatus, joinTitle, stepLines, type Title, triedBlocks } from "./response_text.ts";
 
 /** The text report of `assay explain`: a headline, the exam's answer, and what `explain` adds. */
 
@@ -82,7 +71,7 @@ export function layOutExplanation(
             "BROKEN",
             "the program doesn't print the hash that the contract requires, so nothing else was tried",
           ]
-        : ["TROUBLE", "the program could not be run"];
+        : ["TROUBLE", "the program printed no hash, so nothing else was tried"];
     const trouble = report.trouble.map(({ message, command }) =>
       block("trouble", message, withDumpSaved(command)),
     );
@@ -97,7 +86,7 @@ export function layOutExplanation(
   const text = paragraphs([
     ...renderAnswers(shown, { isDetailed, paint }),
     render(addedBlocks(report, answer, traced)),
-    ...detailBlocks(lab, report, answer, traced).map((blocks) => render(asDetails(blocks))),
+    ...detailBlocks(lab, report, answer).map((blocks) => render(asDetails(blocks))),
     [
       ...renderRemarks(shown, { paint }),
       ...caveatLines({ ...exam, lacks }, paint),
@@ -168,7 +157,7 @@ function addedBlocks(report: ExplainReport, answer: Answer, traced: TracedStep |
     ...ruleBlocks(isExplained && !isEncodingOrTransport(hidden ?? lead) ? rule : null),
     block("trace", isTraced ? formatTraceCommand(exam, traced) : null),
     ...(response?.closest && lead.causes.length === 0 ? [closestBlock(response.closest)] : []),
-    block("crash", prose(crash && describeCrash(crash)), crash && withDumpSaved(crash.command)),
+    ...(crash === null ? [] : [crashBlock(crash)]),
     ...contractBlocks(report),
     block("stopped", prose(report.is_ended ? describeStopped(report) : null)),
   ];
@@ -194,13 +183,15 @@ function contractBlocks({ contract, differing_runs }: ExplainReport): Block[] {
   return truncatedBlocks("contract", lines, 2);
 }
 
-function describeCrash({
-  scenarios,
-  of,
-  last_words,
-  message,
-}: NonNullable<ExplainReport["crash"]>) {
+type Crash = NonNullable<ExplainReport["crash"]>;
+
+function describeCrash({ scenarios, of, last_words, message }: Crash): string {
   return `the program crashes in ${scenarios} of ${plural(of, "scenario")}: ${last_words || message}`;
+}
+
+function crashBlock({ last_words, message, command }: Crash): Block {
+  const sentence = `The smallest command found that crashes (${last_words || message}):`;
+  return block("crash", prose(sentence), withDumpSaved(command));
 }
 
 function describeStopped({ spent_budget: spent }: ExplainReport): string {
@@ -219,44 +210,32 @@ function suggestNext(report: ExplainReport, { exam, lead }: Answer): SuggestedSt
   return isComplete ? suggestRandomRuns(exam) : null;
 }
 
-/** Builds the paragraphs for --details. */
+/** Builds the paragraphs for --details. A program's divergences may come from different bugs. */
 function detailBlocks(
   lab: Lab,
-  { answer: response, faults, smallest, rules, rule, unweighed }: ExplainReport,
+  { answer: response, faults, smallest }: ExplainReport,
   { exam }: Answer,
-  traced: TracedStep | null,
 ): Block[][] {
   const divergences = faults.map((fault) => [
     block("found", prose(fault.sentence)),
-    block("printed", ...fault.lines, ...fault.around),
+    // For a wrong state, the sentence already has both values.
+    block("printed", fault.section === null ? null : [...fault.lines, ...fault.around]),
     block("rule", prose(fault.rule?.place ?? fault.section)),
     block("rerun", withDumpSaved(fault.command)),
-    block(
-      "bisect",
-      fault === exam.conclusion?.first_fault && traced
-        ? formatAssayCommand("bisect", exam, traced.query)
-        : null,
-    ),
     block("seen in", plural(fault.scenarios, "scenario")),
   ]);
   if (response === null) return divergences;
   const { first_wrong: first, page } = response;
   const serve = `${exam.assay ?? "assay"} serve, then open http://127.0.0.1:${DEFAULT_PORT}`;
-  const unchecked = `${plural(unweighed, "scenario")} that ran after the cause was found`;
   return [
     ...divergences,
     [
       block("smallest", smallest && withDumpSaved(smallest.command)),
-      ...(first?.step == null ? [] : stateBlocks(lab, first)),
+      ...(first?.step == null
+        ? []
+        : [block("state", prose(first.sentence), stepLines(lab, first))]),
       block("page", page?.startsWith("/") ? `${serve}${page}` : page),
     ],
-    Object.entries(rules)
-      .filter(([section]) => section !== rule?.section)
-      .map(([section, lines]) => block("section", prose(section), ...lines.map(asQuote))),
-    [
-      seenBlock(response),
-      block("unchecked", prose(unweighed === 0 ? null : unchecked)),
-      ...(response.status === "right" ? [] : triedBlocks(response)),
-    ],
+    response.status === "right" ? [] : triedBlocks(response),
   ];
 }

@@ -71,7 +71,7 @@ export function layOutResponse(
         ...(next === null ? [] : requestBlocks(lab, next)),
         block("next", suggestHealRun(lab, response)),
       ],
-      asDetails(first === null ? [] : stateBlocks(lab, first)),
+      asDetails([block("state", first && stepLines(lab, first))]),
       asDetails([
         ...triedBlocks(response),
         block("page", page),
@@ -123,7 +123,7 @@ export function describeStatus(
   return [STATUS_LABELS[status], `${message}${isNamed ? `: ${cause.title}` : ""}`];
 }
 
-export function seenBlock({ seen: { scenarios, wrong_scenarios, whole } }: ExplainResponse): Block {
+function seenBlock({ seen: { scenarios, wrong_scenarios, whole } }: ExplainResponse): Block {
   const states =
     whole === 0 ? "" : `; every state was seen in ${whole === scenarios ? "all" : whole} of them`;
   return block(
@@ -144,19 +144,15 @@ export function triedBlocks({ tried, explanations: [first], left_out }: ExplainR
 
 type FirstWrongStep = NonNullable<ExplainResponse["first_wrong"]>;
 
-/** Shows what a correct run does in the first wrong step, and which rules it applies. */
-export function stateBlocks(lab: Lab, { sentence, account, rules }: FirstWrongStep): Block[] {
+/** Shows what a correct run does in the first wrong step, if that step is known. */
+export function stepLines(lab: Lab, { account }: FirstWrongStep): string[] {
   const reported = account as StepSummary | null;
   const shown = reported && {
     ...reported,
     events: reported.events.slice(0, LISTED_EVENTS),
     changes: reported.changes.slice(0, LISTED_FIELDS),
   };
-  const lines = shown === null ? [] : stepSummaryLines(lab, shown).filter((line) => line !== "");
-  return [
-    block("state", prose(sentence), lines),
-    block("applies", prose(...appliedSections(rules))),
-  ];
+  return shown === null ? [] : stepSummaryLines(lab, shown).filter((line) => line !== "");
 }
 
 /**

@@ -14,7 +14,6 @@ import {
 import {
   findRule,
   ruleStepsOf,
-  rulesInSection,
   stepOf,
   stepsOfBug,
   stepsOfChange,
@@ -35,8 +34,6 @@ const SPARE_LINES = 3;
 const OTHER_LINES = 3;
 /** The line limit for the steps that set hidden values. */
 const INPUT_LINES = 5;
-/** Longer sections aren't quoted in full: nobody would read them. */
-const SECTION_LINES = 16;
 const WIDTH = 84;
 
 export interface QuotableCause {
@@ -87,15 +84,6 @@ export function quoteOf(
     lines: [...before, ...mainSteps.flatMap(linesOf), ...namedLines(others)],
     ...(unseen.names.length === 0 ? {} : { unseen }),
   };
-}
-
-/**
- * Quotes a whole section, such as `kernel.md, "Delay"`. Empty if it is too long or doesn't exist.
- */
-export function quoteOfSection(section: string): string[] {
-  const steps = rulesInSection(section).flatMap((rule) => rule.steps);
-  const lines = steps.flatMap(({ text }) => text.split("\n")).filter((line) => line !== "");
-  return lines.length > SECTION_LINES ? [] : lines;
 }
 
 /**

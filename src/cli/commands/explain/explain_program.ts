@@ -11,7 +11,7 @@ import type { Explanation } from "../../../exam/explain/explain_text.ts";
 import { summarizeDumpCause } from "../../../exam/text/advice.ts";
 import { knownCapabilities } from "../../../exam/verdict/decide_suite.ts";
 import { SCHEMA_VERSION } from "../../../labs/version.ts";
-import { brokenRuleOf, findFirstWrongEvent, quotedSections } from "../../output/quoted_rules.ts";
+import { brokenRuleOf } from "../../output/quoted_rules.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
 import { runContractChecks } from "../contract/contract_checks.ts";
 import { findBadScenario, withBadScenario } from "../contract/contract_suite.ts";
@@ -25,14 +25,10 @@ import { locateDivergence } from "./wrong_events.ts";
 const EMPTY_REPORT = {
   spent_budget: null,
   beyond_suites: 0,
-  unweighed: 0,
   faults: [],
-  rules: {},
   smallest: null,
-  first_event: null,
   differing_runs: null,
   crash: null,
-  has_other_events: false,
   rule: null,
   answer: null,
 };
@@ -72,12 +68,8 @@ export async function explainProgram(request: ExplainInput): Promise<Explanation
     differing_runs: exam.differing_runs ?? null,
     crash: await summariseCrashes(input, results),
     beyond_suites: examined.randomCount,
-    unweighed: search.unweighed,
     faults,
-    rules: quotedSections(faults, answer),
     smallest,
-    first_event: findFirstWrongEvent(faults),
-    has_other_events: answer.closest?.has_other_events ?? false,
     rule: brokenRuleOf(lab, faults, answer),
     answer: exam.differing_runs ? null : answer,
   };

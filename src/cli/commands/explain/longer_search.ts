@@ -24,8 +24,6 @@ const DIGEST_LISTS = 16;
 export class LongerSearch {
   /** The result of the last round that finished; null before the first. */
   latest: ProgramExplanation | null = null;
-  /** How many scenarios ran after the last finished round, too late to be used. */
-  unweighed = 0;
   /** Whether --budget has cut a search or a proof short. */
   isBudgetSpent = false;
   private readonly input: ExplainInput;
@@ -72,7 +70,6 @@ export class LongerSearch {
       // Keep the previous result: a round that was cut short may have missed a known cause.
       if (later === null || (after < before && !isInTime())) break;
       this.latest = later;
-      this.unweighed = 0;
       // Testing a cause takes as long as finding it, so it gets the budget again.
       if (before === 0 && after > 0) isInTime = this.startBudget();
       if (later.next === null || !isInTime()) break;
@@ -80,9 +77,8 @@ export class LongerSearch {
       if (after > 0) log("proof", "testing the cause on new scenarios");
       const known = observer.runOutputs.length;
       await observer.observe(scenarios, jobs);
-      this.unweighed = observer.runOutputs.length - known;
       const hasNewDigests = kind === "listings" && observer.includeDigests(scenarios);
-      if (this.unweighed === 0 && !hasNewDigests) break;
+      if (observer.runOutputs.length === known && !hasNewDigests) break;
     }
     return this.latest && toDiagnosis(this.latest);
   }

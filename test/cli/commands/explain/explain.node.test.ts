@@ -61,7 +61,6 @@ describe("assay explain", () => {
         sentence: expect.stringMatching(/, Del .+; expected: Put /),
       }),
     );
-    expect(report.first_event).toMatchObject({ sentence: events[0]?.sentence });
     // The first divergence is reported for the smallest scenario, not for a later one.
     const flags = report.answer?.first_wrong?.command.replace("kvctl ", "");
     expect(report.smallest?.command).toBe(`${command} ${flags}`);
@@ -170,7 +169,7 @@ describe("assay explain", () => {
   ])("exits with 2 for a program that %s", async (_, body, why) => {
     const { code, stdout } = await explaining(script(temporaryFolder(), "bad.sh", body));
     expect(code).toBe(2);
-    expect(stdout).toMatch(/^TROUBLE {2}the program could not be run\n/);
+    expect(stdout).toMatch(/^TROUBLE {2}the program printed no hash, so nothing else was tried\n/);
     expect(stdout).toContain(why);
   });
 
