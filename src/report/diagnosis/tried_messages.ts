@@ -29,7 +29,7 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
       return `${plural(of, singular, pluralForm)}${fits}`;
     });
   return [
-    ...(isFound ? counts : [`${joinList(counts) || "nothing"}: none fits`]),
+    ...(isFound ? counts : [`${joinList(counts) || "nothing"}: none fits exactly`]),
     ...(foretold === undefined ? [] : [describePredictions(foretold)]),
     ...(left_out.length === 0 ? [] : [`not tried: ${describeSkippedCandidates(diagnosis)}`]),
   ].join("; ");

@@ -1,20 +1,25 @@
 import { chmodSync } from "node:fs";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
-import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 import { BRIEF } from "../efforts.ts";
 import { runCli, write } from "../support.ts";
 
-/** Collects the logs of commands that run programs, in a form that is the same on every machine. */
+/** Collects the logs of commands, in a form that is the same on every machine. */
+
+const PARALLEL_COMMANDS = ["exam", "explain", "random"];
+
+/** Titles a log with the mistake behind it, and the command or request that printed it. */
+export function buildLog(mistake: string, request: string, text: string) {
+  return { title: `${mistake} [${request}]`, text };
+}
 
 /** Runs a command, whose words contain no spaces, and titles its log with the `mistake`. */
-export async function collectLog(mistake: string, command: string, cwd: string, effort = BRIEF) {
+export async function collectLog(mistake: string, command: string, cwd = ".", effort = BRIEF) {
   const [name, ...words] = command.split(" ");
-  const { code, stdout } = await runCli([name, "--jobs=1", ...words], { cwd, effort });
-  const text = stdout
-    .replaceAll(`engine ${ENGINE_VERSION}`, "engine VERSION")
-    .replace(/^(machine +).*/m, "$1MACHINE");
-  return { title: `${mistake} [${command}]`, text: `${text}(exit code ${code})\n` };
+  const jobs = PARALLEL_COMMANDS.includes(name) ? ["--jobs=1"] : [];
+  const { code, stdout } = await runCli([name, ...jobs, ...words], { cwd, effort });
+  const text = stdout.replace(/^(machine +).*/m, "$1MACHINE");
+  return buildLog(mistake, command, `${text}(exit code ${code})\n`);
 }
 
 /** Makes a program reject invalid flags, as the program contract requires. */

@@ -7,8 +7,8 @@ import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { temporaryFolder, write } from "../support.ts";
+import { buildLog, collectLog } from "./command_logs.ts";
 import { expectPinned } from "./pinned.ts";
-import { buildLog, collectCommandLog } from "./titled_logs.ts";
 
 /** Pins the logs of `assay verify`, the oracle's `details=1` and `assay bugs`. */
 
@@ -18,7 +18,7 @@ const dumpWithBugs = (scenario, ...ids: string[]) =>
 function collectVerifyLog(mistake: string, dump: Uint8Array, options: string) {
   const cwd = temporaryFolder();
   write(cwd, "dump.bin", dump);
-  return collectCommandLog(mistake, `verify dump.bin ${options}`, cwd);
+  return collectLog(mistake, `verify dump.bin ${options}`, cwd);
 }
 
 async function collectOracleLog(mistake: string, id: string, ...bugs: string[]) {
@@ -66,6 +66,6 @@ const BUGS = {
 test("the descriptions of known bugs match bugs.txt", async () => {
   const logs = [];
   for (const [id, mistake] of Object.entries(BUGS))
-    logs.push(await collectCommandLog(mistake, `bugs --lab zab ${id}`));
+    logs.push(await collectLog(mistake, `bugs --lab zab ${id}`));
   await expectPinned("bugs", logs);
 });

@@ -1,8 +1,8 @@
 import { gzipSync } from "node:zlib";
 import { test } from "vitest";
 import { temporaryFolder, write } from "../support.ts";
+import { collectLog } from "./command_logs.ts";
 import { expectPinned } from "./pinned.ts";
-import { collectCommandLog } from "./titled_logs.ts";
 
 /** Pins the logs of `assay diff`. */
 
@@ -116,7 +116,7 @@ test("the logs of assay diff match diff.txt", async () => {
     write(cwd, `rust.${extension}`, expected);
     write(cwd, `go.${extension}`, actual);
     const command = `diff rust.${extension} go.${extension} ${options}`.trim();
-    logs.push(await collectCommandLog(mistake, command, cwd));
+    logs.push(await collectLog(mistake, command, cwd));
   }
   await expectPinned("diff", logs);
 });

@@ -11,10 +11,10 @@ import { renderBisectResponse } from "../../../src/report/runs/bisect_response.t
 import { renderDigestsReport } from "../../../src/report/runs/digests_report.ts";
 import { createProgramFactory } from "../../support/sample_programs.ts";
 import { servePrograms } from "../served_programs.ts";
-import { runCli, write } from "../support.ts";
+import { BIN_COMMAND, runCli, temporaryFolder, write } from "../support.ts";
+import { buildLog, collectLog, writeScript } from "./command_logs.ts";
 import { expectPinned } from "./pinned.ts";
 import { CORRECT, MISLEADING } from "./programs.ts";
-import { buildLog, collectCommandLog } from "./titled_logs.ts";
 
 /** Pins the logs that locate a first wrong step: events, bisections and digests. */
 
@@ -26,7 +26,7 @@ const origin = "http://127.0.0.1:8787";
 
 async function collectProgramLog({ title, run }, command: string) {
   const cwd = await servePrograms({ port: (line) => run(line, ["dump", "events"]) });
-  return collectCommandLog(title, `${command} --lab zab --program ./port`, cwd);
+  return collectLog(title, `${command} --lab zab --program ./port`, cwd);
 }
 
 /** Lists the digests of scenario A, for a program with these known bugs. */
@@ -73,11 +73,18 @@ async function collectBankLog(mistake: string, port: ReturnType<typeof buildBank
   write(cwd, "bank/cases.tsv", "--months 6\thalf-year\n");
   await runCli(["record", "--lab=./bank", "--program=./reference"], { cwd });
   const command = "bisect --lab ./bank --scenario half-year --program ./port";
-  return collectCommandLog(mistake, `${command} --reference ./reference`, cwd);
+  return collectLog(mistake, `${command} --reference ./reference`, cwd);
 }
 
 test("the logs of assay bisect match bisect.txt", async () => {
+  const cwd = temporaryFolder();
+  writeScript(cwd, "port", `exec ${BIN_COMMAND} mutant zab current-on-newepoch "$@"`);
   await expectPinned("bisect", [
+    await collectLog(
+      zabs.describe(["current-on-newepoch"]),
+      "bisect --scenario A --lab zab --program ./port",
+      cwd,
+    ),
     await collectProgramLog(zabs.build(["counter-from-zero"]), "bisect --scenario A"),
     await collectBankLog("Interest is truncated instead of rounded.", buildBank(Math.trunc)),
   ]);
