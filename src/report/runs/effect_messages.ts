@@ -15,12 +15,18 @@ export function describeBugDivergence(
   scenario: string | null,
   noun = "bug",
 ): string[] {
-  const { step, is_lasting, cause, right, wrong, fields } = divergence;
-  const at = `${lab.step_name} ${step}`;
+  const { step, cause, right, wrong, fields } = divergence;
+  const run = scenario === null ? "the run" : `scenario ${scenario}`;
   const when = cause.event === null ? "" : `, when ${describeEventBriefly(lab, cause.event)}`;
-  const head = `With this ${noun}, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `diverges in ${at}` : `first differs in ${at}`}${when}.`;
+  const head = `With this ${noun}, ${run} ${divergenceVerb(divergence)} in ${lab.step_name} ${step}${when}.`;
   if (right !== null || wrong !== null) return [head, describeEventDifference(lab, right, wrong)];
   return [head, ...fields.slice(0, 1).map((field) => describeFieldDifference(lab, field))];
+}
+
+function divergenceVerb({ step, first, is_lasting }: BugDivergence): string {
+  if (!is_lasting) return "first differs";
+  // Other lines may name the earlier step, whose difference was only temporary.
+  return first < step ? "diverges for good" : "diverges";
 }
 
 function describeEventDifference(

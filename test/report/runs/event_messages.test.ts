@@ -73,7 +73,7 @@ test.each([
 test("a divergence and a harm both give their location", async () => {
   const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
   expect([describeBugDivergence(raft, departure, "K02")[0], describeHarm(raft, harm)]).toEqual([
-    "With this bug, scenario K02 diverges in tick 1275, when node 2 gets RequestVote from node 0.",
+    "With this bug, scenario K02 diverges for good in tick 1275, when node 2 gets RequestVote from node 0.",
     expect.stringMatching(
       /^In tick 527 of scenario K03, this bug violates the leader-complete invariant: node 3 /,
     ),
