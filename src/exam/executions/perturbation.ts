@@ -29,7 +29,7 @@ export function mayBeUninitialised({
   outcome,
   trouble,
 }: Pick<Case, "outcome" | "trouble">): boolean {
-  if (trouble?.kind === "timed-out") return false;
+  if (outcome === "known-failing" || trouble?.kind === "timed-out") return false;
   return outcome === "failed" || trouble?.kind === "crashed";
 }
 
