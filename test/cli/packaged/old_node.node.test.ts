@@ -37,7 +37,9 @@ describe("Debian 12's Node 18 and npm 9", () => {
     expect(existsSync(join(checkout, "build/node"))).toBe(true);
   });
 
-  test("the action runs the package, and the program keeps the machine's Node", async () => {
+  test("the action runs the package, and the program keeps the machine's Node", {
+    tags: "deep",
+  }, async () => {
     const cwd = temporaryFolder();
     const inputs = {
       RUNNER_TEMP: cwd,

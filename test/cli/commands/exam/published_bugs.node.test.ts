@@ -111,7 +111,9 @@ for (const bug of PUBLISHED_BUGS) {
   const isFirst = bug === PUBLISHED_BUGS.find(({ lab }) => lab === bug.lab);
   describe(`${bug.lab}: ${bug.name}`, () => {
     for (const [name, route] of Object.entries(ROUTES)) {
-      const isQuick = isFirst || ROUTES_FOR_EVERY_BUG.includes(name);
+      // `explain` runs the whole `auto` suite, which is quick only in kv.
+      const isSlow = name === "explain" && bug.lab !== "kv";
+      const isQuick = (isFirst && !isSlow) || ROUTES_FOR_EVERY_BUG.includes(name);
       test(`is named by ${name}`, isQuick ? {} : { tags: "deep" }, async () => {
         expect(await route(bug, await bug.build())).toMatch(bug.expected);
       });
