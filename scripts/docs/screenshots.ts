@@ -120,7 +120,7 @@ const STATES: Readonly<Record<string, State>> = {
       await waitFor("a.way")(page);
     },
   },
-  "verify-recognised": { address: "", reach: dropDump(dumpB.with(900, 0x77)) },
+  "verify-recognised": { address: "", reach: dropDump(dumpB.with(900, 0x77), ".question") },
   "verify-no-dump": { address: "", reach: dropDump(new Uint8Array(64), ".browser") },
   "verify-known-bug": {
     address: "#verify?lab=zab&scenario=D",
