@@ -92,7 +92,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is stat
   const page = await open(`#verify?lab=raft&scenario=K02&guess=K02,T17&dump=${linked}`);
   await page.getByText("Assuming scenario K02.").waitFor();
   await page.getByText("What this bug does").first().click();
-  await page.getByText(/^With this bug, scenario K02 diverges for good in tick 1275/).waitFor();
+  await page.getByText(/^With this bug, scenario K02 diverges in tick 1275/).waitFor();
   await page.getByText(/^Node \d sends RequestVoteReply to node 0 and grants/).waitFor();
   expect(await page.locator("a.way").getAttribute("href")).toContain("tick=1275");
   const harm = await page
@@ -143,7 +143,7 @@ test("the web UI, its text and its report agree", {
   for (const text of shared) {
     expect(said.filter((part) => !text.includes(part.replace(/^Next: ?/, "")))).toEqual([]);
   }
-  expect(shared[1]).toContain("diverges for good in tick 1275");
+  expect(shared[1]).toContain("diverges in tick 1275");
   expect(shared[0]).not.toContain("changes");
   // The text is the short report; the saved one has the folded causes too.
   for (const title of await page.locator(".other-causes h3 b").allTextContents()) {

@@ -254,9 +254,9 @@ describe.concurrent("scripts/action.sh", () => {
     const acted = await act({ program: counting, scenario: "D", "known-failing": list });
     expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
     expect(acted.log).toContain("1 known failing");
-    // The run count doesn't depend on the formats: one for each of the four outputs, two to check
-    // for uninitialised memory, and two for a custom event log.
-    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(8));
+    // The run count doesn't depend on the formats: one for each of the four outputs, and two for a
+    // custom event log. A known failure isn't checked for uninitialised memory.
+    expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(6));
   });
 
   test("compares several programs, given one per line", { tags: "deep" }, async () => {
