@@ -178,7 +178,9 @@ describe.concurrent("exam.sh", () => {
     expect(`${readFileSync(join(cwd, "used"), "utf8").trim()} ${stdout}`).toMatch(printed);
   });
 
-  test("ignores white space around its variables, and passes them all on", async () => {
+  test("ignores white space around its variables, and passes them all on", {
+    tags: "deep",
+  }, async () => {
     const cwd = repository({ package: file, program: name });
     const settings = { ASSAY: ` ${file}\n`, LAB: "zab\r\n", SUITE: "published\n", TIMEOUT: "1\n" };
     const env = { ...COMPILE_CACHE_ENV, ...STRICT_NPM, ...settings };

@@ -229,7 +229,9 @@ test.each([
   expect(interrupted.running).toEqual(["zab/B"]);
 });
 
-test("random scenarios are unfinished after Ctrl-C, and after five timeouts", async () => {
+test("random scenarios are unfinished after Ctrl-C, and after five timeouts", {
+  tags: "deep",
+}, async () => {
   const random = ["random", "--lab=zab", "--count=9", "--jobs=1", "--without=outage"];
   for (const more of [[afterA(ANSWERS.hang)], [afterA("exec sleep 60"), "--timeout=1"]]) {
     const result = await examine([...random, ...more]);

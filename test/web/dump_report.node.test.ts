@@ -159,7 +159,9 @@ test("another leader is named, and the causes that may fit by chance are folded"
   expect(await violations(page)).toEqual([]);
 });
 
-test("an ambiguous dump has all its causes folded, and no replay of the first one", async () => {
+test("an ambiguous dump has all its causes folded, and no replay of the first one", {
+  tags: "deep",
+}, async () => {
   const dump = dumpWith(scenarioById(zab, "B37"), { bug: "heartbeat-no-reset", variant: 0 });
   const page = await verify("lab=zab&scenario=B37", dump);
   const folded = await shortReport(page);

@@ -78,7 +78,9 @@ test("a published hash is offered as another scenario's output, and never become
   await waitForVerdict(page, "it may be your test's expected value");
 });
 
-test("the keyboard opens each of several failures, and Back restores their text", async () => {
+test("the keyboard opens each of several failures, and Back restores their text", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   const log = `got ${WRONG}, want ${CORRECT}\nsecret: got ${WRONG}, want ${B.listed?.sha256}`;
   await intoBox(page, log);
@@ -125,7 +127,9 @@ test("plain hex is decoded, unlike the same file, and a part of it gets no verdi
   await waitForVerdict(page, "changed in transit");
 });
 
-test("the user chooses among several scenarios, also on a result's page", async () => {
+test("the user chooses among several scenarios, also on a result's page", {
+  tags: "deep",
+}, async () => {
   const page = await open();
   const log = `${B.command}\ngo: ${B.listed?.sha256}\n${A.command}\ngo: ${WRONG}\ncpp: ${CORRECT}`;
   await intoBox(page, log);

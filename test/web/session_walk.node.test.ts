@@ -75,7 +75,9 @@ function summarize(): string {
   return `${textOf(".verdict .mark")} ${textOf(".asked b")}`;
 }
 
-test("on a random walk, every history entry keeps its own verdict and chosen run", async () => {
+test("on a random walk, every history entry keeps its own verdict and chosen run", {
+  tags: "deep",
+}, async () => {
   const names = fc.constantFrom(...Object.keys(MOVES), "drop A", "drop D", "back", "back");
   const walk = await fc.sample(fc.noBias(names), { seed: 7, numRuns: 30 });
   expect(new Set(walk)).toEqual(new Set(Object.keys(MOVES)));

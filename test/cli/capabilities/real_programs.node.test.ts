@@ -76,6 +76,7 @@ test.each([
   ["kv.cc", ["c++"], "no entry"],
 ])(
   "%s passes without --dump, but not with a broken one",
+  { tags: "deep" },
   async (name, [compiler, ...args], why) => {
     const source = write(folder, name, SOURCES[name]);
     if (compiler) execFileSync(compiler, [...args, "-o", `${source}.out`, source], { cwd: folder });

@@ -684,7 +684,9 @@ describe("formats", () => {
     expect(Object.keys(STARTS)).toEqual(Object.keys(REPORT_FORMATS));
   });
 
-  test("go to standard output one at a time, or all to files from one run", async () => {
+  test("go to standard output one at a time, or all to files from one run", {
+    tags: "deep",
+  }, async () => {
     const runs = join(folder, "runs");
     const counting = script(
       folder,

@@ -165,7 +165,9 @@ describe.concurrent("scripts/action.sh", () => {
     };
   }
 
-  test("accepts every input as a YAML block, with comments among the programs", async () => {
+  test("accepts every input as a YAML block, with comments among the programs", {
+    tags: "deep",
+  }, async () => {
     const blocks = {
       lab: "zab",
       suite: "published",

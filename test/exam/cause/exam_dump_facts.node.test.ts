@@ -13,6 +13,8 @@ import { runStore } from "../../support/simple_store.ts";
 import { unfinishedDump } from "../../support/unfinished_zab.ts";
 import { examineProgram } from "../store_job.ts";
 
+/** @module-tag integration */
+
 const runContext = {
   counter: new YieldCounter(),
   pause: async () => undefined,

@@ -27,6 +27,8 @@ import { examineProgram } from "../../exam/store_job.ts";
 import { servedCauseIndex } from "../../support/cause_index.ts";
 import { createProgramFactory, listWrongDumps } from "../../support/sample_programs.ts";
 
+/** @module-tag integration */
+
 const context = {
   registry: REGISTRY,
   origin: "http://127.0.0.1:8787",

@@ -28,6 +28,8 @@ import { changedDump } from "../../support/changed_dump.ts";
 import { createProgramFactory } from "../../support/sample_programs.ts";
 import { runStore } from "../../support/simple_store.ts";
 
+/** @module-tag integration */
+
 const context = {
   registry: REGISTRY,
   origin: "http://127.0.0.1:8787",

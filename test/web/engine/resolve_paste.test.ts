@@ -12,6 +12,8 @@ import { dumpWith } from "../../support/bugs.ts";
 import { published } from "../../support/scenarios.ts";
 import { xxd } from "../../support/xxd.ts";
 
+/** @module-tag integration */
+
 const labs = labPreviews(LABS);
 const previewOf = ({ id }) => labs.find((lab) => lab.id === id);
 const [A, B, C] = previewOf(zab).scenarios;

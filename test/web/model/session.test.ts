@@ -17,6 +17,8 @@ import { sampled } from "../../support/deep.ts";
 import { published } from "../../support/scenarios.ts";
 import { FakeBrowser } from "../fake_browser.ts";
 
+/** @module-tag integration */
+
 /** A custom lab in which a wrong output of `summer` can equal the recording of `autumn`. */
 const RECORDED = { spring: '{"height":15}', summer: '{"height":47}', autumn: '{"height":48}' };
 const CASES = Object.entries(RECORDED).map(([id, dump], i) => ({

@@ -158,7 +158,9 @@ describe.each(Object.keys(ROUTES))("auto by %s", (route) => {
   });
 });
 
-test("the job finds the operation for a program that has only a dump", async () => {
+test("the job finds the operation for a program that has only a dump", {
+  tags: "deep",
+}, async () => {
   const program = script(cwd, "dump.sh", `[ "$9" = --dump ] || exit 2; exec ${wrong} "$@"`);
   expect(linesAt("fails", (await ROUTES.job(program, "auto")).stdout)[0]).toMatch(
     / --dump \| sha256sum$/,

@@ -104,8 +104,8 @@ const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<str
   },
 };
 
-/** The quick tests try every bug on these routes, and the first bug of each lab on the others. */
-const ROUTES_FOR_EVERY_BUG = ["a posted dump", "the curl job"];
+/** The quick tests try every bug on this route, and the first bug of each lab on the others. */
+const ROUTE_FOR_EVERY_BUG = "a posted dump";
 
 for (const bug of PUBLISHED_BUGS) {
   const isFirst = bug === PUBLISHED_BUGS.find(({ lab }) => lab === bug.lab);
@@ -113,7 +113,7 @@ for (const bug of PUBLISHED_BUGS) {
     for (const [name, route] of Object.entries(ROUTES)) {
       // `explain` runs the whole `auto` suite, which is quick only in kv.
       const isSlow = name === "explain" && bug.lab !== "kv";
-      const isQuick = (isFirst && !isSlow) || ROUTES_FOR_EVERY_BUG.includes(name);
+      const isQuick = (isFirst && !isSlow) || name === ROUTE_FOR_EVERY_BUG;
       test(`is named by ${name}`, isQuick ? {} : { tags: "deep" }, async () => {
         expect(await route(bug, await bug.build())).toMatch(bug.expected);
       });

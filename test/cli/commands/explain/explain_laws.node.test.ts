@@ -53,7 +53,9 @@ async function explainWithJson(bugs: string, kind: string) {
 
 const COURSE_WITH_BUG = "delay-by-tick+links-not-fifo+counter-from-zero";
 
-test("unpublished runs don't refute the cause of the published hashes", async () => {
+test("unpublished runs don't refute the cause of the published hashes", {
+  tags: "deep",
+}, async () => {
   const { stdout, status, explanations } = await explainWithJson(COURSE_WITH_BUG, "dump");
   expect(stdout).toMatch(
     /^EXPLAINED {2}one cause explains the hashes of zab's published scenarios/,

@@ -84,7 +84,9 @@ testRows(2, [
   );
 });
 
-test("the JSON attributes Assay's events only to a port whose earlier states match Assay's", async () => {
+test("the JSON attributes Assay's events only to a port whose earlier states match Assay's", {
+  tags: "deep",
+}, async () => {
   const sideOf = async (programs) => (await cross(programs)).exam.cross.splits[0].specified;
   const programs = withTimeouts("hash", 100, 100, 150);
   expect(await sideOf(programs)).toMatchObject({
