@@ -5,6 +5,7 @@ import { dropFile, dropFiles } from "../../scripts/support/browser.ts";
 import { raft } from "../../src/labs/raft/index.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
+import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
 import { unfinishedDump } from "../support/unfinished_zab.ts";
 import { overflowsWindow, violations } from "./axe.ts";
@@ -527,24 +528,20 @@ test("inserted bytes are reported once, and a changed line has both its texts", 
   await expect.poll(() => cells.allTextContents()).toEqual(['"hp 1"', '"hp 2"']);
 });
 
-test.each([
+testRows(1, [
   ["withholds advice if nothing was proposed", 3, false],
   ["gives advice if only the followers lack the proposals", 4, true],
-])(
-  "Verify's runbook line appears in Compare, and %s",
-  { tags: "deep" },
-  async (_, leaderStages, hasAdvice) => {
-    const scenario = published(zab, "A");
-    const dump = unfinishedDump(scenario, leaderStages, 3);
-    const verify = await open("#verify?lab=zab&scenario=A");
-    await dropFile(verify, "b.bin", dump);
-    const line = await textOf(verify.locator(".why[aria-busy=false] .runbook"));
-    expect(line.endsWith("the manual")).toBe(!hasAdvice);
-    const page = await openCompare();
-    const lines = await recordTexts(page, ".runbook");
-    await dropFiles(page, { "a.bin": dumpWith(scenario), "b.bin": dump });
-    await page.locator(".why[aria-busy=false]").waitFor();
-    expect(await textOf(page.locator(".runbook"))).toBe(line);
-    expect(await lines()).toEqual(["", line]);
-  },
-);
+])("Verify's runbook line appears in Compare, and %s", async (_, leaderStages, hasAdvice) => {
+  const scenario = published(zab, "A");
+  const dump = unfinishedDump(scenario, leaderStages, 3);
+  const verify = await open("#verify?lab=zab&scenario=A");
+  await dropFile(verify, "b.bin", dump);
+  const line = await textOf(verify.locator(".why[aria-busy=false] .runbook"));
+  expect(line.endsWith("the manual")).toBe(!hasAdvice);
+  const page = await openCompare();
+  const lines = await recordTexts(page, ".runbook");
+  await dropFiles(page, { "a.bin": dumpWith(scenario), "b.bin": dump });
+  await page.locator(".why[aria-busy=false]").waitFor();
+  expect(await textOf(page.locator(".runbook"))).toBe(line);
+  expect(await lines()).toEqual(["", line]);
+});

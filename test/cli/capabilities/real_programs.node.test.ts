@@ -6,6 +6,7 @@ import { CRASH_LINES } from "../../../src/base/text/error_output.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { ErrorExcerpt } from "../../../src/cli/program/error_excerpt.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
+import { testRows } from "../../support/deep.ts";
 import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "../support.ts";
 
 /**
@@ -69,14 +70,13 @@ async function onBothRoutes(program: string, { suite = "published", require = ""
 const passes = (text: string) => [0, 0].map((code) => [code, expect.stringContaining(text)]);
 const errors = (text: string) => [2, 1].map((code) => [code, expect.stringContaining(text)]);
 
-test.each([
+testRows(1, [
   ["kv.go", ["go", "build"], "with --dump, the program prints nothing"],
   ["kv.py", [], "TypeError"],
   ["kv.rs", ["rustc"], "index out of bounds"],
   ["kv.cc", ["c++"], "no entry"],
 ])(
   "%s passes without --dump, but not with a broken one",
-  { tags: "deep" },
   async (name, [compiler, ...args], why) => {
     const source = write(folder, name, SOURCES[name]);
     if (compiler) execFileSync(compiler, [...args, "-o", `${source}.out`, source], { cwd: folder });

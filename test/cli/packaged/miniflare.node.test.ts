@@ -76,9 +76,7 @@ async function expectWrongDumpToFail(args: string[], cwd: string): Promise<void>
   expect(stdout + stderr).toContain("nodes[0].last_zxid.counter is 4, expected 5");
 }
 
-test("the pasted commands lead from a clone to the example for node:test, which fails only a wrong dump", {
-  tags: "deep",
-}, async () => {
+test("the pasted commands lead from a clone to the example for node:test, which fails only a wrong dump", async () => {
   const cwd = linkedClone();
   const env = { ...(await serveMiniflareRegistry()), PATH: installFromClone() };
   const script = exampleWith("npm run tarball") + exampleWith("npm init");
