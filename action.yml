@@ -26,6 +26,9 @@ inputs:
   scenario:
     description: "Run only the scenarios whose names match this glob, or one case from any built-in suite, such as R042."
     default: ""
+  skip:
+    description: "Scenarios to skip, as globs separated by commas. Use large if your program is too slow for the large run."
+    default: ""
   require:
     description: "Outputs and optional flags that the program must support, such as dump,digests,outage."
     default: ""
@@ -86,6 +89,7 @@ runs:
         ASSAY_INVARIANTS: ${{ inputs.invariants }}
         ASSAY_SUITE: ${{ inputs.suite }}
         ASSAY_SCENARIO: ${{ inputs.scenario }}
+        ASSAY_SKIP: ${{ inputs.skip }}
         ASSAY_WITHOUT: ${{ inputs.without }}
         ASSAY_REQUIRE: ${{ inputs.require }}
         ASSAY_KNOWN_FAILING: ${{ inputs.known-failing }}

@@ -1,13 +1,9 @@
 import { type Effort, FULL_EFFORT } from "../../src/cli/program/effort.ts";
 
-/**
- * Does all the work, however slow the machine is: the clock for time budgets is frozen, and the
- * large run has the normal timeout.
- */
+/** Does all the work, however slow the machine is: the clock for time budgets is frozen. */
 export const UNTIMED: Effort = {
   ...FULL_EFFORT,
   now: () => 0,
-  largeRunSeconds: Number.POSITIVE_INFINITY,
   progressSeconds: Number.POSITIVE_INFINITY,
 };
 

@@ -17,7 +17,6 @@ import { answersAsWithoutFlag, isBinary } from "../../exam/executions/unsupporte
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DigestChecker } from "./digest_checker.ts";
-import type { Effort } from "./effort.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** Runs a scenario's planned executions, leaving the verdict to the caller. */
@@ -112,13 +111,4 @@ export function describeMissingDumpAfter({ without }: TimedProgram): string {
   return without.includes("dump-after")
     ? "--dump-after is excluded"
     : "the program doesn't support --dump-after";
-}
-
-/** Shortens the timeout for the large run, which a slow program may skip. */
-export function withLargeRunTimeout<Timed extends TimedProgram>(
-  timed: Timed,
-  effort: Effort,
-): Timed {
-  const max = 1000 * effort.largeRunSeconds;
-  return { ...timed, timeoutMilliseconds: Math.min(timed.timeoutMilliseconds, max) };
 }

@@ -10,8 +10,6 @@ export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed
 export interface Effort {
   /** The clock for time budgets, in milliseconds. A program's timeout doesn't use it. */
   readonly now: () => number;
-  /** The timeout of the large run, unless --timeout is shorter. */
-  readonly largeRunSeconds: number;
   /** The interval between progress lines in a log. */
   readonly progressSeconds: number;
   /** How many random scenarios `explain` draws for a program that passes all suites. */
@@ -28,7 +26,6 @@ export interface Effort {
 
 export const FULL_EFFORT: Effort = {
   now: () => performance.now(),
-  largeRunSeconds: LIMITS.large_run_seconds,
   progressSeconds: 10,
   extraScenarios: 160,
   shrinkAttempts: 100,

@@ -1,6 +1,7 @@
 import { areEqual } from "../../base/bytes.ts";
 import { needsDumpFlag, requiredOutput, writesFile } from "../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { LARGE } from "../../labs/expand_scenario.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { assayFlagsOf, optionalFlagsOf } from "../../labs/scenario_flags.ts";
 import type { OutputName } from "../exam.ts";
@@ -134,7 +135,7 @@ export function deriveCaseOutputs(
       isSameOutput(result.execution, executions.hash.execution);
     const output =
       isUnknown || isRedirected || changesNothing ? declined(name, result?.output) : result?.output;
-    return testCase.isLarge ? withRefusedSize(executions, name, output) : output;
+    return testCase.isLarge ? inLargeRun(executions, name, output) : output;
   };
   const hash = hashOf(testCase, executions, probed);
   const dump = isDumpDue(testCase, hash)
@@ -287,15 +288,23 @@ function hashOf(
     return declined("hash", output);
   const isUnknown = isTreatedAsUnknown(testCase, executions, "hash", probed);
   const hash = isUnknown ? declined("hash", output) : output;
-  return testCase.isLarge ? withRefusedSize(executions, "hash", hash) : hash;
+  return testCase.isLarge ? inLargeRun(executions, "hash", hash) : hash;
 }
 
-/** A program may refuse the large run as it refuses a flag, but not with a panic. */
-function withRefusedSize(executions: CaseExecutions, name: OutputName, output: Output | undefined) {
+/**
+ * Rereads a failure in the large run. A program may refuse that run as it refuses a flag, but not
+ * with a panic. A correct program may be too slow for it, so a timeout says how to skip it.
+ */
+function inLargeRun(executions: CaseExecutions, name: OutputName, output: Output | undefined) {
   const execution = executions[name]?.execution;
-  if (output?.kind !== "failed" || !output.isDeclined || !execution || !isPlainError(execution))
-    return output;
-  return failedOutput({ ...output.failure, kind: "refused" }, true);
+  if (output?.kind !== "failed" || !execution) return output;
+  const { failure } = output;
+  if (hasTimedOut(execution)) {
+    const message = `${failure.message}, or pass --skip ${LARGE} to assay exam`;
+    return { ...output, failure: { ...failure, message } };
+  }
+  const isRefused = output.isDeclined && isPlainError(execution);
+  return isRefused ? failedOutput({ ...failure, kind: "refused" }, true) : output;
 }
 
 /**

@@ -91,6 +91,7 @@ export function describeCompared(exam: Exam): string | null {
   );
   if (large_run === "not-run" && SUITES_WITH_LARGE_RUN.includes(exam.suite))
     unchecked.push("the large run");
+  // Only in reports that 0.26 or earlier saved.
   if (large_run === "timed-out") unchecked.push("the large run, which took too long");
   if (large_run === "refused") unchecked.push("the large run, which the program rejected");
   return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;

@@ -161,21 +161,15 @@ function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string 
   return `no valid input was tested, so the program may reject everything. Its first rejection ${first}`;
 }
 
-/**
- * Classifies the result of the large run. That run is optional, so a program may time out or refuse
- * it for its size. Any other failure counts.
- */
+/** Classifies the result of the large run. A program may refuse it; any other failure counts. */
 export function classifyLargeRun(
   result: Pick<Case, "trouble" | "cross"> | null,
 ): NonNullable<Compared["large_run"]> {
   if (result === null) return "not-run";
   const { trouble, cross } = result;
   const failures = [trouble, ...(cross?.failures ?? []).map((failure) => failure.trouble)];
-  const isSkipped = failures.every(
-    (failure) => failure?.kind === "timed-out" || failure?.kind === "refused",
-  );
-  if (!isSkipped || cross?.differences.length) return "compared";
-  return trouble?.kind === "refused" ? "refused" : "timed-out";
+  const isRefused = failures.every((failure) => failure?.kind === "refused");
+  return isRefused && !cross?.differences.length ? "refused" : "compared";
 }
 
 export type SuiteOutcome = "passed" | "failed" | "trouble";

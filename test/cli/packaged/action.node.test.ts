@@ -172,6 +172,7 @@ describe.concurrent("scripts/action.sh", () => {
       lab: "zab",
       suite: "published",
       scenario: " D",
+      skip: "A\nB",
       programs: `# Ports\n${RIGHT}  # Rust\r\n  # ${RIGHT}\n${WRONG} # Go`,
       program: "",
       names: "rust\ngo",
@@ -259,6 +260,11 @@ describe.concurrent("scripts/action.sh", () => {
     // The run count doesn't depend on the formats: one for each of the four outputs, and two for a
     // custom event log. A known failure isn't checked for uninitialised memory.
     expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(6));
+  });
+
+  test("leaves out the scenarios in `skip`", async () => {
+    const acted = await act({ program: RIGHT, scenario: "*", skip: "A,B,C,E\nF" });
+    expect(acted.log).toContain("1 passed, 0 failed, 0 in trouble");
   });
 
   test("compares several programs, given one per line", { tags: "deep" }, async () => {

@@ -55,14 +55,14 @@ test.each([
   [failing("crashed"), "compared"],
   [failing("bad-output"), "compared"],
   [failing("refused"), "refused"],
-  [failing("timed-out"), "timed-out"],
+  [failing("timed-out"), "compared"],
   [
     { ...failing("refused"), cross: { failures: [failing("crashed")], differences: [] } },
     "compared",
   ],
   [
     { ...failing("refused"), cross: { failures: [failing("timed-out")], differences: [] } },
-    "refused",
+    "compared",
   ],
   [{ ...failing("refused"), cross: { failures: [], differences: [{}] } }, "compared"],
 ])("the large run with %j counts as %s", (result, expected) => {

@@ -37,8 +37,6 @@ export interface NamedCase {
 export interface SuiteCase extends NamedCase, LabCase {
   /** The hash in the suite file, in lower case. It may be wrong. */
   readonly stated_sha256?: string | undefined;
-  /** Set if the user asked for the large run, which then gets the usual timeout. */
-  readonly is_required?: boolean;
 }
 
 /** One of the first failures of a random run, after shrinking. */

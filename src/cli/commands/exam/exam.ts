@@ -33,6 +33,7 @@ import {
   resultsForProgram,
 } from "./examine.ts";
 import {
+  findBlockingFailures,
   printCorrection,
   readKnownFailing,
   updateKnownFailing,
@@ -84,13 +85,13 @@ async function runExam<TCase extends NamedCase>(
   const programs = isListWithoutProgram
     ? [{ name: "", command: "PROGRAM" }]
     : parsePrograms(commandLine);
-  const requestedCases = selectCasesByPattern(lab.cases, {
+  const selected = selectCasesByPattern(lab.cases.concat(lab.large ?? []), {
     scenario: commandLine.text("scenario"),
     skip: commandLine.texts("skip"),
   });
-  const largeCases = lab.large && requestedCases.length === lab.cases.length ? [lab.large] : [];
-  const planner = await lab.createPlanner([...requestedCases, ...largeCases]);
+  const planner = await lab.createPlanner(selected);
   const isOrdinary = (testCase: TCase) => testCase !== lab.large;
+  const largeCases = selected.filter((testCase) => !isOrdinary(testCase));
   if (commandLine.has("list"))
     return listCases(
       lab,
@@ -103,7 +104,7 @@ async function runExam<TCase extends NamedCase>(
   }
   const examiners = await lab.createExaminers(programs, interruption);
   const candidates = planner.candidates.filter(isOrdinary);
-  const allCases = [...new Set([...lab.cases, ...candidates, ...largeCases])];
+  const allCases = [...new Set([...lab.cases, ...candidates].concat(lab.large ?? []))];
   const isNamed = programs.length > 1 || commandLine.text("names") !== undefined;
   const names = isNamed ? programs.map(({ name }) => name) : [];
   const legacyNames =
@@ -127,6 +128,7 @@ async function runExam<TCase extends NamedCase>(
       candidates,
       examResults,
       testCase,
+      (row) => findBlockingFailures(commandLine, knownFailing, row),
       interruption,
     );
   let rows: readonly ResultRow[] = examResults.rows;

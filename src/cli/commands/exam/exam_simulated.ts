@@ -44,12 +44,9 @@ export async function prepareSimulatedExam(
   const auto = await autoSuiteIn(lab, suite);
   const casesInSuite = auto?.cases ?? suiteCases(lab, suite);
   const large = lab.large && (auto || suite === SUITE_WITH_LARGE_RUN ? largeCaseOf(lab) : null);
-  const isLarge = (name = "") => idInLab(lab, name) === LARGE;
-  // If the user asks for the large run, the program must pass it like any other case.
-  const asked =
-    large && isLarge(commandLine.text("scenario")) ? { ...large, is_required: true } : null;
-  const named = asked ?? (commandLine.texts("skip").some(isLarge) ? large : null);
-  const cases = named ? [...casesInSuite, named] : casesInSuite;
+  // If the user asks for the large run, the program must not refuse it.
+  const asked = idInLab(lab, commandLine.text("scenario") ?? "") === LARGE && large;
+  const cases = asked ? [...casesInSuite, asked] : casesInSuite;
   if (auto || suiteById(lab.suites, suite))
     await rejectCaseOfOtherSuite(lab, suite, cases, commandLine.text("scenario"));
   // --list doesn't run the program, so its capabilities are unknown.

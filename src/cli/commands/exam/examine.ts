@@ -37,7 +37,7 @@ export interface ExaminedLab<TCase extends NamedCase> extends AbsentCases {
   readonly suite: string;
   /** All cases of the suite, even those that aren't selected. */
   readonly cases: readonly TCase[];
-  /** The large run, for programs that pass all other cases. Null if only other suites have it. */
+  /** The large run, for programs that get through the others. Null if only other suites have it. */
   readonly large?: TCase | null | undefined;
   createPlanner(selected: readonly TCase[]): Promise<ExamPlanner<TCase>>;
   commandOf(program: string, testCase: TCase): string;
@@ -346,19 +346,19 @@ function withoutDiagnosis<TCase>(examiner: Examiner<TCase>, result: Case, why: s
   return { ...result, note: joinedNotes(note, `not diagnosed: ${why}`) };
 }
 
-/** Adds a row for the large run, which each program gets if it passed everything else. */
+/** Adds a row for the large run, which each program gets unless it has a blocking failure. */
 export async function examineLargeRun<TCase extends NamedCase>(
   planned: readonly PlannedProgram<TCase>[],
   cases: readonly TCase[],
   { rows, tallies }: ExamResults,
   large: TCase,
+  findBlocking: (row: ResultRow) => readonly boolean[],
   interruption?: Interruption,
 ): Promise<ExamResults> {
+  const blocking = rows.map(findBlocking);
   const results = await inParallel(planned, 1, async ({ examiner, runner, plan }, i) => {
-    const hasPassed = cases.every(
-      (testCase, at) => !plan.has(testCase) || rows[at]?.[i]?.outcome === "passed",
-    );
-    if (interruption?.isOver || !hasPassed || !plan.has(large)) return null;
+    const isBlocked = cases.some((testCase, at) => plan.has(testCase) && blocking[at]?.[i]);
+    if (interruption?.isOver || isBlocked || !plan.has(large)) return null;
     const run = await settled(examiner, await runner.watch(large, examiner.run(large)));
     if (run === null) return null;
     const result = caseOfRun(large.name, run, decideCase(run.outputs, tallies[i]));

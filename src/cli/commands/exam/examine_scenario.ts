@@ -15,7 +15,7 @@ import type { CommandLine } from "../../arguments/options.ts";
 import { OracleError } from "../../arguments/usage.ts";
 import { type Checker, stateOracleOf } from "../../oracles/oracles.ts";
 import type { Collected } from "../../program/collect_scenario.ts";
-import { collectScenario, withLargeRunTimeout } from "../../program/collect_scenario.ts";
+import { collectScenario } from "../../program/collect_scenario.ts";
 import { DigestChecker, hashExpectedDigests } from "../../program/digest_checker.ts";
 import type { Effort } from "../../program/effort.ts";
 import { programEnvironment, type TimedProgram } from "../../program/program.ts";
@@ -52,12 +52,7 @@ export function examinerOf(
   return {
     async run(testCase, plan) {
       const began = performance.now();
-      const { outputs, dump } = await collectAndCompare(
-        testCase.is_large && !testCase.is_required ? withLargeRunTimeout(exam, exam.effort) : exam,
-        testCase,
-        plan,
-        collector,
-      );
+      const { outputs, dump } = await collectAndCompare(exam, testCase, plan, collector);
       const verdict = decideCase(outputs);
       const { report, listing } = verdict;
       // Such a case's rerun command prints the digests' hash, which only suites list.

@@ -24,7 +24,7 @@ import type { RunDivergence } from "../../../report/divergence_schema.ts";
 import { applyCause, createDriver, listOutcomes } from "../exam/exam_cause.ts";
 import { oracleVersions } from "../exam/examine_scenario.ts";
 import type { ExplainInput } from "./explain_input.ts";
-import type { ExaminedProgram } from "./find_failures.ts";
+import { type ExaminedProgram, hasNoFinding } from "./find_failures.ts";
 import { LongerSearch } from "./longer_search.ts";
 import { findSmallestFailure } from "./smallest_failure.ts";
 import { findWrongEvents } from "./wrong_events.ts";
@@ -51,7 +51,7 @@ export async function diagnoseProgram(
   const findDivergences = () => (divergences ??= driver.findDivergences());
   const varying = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
   const differingRuns = varying && { message: varying.message ?? "", command: varying.command };
-  const hasPassed = !varying && cases.every(({ outcome }) => outcome === "passed");
+  const hasPassed = !varying && hasNoFinding(results);
   if (!hasPassed) log("diagnosis", "looking for the cause");
   const cause = await chooseCause(lab, outcomes, {
     ...driver,

@@ -57,6 +57,15 @@ export async function findFailures(input: ExplainInput): Promise<ExaminedProgram
   return local.results.some(({ result }) => result.outcome === "failed") ? local : examined;
 }
 
+/** Whether to keep searching. A timeout in the large run says nothing about the program's rules. */
+export function hasNoFinding(results: Results): boolean {
+  return results.every((run) => run.result.outcome === "passed" || isSlowLargeRun(run));
+}
+
+function isSlowLargeRun({ testCase, result }: Results[number]): boolean {
+  return testCase.is_large === true && result.trouble?.kind === "timed-out";
+}
+
 function isUnchecked(result: Case | null): boolean {
   return result?.trouble?.kind === "oracle";
 }
@@ -73,7 +82,7 @@ async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
   const planned = await planProgram(batched ?? examinerOf(examConfig), planner, input);
   const results: Results[number][] = [];
   let tally = planned.before;
-  const hasPassed = () => results.every(({ result }) => result.outcome === "passed");
+  const hasPassed = () => hasNoFinding(results);
   const run = async (plan: typeof planned.plan, shouldStop = isUnchecked) => {
     const cases = [...plan.keys()].filter((testCase) => testCase !== large);
     const schedule = {
@@ -102,13 +111,14 @@ async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
   }
   if (large !== null && hasPassed()) {
     const before = { rows: [], tallies: [tally] };
-    const { rows, tallies } = await examineLargeRun([planned], [], before, large, interruption);
-    results.push(...resultsForProgram([large], rows, 0));
-    tally = tallies[0] as SuiteTally;
+    const examined = await examineLargeRun([planned], [], before, large, () => [], interruption);
+    results.push(...resultsForProgram([large], examined.rows, 0));
+    tally = examined.tallies[0] as SuiteTally;
+    if (results.some(isSlowLargeRun)) log("large", "the large run timed out; continuing");
   }
   const suiteCount = results.length;
   if (hasPassed() && !interruption.isOver) {
-    log("random", "the suite passes; running random scenarios");
+    log("random", "no failure so far; running random scenarios");
     const isInTime = interruption.startTimeLimit(input.seconds / 2);
     const plan = withEveryOutput(drawCases(input, tally));
     await run(plan, (result) => result?.outcome !== "passed" || !isInTime());

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../../../src/base/sha256.ts";
 import { largeCaseOf, type SuiteCase } from "../../../../src/cli/commands/exam/cases.ts";
 import { examineLargeRun, planProgram } from "../../../../src/cli/commands/exam/examine.ts";
@@ -9,12 +10,10 @@ import { EMPTY_TALLY } from "../../../../src/exam/verdict/decide_suite.ts";
 import { simulate } from "../../../../src/labs/expected.ts";
 import { findLab } from "../../../../src/labs/index.ts";
 import { BRIEF } from "../../efforts.ts";
-import { mutantProgram, runCli, script, temporaryFolder } from "../../support.ts";
+import { mutantProgram, published, runCli, script, temporaryFolder, write } from "../../support.ts";
 
 const raft = findLab("raft");
 const large = largeCaseOf(raft) as SuiteCase;
-/** A tiny timeout, to keep tests of hanging programs fast. */
-const IMPATIENT = { ...BRIEF, largeRunSeconds: 0.01 };
 
 let hashing: Promise<string> | undefined;
 
@@ -24,18 +23,18 @@ function largeHash(): Promise<string> {
 }
 
 /** The outcome of the large run, or why it has none. */
-async function outcomeOf(program: string, effort = BRIEF, before = "passed") {
+async function outcomeOf(program: string) {
   const examiner = examinerOf({
     program,
     checker: new LocalChecker(),
     timeoutMilliseconds: 600_000,
     without: [],
-    effort,
+    effort: BRIEF,
   });
   const planned = await planProgram(examiner, customLabPlanner([large]), { jobs: 1 });
-  const suite = { rows: [[{ outcome: before }]], tallies: [EMPTY_TALLY] };
-  const { rows, tallies } = await examineLargeRun([planned], [large], suite, large);
-  return rows[1][0]?.outcome ?? tallies[0].compared.large_run;
+  const suite = { rows: [], tallies: [EMPTY_TALLY] };
+  const { rows, tallies } = await examineLargeRun([planned], [], suite, large, () => []);
+  return rows[0][0]?.outcome ?? tallies[0].compared.large_run;
 }
 
 test("the large run is compared by its final hash", { tags: "deep" }, async () => {
@@ -46,24 +45,83 @@ test("the large run is compared by its final hash", { tags: "deep" }, async () =
   expect(await outcomeOf(`sh -c '${dumps}' ${wrong}`)).toBe("failed");
 });
 
-test("only a timeout or a plain refusal skips the large run", async () => {
+test("only a plain refusal skips the large run", async () => {
   expect(await outcomeOf("kill -SEGV $$ #")).toBe("trouble");
   expect(await outcomeOf("echo too many rounds >&2; exit 1 #")).toBe("refused");
-  expect(await outcomeOf("sleep 600 #", IMPATIENT)).toBe("timed-out");
 });
 
-test("the large run is skipped if another case failed", async () => {
-  expect(await outcomeOf("false", BRIEF, "failed")).toBe("not-run");
+test("a timeout in the large run is trouble, and says how to skip it", async () => {
+  const selection = ["--lab", "raft", "--scenario", "large", "--timeout", "1"];
+  const { code, stdout } = await runCli(["exam", ...selection, "--program", "sh -c 'sleep 600'"]);
+  expect(code).toBe(2);
+  expect(stdout).toMatch(/didn't finish within 1 s; .* --skip large/);
+});
+
+describe.each([
+  ["one program", 1, []],
+  ["--cross", 2, ["--cross"]],
+])("with %s, after a case that crashes", (_, count, options) => {
+  const folder = temporaryFolder();
+  const program = script(folder, "crash.sh", "kill -SEGV $$");
+  const thorough = raft.suites.find(({ id }) => id === "thorough");
+  const others = thorough.scenarios.map(({ id }) => id).filter((id) => id !== "A");
+
+  async function examine(list: string, ...more: string[]) {
+    const file = write(temporaryFolder(), "known.txt", list);
+    const programs = [program, `${program} `.repeat(2)].slice(0, count);
+    const { code, stdout } = await runCli([
+      ...["exam", "--lab", "raft", "--suite", "thorough", "--skip", others.join(",")],
+      ...programs.flatMap((command) => ["--program", command]),
+      ...["--known-failing", file, "--format", "json", ...options, ...more],
+    ]);
+    const outcomes = JSON.parse(stdout).cases.map(({ name, outcome }) => `${name} ${outcome}`);
+    return [code, ...outcomes];
+  }
+
+  test("the large run doesn't start if that failure is new", async () => {
+    expect(await examine("")).toEqual([2, "raft/A trouble"]);
+  });
+
+  test("the large run starts if that failure is known", async () => {
+    const outcomes = [2, "raft/A known-failing", "raft/large trouble"];
+    expect(await examine("A (SIGSEGV)")).toEqual(outcomes);
+  });
+
+  test("--skip large omits it, and keeps its entry", async () => {
+    const list = "A (SIGSEGV)\nlarge (SIGSEGV)";
+    expect(await examine(list, "--skip", "large")).toEqual([0, "raft/A known-failing"]);
+  });
+});
+
+test("an update of the list runs the large run too", { tags: "integration" }, async () => {
+  const folder = temporaryFolder();
+  const program = script(
+    folder,
+    "partly.sh",
+    `case "$*" in
+      "${published("A", "raft").flags}"* | "${large.scenario.flags}"*) kill -SEGV $$ ;;
+      *) exec ${mutantProgram("raft none")} "$@" ;;
+    esac`,
+  );
+  const file = write(folder, "known.txt", "");
+  const { code } = await runCli([
+    ...["exam", "--lab", "raft", "--suite", "thorough", "--without", "dump,digests"],
+    ...["--program", program, "--known-failing", file, "--update-known-failing"],
+  ]);
+  expect([code, readFileSync(file, "utf8")]).toEqual([
+    0,
+    "raft/A (SIGSEGV)\nraft/large (SIGSEGV)\n",
+  ]);
 });
 
 test.each([
-  ["hangs", "exec sleep 600", 0, IMPATIENT],
-  ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, 2, BRIEF],
-  ["crashes only once", `mkdir "$0.crashed" 2>/dev/null && kill -SEGV $$`, 2, BRIEF],
+  ["hangs", "exec sleep 600", /the large run timed out; continuing.*running random scenarios/s],
+  ["crashes with --dump", `case "$*" in *--dump) kill -SEGV $$ ;; esac`, /SIGSEGV/],
+  ["crashes only once", `mkdir "$0.crashed" 2>/dev/null && kill -SEGV $$`, /SIGSEGV/],
 ])(
   "explain gives the same verdict as an exam if the large run %s",
   { tags: "deep" },
-  async (_, fault, expected, effort) => {
+  async (_, fault, expected) => {
     const sha256 = await largeHash();
     const program = script(
       temporaryFolder(),
@@ -74,9 +132,9 @@ test.each([
       *) exec ${mutantProgram("raft none")} "$@" ;;
     esac`,
     );
-    const { code, stdout } = await runCli(["explain", "--lab", "raft", "--program", program], {
-      effort,
-    });
-    expect(code, stdout).toBe(expected);
+    const args = ["explain", "--lab", "raft", "--program", program, "--timeout", "20"];
+    const { code, stdout, stderr } = await runCli(args, { effort: BRIEF });
+    expect(code, stdout).toBe(2);
+    expect(stderr + stdout).toMatch(expected);
   },
 );

@@ -20,6 +20,7 @@ import type { Interruption } from "../../../system/interruption.ts";
 import type { NamedCase } from "../cases.ts";
 import type { ExaminedLab, ResultRow } from "../examine.ts";
 import {
+  findBlockingFailures,
   printCorrection,
   readKnownFailing,
   updateKnownFailing,
@@ -61,7 +62,10 @@ export async function runCrossExam<TCase extends NamedCase>(
   const not_run = plan.size - results.size;
   const isLargeDue =
     hasLargeRun &&
-    [...plan.keys()].every((testCase) => results.get(testCase)?.outcome === "passed");
+    not_run === 0 &&
+    [...results.values()].every(
+      (result) => !findBlockingFailures(commandLine, known, [enforce(result)])[0],
+    );
   const largeResult = isLargeDue ? await examiner.examine(large) : null;
   const large_run = large === undefined ? undefined : classifyLargeRun(largeResult);
   if (large && largeResult && large_run === "compared") results.set(large, largeResult);

@@ -25,7 +25,7 @@ import { computeVersions } from "../../../../labs/version.ts";
 import { type CommandLine, parseJobs } from "../../../arguments/options.ts";
 import { UsageError } from "../../../arguments/usage.ts";
 import { stateOracleOf } from "../../../oracles/oracles.ts";
-import { collectScenario, withLargeRunTimeout } from "../../../program/collect_scenario.ts";
+import { collectScenario } from "../../../program/collect_scenario.ts";
 import { findDifferingRuns, hashesOfOutputs } from "../../../program/differing_runs.ts";
 import type { ProgramSettings } from "../../../program/program_settings.ts";
 import { findUninitialisedMemoryIn } from "../../../program/uninitialised_memory.ts";
@@ -53,12 +53,9 @@ export async function simulatedCrossLab(
   }
   const context = { registry: REGISTRY, assay: commandLine.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
-  const timed = ({ command }: UserProgram, { is_large, is_required }: SuiteCase) => {
-    const usual = { ...settings, program: command };
-    return is_large && !is_required ? withLargeRunTimeout(usual, commandLine.effort) : usual;
-  };
+  const timed = ({ command }: UserProgram) => ({ ...settings, program: command });
   const collect = (program: UserProgram, testCase: SuiteCase, plan: CasePlan) =>
-    collectScenario(timed(program, testCase), testCase.scenario, {
+    collectScenario(timed(program), testCase.scenario, {
       ...plan,
       isLarge: testCase.is_large,
       collector: program.collector,
@@ -76,8 +73,8 @@ export async function simulatedCrossLab(
     createInvariantChecker: (interruption) => createInvariantChecker(settings, interruption),
     decideAll: async (_, outputs, before) => decideSuite(outputs, before),
     findDifferingRuns: async (program, testCase, _, outputs) =>
-      (await findUninitialisedMemoryIn(timed(program, testCase), testCase.scenario)) ??
-      findDifferingRuns(timed(program, testCase), testCase.scenario, {
+      (await findUninitialisedMemoryIn(timed(program), testCase.scenario)) ??
+      findDifferingRuns(timed(program), testCase.scenario, {
         ...hashesOfOutputs(outputs),
         isParallel: parseJobs(commandLine) > 1,
       }),

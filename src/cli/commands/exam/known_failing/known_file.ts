@@ -2,7 +2,7 @@ import { realpathSync } from "node:fs";
 import { EMPTY_SHA256 } from "../../../../base/hash_text.ts";
 import { errorSummary } from "../../../../base/text/error_output.ts";
 import type { Case } from "../../../../exam/exam.ts";
-import { formatName } from "../../../../exam/text/summary.ts";
+import { formatName, isBad } from "../../../../exam/text/summary.ts";
 import { notice, UsageError, warn } from "../../../arguments/usage.ts";
 import { writeFiles } from "../../../lab_folder/write_files.ts";
 import { readTextFile, statsOf } from "../../../system/files.ts";
@@ -44,6 +44,21 @@ function checkUpdate({ commandLine, missingInputs = [] }: ListedLab, file?: stri
   // The entries of the missing cases would be removed.
   if (missingInputs.length > 0)
     throw new UsageError(`${UPDATE} needs the whole lab: ${missingInputs.join(". ")}`);
+}
+
+/**
+ * Says for each program whether its result stops the large run from starting. A failure that the
+ * list excuses, or is about to, doesn't: the exam could then pass without that run.
+ */
+export function findBlockingFailures(
+  commandLine: ListedLab["commandLine"],
+  list: KnownFailing | null,
+  row: ResultRow,
+): boolean[] {
+  const isUpdated = commandLine.has("update-known-failing");
+  return (list?.check(row) ?? row).map(
+    (result) => result === null || (isBad(result.outcome) && !isUpdated),
+  );
 }
 
 /**
