@@ -1,3 +1,5 @@
+import { NO_SETTINGS } from "../../src/exam/executions/capabilities.ts";
+import { comparesOnlyStates } from "../../src/exam/plan/plan_suite.ts";
 import { scoreVerdicts } from "../../src/exam/verdict/check_suite.ts";
 import { countKnownBugs, scoreDocument } from "../../src/exam/verdict/score.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -17,10 +19,14 @@ function formatBugScore(lab: Lab, suite: Suite): string {
 }
 
 /** Mutations caught without and with `--digests`, each as `caught/total`. */
-function formatMutationScores({ mutation }: Suite): [string, string] {
+function formatMutationScores(lab: Lab, suite: Suite): [string, string] {
+  const { mutation } = suite;
   if (mutation === null) return ["not tried", "not tried"];
   const { by_dump, by_listing, seen } = mutation;
-  return [`${by_dump}/${seen}`, `${by_listing}/${seen}`];
+  const withDigests = comparesOnlyStates(lab, suite, NO_SETTINGS)
+    ? `${by_dump}/${seen} (${by_listing} with ${code("--require digests")})`
+    : `${by_listing}/${seen}`;
+  return [`${by_dump}/${seen}`, withDigests];
 }
 
 /** The table in docs/reference/suites.md that shows what each suite catches. */
@@ -40,7 +46,7 @@ export function suiteTable(): string {
         code(suite.id),
         String(suite.scenarios.length),
         formatBugScore(lab, suite),
-        ...formatMutationScores(suite),
+        ...formatMutationScores(lab, suite),
       ]),
     ),
   );

@@ -9,19 +9,23 @@ import {
 } from "../report/text_parts/local_commands.ts";
 import { visibleCommand } from "../report/text_parts/visible.ts";
 import type { Case, Exam } from "./exam.ts";
+import { isDigestsFailure } from "./text/summary.ts";
 
 /**
  * Lists the flags to require when rerunning one case. Without the other cases to show that the
- * program supports an output, a failure to print it would be mistaken for an unsupported flag.
+ * program supports an output, a failure to print it would be mistaken for an unsupported flag. A
+ * published scenario's digests are compared on their own only if they are required.
  */
 export function requiredInRerun(
   { required = [], compared, folder }: Exam,
-  { trouble_in }: Case,
+  testCase: Case,
 ): string[] {
+  const isPublished = testCase.report?.provenance === "published";
+  const wrong = isPublished && isDigestsFailure(testCase) ? "digests" : testCase.trouble_in;
   // Skip --dump in a custom lab without hashes, which requires it anyway.
   const optional =
     folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
-  const declined = optional.filter((name) => name === trouble_in && compared?.[name]);
+  const declined = optional.filter((name) => name === wrong && compared?.[name]);
   return [...new Set([...required, ...declined.map((name) => `--${name}`)])];
 }
 

@@ -14,6 +14,7 @@ import {
   readOptionalDump,
 } from "../../exam/executions/read_outputs.ts";
 import { answersAsWithoutFlag, isBinary } from "../../exam/executions/unsupported_flags.ts";
+import type { CasePlan } from "../../exam/plan/plan_suite.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DigestChecker } from "./digest_checker.ts";
@@ -33,8 +34,7 @@ export interface Collected {
 /** An upper bound on a digest line, for estimating whether a run's digests fit in memory. */
 const MAX_DIGEST_LINE_BYTES = 80;
 
-interface CollectOptions
-  extends Partial<Pick<PlannedCase, "outputs" | "isLarge" | "isProbe" | "dumpsIfWrong">> {
+interface CollectOptions extends Partial<CasePlan>, Pick<PlannedCase, "isLarge"> {
   /** Share this between a program's cases to avoid repeating executions. */
   readonly collector?: OutputCollector;
   /** Without this, outputs can only be compared with each other. */

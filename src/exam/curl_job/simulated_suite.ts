@@ -17,6 +17,7 @@ import {
   describeChoice,
 } from "../plan/auto_suite.ts";
 import {
+  comparesOnlyStates,
   EVERY_OUTPUT,
   listCandidateCases,
   planProbes,
@@ -73,7 +74,9 @@ export async function verifySimulatedSuite(
     request,
     probeCases.map(({ outputs }) => outputs),
   );
-  const plan = planSuite(request, initialTally.probeResults);
+  // Other clients choose what to post, and all of it is compared.
+  const isStateOnly = posted.isJob && !isAuto && comparesOnlyStates(lab, suite, request);
+  const plan = planSuite({ ...request, isStateOnly }, initialTally.probeResults);
   const readCases = await reader.readAll(plan);
   if (posted.isPending) return null;
 

@@ -33,6 +33,8 @@ export interface PlannedCase extends Pick<CaseOutputs, "required" | "input" | "a
   /** The outputs to ask for, including the required one. */
   readonly outputs: readonly OutputName[];
   readonly dumpsIfWrong?: boolean;
+  /** Whether to ask for the digests too, once the hash or the dump has turned out wrong. */
+  readonly digestsIfWrong?: boolean;
   /**
    * Whether the case tests if the program supports, rejects or ignores the scenario's optional
    * flags.

@@ -86,9 +86,14 @@ function* followingExecutions(
   if (testCase.isProbe) yield* planBareExecutions(testCase);
   if (isDoubtful(testCase, executions, "hash") && !isDeclined(hash)) yield "unknown";
   if (testCase.dumpsIfWrong && hash?.kind === "given" && hash.isExpected === false) yield "dump";
-  const isDue = { dump: isDumpDue(testCase, hash), digests: hasState(outputs) };
+  const wantsDigests =
+    testCase.outputs.includes("digests") || (testCase.digestsIfWrong && hasWrongState(outputs));
+  const isDue = {
+    dump: testCase.outputs.includes("dump") && isDumpDue(testCase, hash),
+    digests: wantsDigests && hasState(outputs),
+  };
   for (const name of ["dump", "digests"] as const) {
-    if (!isDue[name] || !testCase.outputs.includes(name)) continue;
+    if (!isDue[name]) continue;
     yield name;
     if (isDoubtful(testCase, executions, name) && !isDeclined(outputs[name])) yield "unknown";
   }
@@ -106,6 +111,11 @@ function* followingExecutions(
   if (["not-started", "oracle"].includes(hash.failure.kind)) return;
   yield* ["bare", "bare-unknown"] as const;
   if (dump !== undefined) yield "bare-dump";
+}
+
+/** Whether the final state is wrong, and not just the way in which one output shows it. */
+function hasWrongState({ hash, dump }: CaseOutputs): boolean {
+  return [hash, dump].every((output) => output?.kind !== "given" || !output.isExpected);
 }
 
 function hasHung(result: ExecutionResult | null | undefined): boolean {
@@ -191,7 +201,8 @@ export class OutputCollector {
     const outputs = wanted.outputs.filter(
       (name) => name === wanted.required || !this.without.includes(name),
     );
-    const testCase = { ...wanted, outputs };
+    const digestsIfWrong = wanted.digestsIfWrong === true && !this.without.includes("digests");
+    const testCase = { ...wanted, outputs, digestsIfWrong };
     const executions = { ...known };
     for (;;) {
       const { isAtOnce, probed, probesEveryCase } = this;

@@ -1,4 +1,5 @@
 import type { Lab } from "../../labs/lab.ts";
+import type { Suite } from "../../labs/parts/suite.ts";
 import {
   assayFlagsIn,
   assayFlagsOf,
@@ -27,14 +28,31 @@ export interface SuiteRequest<One extends LabCase = LabCase> extends FlagSetting
    * verdict only if the plan includes them too.
    */
   readonly probes: readonly One[];
+  /** Whether only final states decide the cases. Digests then only locate a wrong one. */
+  readonly isStateOnly?: boolean;
 }
 
-export type CasePlan = Pick<PlannedCase, "outputs" | "isProbe" | "dumpsIfWrong">;
+export type CasePlan = Pick<PlannedCase, "outputs" | "isProbe" | "dumpsIfWrong" | "digestsIfWrong">;
 
 /** The plan for each case, in report order. */
 export type SuitePlan<TCase> = ReadonlyMap<TCase, CasePlan>;
 
 export const EVERY_OUTPUT: CasePlan = { outputs: OUTPUT_NAMES };
+
+const STATE_ONLY: CasePlan = { outputs: ["hash", "dump"], digestsIfWrong: true };
+
+/**
+ * Whether an exam of `suite` compares only hashes and dumps. Digests follow Assay's rules, so a
+ * correct port of the course may print other ones on the way to a published hash.
+ */
+export function comparesOnlyStates(
+  { course }: Lab,
+  suite: Pick<Suite, "is_published"> | null,
+  { required }: Pick<FlagSettings, "required">,
+): boolean {
+  const hasOwnRules = course?.fixes === "published-scenarios";
+  return hasOwnRules && suite?.is_published === true && !required.includes("digests");
+}
 
 export function planProbes<TCase extends LabCase>({
   probes,
@@ -72,6 +90,7 @@ export function planSuite<TCase extends LabCase>(
   return planOutputs(
     listCandidateCases(request).filter((testCase) => chosen.has(testCase)),
     capabilities,
+    request.isStateOnly ? STATE_ONLY : EVERY_OUTPUT,
   );
 }
 
@@ -136,6 +155,7 @@ function hasAssayFlag(lab: Lab, capabilities: Capabilities): boolean {
 function planOutputs<TCase extends LabCase>(
   cases: readonly TCase[],
   capabilities: Capabilities,
+  usual = EVERY_OUTPUT,
 ): SuitePlan<TCase> {
   const probe: CasePlan = { outputs: ["hash", "dump"], isProbe: true };
   const finalState: CasePlan = {
@@ -143,7 +163,7 @@ function planOutputs<TCase extends LabCase>(
     dumpsIfWrong: !lacks(capabilities, "dump"),
   };
   const choosePlan = (testCase: TCase): CasePlan => {
-    if (comparesEveryOutput(testCase)) return EVERY_OUTPUT;
+    if (comparesEveryOutput(testCase)) return usual;
     return testCase.part === "probes" ? probe : finalState;
   };
   return new Map(cases.map((testCase) => [testCase, choosePlan(testCase)]));

@@ -23,6 +23,7 @@ import { describeInvariantCoverage } from "../cross/invariant_messages.ts";
 import type { AutoPart, Exam } from "../exam.ts";
 import { EXPLANATION } from "../exam_commands.ts";
 import { decideExamStatus } from "../verdict/exam_status.ts";
+import { departsFromCourse } from "../verdict/score.ts";
 import { suggestHealTest, suggestPartitionTest, untestedBlock, untestedIn } from "./heal_advice.ts";
 import { autoCommand, crossCommand, describeNextExams } from "./next_exams.ts";
 
@@ -209,8 +210,7 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
 
 /** Whether a program based on the course could pass this exam but fail a larger one. */
 function mayDifferLater({ score, cases }: Exam): boolean {
-  const departs = score?.bugs.some(({ not_forbidden }) => not_forbidden) ?? false;
-  return departs && cases.every(({ report }) => report?.provenance !== "computed");
+  return departsFromCourse(score) && cases.every(({ report }) => report?.provenance !== "computed");
 }
 
 export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {

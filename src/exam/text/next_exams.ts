@@ -9,6 +9,7 @@ import {
 import { examCommand, type ProgramUnderTest } from "../../report/suggested_steps.ts";
 import { type Block, type BlockLine, block, proseAround } from "../../report/text_parts/block.ts";
 import type { Exam } from "../exam.ts";
+import { departsFromCourse } from "../verdict/score.ts";
 
 /**
  * Formats the command that runs the auto suite. An empty `program` means the curl job, which gets a
@@ -36,6 +37,8 @@ export function describeNextExams(examined: ProgramUnderTest, programs?: string[
   ];
 }
 
+type ScoredProgram = ProgramUnderTest & Partial<Pick<Exam, "score">>;
+
 /** Why failing programs may be correct under the course's rules. */
 export interface Excuse {
   /** The programs, as the subject of a sentence. */
@@ -49,18 +52,20 @@ export interface Excuse {
 /** Builds a log's `course` line. `programs` lists every program in the exam. */
 export function excuseBlock(
   { who, difference, isOnlyDigests }: Excuse,
-  examined: ProgramUnderTest,
+  examined: ScoredProgram,
   programs?: string[],
 ): Block {
   const usual = isOnlyDigests ? "which publishes no digests" : "whose rules differ from Assay's";
   const why = difference ? `which ${RULE_STANCE_WORDS[difference]}` : usual;
-  const skip = isOnlyDigests ? `${describeSkippingDigests(examined)}, or ` : "";
+  const steps = isOnlyDigests ? listStepsToSkipDigests(examined) : [];
+  const skip = steps.length > 0 ? `${steps.join(" and ")}, or ` : "";
   const advice = capitalise(`${skip}compare your ports instead`);
   const text = `${who} may be correct if you followed the course, ${why}. ${advice}: `;
   return block("course", proseAround(text, crossCommand(examined, programs)));
 }
 
-function describeSkippingDigests({ program, required }: ProgramUnderTest): string {
-  const add = program === "" ? "set WITHOUT=digests" : "add --without digests";
-  return required?.includes("--digests") ? `stop requiring them and ${add}` : add;
+function listStepsToSkipDigests({ program, required, score }: ScoredProgram): string[] {
+  const steps = required?.includes("--digests") ? ["stop requiring them"] : [];
+  if (score?.suite.id === "published" && departsFromCourse(score)) return steps;
+  return [...steps, program === "" ? "set WITHOUT=digests" : "add --without digests"];
 }

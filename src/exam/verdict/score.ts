@@ -68,9 +68,14 @@ export function countKnownBugs({ bugs }: Score): { ruledOut: number; hidden: num
   return { ruledOut, hidden, all: ruledOut + count("possible") + hidden };
 }
 
+/** Whether the lab's rules differ from the course's in a way that some final state shows. */
+export function departsFromCourse(score: Score | null | undefined): boolean {
+  return score?.bugs.some(({ not_forbidden = [] }) => not_forbidden.length > 0) ?? false;
+}
+
 /** Says how many known bugs the passed scenarios rule out. Empty if none passed. */
 export function scoreLine(score: Score, largeRun?: Pick<Case, "outcome">): string[] {
-  const { suite, scenarios, bugs } = score;
+  const { suite, scenarios } = score;
   const { ruledOut, hidden, all } = countKnownBugs(score);
   if (scenarios.passed === 0 || all === hidden) return [];
   // Add the large run, which the score omits, to match the totals line.
@@ -82,7 +87,7 @@ export function scoreLine(score: Score, largeRun?: Pick<Case, "outcome">): strin
       ? ""
       : ` (${hidden} ${hidden === 1 ? "isn't" : "aren't"} caught by any known scenario)`;
 
-  const hasDifferences = bugs.some(({ not_forbidden = [] }) => not_forbidden.length > 0);
+  const hasDifferences = departsFromCourse(score);
   // Say which bugs are counted, because `assay bugs` also counts those that the course allows but a
   // published hash refutes.
   const counted = hasDifferences

@@ -1,6 +1,6 @@
 import { summarizeCaseOutcomes } from "../../../exam/cause/case_findings.ts";
 import { buildChosenSuite, describeChoice } from "../../../exam/plan/auto_suite.ts";
-import { planSuite } from "../../../exam/plan/plan_suite.ts";
+import { comparesOnlyStates, planSuite } from "../../../exam/plan/plan_suite.ts";
 import { requestSuite } from "../../../exam/plan/suite_request.ts";
 import { knownCapabilities } from "../../../exam/verdict/decide_suite.ts";
 import { LARGE, SUITE_WITH_LARGE_RUN } from "../../../labs/expand_scenario.ts";
@@ -58,7 +58,12 @@ export async function prepareSimulatedExam(
     suite,
     cases,
     large: asked ? undefined : large,
-    createPlanner: async (selected) => plannerOf(await requestSuite(lab, auto, selected, settings)),
+    async createPlanner(selected) {
+      const isStateOnly =
+        !commandLine.has("cross") &&
+        comparesOnlyStates(lab, suiteById(lab.suites, suite), settings);
+      return plannerOf({ ...(await requestSuite(lab, auto, selected, settings)), isStateOnly });
+    },
     commandOf: (program, { scenario }) => formatScenarioCommand(program, scenario),
     crossLab: async () =>
       (await import("./cross/cross_simulated.ts")).simulatedCrossLab(
