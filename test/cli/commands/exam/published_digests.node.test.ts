@@ -53,7 +53,7 @@ test.each([
   ["--require=digests", "Stop requiring them, or compare"],
   ["--suite=thorough", "Add --without digests, or compare"],
 ])("with %s, a port with a rule of the course is told: %s", async (option, advice) => {
-  const { stdout } = await exam("raft", mutantProgram("raft no-noop"), "--scenario=A", option);
+  const { stdout } = await exam("zab", mutantProgram("zab delay-by-tick"), "--scenario=A", option);
   expect(stdout).toContain(advice);
 });
 
