@@ -91,7 +91,7 @@ TEXT_FORM='[0-9]+ of [0-9]+ case|[0-9]+ passed, |Passing |(case|FAILED|ENDED|[a-
 JSON_FORM="\"program\"$LINE_FORM  \"lab\"$LINE_FORM  \"suite\"$LINE_FORM  \"answer\""
 SARIF_FORM='"[$]schema"[^{]*[{][^{]*[{][^{]*"driver": [{][[:space:]]*"name": "Assay",'
 REPORT_FORMS=(
-  "($TEXT_FORM|TAP version 14|::(error|notice) title=).*$TOTALS_FORM"
+  "($TEXT_FORM|TAP version 1[34]|::(error|notice) title=).*$TOTALS_FORM"
   "[{][[:space:]]*($JSON_FORM|$SARIF_FORM).*[}][[:space:]]"
   "## Assay: .*, specification $LINE_FORM"
   "<[?]xml $LINE_FORM<testsuites name=\"Assay\" .*</testsuites>[[:space:]]"
@@ -106,18 +106,31 @@ SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^==[0-9:. ]+== (ERROR SUMMARY: [1-9]|Invalid (read|write|free)|Mismatched |Syscall param )
 ^==[0-9:. ]+== (Conditional jump |Use of uninitialised |Jump to the invalid |Possible data race)
 ^==[0-9:. ]+== (Source and destination overlap|Argument .* fishy |.* are definitely lost in )"
+POSSIBLE_LEAK_LINES="^==[0-9:. ]+== .* are possibly lost in "
 PANIC_LINES="^panic: 
 ^goroutine [0-9]+ (gp=.*)?[[]
 ^thread '.*' ([(][0-9]+[)] )?panicked at 
 thread '.{0,99}' ([(][0-9]+[)] )?panicked at "
-EXCEPTION_LINES="^(Traceback [(]most recent call last[)]|stack traceback):
+EXCEPTION_LINES="^Traceback [(]most recent call last[)]:
 [^ A-Za-z0-9] Traceback [(]most recent call last[)] [^ A-Za-z0-9]
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
 Traceback [(]most recent call last[)]:$
 Exception in thread .main. [a-z]+[.]
 ^(terminate called |libc[+][+]abi.*: terminating)
 ^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )
-^[!-~]+:[0-9]+:in .*Error[)]"
+^[!-~]+:[0-9]+:in .*Error[)]
+^([*][*] [(]([A-Za-z0-9_.]{4,}[)]|EXIT from )|escript: exception )
+^[!-~]+: (Prelude[.]|[!-~]+: Non-exhaustive )
+^Error: (unhandled exception: |call depth limit reached )
+^(In ice-9/|Unhandled [!-~]+ in thread #<)
+^(Exception: [A-Z][a-z]+_[a-z]|Stack overflow during evaluation )
+^(Fortran runtime error: |raised [A-Z][A-Z0-9_.]+ : |[A-Za-z0-9_.]+@.*[.]d[(][0-9]+[)]: )
+^(stack traceback:|  context[.]{3}:$|    while executing$|CallStack [(]from HasCall)
+^.from .*:[0-9]+:in 
+^ +<main> at 
+^[Ss]tacktrace:$
+^Full report at:$
+^Crash dump is being written to"
 
 say() {
   printf 'post_dumps.sh: %s\n' "${1//[[:cntrl:]]/ }" >&2
@@ -652,7 +665,10 @@ print_report() {
   report=$(head -c 1000 "$work/report")
   # The report may continue a long, unfinished line.
   LC_ALL=C grep -q -a -E "$1" <<<"$report" || report=$(tail -c 1000 "$work/report")
-  [[ $(print_plain <<<"$2") == *"$report"* ]] || printf '%s\n' "$report"
+  [[ $(print_plain <<<"$2") != *"$report"* ]] || return
+  # Some runtimes print the reason on the line above.
+  print_plain <"$work/stderr" | LC_ALL=C grep -a -m 1 -B 1 -E "$1" | LC_ALL=C sed '$d' | tail -c 500
+  printf '%s\n' "$report"
 }
 
 # Prints the first and last 2 KiB of stderr.
@@ -673,6 +689,7 @@ print_errors() {
   elif LC_ALL=C IFS= read -r -d '' -n 4096 excerpt <"$work/stderr"; then
     excerpt=$(print_ends)
     print_report "$SANITIZER_LINES" "$excerpt"
+    print_report "$POSSIBLE_LEAK_LINES" "$excerpt"
     print_report "$PANIC_LINES" "$excerpt"
     print_report "$EXCEPTION_LINES" "$excerpt"
   fi

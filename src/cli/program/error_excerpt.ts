@@ -1,9 +1,11 @@
-import { CRASH_PATTERNS, type CrashKind, withoutColours } from "../../base/text/error_output.ts";
+import { CRASH_PATTERNS, withoutColours } from "../../base/text/error_output.ts";
 
 /** How many bytes to keep from each end of stderr. */
 const END_BYTES = 2048;
 /** How many bytes of a crash report to keep on each side of where its match starts. */
 const REPORT_BYTES = 500;
+/** Matches the last finished line, and the unfinished one after it, but no overwritten text. */
+const LAST_LINES = /(.*\r?\n)?.*$/;
 
 /** Condenses stderr of any length to both ends, plus the first report of each kind of crash. */
 export class ErrorExcerpt {
@@ -12,7 +14,7 @@ export class ErrorExcerpt {
   private bytes = 0;
   /** Recent text that is still to be searched for crash reports, in Latin-1. */
   private window = "";
-  private readonly reports = new Map<CrashKind, string>();
+  private readonly reports = new Map<RegExp, string>();
 
   push(chunk: Buffer): void {
     this.bytes += chunk.length;
@@ -39,19 +41,18 @@ export class ErrorExcerpt {
   }
 
   /**
-   * Keeps each report's line and the next, where Rust and C++ print the reason. Skips reports that
-   * start in the last `margin` bytes.
+   * Keeps each report's line and its neighbours: Lua and Julia print the reason above it, Rust and
+   * C++ below. Skips reports that start in the last `margin` bytes.
    */
   private search(margin: number): void {
     this.window = withoutColours(this.window);
     const { window, reports } = this;
-    for (const [kind, pattern] of CRASH_PATTERNS) {
-      const at = reports.has(kind) ? -1 : window.search(pattern);
+    for (const pattern of Object.values(CRASH_PATTERNS)) {
+      const at = reports.has(pattern) ? -1 : window.search(pattern);
       if (at < 0 || at >= window.length - margin) continue;
-      const lineStart = Math.max(window.lastIndexOf("\n", at), window.lastIndexOf("\r", at)) + 1;
-      const from = Math.max(lineStart, at - REPORT_BYTES);
-      const lines = window.slice(from, at + REPORT_BYTES).split("\n", 2);
-      reports.set(kind, Buffer.from(lines.join("\n"), "latin1").toString());
+      const [before = ""] = LAST_LINES.exec(window.slice(Math.max(0, at - REPORT_BYTES), at)) ?? [];
+      const after = window.slice(at, at + REPORT_BYTES).split("\n", 2);
+      reports.set(pattern, Buffer.from(before + after.join("\n"), "latin1").toString());
     }
   }
 }

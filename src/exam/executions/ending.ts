@@ -1,4 +1,4 @@
-import { crashIn } from "../../base/text/error_output.ts";
+import { crashIn, hasPossibleLeak } from "../../base/text/error_output.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import type { RunFailure } from "../exam.ts";
 import type { ProcessEnd } from "./process_end.ts";
@@ -70,7 +70,8 @@ export function classifyRunFailure(
     return crashed(`a sanitizer reported an error, and the program ${describeProcessEnd(end)}`);
   }
   if (code === 0) return null;
-  if (code !== null && NOT_STARTED.includes(code)) {
+  // A program that printed a crash did start. Erlang's escript exits with 127 after one.
+  if (code !== null && NOT_STARTED.includes(code) && crashIn(stderr) === null) {
     return failure("not-started", `the shell could not run the program (exit code ${code})`);
   }
   if (caseKind.input === undefined) {
@@ -78,6 +79,11 @@ export function classifyRunFailure(
       return failure("refused", `the program rejected its flags (exit code ${USAGE_EXIT_CODE})`);
     }
   } else if (isRejection(end, stderr, caseKind)) {
+    // valgrind may have chosen the exit code, even though the program accepted the input.
+    if (hasPossibleLeak(stderr)) {
+      const message = `valgrind reported a possible leak, and the program ${describeProcessEnd(end)}`;
+      return { ...failure("crashed", message), crash: "sanitizer" };
+    }
     const what = caseKind.isRejected ? "the input" : "a valid input";
     return failure(
       "rejected",

@@ -1,6 +1,7 @@
-import { chmodSync } from "node:fs";
-import { join } from "node:path";
+import { chmodSync, mkdirSync } from "node:fs";
+import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { ROOT, run, runCli, temporaryFolder, write } from "../support.ts";
@@ -18,9 +19,16 @@ case "$*" in "--seed 42 "*) printf ${A} ;; *) printf ${B} ;; esac
 `;
 for (const name of ["port", "c#port", "my #1 port"]) chmodSync(write(cwd, name, PORT), 0o755);
 
+/** A lab with a valid and an invalid input. */
+const inputs = join(cwd, "inputs");
+mkdirSync(inputs);
+write(inputs, "lab.yaml", 'assay: 1\ninput: "*.in"\nexpected: "*.out"\nrejected: b.in\n');
+for (const name of ["a.in", "a.out"]) write(inputs, name, "good\n");
+write(inputs, "b.in", "bad\n");
+
 let oracle: MiniflareOracle;
 beforeAll(async () => {
-  oracle = await startOracle();
+  oracle = await startOracle({ labs: await serveLabFolders([inputs]) });
 });
 afterAll(() => oracle.stop());
 
@@ -29,12 +37,14 @@ function runJob(settings) {
 }
 
 /** Returns whether the exam and the job pass, and their logs. */
-async function examineBothWays(program: string) {
-  const exam = await runCli(["exam", "--lab=kv", `--program=${program}`], { cwd });
-  return [exam, await runJob({ PROGRAM: program })].map(({ code, stdout, stderr }) => ({
-    passes: code === 0,
-    log: stdout + stderr,
-  }));
+async function examineBothWays(program: string, lab = "kv") {
+  const exam = await runCli(["exam", `--lab=${lab}`, `--program=${program}`], { cwd });
+  return [exam, await runJob({ LAB: basename(lab), PROGRAM: program })].map(
+    ({ code, stdout, stderr }) => ({
+      passes: code === 0,
+      log: stdout + stderr,
+    }),
+  );
 }
 
 test.each([
@@ -99,6 +109,9 @@ test.each([
   ["older Rust after progress", 2, `\rparsing 50%${RUST}`, "panicked at kv.rs:2:5"],
   ["older Rust, buried", 2, `${LOG}${PROGRESS}${RUST}${LOG}`, "| no entry"],
   ["older Rust after many dots", 2, `${LOG}${".".repeat(3000)}${RUST}${LOG}`, "| no entry"],
+  ["Tcl, buried", 2, `${LOG}no entry\n    while executing\n"f"\n${LOG}`, "| no entry"],
+  ["Tcl with CR LF, buried", 2, `${LOG}no entry\r\n    while executing\r\n${LOG}`, "| no entry"],
+  ["escript", 127, "escript: exception error: badarg\n", "| escript: exception error"],
   ["a coloured panic", 2, "\x1b[31mpanic: nil map\x1b(B\x1b[m\n", "| panic: nil map\n"],
   ["Go after progress", 2, `${"log\n".repeat(20)}\r1%\r2%${GO}`, "| 2%panic: nil map"],
   ["Python after progress", 2, `\r1%\r2%${PYTHON}`, "| 2%Traceback"],
@@ -128,6 +141,15 @@ test.each([
   write(cwd, "stderr.txt", stderr);
   const program = `cat stderr.txt >&2; ${code === 0 ? "" : `exit ${code}; `}./port`;
   for (const { log } of await examineBothWays(program)) expect(log).toContain(outcome);
+});
+
+test.each([
+  ["", true],
+  ["==7== 8 bytes in 1 blocks are possibly lost in loss record 1 of 1\n", false],
+])("with %j buried in every run's stderr, a rejection passes: %s", async (leak, passes) => {
+  write(cwd, "stderr.txt", LOG + leak + LOG);
+  const program = "cat stderr.txt >&2; grep good";
+  expect(await examineBothWays(program, inputs)).toMatchObject([{ passes }, { passes }]);
 });
 
 test("JSON keeps stderr as it is", async () => {

@@ -28,6 +28,8 @@ test.each([
 
 const GO_PANIC = "panic: boom\n\ngoroutine 1 [running]:\n";
 const RUST_PANIC = "\nthread 'main' (812) panicked at src/main.rs:2:5:\nboom\n";
+const POSSIBLE_LEAK = "==7== 8 bytes in 1 blocks are possibly lost in loss record 1 of 1\n";
+const ESCRIPT = "escript: exception error: bad argument\n";
 const OVERFLOW = "==7==ERROR: AddressSanitizer: heap-buffer-overflow\n";
 
 test.each([
@@ -56,6 +58,11 @@ test.each([
   [1, "==7== ERROR SUMMARY: 0 errors from 0 contexts\n", undefined, "rejected"],
   [1, "==7== 8 bytes are still reachable\n==7==    at 0x48: malloc\n", undefined, "rejected"],
   [1, "==7==    definitely lost: 0 bytes in 0 blocks\n", undefined, "rejected"],
+  [1, POSSIBLE_LEAK, undefined, "crashed"],
+  [65, POSSIBLE_LEAK, [65], "crashed"],
+  [0, POSSIBLE_LEAK, undefined, undefined],
+  [1, "==7==      possibly lost: 0 bytes in 0 blocks\n", undefined, "rejected"],
+  [1, "3 records are possibly lost in transit\n", undefined, "rejected"],
   [1, "Invalid read of the header\n", undefined, "rejected"],
 ])(
   "exit code %i with %j and the rejection codes %j is %s",
@@ -109,6 +116,9 @@ test.each([
   [125, "", "crashed", "crashed"],
   [126, "", "not-started", "not-started"],
   [127, "", "not-started", "not-started"],
+  [127, "sh: 1: escript: not found\n", "not-started", "not-started"],
+  [127, ESCRIPT, "crashed", "crashed"],
+  [2, POSSIBLE_LEAK, "refused", "crashed"],
   [128, "", "crashed", "crashed"],
   [129, "", "crashed", "crashed"],
   [152, "", "crashed", "crashed"],
@@ -234,6 +244,9 @@ test.each([
   [1, "exit status 3\n", "exit-3"],
   [1, "", undefined],
   [127, "", undefined],
+  [127, ESCRIPT, "exception"],
+  [1, POSSIBLE_LEAK, "sanitizer"],
+  ["SIGSEGV", POSSIBLE_LEAK, "SIGSEGV"],
 ])("ending with %j and %j is the crash %s", (end, stderr, crash) => {
   expect(classifyRunFailure(endOf(end), stderr, { input: {} }).crash).toBe(crash);
 });
