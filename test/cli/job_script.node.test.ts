@@ -4,6 +4,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "nod
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
+import { isOldReport } from "../../src/cli/output/files/recognise_report.ts";
 import { REPORT_FORMAT_NAMES } from "../../src/exam/formats/media_types.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { standIn } from "./mock_oracle.ts";
@@ -243,7 +244,7 @@ test("the job needs only the tools that it lists, and names a missing one first"
   });
 });
 
-const OLD_REPORT = "TAP version 14\n1..1\nok 1 - zab/A\n# 1 passed, 0 failed, 0 in trouble\n";
+const OLD_REPORT = "TAP version 13\n1..1\nok 1 - zab/A\n# 1 passed, 0 failed, 0 in trouble\n";
 
 test.each([{ LAB: "" }, { PROGRAM: "true;" }])(
   "a job that is rejected for %j clears only its old reports",
@@ -260,6 +261,13 @@ test.each([{ LAB: "" }, { PROGRAM: "true;" }])(
     expect(stderr).not.toContain("warning");
   },
 );
+
+test("a stored report in TAP version 14 is still an old report", async () => {
+  const report = write(temporaryFolder(), "report", OLD_REPORT.replace("13", "14"));
+  expect(isOldReport(report)).toBe(true);
+  await follow(RUN, { LAB: "" }, `tap=${report}`);
+  expect(readFileSync(report, "utf8")).toBe("");
+});
 
 test.each(["FILE --fast", "sh 'FILE'", './print --load="FILE"', "(cat<'FILE');./print"])(
   "a report can't replace the file in PROGRAM=%s",

@@ -86,7 +86,7 @@ const REQUESTS: readonly [string, number, string | RegExp | object][] = [
   [`POST ${ZAB}/verify?scenario=D&format=junit&diagnosis=0 ${OCTETS} a wrong dump`, 422, /^<\?xml .*<testcase name="zab\/D".*<failure /s],
   [`POST ${ZAB}/verify?scenario=D&format=sarif&diagnosis=0 ${OCTETS} a wrong dump`, 422, { version: "2.1.0", runs: [{ results: [{ level: "error" }] }] }],
   [`POST ${ZAB}/verify?scenario=D&format=github&diagnosis=0 ${OCTETS} a wrong dump`, 422, /^::error title=zab\/D%3A failed::mismatch at 0x21 \(byte 33\), nodes\[0\]\.last_committed\.epoch/],
-  [`POST ${ZAB}/verify?scenario=D&format=tap&diagnosis=0 ${OCTETS} a wrong dump`, 422, "TAP version 14\n1..1\nnot ok 1 - zab/D\n"],
+  [`POST ${ZAB}/verify?scenario=D&format=tap&diagnosis=0 ${OCTETS} a wrong dump`, 422, "TAP version 13\n1..1\nnot ok 1 - zab/D\n"],
 
   [`GET ${ZAB}/digests?scenario=A&until=500&stride=100`, 200, /^0 [0-9a-f]{64}\n100 [0-9a-f]{64}\n200 /],
   [`GET ${ZAB}/digests?scenario=A&stride=500`, 200, /^0 [0-9a-f]{64}\n500 [0-9a-f]{64}\n$/],

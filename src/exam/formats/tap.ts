@@ -9,8 +9,9 @@ import { formatName } from "../text/summary.ts";
 type Diagnostic = Readonly<Record<string, string | number | readonly string[] | null>>;
 
 /**
- * Renders the exam in the Test Anything Protocol, version 14 (testanything.org). A known failure is
- * `not ok` with the TODO directive, which harnesses don't count as a failure.
+ * Renders the exam in the Test Anything Protocol (testanything.org). It declares version 13,
+ * because `prove` rejects 14. A known failure is `not ok` with the TODO directive, which harnesses
+ * don't count as a failure.
  */
 export function renderTap(answers: readonly Answer[]): string {
   const { rows, failures, totals } = mergeAnswers(answers);
@@ -28,7 +29,7 @@ export function renderTap(answers: readonly Answer[]): string {
       diagnostic: { message, outcome: kind },
     })),
   ];
-  const lines = ["TAP version 14", `1..${points.length}`];
+  const lines = ["TAP version 13", `1..${points.length}`];
   for (const [index, { isOk, name, directive, diagnostic: block }] of points.entries()) {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));

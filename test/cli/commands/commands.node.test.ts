@@ -676,7 +676,7 @@ describe("formats", () => {
     junit: /^<\?xml version="1.0" encoding="UTF-8"\?>\n<testsuites /,
     sarif: /^\{\n {2}"\$schema": /,
     github: /^::error title=zab\/D%3A failed::/,
-    tap: /^TAP version 14\n1\.\.1\nnot ok 1 - zab\/D\n/,
+    tap: /^TAP version 13\n1\.\.1\nnot ok 1 - zab\/D\n/,
   };
   const masked = (text: string): string => text.replace(/"seconds": [\d.]+|time="[\d.]+"/g, "TIME");
 
@@ -731,7 +731,7 @@ describe("formats", () => {
     const compared = await runCli(words(`diff --lab zab ${DUMP} ${WRONG_DUMP} --format json`));
     expect(verified).toMatchObject({
       code: 1,
-      stdout: expect.stringMatching(/^TAP version 14\n1\.\.1\nnot ok 1 - zab\/A\n/),
+      stdout: expect.stringMatching(/^TAP version 13\n1\.\.1\nnot ok 1 - zab\/A\n/),
     });
     expect(examSchema.parse(JSON.parse(compared.stdout))).toMatchObject({
       cases: [{ name: "zab/diff", outcome: "failed", report: { provenance: "given" } }],

@@ -568,10 +568,10 @@ interface TestPoint {
   readonly diagnostic: Record<string, unknown> | null;
 }
 
-/** Parses the subset of TAP 14 that we write. Throws on anything else. */
+/** Parses the subset of TAP that we write. Throws on anything else. */
 function parseTap(rendered: string): { plan: number; points: TestPoint[] } {
   const lines = rendered.trimEnd().split("\n");
-  expect(lines.shift()).toBe("TAP version 14");
+  expect(lines.shift()).toBe("TAP version 13");
   const plan = Number(lines.shift()?.match(/^1\.\.(\d+)$/)?.[1]);
   const points: TestPoint[] = [];
   expect(lines.pop()).toMatch(/^# \d+ passed, /);

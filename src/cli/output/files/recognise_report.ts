@@ -31,7 +31,8 @@ const SIGNATURES: Readonly<Record<string, readonly [start: RegExp, end: RegExp]>
   junit: [/^<\?xml .*\n<testsuites name="Assay" /, /<\/testsuites>\n$/],
   sarif: [/^\{\s+"\$schema": [^{]*\{\s+"tool": \{\s+"driver": \{\s+"name": "Assay",/, /\n\}\n$/],
   github: [/^::(error|notice) title=/, TOTALS],
-  tap: [/^TAP version 14\n/, TOTALS],
+  // Stored reports may have version 14.
+  tap: [/^TAP version 1[34]\n/, TOTALS],
   html: [/^<!doctype html>\n(<.*\n)+<title>Assay: /, /<\/html>\n$/],
 };
 
