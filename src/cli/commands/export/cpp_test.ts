@@ -23,14 +23,20 @@ export const cpp: TestLanguage = {
 #include <iostream>
 #include <set>
 #include <sstream>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
 using Words = std::vector<std::string>;
 static int check(const std::string& lab, std::string (*run)(const Words&));
 
+// Throw this to reject an input file. Any other exception is a crash.
+struct AssayRejection : std::runtime_error {
+    using std::runtime_error::runtime_error;
+};
+
 // Returns your program's dump for a case's flags.
-// If cases are input files, the only flag is the file's path. Throw a std::exception to reject the file.
+// If cases are input files, the only flag is the file's path. To reject the file, throw AssayRejection("why").
 static std::string dump([[maybe_unused]] const Words& flags) {
     std::cerr << "fill in dump\\n";
     std::exit(1);
@@ -203,6 +209,8 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
         else if (c != '\r') rows.back().back() += c;
     }
     require_current(lab, rows);
+    // A program with an uncaught exception aborts, which is exit code 134.
+    const bool may_abort = std::count(rows.begin(), rows.end(), Words{"rejection-code", "134"}) > 0;
     int exit_code = 0;
     bool may_follow_course = true;
     for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -220,9 +228,12 @@ static int check(const std::string& lab, std::string (*run)(const Words&)) {
             const std::string expected = file.empty() ? "" : read_file(lab + '/' + file);
             if (file.empty()) failure = "accepted, but it must be rejected";
             else if (actual != expected) failure = describe(lab, rows, i, actual, expected, may_follow_course);
+        } catch (const AssayRejection& error) {
+            (file.empty() ? success : failure) = std::string("rejected: ") + error.what();
+            may_follow_course = false;
         } catch (const std::exception& error) {
-            if (!file.empty()) failure = std::string("threw ") + error.what();
-            else success = std::string("rejected: ") + error.what();
+            if (file.empty() && may_abort) success = std::string("rejected: ") + error.what();
+            else failure = std::string("threw ") + error.what() + (file.empty() ? "; to reject an input, throw AssayRejection" : "");
             may_follow_course = false;
         }
         std::cout << (failure.empty() ? success : failure) << '\n';

@@ -5,12 +5,12 @@ import { run, runCli, temporaryFolder, write } from "../../support.ts";
 
 /**
  * `filled` replaces the stub with code that returns the input's .actual file, or fails if it is
- * missing. Go and Rust panic on p.bad.
+ * missing. It crashes on p.bad.
  */
 const LANGUAGES = [
   {
     name: "go",
-    panicCode: 2,
+    crash: { code: 2, message: "panicked" },
     file: "assay_test.go",
     stub: /panic\("fill.*/,
     filled:
@@ -20,7 +20,7 @@ const LANGUAGES = [
   },
   {
     name: "rust",
-    panicCode: 101,
+    crash: { code: 101, message: "panicked" },
     file: "assay_test.rs",
     stub: /todo!.*/,
     filled:
@@ -30,9 +30,12 @@ const LANGUAGES = [
   },
   {
     name: "cpp",
+    crash: { code: 134, message: "threw index; to reject an input, throw AssayRejection" },
     file: "assay_test.cpp",
     stub: /std::cerr << "fill.*\n.*/,
-    filled: `std::ifstream file(std::filesystem::canonical(flags[0] + ".actual"));
+    filled: `if (flags[0] == "lab/p.bad") throw std::out_of_range("index");
+      std::ifstream file(flags[0] + ".actual");
+      if (!file) throw AssayRejection("no such file");
       return {std::istreambuf_iterator<char>(file), {}};`,
     saving: 'std::ofstream(flags[0].substr(2)) << std::getenv("STATE"); return "";',
     build: "g++ -std=c++17 -DASSAY_MAIN -DNDEBUG -Wall -Wextra -Werror -o test assay_test.cpp",
@@ -79,7 +82,7 @@ test.for(LANGUAGES)(
 test.for(LANGUAGES)(
   "the exported test in $name passes only equal bytes, and says what is wrong",
   { tags: "deep" },
-  async ({ name, file, stub, filled, build, panicCode }) => {
+  async ({ name, file, stub, filled, build, crash }) => {
     const cwd = temporaryFolder();
     const lab = join(cwd, "lab");
     mkdirSync(lab);
@@ -140,12 +143,10 @@ test.for(LANGUAGES)(
     await renew();
     expect(await failure()).toContain('an expected output without an input: "lost.out"');
     rmSync(join(lab, "lost.out"));
-    if (panicCode !== undefined) {
-      put("p.bad", "");
-      await renew();
-      expect(await failure()).toContain("p: panicked");
-      put("lab.yaml", `${CONFIG}rejection-codes: [1, ${panicCode}]\n`);
-    }
+    put("p.bad", "");
+    await renew();
+    expect(await failure()).toContain(`p: ${crash.message}`);
+    put("lab.yaml", `${CONFIG}rejection-codes: [1, ${crash.code}]\n`);
     await renew();
     expect(await failure()).toBe("");
 
