@@ -22,7 +22,7 @@ func run(request []byte) (int, string) {
 	check(json.Unmarshal(request, &input))
 	value, err := strconv.ParseInt(input.Text, input.Base, 64)
 	if err != nil {
-		return 1, ""
+		return 65, ""
 	}
 	return 0, fmt.Sprintf(`{"value": %d}`, value)
 }

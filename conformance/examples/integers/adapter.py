@@ -10,7 +10,7 @@ def run(request):
     try:
         value = library.parse(case["text"], case["base"])
     except ValueError:  # only the error with which the library rejects an input
-        return 1, b""
+        return 65, b""
     return 0, json.dumps({"value": value}).encode()
 
 

@@ -5,4 +5,5 @@ name: name
 input: [text, base]
 expected: [value]
 rejected: error
+rejection-codes: [65]
 ignore: [value spelling]
