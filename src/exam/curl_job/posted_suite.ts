@@ -118,12 +118,20 @@ export class PostedSuite {
     return this.results.executions.get(name);
   }
 
-  /** Returns an execution's result. If it is missing, instructs the job to run the program. */
+  /**
+   * Returns an execution's result. If it is missing, instructs the job to run the program. Throws
+   * if the job's next form would then be refused, so that it doesn't run anything in vain.
+   */
   execute(request: ExecutionRequest): PostedExecution | undefined {
     const execution = this.results.executions.get(request.name);
     if (execution === undefined && this.isJob && !this.isPart) {
       this.instructions.runs.set(request.name, request);
       this.isPending = true;
+      if (this.results.executions.size + this.instructions.runs.size > LIMITS.job_starts) {
+        const detail = `the suite needs more than ${LIMITS.job_starts} runs of the program, which is the curl job's limit; use assay exam, or split the lab`;
+        // After this status, a job that has its results asks again without the search for a cause.
+        throw new Problem("body-too-large", [{ detail }]);
+      }
     }
     return execution;
   }

@@ -1,5 +1,6 @@
 import { hash } from "node:crypto";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../src/base/limits.ts";
 import { YieldCounter } from "../../../src/base/work.ts";
 import { openCustomLab } from "../../../src/custom_labs/custom_lab.ts";
 import { MANIFEST, manifestText } from "../../../src/custom_labs/golden/manifest.ts";
@@ -149,4 +150,20 @@ test.each([
   [1, { input: {}, isRejected: true }, "rejected"],
 ])("exit code %i without a dump file in the case %j is the failure %s", (code, caseKind, kind) => {
   expect(toExecution({ code, stderr: "", output: null }, caseKind).trouble?.kind).toBe(kind);
+});
+
+test("the job is refused before it starts a run that its form couldn't hold", () => {
+  const postedAfter = (runs: number) => {
+    const executions = new Map(Array.from({ length: runs }, (_, i) => [`${i}.dump`, {}]));
+    return new PostedSuite({ program: "P", executions, files: new Map(), notes: new Map() }, true);
+  };
+  for (const done of [0, LIMITS.job_starts - 1]) {
+    const posted = postedAfter(done);
+    const execute = (i: number) => posted.execute({ name: `${i}.dump`, flags: "" });
+    for (let i = 0; i < LIMITS.job_starts; i++) execute(i);
+    // A run that is requested twice counts once.
+    execute(LIMITS.job_starts - 1);
+    expect(posted.instructions.runs.size).toBe(LIMITS.job_starts - done);
+    expect(() => execute(LIMITS.job_starts)).toThrow("use assay exam, or split the lab");
+  }
 });
