@@ -461,6 +461,8 @@ describe("/llms.txt", () => {
     expect(commands).toEqual(
       Array(6).fill(expect.stringContaining(" --fail-with-body -L --max-redirs 0 ")),
     );
+    // This option needs a newer curl than the README asks for.
+    expect(commands.join()).not.toContain("--json");
   });
 
   test("has the form of llmstxt.org, and all its links work", async () => {

@@ -210,7 +210,7 @@ function recordedRun(
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
     },
     async check(posted) {
-      const remedy = 'send its hash with --json \'{"sha256": "…"}\'';
+      const remedy = "send its hash with -d sha256=HASH";
       const isHash = typeof posted === "string";
       const body = isHash ? posted : await posted.readWhole(LIMITS.recorded_body_bytes, remedy);
       const isBytes = typeof body !== "string";

@@ -115,7 +115,7 @@ export const sharedRows: readonly RunbookRow[] = [
   notADump(
     "json",
     "the submission is JSON",
-    "This looks like JSON. Send a hash with Content-Type: application/json (curl --json), and a dump as raw bytes.",
+    "This looks like JSON. Send a hash with Content-Type: application/json, and a dump as raw bytes.",
     /^(\\x0a|\\x0d|\\x09| )*[{[]/,
   ),
   notADump(

@@ -50,7 +50,7 @@ ${postCommand("events.txt", `${url}/events/verify?scenario=${id}`)}
 # Where do two dumps from any other program differ? Add -F layout=@layout.ksy (Kaitai Struct) to get field names.
 ${diffRequestCommand("-F expected=@rust.bin -F actual=@go.bin", origin)}
 # Which rule does a program break? The response lists scenarios to run. Send their hashes in your next request.
-${checkCommand(`--json '{"observations": []}'`, `${url}/explain`)}
+${checkCommand(`-H 'Content-Type: application/json' -d '{"observations": []}'`, `${url}/explain`)}
 \`\`\`
 
 You can also use the Model Context Protocol at POST ${origin}/mcp (Streamable HTTP, no sessions). The tools are list_labs, expected, verify, diff, explain and trace.
