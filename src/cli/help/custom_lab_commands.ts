@@ -7,7 +7,7 @@ const RECORD: CommandHelp = {
   summary: "Record a reference program's output as the expected output",
   usage: ["--lab FOLDER --program CMD [options]"],
   paragraphs: [
-    "Runs your reference program on every case in a custom lab and saves the dumps in `FOLDER/golden`. Commit these files: `assay exam --lab FOLDER` compares other programs against them. Each case runs twice, to detect fields that vary between runs.",
+    "Runs your reference program on every case in a custom lab and saves the dumps in `FOLDER/golden`. Commit these files: `assay exam --lab FOLDER` compares other programs against them. Each case runs twice, to detect fields that vary between runs. If its output would be saved, the second run has no other beside it, because parallel runs may interfere.",
     "List the cases in `FOLDER/cases.tsv`, one per line: the program's flags, a tab, and a name. Quote arguments that contain spaces; nothing is expanded. An optional `layout.ksy` describes the dump's fields.",
     "Alternatively, list input files in `lab.yaml`. Assay then passes no flags, and sends each file to the program's stdin. To get its path instead, put `{input}` in the command.",
     "By default, Assay adds `--dump` to the flags and reads the dump from stdout. If your program always prints its dump, set `output: stdout` in `lab.yaml`, and if it prints the dump's SHA-256, set `output: hash`. If it writes a file, use `{dump}` as the path.",

@@ -6,6 +6,7 @@ import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import {
   CASES_FILE,
   digestsSha256,
+  expectationOf,
   expectedFrom,
   goldenFile,
   isLfsPointer,
@@ -14,9 +15,16 @@ import { compareDigests, digestText, readDigests } from "../../custom_labs/golde
 import { readLabText } from "../../custom_labs/lab_files.ts";
 import { changedBetween } from "../../engine/files/compare_runs.ts";
 import type { DigestsCheck } from "../../exam/exam.ts";
+import type { ReadDigests } from "../../exam/executions/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { collectDigests } from "../program/collect_case.ts";
-import { type FailedRecording, type Recorder, recordingFailure } from "./recording.ts";
+import {
+  type FailedRecording,
+  interferenceFailure,
+  type Recorder,
+  type RunningRecorder,
+  recordingFailure,
+} from "./recording.ts";
 import { updateCommand } from "./update_command.ts";
 
 /**
@@ -111,19 +119,21 @@ export interface DigestsChoice extends DigestsNotes {
  * even if there are no new ones, because they may belong to another run.
  */
 export async function chooseDigests(
-  recorder: Recorder,
+  recorder: RunningRecorder,
   testCase: CustomCase,
   digests: DigestList | null,
   mayReplace: boolean,
 ): Promise<
   DigestsChoice | FailedRecording | { readonly kind: "changed"; readonly check: DigestsCheck }
 > {
-  const { files, manifest } = recorder.golden.lab;
+  const { lab } = recorder.golden;
+  const { files, manifest } = lab;
   const file = goldenFile(testCase.name, "digests");
   const stored = await readLabText(files, file);
   const storedHash = await digestsSha256(stored);
   const { digests_sha256: recordedHash = storedHash } = manifest?.cases.get(testCase.name) ?? {};
-  const usable = await usableDigests(recorder, testCase, digests, stored);
+  const isRecorded = storedHash === recordedHash && expectationOf(lab, testCase) !== undefined;
+  const usable = await usableDigests(recorder, testCase, digests, isRecorded ? stored : null);
   if ("trouble" in usable) return usable;
   const { text, ...notes } = usable;
   const hash = await digestsSha256(text);
@@ -143,12 +153,15 @@ export async function chooseDigests(
   };
 }
 
-/** Formats digests for storage. New ones are dropped if they are too many, or differ in a rerun. */
+/**
+ * Formats digests for storage. Unless they equal the `recorded` ones, they are dropped if they are
+ * too many, or differ between runs alone.
+ */
 async function usableDigests(
-  { program }: Recorder,
+  { program, turns }: RunningRecorder,
   testCase: CustomCase,
   digests: DigestList | null,
-  stored: string | null,
+  recorded: string | null,
 ): Promise<({ readonly text: string | null } & DigestsNotes) | FailedRecording> {
   if (digests === null) return { text: null, note: "" };
   const text = digestText(digests);
@@ -158,12 +171,16 @@ async function usableDigests(
   const remark = areSame ? ", all the same" : "";
   const note = `digests of ${plural(words.length, "step")}${remark}`;
   const usable = { text, note, summary: `digests${remark}` };
-  if (text === stored) return usable;
+  if (text === recorded) return usable;
   if (words.length > LIMITS.digest_lines) return { text: null, note: "no digests: too many steps" };
-  const again = await collectDigests(program, testCase);
+  const rerun = () => turns.alone(() => collectDigests(program, testCase));
+  const textOf = (read: ReadDigests | null) => (read?.list ? digestText(read.list) : null);
+  const again = await rerun();
   if (again?.output.kind === "failed")
     return { kind: "trouble", trouble: again.output.failure, concernsDigests: true };
-  if (again?.list && digestText(again.list) === text) return usable;
+  if (textOf(again) === text) return usable;
+  if (turns.isParallel && textOf(await rerun()) === textOf(again))
+    return { ...interferenceFailure("the digests"), concernsDigests: true };
   return { text: null, note: "no digests: they changed between two runs" };
 }
 

@@ -21,8 +21,9 @@ import type { CaseChange } from "./case_change.ts";
 import { withLabFileErrors } from "./open_folder.ts";
 import { notesOnPublishedHashes } from "./published_hashes.ts";
 import { type RecordingRun, recordCase } from "./record_case.ts";
-import { type Recorder, type Recording, refusalOf } from "./recording.ts";
+import { type Recorder, type Recording, type RunningRecorder, refusalOf } from "./recording.ts";
 import type { Rename } from "./renamed_cases.ts";
+import { RunTurns } from "./run_turns.ts";
 import { updateCommand } from "./update_command.ts";
 
 export interface CustomCases {
@@ -120,10 +121,11 @@ async function refuseConvertedInput(
 
 /** Runs all cases and decides them together. Writes nothing to the lab. */
 export async function runCases(recorder: Recorder, cases: readonly CustomCase[], jobs: number) {
+  const running = { ...recorder, turns: new RunTurns(jobs > 1 && cases.length > 1) };
   let done = 0;
   showProgress(done, cases.length);
   const ran = await inParallel(cases, jobs, async (testCase) => {
-    const run = await watchCase(testCase.name, () => recordCase(recorder, testCase));
+    const run = await watchCase(testCase.name, () => recordCase(running, testCase));
     showProgress(++done, cases.length);
     return run;
   });
@@ -133,8 +135,7 @@ export async function runCases(recorder: Recorder, cases: readonly CustomCase[],
     const retried = await inParallel([...cases.entries()], jobs, async ([i, testCase]) => {
       const isRefused = !("change" in (recordings[i] as Recording));
       return (
-        (isRefused && (await reproduceByFormerRules(recorder, testCase))) ||
-        (ran[i] as RecordingRun)
+        (isRefused && (await reproduceByFormerRules(running, testCase))) || (ran[i] as RecordingRun)
       );
     });
     decided = await decideRuns(recorder, retried);
@@ -155,7 +156,7 @@ async function decideRuns({ program, golden }: Recorder, ran: readonly Recording
  * Retries a case under Assay 0.8's rules. Returns null unless that reproduces the recorded dump.
  */
 async function reproduceByFormerRules(
-  recorder: Recorder,
+  recorder: RunningRecorder,
   testCase: CustomCase,
 ): Promise<RecordingRun | null> {
   const { manifest } = recorder.golden.lab;

@@ -8,6 +8,7 @@ import type { UserProgram } from "../program/user_program.ts";
 import type { CaseChange } from "./case_change.ts";
 import type { GoldenFolder } from "./golden_folder.ts";
 import type { CustomLabContext } from "./lab_context.ts";
+import type { RunTurns } from "./run_turns.ts";
 
 export interface Recorder {
   readonly context: CustomLabContext;
@@ -19,6 +20,11 @@ export interface Recorder {
   readonly call: Pick<Invocation, "assay" | "args">;
   /** Whether to record a dump that the layout doesn't fit. */
   readonly isForced?: boolean;
+}
+
+/** A recorder whose cases are running. Each run of the program must take a turn. */
+export interface RunningRecorder extends Recorder {
+  readonly turns: RunTurns;
 }
 
 /** The result of recording a case. After `changed` and `trouble`, its old files stay. */
@@ -53,6 +59,13 @@ export interface FailedRecording {
 
 export function recordingFailure(message: string): FailedRecording {
   return { kind: "trouble", trouble: badOutput(message) };
+}
+
+/** The failure of a case in which `what` is the same in two runs alone, but not in a parallel run. */
+export function interferenceFailure(what: string): FailedRecording {
+  return recordingFailure(
+    `${what} changed only when other cases ran at the same time, so parallel runs seem to interfere. Check whether they share a file, or pass --jobs 1`,
+  );
 }
 
 /** Converts a verdict's run failure, if it has one, to a failed recording. */
