@@ -9,6 +9,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { LIMITS } from "../base/limits.ts";
+import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { describeUnrecordedCases } from "../custom_labs/cases/unrecorded_cases.ts";
 import {
   type CustomLab,
@@ -143,25 +144,27 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<C
     mkdirSync(dirname(asset), { recursive: true });
     writeFileSync(asset, content);
   };
-  const files = folderFiles(folder, { maxBytes: LIMITS.asset_bytes });
-  const read = async (path: string): Promise<Uint8Array | null> => {
-    const bytes = await files.read(path);
-    if (bytes !== null) write(path, bytes);
-    return bytes;
-  };
   try {
-    const lab = await openCustomLab(id, { ...files, read });
+    const lab = await openCustomLab(id, folderFiles(folder, { maxBytes: LIMITS.asset_bytes }));
     await check?.(lab);
-    if (lab.hasInputs) write(FILE_LIST, fileListText(lab));
-    for (const { path } of filesOfCases(lab.cases)) {
-      const piece = lab.pieces?.get(path);
-      if (piece === undefined) await read(path);
-      else write(path, piece);
-    }
-    for (const testCase of lab.cases) {
-      if (!needsRecording(testCase) || lab.manifest?.cases.has(testCase.name) !== true) continue;
-      await readGoldenDump(lab, testCase);
-      await readGoldenDigests(lab, testCase);
+    const generated = new Map(lab.pieces);
+    if (lab.hasInputs) generated.set(FILE_LIST, fileListText(lab));
+    for (const [path, text] of generated) write(path, text);
+    const copy = async (path: string): Promise<Uint8Array | null> => {
+      const text = generated.get(path);
+      if (text !== undefined) return utf8Bytes(text);
+      const bytes = await lab.files.read(path);
+      if (bytes !== null) write(path, bytes);
+      return bytes;
+    };
+    // Open the lab again as a server does, and copy only what that reads. Finding the cases on disk
+    // also reads files that must stay private, such as skipped ones.
+    const served = await openCustomLab(id, { read: copy });
+    for (const { path } of filesOfCases(served.cases)) await copy(path);
+    for (const testCase of served.cases) {
+      if (!needsRecording(testCase) || served.manifest?.cases.has(testCase.name) !== true) continue;
+      await readGoldenDump(served, testCase);
+      await readGoldenDigests(served, testCase);
     }
     return lab;
   } catch (error) {

@@ -11,6 +11,8 @@ import {
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { buildLabs } from "../../../src/build/build_labs.ts";
+import { folderFiles } from "../../../src/build/folder_files.ts";
+import { walkFolder } from "../../../src/build/walk_folder.ts";
 import { openCustomLab, readListedFile } from "../../../src/custom_labs/custom_lab.ts";
 import { filesOfCases } from "../../../src/custom_labs/inputs/input_cases.ts";
 import { LabFileError, labAsset } from "../../../src/custom_labs/lab_files.ts";
@@ -132,4 +134,32 @@ test("a lab with inputs opens from its deployed files, which are only those of i
     await Promise.all(filesOfCases(cases).map((file) => readListedFile(files, file))),
   ).toHaveLength(5);
   expect(await read("ok/unpaired.out")).toBeNull();
+});
+
+const suiteOf = (...inputs: string[]) =>
+  JSON.stringify({ tests: inputs.map((text) => ({ name: text, in: text, out: [text, "b"] })) });
+const SPLIT = 'files: "*.json"\ncases: tests[]\nname: name\ninput: in\nexpected: out[]';
+
+test.each([
+  [
+    "a skipped file",
+    `${SPLIT}\nskip: t.json`,
+    { "s.json": suiteOf("a"), "t.json": suiteOf("secret") },
+  ],
+  ["a skipped case", `${SPLIT}\nskip: s/sec*`, { "s.json": suiteOf("a", "secret") }],
+  [
+    "a listed file that is no case",
+    'input: "*.in"\nexpected: "*.out"\nlist: v1',
+    { "a.in": "a", "a.out": "a", v1: "a.in\nnotes.txt", "notes.txt": "secret" },
+  ],
+])("%s isn't deployed", async (_, config, files) => {
+  const [folder, page] = [writeLab(config, files), temporaryFolder()];
+  await buildLabs(join(folder, ".."), page);
+  const built = join(page, "labs/suite");
+  const texts = [...walkFolder(built)].flatMap(({ path, kind }) =>
+    kind === "file" ? readFileSync(join(built, path), "utf8") : [],
+  );
+  expect(texts.join()).not.toContain("secret");
+  const deployed = await openCustomLab("suite", { read: folderFiles(built).read });
+  expect(deployed.sha256).toBe((await openCustomLab("suite", folderFiles(folder))).sha256);
 });
