@@ -47,6 +47,7 @@ import {
 } from "./custom_documents.ts";
 import { readSubmittedPart } from "./custom_part.ts";
 import type { ScenarioDocument } from "./documents.ts";
+import { withJoinedAnswers } from "./joined_answers.ts";
 import type { LabAdapter, RunAdapter } from "./lab_adapter.ts";
 
 /** Builds the custom labs' entries for `GET /v1/labs`. An invalid lab's summary shows its error. */
@@ -88,8 +89,10 @@ export function withReservedDumps(
   runContext: RequestRunContext,
 ): LabWithSource {
   const { files } = lab;
-  const readSized = (path: string, size: number) =>
-    runContext.loadFile(size, () => files.read(path));
+  const readSized = withJoinedAnswers(
+    (path, size) => runContext.loadFile(size, () => files.read(path)),
+    lab.cases,
+  );
   return { ...lab, files: { ...files, readSized } };
 }
 

@@ -12,7 +12,7 @@ import {
   type ListedFile,
 } from "../lab_files.ts";
 import { SuiteFile } from "./suite_file.ts";
-import { INVALID_SUFFIX, piecePath } from "./suite_pieces.ts";
+import { INVALID_SUFFIX, joinedAnswersPath, piecePath } from "./suite_pieces.ts";
 import type { CaseContent, CaseField, SuitePath, SuiteShape } from "./suite_shape.ts";
 
 /** A case, or a group on the way to it. */
@@ -166,6 +166,7 @@ class SuiteSplitter {
         piecePath(name, i + 1, shape.expected),
         await this.describe(file, node, answer),
       );
+    if (answers.length > 1) this.texts.set(joinedAnswersPath(name), answers.join(""));
   }
 
   private async describe(file: SuiteFile, node: number, text: string) {

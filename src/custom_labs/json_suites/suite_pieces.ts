@@ -16,6 +16,14 @@ export function piecePath(name: string, index: number, { isText }: CaseContent):
   return `${name}/${stem}.${isText ? "txt" : "json"}`;
 }
 
+/**
+ * The path of a piece that joins all right answers of a case, if it has several. A Worker reads it
+ * instead of the answers, because each file costs a subrequest.
+ */
+export function joinedAnswersPath(name: string): string {
+  return `${name}/answers`;
+}
+
 /** Groups pieces into cases. Each input is followed by its answers. */
 export function casesOfPieces(pieces: Iterable<ListedFile>): CustomCase[] {
   const byName = Map.groupBy(pieces, ({ path }) => path.slice(0, path.lastIndexOf("/")));

@@ -6,6 +6,7 @@ import { buildLabs } from "../../../src/build/build_labs.ts";
 import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
 import { openCustomLab, readListedFile } from "../../../src/custom_labs/custom_lab.ts";
 import { filesOfCases } from "../../../src/custom_labs/inputs/input_cases.ts";
+import { joinedAnswersPath } from "../../../src/custom_labs/json_suites/suite_pieces.ts";
 import { labAsset } from "../../../src/custom_labs/lab_files.ts";
 import { examSchema } from "../../../src/exam/exam.ts";
 import { run, runCli, temporaryFolder, write } from "../support.ts";
@@ -237,4 +238,5 @@ test("a deployment has the same cases, and all their pieces", async () => {
   expect(deployed.sha256).toBe(local.sha256);
   for (const file of filesOfCases(deployed.cases))
     expect(`${await readListedFile(deployed.files, file)}`).toBe(local.pieces?.get(file.path));
+  expect(`${await read(joinedAnswersPath(local.cases[0].name))}`).toBe("ab");
 });

@@ -34,11 +34,25 @@ function inputLab(name: string, length: number): string {
   return writeLab(config, Object.fromEntries(files.flat()), name);
 }
 
+/** Writes a lab in which only the last of each case's many answers equals its input. */
+function answersLab(name: string): string {
+  const tests = Array.from({ length: 20 }, (_, n) => {
+    const out = Array.from({ length: 60 }, (_, i) => `${n} é ${"x".repeat(40 + i)}`);
+    return { in: out.at(-1), out };
+  });
+  const config = "files: s.json\ncases: tests[]\ninput: in\nexpected: out[]";
+  return writeLab(config, { "s.json": JSON.stringify({ tests }) }, name);
+}
+
 let deployed: MiniflareOracle;
 let local: MiniflareOracle;
 let reads = 0;
 beforeAll(async () => {
-  const labs = await serveLabFolders([inputLab("some", 60), inputLab("many", 700)]);
+  const labs = await serveLabFolders([
+    inputLab("some", 60),
+    inputLab("many", 700),
+    answersLab("answers"),
+  ]);
   const counted = (path: string) => {
     reads++;
     return labs(path);
@@ -99,6 +113,13 @@ async function expectFewReads(LAB: string, PROGRAM: string, totals: string) {
 
 test("no request reads more files than the free plan allows", async () => {
   await expectFewReads("some", "sed s/x/y/", "60 failed");
+});
+
+test.each([
+  ["cat", "20 passed"],
+  ["sed s/x/y/", "20 failed"],
+])("many right answers don't exceed the free plan's file reads: %s", async (program, totals) => {
+  await expectFewReads("answers", program, totals);
 });
 
 test.each([
