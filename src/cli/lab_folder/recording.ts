@@ -25,6 +25,8 @@ export interface Recorder {
 /** A recorder whose cases are running. Each run of the program must take a turn. */
 export interface RunningRecorder extends Recorder {
   readonly turns: RunTurns;
+  /** The check of the first changed output. Resolves to null if a run alone repeats it. */
+  firstChangeCheck?: Promise<Recording | null>;
 }
 
 /** The result of recording a case. After `changed` and `trouble`, its old files stay. */
@@ -61,7 +63,7 @@ export function recordingFailure(message: string): FailedRecording {
   return { kind: "trouble", trouble: badOutput(message) };
 }
 
-/** The failure of a case in which `what` is the same in two runs alone, but not in a parallel run. */
+/** The failure of a case whose `what` is the same in two runs alone, but differs in parallel. */
 export function interferenceFailure(what: string): FailedRecording {
   return recordingFailure(
     `${what} changed only when other cases ran at the same time, so parallel runs seem to interfere. Check whether they share a file, or pass --jobs 1`,

@@ -6,8 +6,6 @@
 export class RunTurns {
   /** Whether any runs can overlap. */
   readonly isParallel: boolean;
-  /** Whether a run alone has confirmed that some case's output differs from its recording. */
-  hasConfirmedChange = false;
   private lastAlone: Promise<unknown> = Promise.resolve();
   private allEnded: Promise<unknown> = Promise.resolve();
 
