@@ -29,7 +29,8 @@ export const CONTAINERS = {
     const byName = (entries: readonly Entry[]) =>
       new Map(entries.map((entry) => [entry.name, entry]));
     const [a, b] = [byName(expected), byName(actual)];
-    const plan = await planFolders(pairNames([...a.keys()], [...b.keys()]), options, CONTEXT);
+    const paired = { ...pairNames([...a.keys()], [...b.keys()]), guessed: new Set<string>() };
+    const plan = await planFolders(paired, options, CONTEXT);
     for (const { names, comparer } of plan.pairs) {
       const { report } = await comparer.compare(a.get(names[0]) as Entry, b.get(names[1]) as Entry);
       if (report.verdict !== "match") return false;

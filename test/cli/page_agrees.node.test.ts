@@ -52,6 +52,10 @@ async function onCommandLine(words: readonly string[], cwd: string): Promise<str
 
 const LAYOUT = "meta: {id: tree}\nseq: [{id: age, type: u1}, {id: height, type: u1}]\n";
 const json = (clock: number, hp: number) => JSON.stringify({ clock, hp });
+const named = (a: string, b: string, last = "x") => ({
+  ...{ [`a/1_${a}`]: "x", [`a/2_${a}`]: "x" },
+  ...{ [`b/1_${b}`]: "x", [`b/2_${b}`]: last },
+});
 const SAVES = {
   "a/9.json": json(1, 5),
   "b/9.json": json(2, 5),
@@ -72,6 +76,9 @@ test.each<[string, Files, Record<string, string[]>, string]>([
   ["a layout inside", { ...SAVES, "a/t.ksy": LAYOUT, "b/t.ksy": LAYOUT }, {}, "clock: 2"],
   ["an empty folder", { "a/1": "x", "a/2": "x", "b/": "" }, {}, NO_VERDICT],
   ["no names in common", { "a/1": "x", "b/2": "x" }, {}, NO_VERDICT],
+  ["similar names", named("passed", "failed"), {}, NO_VERDICT],
+  ["similar names with a difference", named("passed", "failed", "y"), {}, "line 1: y"],
+  ["files named after their folders", named("a", "b"), {}, "match"],
   ["a file without a partner", { "a/1": "x", "b/1": "x", "b/sub/2": "x" }, {}, "sub/2"],
   ["desktop metadata", { "a/1": "x", "b/1": "x", "b/sub/.DS_Store": "x" }, {}, "match"],
 ])("assay diff and Compare agree on %s", async (_, files, options, expected) => {
@@ -94,12 +101,23 @@ test.each<[string, Files, Record<string, string[]>, string]>([
     if (verdict !== "mismatch") return verdict;
     if (pair === null) return path;
     const bytesOf = (name: string) => ({ name, bytes: readFileSync(join(cwd, name)) });
-    return compare([`a/${path}`, `b/${path}`].map(bytesOf), pair.selection);
+    return compare([`a/${pair.paths[0]}`, `b/${pair.paths[1]}`].map(bytesOf), pair.selection);
   };
   expect([
     await onCommandLine(["diff", "a", "b", ...flags], cwd),
     await onPage().catch(() => NO_VERDICT),
   ]).toEqual([expected, expected]);
+});
+
+test("loose files that Compare pairs by a word get no verdict", async () => {
+  const names = ["1.bin", "2.bin", "1-rust.bin", "2-rust.bin"];
+  const roots = names.map((name) => looseRoot(new File(["x"], name)));
+  const { folders } = await readComparedDrop(roots, null);
+  const { verdict, rows } = await compareDroppedFolders({ layouts: [], folders });
+  expect([verdict, rows[0].finding]).toEqual([
+    NO_VERDICT,
+    "has no partner of the same name, and pairing it with 1.bin is a guess",
+  ]);
 });
 
 const sha256 = (text: string) => hash("sha256", text);

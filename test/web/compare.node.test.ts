@@ -391,6 +391,20 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     expect(await violations(other)).toEqual([]);
   });
 
+  test("of two folders don't match by similar names, nor does their link", {
+    tags: "deep",
+  }, async () => {
+    const page = await openCompare();
+    const paths = ["right/a_passed", "right/b_passed", "new/a_failed", "new/b_failed"];
+    await dropFiles(page, Object.fromEntries(paths.map((path) => [path, RIGHT])));
+    const headline = "right and new: 2 pairs, all agree, but their pairing is a guess";
+    await page.getByRole("button", { name: "Save report" }).waitFor();
+    for (const shown of [page, await open(new URL(page.url()).hash)]) {
+      await shown.getByText(headline).first().waitFor();
+      expect(await textOf(shown.locator("main"))).not.toMatch(/\bMATCH\b/);
+    }
+  });
+
   test("are recognised as dumps of a lab, whichever lab was selected before", {
     tags: "deep",
   }, async () => {

@@ -2,7 +2,12 @@ import { Problem } from "../../base/errors.ts";
 import { type CompareContext, Comparer } from "../../engine/files/compare.ts";
 import { type CompareOptions, listItems } from "../../engine/files/compare_options.ts";
 import { OptionError } from "../../engine/files/option_error.ts";
-import { DESKTOP_METADATA, type PairedNames, pairNames } from "../../files/diff/paired_names.ts";
+import {
+  DESKTOP_METADATA,
+  hasWord,
+  type PairedNames,
+  pairNames,
+} from "../../files/diff/paired_names.ts";
 import { CONTENT } from "../../files/formats/binary/node_type.ts";
 import { entrySteps, type KeyStep, pathText, readPath } from "../../trees/path.ts";
 import { fitsKey } from "../../trees/selection.ts";
@@ -11,21 +16,37 @@ export interface ListedFolder {
   readonly name: string;
   /** Its files at any depth, relative to it. */
   readonly paths: readonly string[];
+  /** Whether Assay made up the folder and its name, to hold loose files. */
+  readonly isMadeUp?: boolean;
+}
+
+export interface PairedFolders extends PairedNames {
+  /** The first names of the pairs that are only a guess. */
+  readonly guessed: ReadonlySet<string>;
 }
 
 /** Pairs two folders' files by equal or similar names. Throws a Problem if none pair up. */
-export function pairFolders(a: ListedFolder, b: ListedFolder): PairedNames {
+export function pairFolders(a: ListedFolder, b: ListedFolder): PairedFolders {
   const { compare } = new Intl.Collator("en", { numeric: true });
   const dumpsIn = ({ paths }: ListedFolder) =>
     paths.filter((path) => !DESKTOP_METADATA.test(path)).sort(compare);
   const paired = pairNames(dumpsIn(a), dumpsIn(b));
-  if (paired.pairs.length > 0) return paired;
+  const guessed = [...paired.differingWords]
+    .filter(([, [wordA, wordB]]) => !standsFor(wordA, a, b) || !standsFor(wordB, b, a))
+    .map(([name]) => name);
+  if (paired.pairs.length > 0) return { ...paired, guessed: new Set(guessed) };
   const unmatched = [a, b].map((folder, i) => {
     const [name] = paired.only[i] ?? [];
     return name === undefined ? `${folder.name} is empty` : `${name} is only in ${folder.name}`;
   });
   const detail = `${a.name} and ${b.name} have no file names in common (${unmatched.join(", ")}). Names must match, or differ by the same word in at least two pairs`;
   throw new Problem("invalid-parameters", [{ detail }]);
+}
+
+/** Whether a word in a file's name only repeats its folder, as in `out-cpp/step1_cpp.bin`. */
+function standsFor(word: string, folder: ListedFolder, other: ListedFolder): boolean {
+  if (word === "") return true;
+  return !folder.isMadeUp && hasWord(folder.name, word) && !hasWord(other.name, word);
 }
 
 /** The `ignore` and `only` paths that apply inside one file. */
@@ -35,6 +56,8 @@ export type FileSelection = Pick<CompareOptions, "ignore" | "only">;
 export interface FolderPlan {
   readonly pairs: readonly {
     readonly names: readonly [a: string, b: string];
+    /** Whether the pairing is a guess, which may locate a difference but can't pass. */
+    readonly isGuess: boolean;
     readonly selection: FileSelection;
     readonly comparer: Comparer;
   }[];
@@ -58,7 +81,7 @@ interface FileRule {
  * matches no file name is a field path inside every file. Throws an OptionError.
  */
 export async function planFolders(
-  paired: PairedNames,
+  paired: PairedFolders,
   options: CompareOptions,
   context: CompareContext,
 ): Promise<FolderPlan> {
@@ -78,7 +101,8 @@ export async function planFolders(
     const key = JSON.stringify(inside);
     const comparer = comparers.get(key) ?? (await Comparer.of({ ...options, ...inside }, context));
     comparers.set(key, comparer);
-    pairs.push({ names, selection: inside, comparer });
+    const isGuess = paired.guessed.has(names[0]);
+    pairs.push({ names, isGuess, selection: inside, comparer });
   }
   const counts = (name: string) => selectionIn([name], ignored, chosen) !== null;
   const unpaired = [paired.only[0].filter(counts), paired.only[1].filter(counts)] as const;

@@ -63,6 +63,16 @@ export function describeMatchingFolders(cases: readonly Case[]): string {
   return `${describeAgreeing(count)}, but in ${first.name} ${first.finding}${more}`;
 }
 
+/** Ends the headline for two folders whose files agree only in a guessed pairing. */
+export const GUESS_CAVEAT = "but their pairing is a guess";
+
+export const GUESS_ADVICE =
+  "to get a verdict, give the files equal names, or name each folder after the word that only its files have";
+
+export function describeGuessedPair(otherName: string): string {
+  return `has no partner of the same name, and pairing it with ${otherName} is a guess`;
+}
+
 export function describeExcludedFiles(names: readonly string[]): string[] {
   return names.length === 0 ? [] : [`ignored: ${listNames(names)}`];
 }

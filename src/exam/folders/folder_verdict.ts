@@ -5,8 +5,10 @@ import { examOfReport } from "../exam_of.ts";
 import type { FolderPlan } from "./compare_folders.ts";
 import {
   describeExcludedFiles,
+  describeGuessedPair,
   describePartlyEqual,
   findingOf,
+  GUESS_ADVICE,
   limitNotes,
   type WrongFile,
 } from "./folder_messages.ts";
@@ -25,13 +27,15 @@ export interface FolderReader {
 }
 
 export interface FolderVerdict {
-  /** "no verdict" if no file is known to differ, but some couldn't be compared. */
+  /** "no verdict" if no file is known to differ, but some weren't compared, or `isOnlyGuessed`. */
   readonly verdict: "match" | "mismatch" | "no verdict";
   /** A case for each pair in the plan's order, and then for each file without a partner. */
   readonly cases: readonly Case[];
   readonly wrong: readonly WrongFile[];
   /** How many of the `wrong` files couldn't be compared. */
   readonly uncompared: number;
+  /** Whether the folders would match, if their pairing weren't a guess. */
+  readonly isOnlyGuessed: boolean;
   /** The report on the first pair that differs, or else the last report. */
   readonly shown: Report | null;
   readonly notes: string[];
@@ -67,8 +71,7 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
       // Record the error and go on with the other files.
       const message = reader.describeError(error as Error);
       errors.push(error);
-      const trouble = { kind: "bad-output", message, stderr: "" } as const;
-      cases.push({ name, outcome: "trouble", ...NO_REPORT, trouble });
+      cases.push(undecidedCase(name, message));
       wrong.push({ name, finding: `not compared: ${message}` });
     }
   }
@@ -86,7 +89,18 @@ export async function judgeFolders(plan: FolderPlan, reader: FolderReader): Prom
     ...describePartlyEqual(cases),
     ...limitNotes(remarks),
   ];
+  const isOnlyGuessed = wrong.length === 0 && plan.pairs.some(({ isGuess }) => isGuess);
+  if (isOnlyGuessed) {
+    notes.push(GUESS_ADVICE);
+    for (const [i, { names, isGuess }] of plan.pairs.entries())
+      if (isGuess) cases[i] = undecidedCase(names[0], describeGuessedPair(names[1]));
+  }
   const badVerdict = wrong.length === errors.length ? "no verdict" : "mismatch";
-  const verdict = wrong.length === 0 ? "match" : badVerdict;
-  return { verdict, cases, wrong, uncompared: errors.length, shown, notes };
+  const verdict = wrong.length === 0 && !isOnlyGuessed ? "match" : badVerdict;
+  return { verdict, cases, wrong, uncompared: errors.length, isOnlyGuessed, shown, notes };
+}
+
+function undecidedCase(name: string, message: string): Case {
+  const trouble = { kind: "bad-output", message, stderr: "" } as const;
+  return { name, outcome: "trouble", ...NO_REPORT, trouble };
 }

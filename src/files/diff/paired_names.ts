@@ -5,7 +5,18 @@ export interface PairedNames {
   readonly only: readonly [a: readonly string[], b: readonly string[]];
   /** How different names were paired, as sentences. */
   readonly notes: readonly string[];
+  /** For each pair of similar names, by its first name: the word that only each has, or "". */
+  readonly differingWords: ReadonlyMap<string, TwoWords>;
 }
+
+type TwoWords = readonly [a: string, b: string];
+
+interface SimilarName {
+  readonly name: string;
+  readonly words: TwoWords;
+}
+
+const WORD = /[^\s_./\\-]*\p{L}[^\s_./\\-]*/gu;
 
 /** Matches the paths of the metadata files of macOS Finder and Windows Explorer. */
 export const DESKTOP_METADATA = /(^|\/)(\.DS_Store|Thumbs\.db|desktop\.ini|\._[^/]*)$/i;
@@ -35,14 +46,21 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
   }
   // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming
   // pattern.
-  const words = pairs.length === 0 ? pairByWordSubstitution(a, b) : null;
-  if (words !== null) {
-    for (const [expectedName, actualName] of words.pairs) pair(expectedName, actualName);
-    notes.push(`files were paired by similar names: ${words.how}`);
+  const similar = pairs.length === 0 ? pairByWordSubstitution(a, b) : null;
+  const differingWords = new Map<string, TwoWords>();
+  for (const [expectedName, { name, words }] of similar?.pairs ?? []) {
+    pair(expectedName, name);
+    differingWords.set(expectedName, words);
   }
+  if (similar !== null) notes.push(`files were paired by similar names: ${similar.how}`);
   const natural = new Intl.Collator("en", { numeric: true });
   pairs.sort(([nameA], [nameB]) => natural.compare(nameA, nameB));
-  return { pairs, only: [[...left], [...right]], notes };
+  return { pairs, only: [[...left], [...right]], notes, differingWords };
+}
+
+/** Whether `word` is a whole word of a path, apart from case and Unicode form. */
+export function hasWord(path: string, word: string): boolean {
+  return normaliseName(path).match(WORD)?.includes(normaliseName(word)) === true;
 }
 
 /**
@@ -59,7 +77,7 @@ function normaliseName(name: string): string {
 function pairByWordSubstitution(expected: readonly string[], actual: readonly string[]) {
   const [expectedNames, actualNames] = [namesByRest(expected), namesByRest(actual)];
   /** For each substitution of a word, the file names that it pairs. */
-  const pairsBySubstitution = new Map<string, Map<string, string>>();
+  const pairsBySubstitution = new Map<string, Map<string, SimilarName>>();
   for (const [rest, inExpected] of expectedNames) {
     const inActual = actualNames.get(rest);
     if (
@@ -71,8 +89,9 @@ function pairByWordSubstitution(expected: readonly string[], actual: readonly st
     const [word, otherWord] = [inExpected.word, inActual.word];
     const isWord = word !== "" && otherWord !== "";
     const how = isWord ? `${otherWord} replaces ${word}` : `ignoring ${word || otherWord}`;
-    const pairs = pairsBySubstitution.get(how) ?? new Map<string, string>();
-    pairsBySubstitution.set(how, pairs.set(inExpected.name, inActual.name));
+    const pairs = pairsBySubstitution.get(how) ?? new Map<string, SimilarName>();
+    pairs.set(inExpected.name, { name: inActual.name, words: [word, otherWord] });
+    pairsBySubstitution.set(how, pairs);
   }
   const [best, next] = [...pairsBySubstitution].sort(([, a], [, b]) => b.size - a.size);
   // Require two pairs and a clear winner: accepted.txt and rejected.txt also differ in one word.
@@ -93,7 +112,7 @@ function namesByRest(names: readonly string[]) {
   const byRest = new Map<string, { readonly name: string; readonly word: string } | null>();
   for (const name of names) {
     const rests = [{ rest: name, word: "" }];
-    for (const { 0: word, index } of name.matchAll(/[^\s_./\\-]*\p{L}[^\s_./\\-]*/gu)) {
+    for (const { 0: word, index } of name.matchAll(WORD)) {
       const [before, after] = [name.slice(0, index), name.slice(index + word.length)];
       rests.push({ rest: `${before}*${after}`, word });
       // Also drop the separator beside the word.

@@ -1,6 +1,7 @@
 import { joinList } from "../../base/text/lists.ts";
 import { plural } from "../../base/text/plural.ts";
 import { pairFolders, planFolders } from "../../exam/folders/compare_folders.ts";
+import { GUESS_CAVEAT } from "../../exam/folders/folder_messages.ts";
 import { judgeFolders } from "../../exam/folders/folder_verdict.ts";
 import { filesSentence } from "../../report/dump/verdict_text.ts";
 import type { Report } from "../../report/schema.ts";
@@ -29,7 +30,7 @@ async function compareFolders(
   { folders: [a, b], layouts, replacing, ...options }: FoldersInput,
   onProgress: ProgressCallback,
 ): Promise<ComparedFolders> {
-  const listed = ({ name, files }: InputFolder) => ({ name, paths: [...files.keys()] });
+  const listed = ({ files, ...folder }: InputFolder) => ({ ...folder, paths: [...files.keys()] });
   const plan = await planFolders(
     pairFolders(listed(a), listed(b)),
     { ...options, layout: layouts },
@@ -40,7 +41,7 @@ async function compareFolders(
     return readInputFile(file, name);
   };
   let started = 0;
-  const { verdict, cases, wrong, uncompared, notes } = await judgeFolders(plan, {
+  const { verdict, cases, wrong, uncompared, isOnlyGuessed, notes } = await judgeFolders(plan, {
     names: [a.name, b.name],
     async compare({ names, comparer }) {
       onProgress(Math.floor((100 * started++) / plan.pairs.length));
@@ -53,12 +54,12 @@ async function compareFolders(
     describeError: ({ message }) => message,
   });
   const findings = new Map(wrong.map(({ name, finding }) => [name, finding]));
-  const rows = cases.map(({ name, outcome, report }, i) => {
+  const rows = cases.map(({ name, outcome, report, trouble }, i) => {
     const pair = report === null ? undefined : plan.pairs[i];
     return {
       path: name,
       isMatch: outcome === "passed",
-      finding: report === null ? (findings.get(name) as string) : describePair(report),
+      finding: report ? describePair(report) : (findings.get(name) ?? (trouble?.message as string)),
       pair: pair ? { paths: pair.names, selection: pair.selection } : null,
     };
   });
@@ -68,6 +69,7 @@ async function compareFolders(
     verdict === "match"
       ? plural(rows.length, "file matches", "files match")
       : plural(rows.length, "pair"),
+    ...(isOnlyGuessed ? [`all agree, ${GUESS_CAVEAT}`] : []),
     ...(differing > 0 ? [`${differing} ${differing === 1 ? "differs" : "differ"}`] : []),
     ...(uncompared > 0 ? [`${uncompared} not compared`] : []),
     ...(options.only?.length ? [`comparing only ${joinList(options.only)}`] : []),

@@ -8,6 +8,7 @@ import { pairFolders, planFolders } from "../../../exam/folders/compare_folders.
 import {
   describeAgreeing,
   describeMatchingFolders,
+  GUESS_CAVEAT,
   wrongFilesTable,
 } from "../../../exam/folders/folder_messages.ts";
 import { judgeFolders } from "../../../exam/folders/folder_verdict.ts";
@@ -49,7 +50,7 @@ export async function diffFolders(
     protectInput(commandLine, join(b, names[1]), "one of the compared files");
   }
   const listsReports = commandLine.outputs.some(({ format }) => FULL_FORMATS.includes(format));
-  const { verdict, cases, wrong, uncompared, shown, notes } = await judgeFolders(plan, {
+  const judged = await judgeFolders(plan, {
     names: [a, b],
     async compare(pair) {
       const { names, comparer } = pair;
@@ -66,6 +67,7 @@ export async function diffFolders(
       return messagesOf(error).join("; ");
     },
   });
+  const { verdict, cases, wrong, uncompared, isOnlyGuessed, shown, notes } = judged;
   const mismatch = shown?.verdict === "match" ? null : shown;
   const isMatch = mismatch === null;
   const agreeing = cases.length - wrong.length;
@@ -78,10 +80,11 @@ export async function diffFolders(
     others.length > 0
       ? `, ${wrong.length} ${verdict === "no verdict" ? "not compared" : "don't"}`
       : singleFileNote;
+  const caveat = isOnlyGuessed ? `, ${GUESS_CAVEAT}` : "";
   const end = [...(isMatch ? [] : [agree + total]), ...notes];
   const describe = (paint: Paint) => [
     isMatch
-      ? `${verdictLine(verdict, visible(`${b}: ${agree}${total}`), paint)}\n`
+      ? `${verdictLine(verdict, visible(`${b}: ${agree}${total}${caveat}`), paint)}\n`
       : renderText(mismatch, paint, commandLine.has("details")),
     others.length > 0 ? wrongFilesTable(wrong) : "",
     end.map((text) => `  ${paint("prose", visible(text))}\n`).join(""),
@@ -96,7 +99,7 @@ export async function diffFolders(
       .filter((text) => text !== "")
       .join("\n"),
   );
-  if (uncompared > 0) return EXIT.noVerdict;
+  if (uncompared > 0 || isOnlyGuessed) return EXIT.noVerdict;
   return wrong.length === 0 ? EXIT.match : EXIT.divergence;
 }
 

@@ -96,7 +96,8 @@ function pairByWord(files: readonly FolderFile[]): [InputFolder, InputFolder] | 
   for (const word of new Set(files.flatMap(({ file }) => file.name.match(/\p{L}+/gu) ?? []))) {
     const half = (name: string, hasWord: boolean): InputFolder => {
       const members = files.filter(({ file }) => file.name.includes(word) === hasWord);
-      return { name, files: new Map(members.map((member) => [member.file.name, member])) };
+      const byName = new Map(members.map((member) => [member.file.name, member]));
+      return { name, files: byName, isMadeUp: true };
     };
     const [a, b] = [half(word, true), half("the others", false)];
     if (2 * a.files.size !== files.length) continue;

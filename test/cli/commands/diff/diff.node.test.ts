@@ -440,18 +440,6 @@ describe("assay diff of two folders", () => {
 
   test.each([
     [
-      "the name of a project",
-      { "state_n1_java.bin": GAME, "state_n2_java.bin": GAME },
-      { "state_n1_cpp.bin": GAME, "state_n2_cpp.bin": GAME },
-      "paired by similar names: cpp replaces java",
-    ],
-    [
-      "a word that only one side has",
-      { "1.bin": GAME, "2.bin": GAME },
-      { "1-rust.bin": GAME, "2-rust.bin": GAME },
-      "paired by similar names: ignoring rust",
-    ],
-    [
       "their case",
       { "Step.bin": GAME },
       { "step.bin": GAME },
@@ -468,6 +456,50 @@ describe("assay diff of two folders", () => {
     expect(code).toBe(0);
     expect(stdout).toContain(`: ${Object.keys(a).length} file`);
     expect(stdout).toContain(note);
+  });
+
+  /** Runs `assay diff` on two folders, whose files' names end in one of two `words`. */
+  async function diffNamed(paths: string, words: string, last = GAME, ...options: string[]) {
+    const cwd = temporaryFolder();
+    for (const [i, path] of paths.split(" ").entries()) {
+      mkdirSync(join(cwd, path), { recursive: true });
+      const suffix = words.split(" ")[i];
+      write(join(cwd, path), `n1${suffix}.bin`, GAME);
+      write(join(cwd, path), `n2${suffix}.bin`, i === 0 ? GAME : last);
+    }
+    return runCli(["diff", ...paths.split(" "), ...options], { cwd });
+  }
+
+  test.each([
+    ["out-java out-cpp", "_java _cpp", 0],
+    ["Java/out CPP/out", "_java _cpp", 0],
+    ["old rust", " -rust", 0],
+    ["expected actual", "_passed _failed", 2],
+    ["old new", " -rust", 2],
+    ["rust new", " -rust", 2],
+    ["java new", "_java _cpp", 2],
+    ["cpp java", "_java _cpp", 2],
+    ["javascript cpp", "_java _cpp", 2],
+    ["java-cpp/java java-cpp/cpp", "_java _cpp", 2],
+  ])("in %s, equal files with the suffixes %j exit with %i", async (paths, words, exitCode) => {
+    const { code, stdout } = await diffNamed(paths, words);
+    expect(code).toBe(exitCode);
+    expect(stdout).toMatch(
+      code === 0
+        ? /^MATCH .*: 2 files agree\n/
+        : /^NO VERDICT .*: 2 files agree, but their pairing is a guess\n/,
+    );
+    expect(stdout).toContain("paired by similar names");
+  });
+
+  test("a guessed pairing locates a difference", async () => {
+    const { code, stdout } = await diffNamed("a b", "_java _cpp", wrong);
+    expect([code, stdout]).toEqual([1, expect.stringContaining("b/n2_cpp.bin, byte 11")]);
+  });
+
+  test("a guessed pairing passes no case in a report", async () => {
+    const { code, stdout } = await diffNamed("a b", "_java _cpp", GAME, "--format=json");
+    expect([code, JSON.parse(stdout).totals]).toMatchObject([2, { passed: 0, trouble: 2 }]);
   });
 
   test.each([
