@@ -10,6 +10,7 @@ import {
 import { visibleCommand } from "../report/text_parts/visible.ts";
 import type { Case, Exam } from "./exam.ts";
 import { isDigestsFailure } from "./text/summary.ts";
+import { departsFromCourse } from "./verdict/score.ts";
 
 /**
  * Lists the flags to require when rerunning one case. Without the other cases to show that the
@@ -17,7 +18,7 @@ import { isDigestsFailure } from "./text/summary.ts";
  * published scenario's digests are compared on their own only if they are required.
  */
 export function requiredInRerun(
-  { required = [], compared, folder }: Exam,
+  { required = [], compared, folder, score }: Exam,
   testCase: Case,
 ): string[] {
   const isPublished = testCase.report?.provenance === "published";
@@ -25,7 +26,9 @@ export function requiredInRerun(
   // Skip --dump in a custom lab without hashes, which requires it anyway.
   const optional =
     folder && !compared?.hash ? (["digests"] as const) : (["dump", "digests"] as const);
-  const declined = optional.filter((name) => name === wrong && compared?.[name]);
+  const isNeeded = (name: "dump" | "digests") =>
+    compared?.[name] || (name === "digests" && departsFromCourse(score));
+  const declined = optional.filter((name) => name === wrong && isNeeded(name));
   return [...new Set([...required, ...declined.map((name) => `--${name}`)])];
 }
 

@@ -86,7 +86,8 @@ describe("a logged rerun command gives the same result", () => {
     ["--scenario=A --require=dump", `${refusing('*"--dump "*')}; ${CORRECT}`],
     ["--scenario=A --require=outage", `${refusing("*--outage*")}; ${CORRECT}`],
     ["--scenario=D --without=digests", `${OWN_DIGESTS}; ${WRONG}`],
-    ["--skip=C,D,E,F", `${refusing('"--seed 42 "*--digests*')}; ${CORRECT}`],
+    ["--suite=thorough --scenario=?", `${refusing('"--seed 42 "*--digests*')}; ${CORRECT}`],
+    ["--suite=thorough --scenario=D", `case "$*" in *--digests) kill -SEGV $$ ;; esac; ${CORRECT}`],
   ])("with %s", (options, body) =>
     expectSameEnd(["--lab=zab", ...options.split(" ")], FULL, shell(body)),
   );

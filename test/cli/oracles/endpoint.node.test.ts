@@ -407,7 +407,9 @@ describe("--endpoint", () => {
       (request.url?.includes("/digests/") ? answer(503, "killed") : oracle)(request, ...rest),
     );
     const body = `case "$*" in *--digests) echo 0 ${NOBODY} ;; *) printf ${HASH_OF_A} ;; esac`;
-    const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
+    const line = words(
+      `exam --lab zab --scenario A --suite thorough --endpoint ${url} --format json --program`,
+    );
     const { code, stdout } = await runCli([...line, script(temporaryFolder(), "it.sh", body)]);
     expect([code, JSON.parse(stdout).cases]).toMatchObject([2, [{ trouble: { kind: "oracle" } }]]);
   });

@@ -28,7 +28,7 @@ export async function playJob(
   let files = new Map();
   /** For each request, the names of the outputs that it posts in full. */
   const posts: string[][] = [];
-  for (let requests = 1; requests < 10; requests++) {
+  for (let requests = 1; requests < 20; requests++) {
     const posted = new PostedSuite({ program: "program", executions, files, notes }, true);
     posts.push([...files.keys()]);
     const result = await examine(posted);

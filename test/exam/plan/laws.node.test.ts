@@ -194,7 +194,7 @@ describe.each([
       line.endsWith(" --dump") && { stdout: known.get(line.slice(0, -7)).sha256 };
     expect(await examine({ has: [], fault }, lab.suites[0])).toMatchObject({
       passes: true,
-      exam: { lacks: ["--dump", "--digests"] },
+      exam: { lacks: expect.arrayContaining(["--dump"]) },
     });
   });
 

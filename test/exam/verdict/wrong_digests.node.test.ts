@@ -5,7 +5,9 @@ import { buggyProgram } from "../buggy_program.ts";
 import { examineProgram } from "../store_job.ts";
 
 const correct = buggyProgram(zab, undefined, "all outputs");
-const suite = { ...zab.suites[0], scenarios: zab.scenarios.filter(({ id }) => id === "D") };
+const scenarios = zab.scenarios.filter(({ id }) => id === "D");
+/** Unlike the published suite, this one compares digests. */
+const suite = { ...zab.suites[0], scenarios, is_published: false };
 /** The first tick of scenario D that changes the state. */
 const FIRST_CHANGE = 33;
 

@@ -196,7 +196,7 @@ test.each([
 });
 
 test("an exam says that a program doesn't have --digests", async () => {
-  const line = ["exam", "--lab", "zab", "--scenario", "D", "--program"];
+  const line = ["exam", "--lab", "zab", "--suite", "thorough", "--scenario", "D", "--program"];
   const without = await runCli([...line, programOf("no-digests", on("*--digests", "exit 2"))]);
   expect(without.code).toBe(0);
   expect(without.stdout).toMatch(/^optional {2}Your program doesn't support --digests, /m);

@@ -55,11 +55,9 @@ exec ${OTHER_RULES} $(echo "$* " | sed 's/ --proposals 10 --partition 0,1 / --pr
     expect(linesAt("course", stdout)).toEqual([]);
   });
 
-  test("if only the digests differ, the course line suggests excluding them", async () => {
+  test("a port with the course's rules passes the published suite, despite its digests", async () => {
     const { code, stdout } = await examine("zab", OTHER_RULES, "published");
-    expect(code).toBe(1);
-    expect(stdout).toMatch(/^.*; only the digests differ; the published hashes match\n/);
-    expect(linesAt("course", stdout)).toEqual([expect.stringMatching(/without[ =]digests/i)]);
+    expect([code, stdout]).toEqual([0, expect.not.stringContaining("--digests")]);
   });
 
   test.each(["dump", "hash"] as const)(
