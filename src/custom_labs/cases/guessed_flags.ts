@@ -28,5 +28,5 @@ export function adviseOnGuessedFlags(
 
 function mayHaveWrongFlags({ outcome, trouble }: CaseOutcome): boolean {
   if (trouble !== null) return !UNRELATED_TO_FLAGS.includes(trouble.kind);
-  return outcome === "failed" || outcome === "known-failing";
+  return outcome === "failed";
 }

@@ -19,7 +19,8 @@ import type { HashProbe } from "../divergence/wrong_length.ts";
 import type { AutoPart, Case, Exam } from "../exam.ts";
 import { loadProbes } from "../plan/auto_suite.ts";
 import { findIgnoredFlags, findIgnoredRequirements } from "../verdict/ignored_flags.ts";
-import { conclusionOf, isFailure } from "./conclusion.ts";
+import type { RuledCase } from "../verdict/known_failing/ruling.ts";
+import { conclusionOf } from "./conclusion.ts";
 
 /**
  * Chooses the single cause to report for a program's failures, in an exam, the curl job or
@@ -75,9 +76,8 @@ export interface ExamCause extends Pick<Exam, "differing_runs" | "ignored_flags"
   readonly isPublishedExam?: boolean;
 }
 
-export interface ScenarioOutcome {
+export interface ScenarioOutcome extends RuledCase {
   readonly scenario: Scenario;
-  readonly result: Case;
   readonly part?: AutoPart | undefined;
 }
 
@@ -259,7 +259,7 @@ export function collectEvidence(lab: Lab, results: readonly ScenarioOutcome[]): 
     ({ part, scenario }) =>
       scenario.listed !== null || (!part && scenario.steps <= LIMITS.kept_lines),
   );
-  const leading = indexed.some(({ result }) => isFailure(result.outcome)) ? indexed : sorted;
+  const leading = indexed.some(({ result }) => result.outcome === "failed") ? indexed : sorted;
   const first = new Set(leading.slice(0, LIMITS.evidence_cases));
   return {
     lab,

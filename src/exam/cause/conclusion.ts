@@ -50,7 +50,7 @@ export function conclusionOf(
   diagnosis: Diagnosis | null,
   { divergence = null, isPublishedExam, isHealTested }: SearchResults = {},
 ): Conclusion | null {
-  const failures = cases.filter(({ outcome }) => isFailure(outcome)).length;
+  const failures = cases.filter(({ outcome }) => outcome === "failed").length;
   if (failures === 0) return null;
   const finals = cases.flatMap(({ report }) =>
     report === null
@@ -127,10 +127,6 @@ function withoutRunScenarios(
     confirm: finding.confirm.filter((id) => !ran.has(id)),
   }));
   return { ...diagnosis, findings };
-}
-
-export function isFailure(outcome: Outcome): boolean {
-  return outcome === "failed" || outcome === "known-failing";
 }
 
 function commonBugs(lab: Lab, cases: readonly CaseResult[]): Conclusion["in_common"] {

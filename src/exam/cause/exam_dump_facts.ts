@@ -9,6 +9,7 @@ import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../../report/schema.ts";
 import { hasWrongPublishedHash, rankFailures } from "../answer/rank_failures.ts";
+import { applyRuling } from "../verdict/known_failing/ruling.ts";
 import type { CauseFields, ScenarioOutcome } from "./choose_cause.ts";
 
 /** Sets `progress` and `rebuilt` in the reports of an exam's cases, for every runner. */
@@ -83,7 +84,7 @@ function chooseFailures(
   results: readonly ScenarioOutcome[],
   { conclusion = null, ignored_flags }: CauseFields,
 ): ScenarioOutcome[] {
-  const byCase = new Map(results.map((outcome) => [outcome.result, outcome]));
+  const byCase = new Map(results.map((outcome) => [applyRuling(outcome), outcome]));
   const wrong = rankFailures([...byCase.keys()], { conclusion, ignored_flags }).filter(
     ({ report }) =>
       report?.verdict === "mismatch" && isRebuildable(report.expected.size_bytes ?? 0),

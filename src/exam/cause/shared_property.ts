@@ -85,7 +85,7 @@ const DUMP_LENGTH: Property = {
 };
 
 function hasPassed({ result: { outcome } }: ExaminedScenario): boolean {
-  return outcome === "passed" || outcome === "unexpectedly-passed";
+  return outcome === "passed";
 }
 
 export function showsWrongDump({ report, dump_fault, cross }: Case): boolean {

@@ -106,7 +106,7 @@ export async function verifyCustomSuite(
     const dump = posted.requestBytes(reader.stateRequest(testCase, "dump"));
     if (dump !== null) result.report = await reader.compare(testCase, dump);
   }
-  const suspect = results.find(({ result }) => mayBeUninitialised(result));
+  const suspect = results.find(mayBeUninitialised);
   // Skip the determinism check if fields are ignored, since runs may then differ legitimately.
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
   const repeated = repeats && reader.stateRequest(suspect.testCase, stateOf(suspect.testCase));

@@ -121,7 +121,7 @@ async function decideScenarios(
   const cases = results.map(({ result }) => result);
   const exam = buildExam({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
     ...dumpFileField(posted.namedFiles),
-    ...summarizeTally(tally, lab.large !== undefined),
+    ...summarizeTally(tally, lab.large && "not-run"),
     ...summarizeCaseOutcomes(
       lab,
       results.map((caseResult) => [caseResult, caseResult.result]),

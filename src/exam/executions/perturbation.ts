@@ -1,4 +1,5 @@
-import type { Case, Exam } from "../exam.ts";
+import type { Exam } from "../exam.ts";
+import { isKnownFailure, type RuledCase } from "../verdict/known_failing/ruling.ts";
 
 /**
  * With this variable, glibc fills allocated and freed memory, which is otherwise often zero by
@@ -25,11 +26,9 @@ export function uninitialisedMemory(command: string): NonNullable<Exam["differin
  * Whether a result justifies extra executions to look for uninitialised memory. Repeating a timeout
  * would take too long, and logs don't explain known failures.
  */
-export function mayBeUninitialised({
-  outcome,
-  trouble,
-}: Pick<Case, "outcome" | "trouble">): boolean {
-  if (outcome === "known-failing" || trouble?.kind === "timed-out") return false;
+export function mayBeUninitialised(ruled: RuledCase): boolean {
+  const { outcome, trouble } = ruled.result;
+  if (isKnownFailure(ruled) || trouble?.kind === "timed-out") return false;
   return outcome === "failed" || trouble?.kind === "crashed";
 }
 
@@ -37,11 +36,9 @@ export function mayBeUninitialised({
  * Picks the case to rerun in search of uninitialised memory. Only a case's first execution is
  * perturbed, so a hash that contradicts its dump is the strongest sign.
  */
-export function pickMemorySuspect<T extends { readonly result: Case }>(
-  results: readonly T[],
-): T | undefined {
+export function pickMemorySuspect<T extends RuledCase>(results: readonly T[]): T | undefined {
   return (
     results.find(({ result }) => result.dump_fault === "other-hash") ??
-    results.find(({ result }) => mayBeUninitialised(result))
+    results.find(mayBeUninitialised)
   );
 }

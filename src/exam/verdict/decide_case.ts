@@ -107,6 +107,10 @@ export function verdictToCase(name: string, command: string, verdict: CaseVerdic
   return { name, outcome, command, ...findings, ...output, seconds: null };
 }
 
+export function joinedNotes(...notes: readonly (string | null)[]): string | null {
+  return notes.filter((note) => note !== null).join("; ") || null;
+}
+
 /**
  * The command that reproduces a verdict in a built-in lab. For a mismatch this is the plain
  * command, because reports add the output flag themselves.

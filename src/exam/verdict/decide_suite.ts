@@ -126,9 +126,9 @@ function addCaseToTally(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
 /** Builds the exam fields that say what was and wasn't compared, with any caveats. */
 export function summarizeTally(
   tally: SuiteTally,
-  hasLargeRun = false,
+  large_run?: Compared["large_run"],
 ): Pick<Exam, "compared" | "lacks" | "refused_flags" | "required" | "without" | "notes"> {
-  const compared: Compared = { ...(hasLargeRun && { large_run: "not-run" }), ...tally.compared };
+  const compared: Compared = { ...(large_run && { large_run }), ...tally.compared };
   const notes = [noteOnSameOutput(tally), noteOnRejections(tally)].filter((note) => note !== null);
   if (tally.refusedDumpFlag && tally.states === 0) notes.push(OUTPUT_ADVICE);
   if (tally.unusableFlags?.length) notes.push(adviseWithout(tally.unusableFlags));

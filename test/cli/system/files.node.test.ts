@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readCommandLine } from "../../../src/cli/arguments/options.ts";
 import { suiteCases } from "../../../src/cli/commands/exam/cases.ts";
-import { readKnownFailing } from "../../../src/cli/commands/exam/known_failing/known_file.ts";
+import { readKnownFailing } from "../../../src/cli/commands/exam/known_file.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { caseOf } from "../../exam/exams.ts";
 import { published, temporaryFolder, write } from "../support.ts";
@@ -16,7 +16,7 @@ test("a suite and a known-failing list may be written by PowerShell", () => {
   expect(suiteCases(zab, suite).map(({ name }) => name)).toEqual(["zab/first"]);
   const list = write(folder, "k.txt", byPowerShell("# wrong\nzab/A\n"));
   const commandLine = readCommandLine({ args: ["--known-failing", list] }, ["known-failing"]);
-  const known = readKnownFailing({ commandLine, id: "zab" }, [], []);
-  expect(known?.apply([[caseOf("zab/A", "passed")]])).toMatchObject({ stale: [] });
-  expect(known?.correct([])).toBe("# wrong\n");
+  const known = readKnownFailing({ commandLine, id: "zab", cases: [] }, [], []);
+  expect(known.review([[caseOf("zab/A", "passed")]])).toMatchObject({ stale: [] });
+  expect(known.correct([])).toBe("# wrong\n");
 });

@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { KnownFailing } from "../../../src/cli/commands/exam/known_failing/known_failing.ts";
 import { describeGroups } from "../../../src/exam/cross/cross_messages.ts";
 import { afterSecondRun, decideCross } from "../../../src/exam/cross/decide_cross.ts";
 import { givenOutput, OUTPUT_NAMES } from "../../../src/exam/executions/outputs.ts";
 import { readPrintedDigests } from "../../../src/exam/executions/printed_digests.ts";
 import { decideSuite, EMPTY_TALLY } from "../../../src/exam/verdict/decide_suite.ts";
+import { KnownFailing } from "../../../src/exam/verdict/known_failing/known_failing.ts";
 import { integrationRows } from "../../support/deep.ts";
 import { CASES, offeredBy, programs } from "../verdict/drawn_program.ts";
 import { answersOf, byJob, cases } from "../verdict/drawn_suite.ts";

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { KnownFailing } from "../../../src/cli/commands/exam/known_failing/known_failing.ts";
 import { decideCross } from "../../../src/exam/cross/decide_cross.ts";
 import { enforceKnownResults } from "../../../src/exam/cross/known_results.ts";
 import { UNKNOWN_TRAITS } from "../../../src/exam/verdict/decide_case.ts";
+import { KnownFailing } from "../../../src/exam/verdict/known_failing/known_failing.ts";
 import { CRASHED, REJECTED, UNCOMPARED } from "../executions/outputs.ts";
 
 /**
@@ -46,8 +46,9 @@ async function decide(dumps: Dumps, tolerance = 0) {
 }
 
 function applyList(list: string, names: string[], result) {
-  const { rows, correction } = new KnownFailing(list, "known.txt", [], names).apply([[result]]);
-  return { outcome: rows[0][0].outcome, note: rows[0][0].note, correction };
+  const known = new KnownFailing(list, "known.txt", [], names);
+  const [{ outcome, note }] = known.check([result]);
+  return { outcome, note, correction: known.review([[result]]).correction };
 }
 
 async function examine(dumps: Dumps, list: string, tolerance = 0) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { ResultRow } from "../../../src/cli/commands/exam/examine.ts";
-import { KnownFailing } from "../../../src/cli/commands/exam/known_failing/known_failing.ts";
 import type { Case } from "../../../src/exam/exam.ts";
+import { KnownFailing } from "../../../src/exam/verdict/known_failing/known_failing.ts";
+import type { ResultRow } from "../../../src/exam/verdict/known_failing/ruling.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import { caseOf, mismatch, runFailure } from "../exams.ts";
 
@@ -17,10 +17,14 @@ const byHash = (name: string): Case =>
 const gone = (name: string): Case =>
   caseOf(name, "trouble", { trouble: runFailure("crashed", "it crashed") });
 
+function apply(list: KnownFailing, rows: readonly ResultRow[], others?: readonly string[]) {
+  return { ...list.review(rows, others), rows: rows.map((row) => list.check(row)) };
+}
+
 function check(text: string, given: readonly Case[], others: readonly string[] = []) {
   const list = new KnownFailing(text, "list.txt");
   const rows = given.map((testCase) => [testCase]);
-  const checked = list.apply(rows, others);
+  const checked = apply(list, rows, others);
   const cases = checked.rows.flatMap(([testCase]) => testCase ?? []);
   return {
     outcomes: cases.map(({ outcome }) => outcome),
@@ -264,11 +268,11 @@ describe("a known-failing list", () => {
   test("may name a case of a suite file by its line", () => {
     const suite = [{ name: A, aliases: ["zab/line-4"], scenario: findLab("zab").scenario(ANY) }];
     const list = new KnownFailing("zab/line-?\n", "list.txt", suite);
-    expect(list.apply([[failed(A)]])).toMatchObject({
+    expect(apply(list, [[failed(A)]])).toMatchObject({
       rows: [[{ name: A, outcome: "known-failing" }]],
       stale: [],
     });
-    expect(list.apply([[failed(B)]]).stale).toEqual(["zab/line-?"]);
+    expect(apply(list, [[failed(B)]]).stale).toEqual(["zab/line-?"]);
   });
 
   test("is refused with a line of three words", () => {
@@ -366,7 +370,7 @@ const PROGRAMS_TABLE: readonly (readonly [
 describe("a known-failing list of two programs", () => {
   const checkRows = (text: string, rows: readonly ResultRow[]) => {
     const list = new KnownFailing(text, "list.txt", [], ["rust", "go"]);
-    const checked = list.apply(rows);
+    const checked = apply(list, rows);
     return {
       outcomes: checked.rows.map((row) =>
         row.map((testCase) => `${testCase?.outcome ?? null}`).join(" "),
@@ -445,7 +449,7 @@ test.each([
   ["a case that one program didn't run", A, [null, failed(A)], [undefined, "known-failing"], []],
 ])("an entry applies only to what it names: %s", (_, text, row, outcomes, stale) => {
   const list = new KnownFailing(text, "list.txt", [], ["go", "rust"], ["rust", "./old"]);
-  const checked = list.apply([row]);
+  const checked = apply(list, [row]);
   expect([checked.rows[0].map((result) => result?.outcome), checked.stale]).toEqual([
     outcomes,
     stale,

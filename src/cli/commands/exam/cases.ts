@@ -8,6 +8,7 @@ import {
   describeAutoRefusal,
   loadAutoSuite,
 } from "../../../exam/plan/auto_suite.ts";
+import { type NamedCase, nameMatcher, shortName } from "../../../exam/plan/case_names.ts";
 import { casesOf, type LabCase } from "../../../exam/plan/suite_case.ts";
 import { scenarioOfFlags } from "../../../labs/define.ts";
 import { LARGE, SUITE_WITH_LARGE_RUN } from "../../../labs/expand_scenario.ts";
@@ -27,12 +28,6 @@ import { isFile, readTextFile } from "../../system/files.ts";
 const NAME_DIGITS = 8;
 /** A valid case name. It excludes characters that are special in lists and globs. */
 const NAME = /^[A-Za-z0-9._-]{1,80}$/;
-
-export interface NamedCase {
-  readonly name: string;
-  /** Other names that select the case, such as `LAB/line-4` for its line in a suite file. */
-  readonly aliases?: readonly string[];
-}
 
 export interface SuiteCase extends NamedCase, LabCase {
   /** The hash in the suite file, in lower case. It may be wrong. */
@@ -269,11 +264,6 @@ export function matchingCases<T extends NamedCase>(
   );
 }
 
-/** A case's name without its lab. */
-export function shortName({ name }: NamedCase): string {
-  return name.slice(name.indexOf("/") + 1);
-}
-
 function namesOf(cases: readonly NamedCase[]): string {
   const names = cases.slice(0, 12).map(({ name }) => name);
   return `${names.join(", ")}${cases.length > 12 ? ", …" : ""}`;
@@ -283,44 +273,6 @@ function readSuiteFile({ suites }: Lab, file: string): string {
   const ids = [...suites.map(({ id }) => id), AUTO];
   const names = ids.map((id) => `"${id}"`).join(", ");
   return readTextFile("--suite", file, didYouMean(file, ids, `expected ${names} or a file`));
-}
-
-/**
- * Compiles a glob: `*` matches any string, `?` any character. It backtracks only to the last star,
- * so the work is at most pattern length times text length.
- */
-export function globMatcher(glob: string): (text: string) => boolean {
-  return (text) => {
-    let [at, position] = [0, 0];
-    // The last star's index in the glob, and where its match ends in the text.
-    let [star, reach] = [-1, 0];
-    while (at < text.length) {
-      const wanted = glob[position];
-      if (wanted === "*") {
-        star = position++;
-        reach = at;
-      } else if (wanted === "?" || (wanted !== undefined && wanted === text[at])) {
-        position++;
-        at++;
-      } else if (star >= 0) {
-        position = star + 1;
-        at = ++reach;
-      } else return false;
-    }
-    while (glob[position] === "*") position++;
-    return position === glob.length;
-  };
-}
-
-/** Matches the name of a case, with or without the lab's id before it. */
-export function nameMatcher(glob: string): (name: string) => boolean {
-  const matches = globMatcher(glob);
-  return (name) => spellingsOfName(name).some(matches);
-}
-
-/** A case's name with and without its lab. */
-export function spellingsOfName(name: string): string[] {
-  return [name, name.slice(name.indexOf("/") + 1)];
 }
 
 export function largeCaseOf(lab: Lab): SuiteCase | null {

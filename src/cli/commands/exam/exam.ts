@@ -4,11 +4,12 @@ import type { Exam } from "../../../exam/exam.ts";
 import { buildExam, leftOutOf } from "../../../exam/exam_of.ts";
 import { assumedCapabilities } from "../../../exam/executions/capabilities.ts";
 import { renderProgramsText } from "../../../exam/formats/programs_text.ts";
+import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import { renderExamText } from "../../../exam/text/exam_text.ts";
-import { isBad } from "../../../exam/text/summary.ts";
 import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
 import { summarizeTally } from "../../../exam/verdict/decide_suite.ts";
-import { parseJobs, REPORT_OPTIONS, RUN_OPTIONS } from "../../arguments/options.ts";
+import { applyRuling } from "../../../exam/verdict/known_failing/ruling.ts";
+import { REPORT_OPTIONS, RUN_OPTIONS } from "../../arguments/options.ts";
 import { EXIT, exitCodeOf, UsageError } from "../../arguments/usage.ts";
 import { findLabFolder } from "../../lab_folder/lab_option.ts";
 import { findArtifact } from "../../output/artifact.ts";
@@ -16,31 +17,24 @@ import { writeExams } from "../../output/exam_output.ts";
 import { clearOutputs, clearStaleReports } from "../../output/files/clear_reports.ts";
 import { localWebUiUrl } from "../../output/local_web_ui.ts";
 import { isDetailsFlagUnavailable, writeAll } from "../../output/output.ts";
-import { createFirstFailureLogger } from "../../output/progress.ts";
 import { invocationFields } from "../../program/program_settings.ts";
 import { inParallel } from "../../system/in_parallel.ts";
 import { type Interruption, interruptible } from "../../system/interruption.ts";
-import { type NamedCase, selectCasesByPattern } from "./cases.ts";
+import { selectCasesByPattern } from "./cases.ts";
+import { type ClosedColumn, closeExam } from "./close_exam.ts";
 import { prepareSimulatedExam } from "./exam_simulated.ts";
 import {
-  caseOfRun,
   type ExaminedLab,
+  examineAfter,
   examineAll,
-  examineLargeRun,
   type PlannedProgram,
   planProgram,
-  type ResultRow,
   resultsForProgram,
+  scheduleExam,
 } from "./examine.ts";
-import {
-  findBlockingFailures,
-  printCorrection,
-  readKnownFailing,
-  updateKnownFailing,
-} from "./known_failing/known_file.ts";
+import { printCorrection, readKnownFailing } from "./known_file.ts";
 import { interruptionFields } from "./planned_runs.ts";
 import { type NamedProgram, namesByPath, parsePrograms } from "./program_names.ts";
-import { markStreamOnlyFailures } from "./streamed_failures.ts";
 
 const OPTIONS = [
   ...RUN_OPTIONS,
@@ -91,7 +85,6 @@ async function runExam<TCase extends NamedCase>(
   });
   const planner = await lab.createPlanner(selected);
   const isOrdinary = (testCase: TCase) => testCase !== lab.large;
-  const largeCases = selected.filter((testCase) => !isOrdinary(testCase));
   if (commandLine.has("list"))
     return listCases(
       lab,
@@ -104,55 +97,27 @@ async function runExam<TCase extends NamedCase>(
   }
   const examiners = await lab.createExaminers(programs, interruption);
   const candidates = planner.candidates.filter(isOrdinary);
-  const allCases = [...new Set([...lab.cases, ...candidates].concat(lab.large ?? []))];
   const isNamed = programs.length > 1 || commandLine.text("names") !== undefined;
   const names = isNamed ? programs.map(({ name }) => name) : [];
   const legacyNames =
     commandLine.text("names") === undefined ? namesByPath(commandLine.all("program")) : [];
-  const knownFailing = readKnownFailing(lab, allCases, names, legacyNames);
-
-  const shouldStopAfter = (row: ResultRow): boolean =>
-    commandLine.has("fail-fast") &&
-    (knownFailing?.check(row) ?? row).some((result) => result && isBad(result.outcome));
-  const logFailure = createFirstFailureLogger("exam", names);
-  const onRow = (row: ResultRow) => logFailure(knownFailing?.check(row) ?? row);
-  const schedule = { jobs: parseJobs(commandLine), interruption, shouldStopAfter, onRow };
+  const list = readKnownFailing(lab, planner.candidates, names, legacyNames);
+  const schedule = scheduleExam(commandLine, names, (row) => list.check(row), interruption);
   clearOutputs(commandLine);
   const plannedPrograms = await inParallel(examiners, 1, (examiner) =>
     planProgram(examiner, planner, schedule),
   );
-  let examResults = await examineAll(plannedPrograms, candidates, schedule);
-  for (const testCase of largeCases)
-    examResults = await examineLargeRun(
-      plannedPrograms,
-      candidates,
-      examResults,
-      testCase,
-      (row) => findBlockingFailures(commandLine, knownFailing, row),
-      interruption,
-    );
-  let rows: readonly ResultRow[] = examResults.rows;
-  for (const [i, examiner] of examiners.entries()) {
-    if (!examiner.hasStreamed) continue;
-    rows = await markStreamOnlyFailures(commandLine, knownFailing, rows, i, async (index) => {
-      const testCase = candidates[index] as TCase;
-      return caseOfRun(testCase.name, await examiner.run(testCase));
-    });
-  }
-
-  // Track the cases that no program ran, so their known-failing entries aren't reported as stale.
-  const hasRun = rows.map((row) => row.some((result) => result !== null));
-  const examined = new Set([...candidates, ...largeCases].filter((_, index) => hasRun[index]));
-  const notRunNames = allCases
-    .filter((testCase) => !examined.has(testCase))
-    .map(({ name }) => name);
-  const examinedRows = rows.filter((_, index) => hasRun[index]);
-  const list = updateKnownFailing(lab, knownFailing, examinedRows, notRunNames, interruption);
-  const checked = list?.apply(examinedRows, notRunNames) ?? {
-    rows: examinedRows,
-    stale: [],
-    correction: null,
-  };
+  const { rows, tallies } = await examineAll(plannedPrograms, candidates, schedule);
+  const columns = plannedPrograms.map((planned, i) => ({
+    planned: [...planned.plan.keys()],
+    results: new Map(
+      resultsForProgram(candidates, rows, i).map((run) => [run.testCase, run.result]),
+    ),
+    hasStreamed: planned.examiner.hasStreamed === true,
+    examine: (testCase: TCase) =>
+      examineAfter(planned, tallies[i] as SuiteTally, testCase, interruption),
+  }));
+  const closed = await closeExam(lab, list, columns, interruption);
 
   const concluded: { name: string; exam: Exam }[] = [];
   for (const [i, examiner] of examiners.entries()) {
@@ -161,20 +126,13 @@ async function runExam<TCase extends NamedCase>(
       commandLine.text("known-failing"),
       commandLine.text("suite"),
     ]);
-    const results = resultsForProgram([...examined], checked.rows, i);
-    const tally = examResults.tallies[i] as SuiteTally;
+    const { results, not_run, large_run } = closed.columns[i] as ClosedColumn<TCase>;
+    const tally = tallies[i] as SuiteTally;
     const { versions, ...findings } = await examiner.conclude(results, interruption, tally);
-    const cases = concludedCases(
-      results.map(({ result }) => result),
-      findings.conclusion ?? null,
-    );
-    const { plan } = plannedPrograms[i] as PlannedProgram<TCase>;
-    const plannedCases = [...plan.keys()].filter(isOrdinary);
-    const not_run =
-      plannedCases.length - results.filter(({ testCase }) => isOrdinary(testCase)).length;
+    const cases = concludedCases(results.map(applyRuling), findings.conclusion ?? null);
     const facts = { program, lab: lab.id, suite, versions };
-    const tallyFindings = summarizeTally(tally, lab.large !== undefined);
-    const exam = buildExam(facts, cases, checked.stale, {
+    const tallyFindings = summarizeTally(tally, large_run);
+    const exam = buildExam(facts, cases, closed.stale, {
       ...tallyFindings,
       ...findings,
       ...(findings.notes && { notes: [...(tallyFindings.notes ?? []), ...findings.notes] }),
@@ -202,7 +160,7 @@ async function runExam<TCase extends NamedCase>(
       ? renderExamText(single.exam, { paint, isDetailed, hidesDetailsHints }, webUiUrl)
       : renderProgramsText({ programs: exams }, { paint, isDetailed, hidesDetailsHints }),
   );
-  printCorrection(checked.correction);
+  printCorrection(closed.correction);
   return exitCodeOf(...exams.map(({ exam }) => exam));
 }
 

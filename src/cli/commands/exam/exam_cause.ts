@@ -13,7 +13,6 @@ import {
   type ProgramDriver,
   type ScenarioOutcome,
 } from "../../../exam/cause/choose_cause.ts";
-import { isFailure } from "../../../exam/cause/conclusion.ts";
 import { markStalledRuns, rebuildOneFailure } from "../../../exam/cause/exam_dump_facts.ts";
 import { withWrongKind } from "../../../exam/cause/wrong_kind.ts";
 import { type WrongRun, wrongRunOfCase } from "../../../exam/divergence/wrong_runs.ts";
@@ -99,7 +98,7 @@ export function listOutcomes(results: Results): ScenarioOutcome[] {
   // Drop the large run if it passed, or every hypothesis would have to simulate it.
   return results
     .filter(({ testCase, result }) => !testCase.is_large || result.outcome !== "passed")
-    .map(({ testCase: { scenario, part }, result }) => ({ scenario, result, part }));
+    .map(({ testCase: { scenario, part }, ...ruled }) => ({ scenario, part, ...ruled }));
 }
 
 export function createDriver(context: ExamContext, results: Results): ProgramDriver {
@@ -184,7 +183,7 @@ function wrongRunsIn(results: Results): WrongRun[] {
   return results.flatMap(({ testCase: { scenario }, result }) => {
     const { outcome, seconds } = result;
     const isShort = (seconds ?? 0) < MAX_RERUN_SECONDS;
-    if (!isFailure(outcome) || !isShort) return [];
+    if (outcome !== "failed" || !isShort) return [];
     return [wrongRunOfCase(scenario, result)];
   });
 }
@@ -198,13 +197,13 @@ export async function findDifferingRunsIn(
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
   const sorted = results
-    .map(({ testCase: { scenario }, result }) => ({ scenario, result, ...result }))
+    .map(({ testCase: { scenario }, ...ruled }) => ({ scenario, ...ruled, ...ruled.result }))
     .sort((a, b) => a.scenario.steps - b.scenario.steps);
   if (interruption.isOver) return null;
   const suspect = pickMemorySuspect(sorted);
   const uninitialised = suspect && (await findUninitialisedMemoryIn(examConfig, suspect.scenario));
   if (uninitialised) return uninitialised;
-  const shortest = sorted.find(({ listing, outcome }) => listing && isFailure(outcome));
+  const shortest = sorted.find(({ listing, outcome }) => listing && outcome === "failed");
   const isParallel = jobs > 1 && results.length > 1;
   const { actual_sha256: digests, expected_sha256 } = shortest?.listing ?? {};
   const failed = { digests, expected: expected_sha256, isParallel };

@@ -15,6 +15,7 @@ import type { ProgramTraits } from "../../../exam/verdict/decide_case.ts";
 import { decideCase } from "../../../exam/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../../exam/verdict/decide_suite.ts";
 import { withDoubtOnRules } from "../../../exam/verdict/former_rules.ts";
+import { isKnownFailure } from "../../../exam/verdict/known_failing/ruling.ts";
 import { type OptionName, parseJobs } from "../../arguments/options.ts";
 import { type Invocation, UsageError } from "../../arguments/usage.ts";
 import {
@@ -282,10 +283,12 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     ];
     const facts = { versions: recordedVersions(context.lab), ...(notes.length > 0 && { notes }) };
     const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
-    const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
+    const failed = results.find(
+      (run) => run.result.outcome === "failed" && run.result.report && !isKnownFailure(run),
+    );
     if (interruption.isOver) return { ...facts, folder: folder(false) };
     if (failed === undefined) {
-      const suspect = results.find(({ result }) => mayBeUninitialised(result))?.testCase;
+      const suspect = results.find(mayBeUninitialised)?.testCase;
       const uninitialised =
         suspect && (await findUninitialisedMemoryOf(context, program, suspect.customCase));
       return {

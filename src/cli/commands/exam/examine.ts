@@ -3,19 +3,20 @@ import type { CaseFindings } from "../../../exam/cause/case_findings.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import type { AbsentCases } from "../../../exam/exam_of.ts";
 import { type CaseOutputs, givenOutput } from "../../../exam/executions/outputs.ts";
+import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import type { CasePlan, SuitePlan } from "../../../exam/plan/plan_suite.ts";
-import { isDigestsFailure } from "../../../exam/text/summary.ts";
+import { isBad, isDigestsFailure } from "../../../exam/text/summary.ts";
 import type { CaseVerdict } from "../../../exam/verdict/decide_case.ts";
-import { decideCase, verdictToCase } from "../../../exam/verdict/decide_case.ts";
+import { decideCase, joinedNotes, verdictToCase } from "../../../exam/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../../exam/verdict/decide_suite.ts";
-import { classifyLargeRun, decideSuite } from "../../../exam/verdict/decide_suite.ts";
+import { decideSuite } from "../../../exam/verdict/decide_suite.ts";
+import type { ResultRow, RuledCase } from "../../../exam/verdict/known_failing/ruling.ts";
 import { lacksExpectedDump } from "../../../report/files/unknown_byte.ts";
-import type { CommandLine } from "../../arguments/options.ts";
+import { type CommandLine, parseJobs } from "../../arguments/options.ts";
 import { OracleError } from "../../arguments/usage.ts";
-import { showProgress } from "../../output/progress.ts";
+import { createFirstFailureLogger, showProgress } from "../../output/progress.ts";
 import { inParallel } from "../../system/in_parallel.ts";
 import type { Interruption } from "../../system/interruption.ts";
-import type { NamedCase } from "./cases.ts";
 import type { CrossLab } from "./cross/cross_lab.ts";
 import { type ExamPlanner, PlannedRuns, type Planner } from "./planned_runs.ts";
 import type { NamedProgram } from "./program_names.ts";
@@ -116,13 +117,9 @@ export interface CaseRun {
   readonly dump?: Uint8Array | null;
 }
 
-export interface ExaminedCase<TCase> {
+export interface ExaminedCase<TCase> extends RuledCase {
   readonly testCase: TCase;
-  readonly result: Case;
 }
-
-/** The results of one case, one for each program; null if a program didn't run. */
-export type ResultRow = readonly (Case | null)[];
 
 /** Converts a run to a report's case. By default, it is decided without the other cases. */
 export function caseOfRun(name: string, run: CaseRun, verdict = decideCase(run.outputs)): Case {
@@ -139,10 +136,6 @@ export function caseOfRun(name: string, run: CaseRun, verdict = decideCase(run.o
   };
 }
 
-export function joinedNotes(...notes: readonly (string | null)[]): string | null {
-  return notes.filter((note) => note !== null).join("; ") || null;
-}
-
 /**
  * Parallelism and early exit. No new case starts after Ctrl-C, or once `shouldStopAfter` is true.
  */
@@ -152,6 +145,23 @@ export interface ExamSchedule {
   readonly shouldStopAfter?: (row: ResultRow) => boolean;
   /** Called with a case's row each time a program finishes that case. */
   readonly onRow?: (row: ResultRow) => void;
+}
+
+/** Builds the schedule of `assay exam`. `check` applies the known-failing list to a row. */
+export function scheduleExam(
+  commandLine: CommandLine,
+  names: readonly string[],
+  check: (row: ResultRow) => ResultRow,
+  interruption: Interruption,
+): ExamSchedule {
+  const logFailure = createFirstFailureLogger("exam", names);
+  return {
+    jobs: parseJobs(commandLine),
+    interruption,
+    shouldStopAfter: (row) =>
+      commandLine.has("fail-fast") && check(row).some((result) => result && isBad(result.outcome)),
+    onRow: (row) => logFailure(check(row)),
+  };
 }
 
 export interface ExamResults {
@@ -346,34 +356,18 @@ function withoutDiagnosis<TCase>(examiner: Examiner<TCase>, result: Case, why: s
   return { ...result, note: joinedNotes(note, `not diagnosed: ${why}`) };
 }
 
-/** Adds a row for the large run, which each program gets unless it has a blocking failure. */
-export async function examineLargeRun<TCase extends NamedCase>(
-  planned: readonly PlannedProgram<TCase>[],
-  cases: readonly TCase[],
-  { rows, tallies }: ExamResults,
-  large: TCase,
-  findBlocking: (row: ResultRow) => readonly boolean[],
+/** Runs and decides one more case after `examineAll`. Returns null if the exam has stopped. */
+export async function examineAfter<TCase extends NamedCase>(
+  { examiner, runner }: PlannedProgram<TCase>,
+  tally: SuiteTally,
+  testCase: TCase,
   interruption?: Interruption,
-): Promise<ExamResults> {
-  const blocking = rows.map(findBlocking);
-  const results = await inParallel(planned, 1, async ({ examiner, runner, plan }, i) => {
-    const isBlocked = cases.some((testCase, at) => plan.has(testCase) && blocking[at]?.[i]);
-    if (interruption?.isOver || isBlocked || !plan.has(large)) return null;
-    const run = await settled(examiner, await runner.watch(large, examiner.run(large)));
-    if (run === null) return null;
-    const result = caseOfRun(large.name, run, decideCase(run.outputs, tallies[i]));
-    return interruption?.isOver ? null : withDiagnosis(examiner, large, result, run.dump ?? null);
-  });
-  return {
-    rows: [
-      ...rows,
-      results.map((result) => (classifyLargeRun(result) === "compared" ? result : null)),
-    ],
-    tallies: tallies.map((tally, i) => ({
-      ...tally,
-      compared: { ...tally.compared, large_run: classifyLargeRun(results[i] ?? null) },
-    })),
-  };
+): Promise<Case | null> {
+  if (interruption?.isOver) return null;
+  const run = await settled(examiner, await runner.watch(testCase, examiner.run(testCase)));
+  if (run === null || interruption?.isOver) return null;
+  const result = caseOfRun(testCase.name, run, decideCase(run.outputs, tally));
+  return withDiagnosis(examiner, testCase, result, run.dump ?? null);
 }
 
 /** Extracts one program's results. `rows` has a row for each of `cases`. */

@@ -5,6 +5,7 @@ import {
   NO_SETTINGS,
 } from "../../../exam/executions/capabilities.ts";
 import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
+import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import {
   type CasePlan,
   EVERY_OUTPUT,
@@ -21,7 +22,6 @@ import { DeadlineError } from "../../oracles/request_deadline.ts";
 import { watchCase } from "../../output/terminal/status_line.ts";
 import { inParallel } from "../../system/in_parallel.ts";
 import type { Interruption } from "../../system/interruption.ts";
-import type { NamedCase } from "./cases.ts";
 
 /** Runs one program according to a suite's plan, alone or for --cross. */
 

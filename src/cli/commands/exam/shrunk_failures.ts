@@ -1,9 +1,10 @@
 import type { Case } from "../../../exam/exam.ts";
 import { isDigestsFailure } from "../../../exam/text/summary.ts";
+import { joinedNotes } from "../../../exam/verdict/decide_case.ts";
 import type { Scenario } from "../../../labs/lab.ts";
 import { inPhase } from "../../output/terminal/status_line.ts";
 import type { ShrunkFailure } from "./cases.ts";
-import { type ExaminedCase, joinedNotes } from "./examine.ts";
+import type { ExaminedCase } from "./examine.ts";
 
 /**
  * Chooses which failures of a random run to shrink, and which of them becomes the example: the one

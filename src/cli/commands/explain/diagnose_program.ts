@@ -32,7 +32,7 @@ import { findWrongEvents } from "./wrong_events.ts";
 /** Finds the cause as any exam does, but adds the longer search. */
 export async function diagnoseProgram(
   input: ExplainInput,
-  { results, tally, auto }: ExaminedProgram,
+  { results, tally, auto, large_run }: ExaminedProgram,
   checks: readonly ContractCheck[],
 ) {
   const { lab, examConfig, log } = input;
@@ -81,7 +81,7 @@ export async function diagnoseProgram(
     concludedCases(cases, fields.conclusion ?? null),
     [],
     {
-      ...summarizeTally(tally, lab.large !== undefined),
+      ...summarizeTally(tally, large_run),
       ...patterns,
       ...fields,
       ...(auto && { auto }),

@@ -1,12 +1,12 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { LocalChecker } from "../../../engine/local_checker.ts";
-import type { Case, Exam } from "../../../exam/exam.ts";
+import type { Case, Compared, Exam } from "../../../exam/exam.ts";
 import { lacks } from "../../../exam/executions/capabilities.ts";
 import { describeChoice, loadAutoSuite } from "../../../exam/plan/auto_suite.ts";
 import { type CasePlan, EVERY_OUTPUT, takesParameters } from "../../../exam/plan/plan_suite.ts";
 import { casesOf } from "../../../exam/plan/suite_case.ts";
 import { requestSuite } from "../../../exam/plan/suite_request.ts";
-import type { SuiteTally } from "../../../exam/verdict/decide_suite.ts";
+import { classifyLargeRun, type SuiteTally } from "../../../exam/verdict/decide_suite.ts";
 import { listedScenarios } from "../../../labs/define.ts";
 import { Draws } from "../../../labs/kernel/draws.ts";
 import { assayFlagsOf } from "../../../labs/scenario_flags.ts";
@@ -15,7 +15,7 @@ import { DigestChecker } from "../../program/digest_checker.ts";
 import { batchedExaminer } from "../exam/batched_examiner.ts";
 import { largeCaseOf, nameScenario, type SuiteCase } from "../exam/cases.ts";
 import type { Results } from "../exam/exam_cause.ts";
-import { examineAll, examineLargeRun, planProgram, resultsForProgram } from "../exam/examine.ts";
+import { examineAfter, examineAll, planProgram, resultsForProgram } from "../exam/examine.ts";
 import { type ExamConfig, examinerOf } from "../exam/examine_scenario.ts";
 import { plannerOf, withEveryOutput } from "../exam/planned_runs.ts";
 import type { ExplainInput } from "./explain_input.ts";
@@ -27,7 +27,7 @@ const MAX_WEIGHT = 50_000;
 
 const FINAL_STATE: CasePlan = { outputs: ["hash", "dump"] };
 
-export interface ExaminedProgram extends Pick<Exam, "auto"> {
+export interface ExaminedProgram extends Pick<Exam, "auto">, Pick<Compared, "large_run"> {
   /** The checkers to use from now on, which may be local ones despite --endpoint. */
   readonly examConfig: ExamConfig;
   readonly results: Results;
@@ -109,13 +109,11 @@ async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
     const verdict = skipsDigests ? "has the correct final state in" : "passes";
     if (added?.result.outcome === "passed") log("scenario", `the program ${verdict} your scenario`);
   }
-  if (large !== null && hasPassed()) {
-    const before = { rows: [], tallies: [tally] };
-    const examined = await examineLargeRun([planned], [], before, large, () => [], interruption);
-    results.push(...resultsForProgram([large], examined.rows, 0));
-    tally = examined.tallies[0] as SuiteTally;
-    if (results.some(isSlowLargeRun)) log("large", "the large run timed out; continuing");
-  }
+  const isLargeDue = large !== null && planned.plan.has(large) && hasPassed();
+  const result = isLargeDue ? await examineAfter(planned, tally, large, interruption) : null;
+  const large_run = classifyLargeRun(result);
+  if (large && result && large_run === "compared") results.push({ testCase: large, result });
+  if (results.some(isSlowLargeRun)) log("large", "the large run timed out; continuing");
   const suiteCount = results.length;
   if (hasPassed() && !interruption.isOver) {
     log("random", "no failure so far; running random scenarios");
@@ -127,6 +125,7 @@ async function examineProgram(input: ExplainInput): Promise<ExaminedProgram> {
     examConfig: batched?.examConfig() ?? examConfig,
     results,
     tally,
+    ...(large && { large_run }),
     randomCount: results.length - suiteCount,
     ...(auto && { auto: describeChoice(auto, ran, tally.probeResults, tally.without) }),
   };

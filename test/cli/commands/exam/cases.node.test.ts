@@ -3,13 +3,13 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   defaultSuite,
-  globMatcher,
   parseSuite,
   randomCases,
   selectCases,
   selectCasesByPattern,
   suiteCases,
 } from "../../../../src/cli/commands/exam/cases.ts";
+import { globMatcher } from "../../../../src/exam/plan/case_names.ts";
 import { scenarioOfFlags } from "../../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../../src/labs/index.ts";
 import { Draws } from "../../../../src/labs/kernel/draws.ts";

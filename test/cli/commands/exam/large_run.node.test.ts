@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../../../src/base/sha256.ts";
 import { largeCaseOf, type SuiteCase } from "../../../../src/cli/commands/exam/cases.ts";
-import { examineLargeRun, planProgram } from "../../../../src/cli/commands/exam/examine.ts";
+import { examineAfter, planProgram } from "../../../../src/cli/commands/exam/examine.ts";
 import { examinerOf } from "../../../../src/cli/commands/exam/examine_scenario.ts";
 import { customLabPlanner } from "../../../../src/cli/commands/exam/planned_runs.ts";
 import { LocalChecker } from "../../../../src/engine/local_checker.ts";
-import { EMPTY_TALLY } from "../../../../src/exam/verdict/decide_suite.ts";
+import { classifyLargeRun, EMPTY_TALLY } from "../../../../src/exam/verdict/decide_suite.ts";
 import { simulate } from "../../../../src/labs/expected.ts";
 import { findLab } from "../../../../src/labs/index.ts";
 import { BRIEF } from "../../efforts.ts";
@@ -32,9 +32,8 @@ async function outcomeOf(program: string) {
     effort: BRIEF,
   });
   const planned = await planProgram(examiner, customLabPlanner([large]), { jobs: 1 });
-  const suite = { rows: [], tallies: [EMPTY_TALLY] };
-  const { rows, tallies } = await examineLargeRun([planned], [], suite, large, () => []);
-  return rows[0][0]?.outcome ?? tallies[0].compared.large_run;
+  const result = await examineAfter(planned, EMPTY_TALLY, large);
+  return classifyLargeRun(result) === "refused" ? "refused" : result.outcome;
 }
 
 test("the large run is compared by its final hash", { tags: "deep" }, async () => {

@@ -4,29 +4,22 @@ import { enforceKnownResults } from "../../../../exam/cross/known_results.ts";
 import type { Case, Compared, Exam } from "../../../../exam/exam.ts";
 import { buildExam, leftOutOf } from "../../../../exam/exam_of.ts";
 import { buildSettingsFields } from "../../../../exam/executions/capabilities.ts";
+import type { NamedCase } from "../../../../exam/plan/case_names.ts";
 import { renderExamText } from "../../../../exam/text/exam_text.ts";
-import { isBad } from "../../../../exam/text/summary.ts";
-import { classifyLargeRun } from "../../../../exam/verdict/decide_suite.ts";
-import { type CommandLine, parseJobs } from "../../../arguments/options.ts";
+import { applyRuling, type ResultRow } from "../../../../exam/verdict/known_failing/ruling.ts";
+import type { CommandLine } from "../../../arguments/options.ts";
 import { exitCodeOf } from "../../../arguments/usage.ts";
 import { findArtifact } from "../../../output/artifact.ts";
 import { writeOutputs } from "../../../output/exam_output.ts";
 import { clearOutputs } from "../../../output/files/clear_reports.ts";
 import { isDetailsFlagUnavailable } from "../../../output/output.ts";
-import { createFirstFailureLogger } from "../../../output/progress.ts";
 import { inPhase } from "../../../output/terminal/status_line.ts";
 import { invocationFields } from "../../../program/program_settings.ts";
 import type { Interruption } from "../../../system/interruption.ts";
-import type { NamedCase } from "../cases.ts";
-import type { ExaminedLab, ResultRow } from "../examine.ts";
-import {
-  findBlockingFailures,
-  printCorrection,
-  readKnownFailing,
-  updateKnownFailing,
-} from "../known_failing/known_file.ts";
+import { type ClosedColumn, closeExam } from "../close_exam.ts";
+import { type ExaminedLab, scheduleExam } from "../examine.ts";
+import { printCorrection, readKnownFailing } from "../known_file.ts";
 import { type ExamPlanner, interruptionFields } from "../planned_runs.ts";
-import { markStreamOnlyFailures } from "../streamed_failures.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
 import { requireDumpSupport } from "./cross_invariants.ts";
@@ -41,66 +34,43 @@ export async function runCrossExam<TCase extends NamedCase>(
   const { commandLine, suite, large } = lab;
   const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
-  const all = [...new Set([...lab.cases, ...planner.candidates, ...(large ? [large] : [])])];
-  let known = readKnownFailing(lab, all, names);
+  const list = readKnownFailing(lab, planner.candidates, names);
   // Do this outside the examiner, which treats a failure as a disagreement to explain.
-  const enforce = (result: Case) => enforceKnownResults(result, commandLine.has("invariants"));
-  const check = (result: Case) => known?.check([enforce(result)])[0] ?? enforce(result);
-
-  const shouldStopAfter = ([result]: ResultRow) =>
-    commandLine.has("fail-fast") && isBad(check(result as Case).outcome);
-  const logFailure = createFirstFailureLogger("exam");
-  const onRow = ([result]: ResultRow) => logFailure([check(result as Case)]);
-  const schedule = { jobs: parseJobs(commandLine), interruption, shouldStopAfter, onRow };
+  const originals = new WeakMap<Case, Case>();
+  const enforce = (result: Case): Case => {
+    const enforced = enforceKnownResults(result, commandLine.has("invariants"));
+    if (enforced !== result) originals.set(enforced, result);
+    return enforced;
+  };
+  const check = ([result]: ResultRow) => list.check([enforce(result as Case)]);
+  const schedule = scheduleExam(commandLine, [], check, interruption);
   clearOutputs(commandLine);
-  const plan = new Map(await examiner.open(schedule));
+  const plan = await examiner.open(schedule);
   requireDumpSupport(commandLine, examiner.programs);
-  const hasLargeRun = large && plan.delete(large);
-  const results = await examiner.examineAll(plan, schedule);
+  const ordinary = new Map([...plan].filter(([testCase]) => testCase !== large));
+  const examined = await examiner.examineAll(ordinary, schedule);
   // In a suite without probes, only the cases show whether a program supports --dump.
   requireDumpSupport(commandLine, examiner.programs);
-  const not_run = plan.size - results.size;
-  const isLargeDue =
-    hasLargeRun &&
-    not_run === 0 &&
-    [...results.values()].every(
-      (result) => !findBlockingFailures(commandLine, known, [enforce(result)])[0],
-    );
-  const largeResult = isLargeDue ? await examiner.examine(large) : null;
-  const large_run = large === undefined ? undefined : classifyLargeRun(largeResult);
-  if (large && largeResult && large_run === "compared") results.set(large, largeResult);
-
-  if (examiner.programs.some(({ program }) => program.hasStreamed)) {
-    const examined = [...results.keys()];
-    const streamed = [...results.values()].map((result) => [result]);
-    const runAlone = (index: number) => examiner.examine(examined[index] as TCase);
-    const marked = await markStreamOnlyFailures(commandLine, known, streamed, 0, runAlone);
-    for (const [index, [result]] of marked.entries())
-      results.set(examined[index] as TCase, result as Case);
-  }
-
-  const others = all.filter((testCase) => !results.has(testCase)).map(({ name }) => name);
-  const rows = [...results.values()].map((result) => [enforce(result)]);
-  known = updateKnownFailing(lab, known, rows, others, interruption);
-  const checked = known?.apply(rows, others);
-  const cases = [...results.values()].map(check);
-  const suiteResults = {
-    suite,
-    cases,
-    not_run,
-    large_run,
-    stale_entries: [...(checked?.stale ?? [])],
+  const column = {
+    planned: [...plan.keys()],
+    results: new Map([...examined].map(([testCase, result]) => [testCase, enforce(result)])),
+    hasStreamed: examiner.programs.some(({ program }) => program.hasStreamed),
+    examine: (testCase: TCase) =>
+      examiner.examine(testCase).then((result) => result && enforce(result)),
   };
+  const { columns, stale, correction } = await closeExam(lab, list, [column], interruption);
+  const { results, ...counts } = columns[0] as ClosedColumn<TCase>;
+
+  const reported = new Map(results.map((run) => [run.testCase, applyRuling(run)]));
+  const grouped = new Map(
+    results.map(({ testCase, result }) => [testCase, originals.get(result) ?? result]),
+  );
   const concluded = await inPhase("finding the cause", () =>
-    explainCross(examiner, results, interruption, { check }),
+    explainCross(examiner, grouped, interruption, { reported }),
   );
-  const code = writeCrossExam(
-    commandLine,
-    examiner,
-    { ...suiteResults, ...concluded },
-    interruption,
-  );
-  printCorrection(checked?.correction ?? null);
+  const exam = { suite, cases: [...reported.values()], stale_entries: [...stale], ...counts };
+  const code = writeCrossExam(commandLine, examiner, { ...exam, ...concluded }, interruption);
+  printCorrection(correction);
   return code;
 }
 

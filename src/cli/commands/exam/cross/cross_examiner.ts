@@ -8,6 +8,7 @@ import {
 } from "../../../../exam/executions/capabilities.ts";
 import type { CaseOutputs } from "../../../../exam/executions/outputs.ts";
 import { pickMemorySuspect } from "../../../../exam/executions/perturbation.ts";
+import type { NamedCase } from "../../../../exam/plan/case_names.ts";
 import { type CasePlan, EVERY_OUTPUT, type SuitePlan } from "../../../../exam/plan/plan_suite.ts";
 import { describeMissingFlags } from "../../../../exam/text/advice.ts";
 import { decideCase } from "../../../../exam/verdict/decide_case.ts";
@@ -25,7 +26,6 @@ import type { DifferingRuns } from "../../../program/differing_runs.ts";
 import { UserProgram } from "../../../program/user_program.ts";
 import { inParallel } from "../../../system/in_parallel.ts";
 import type { Interruption } from "../../../system/interruption.ts";
-import type { NamedCase } from "../cases.ts";
 import type { ExamSchedule } from "../examine.ts";
 import { PlannedRuns, type Planner } from "../planned_runs.ts";
 import { type NamedProgram, parsePrograms } from "../program_names.ts";

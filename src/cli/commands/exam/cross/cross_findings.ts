@@ -1,8 +1,9 @@
 import type { CustomCase } from "../../../../custom_labs/cases/read_cases.ts";
 import type { Case, Exam, GroupDifference, Split } from "../../../../exam/exam.ts";
 import { lacks } from "../../../../exam/executions/capabilities.ts";
+import type { NamedCase } from "../../../../exam/plan/case_names.ts";
 import type { Interruption } from "../../../system/interruption.ts";
-import type { NamedCase, ShrunkFailure } from "../cases.ts";
+import type { ShrunkFailure } from "../cases.ts";
 import type { ExaminedCase } from "../examine.ts";
 import { listAllRuns } from "../shrunk_failures.ts";
 import type { CrossExaminer } from "./cross_examiner.ts";
@@ -10,8 +11,8 @@ import type { CrossFindings, DifferingPair } from "./cross_lab.ts";
 import { compareEventLogs, type LogFindings, type LoggingProgram } from "./event_logs.ts";
 
 interface ExplainOptions<TCase> {
-  /** Applies the known-failing list to a result. */
-  readonly check?: (result: Case) => Case;
+  /** The cases as the report shows them, after known results and the known-failing list. */
+  readonly reported?: ReadonlyMap<TCase, Case>;
   /** The failures that a random run shrank. Their originals are among the results. */
   readonly shrunk?: readonly ShrunkFailure<TCase>[];
 }
@@ -21,7 +22,7 @@ export async function explainCross<TCase extends NamedCase>(
   examiner: CrossExaminer<TCase>,
   results: ReadonlyMap<TCase, Case>,
   interruption: Interruption,
-  { check = (result) => result, shrunk = [] }: ExplainOptions<TCase>,
+  { reported = results, shrunk = [] }: ExplainOptions<TCase>,
 ): Promise<CrossFindings> {
   const { lab, programs } = examiner;
   const isSteady = (name: string) => !examiner.differingRuns.some((runs) => runs.name === name);
@@ -48,8 +49,7 @@ export async function explainCross<TCase extends NamedCase>(
   }
   const lacks_dump = findProgramsWithoutDump(examiner, pairs);
   const steady = programs.map(({ name }) => name).filter(isSteady);
-  const checked = new Map([...results].map(([testCase, result]) => [testCase, check(result)]));
-  const wrong_ports = (await lab.findWrongPorts?.(steady, checked, interruption)) ?? [];
+  const wrong_ports = (await lab.findWrongPorts?.(steady, reported, interruption)) ?? [];
   const cross = {
     ...labFindings?.cross,
     ...(wrong_ports.length > 0 && { wrong_ports }),

@@ -12,7 +12,7 @@ import type { CaseOutputs } from "../../../../exam/executions/outputs.ts";
 import { givenOutput } from "../../../../exam/executions/outputs.ts";
 import { type AutoSuite, describeChoice, loadProbes } from "../../../../exam/plan/auto_suite.ts";
 import type { CasePlan } from "../../../../exam/plan/plan_suite.ts";
-import { commandForVerdict } from "../../../../exam/verdict/decide_case.ts";
+import { commandForVerdict, joinedNotes } from "../../../../exam/verdict/decide_case.ts";
 import { decideSuite } from "../../../../exam/verdict/decide_suite.ts";
 import type { HashedScenario } from "../../../../exam/verdict/ignored_flags.ts";
 import {
@@ -31,7 +31,6 @@ import type { ProgramSettings } from "../../../program/program_settings.ts";
 import { findUninitialisedMemoryIn } from "../../../program/uninitialised_memory.ts";
 import type { UserProgram } from "../../../program/user_program.ts";
 import type { SuiteCase } from "../cases.ts";
-import { joinedNotes } from "../examine.ts";
 import { formatScenarioCommand } from "../examine_scenario.ts";
 import { createInvariantChecker } from "./cross_invariants.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";

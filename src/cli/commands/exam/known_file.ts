@@ -1,16 +1,17 @@
 import { realpathSync } from "node:fs";
-import { EMPTY_SHA256 } from "../../../../base/hash_text.ts";
-import { errorSummary } from "../../../../base/text/error_output.ts";
-import type { Case } from "../../../../exam/exam.ts";
-import { formatName, isBad } from "../../../../exam/text/summary.ts";
-import { notice, UsageError, warn } from "../../../arguments/usage.ts";
-import { writeFiles } from "../../../lab_folder/write_files.ts";
-import { readTextFile, statsOf } from "../../../system/files.ts";
-import type { Interruption } from "../../../system/interruption.ts";
-import type { NamedCase } from "../cases.ts";
-import type { ExaminedLab, ResultRow } from "../examine.ts";
-import type { KnownEntry } from "./known_entries.ts";
-import { KnownFailing } from "./known_failing.ts";
+import { EMPTY_SHA256 } from "../../../base/hash_text.ts";
+import { errorSummary } from "../../../base/text/error_output.ts";
+import type { Case } from "../../../exam/exam.ts";
+import type { NamedCase } from "../../../exam/plan/case_names.ts";
+import { formatName } from "../../../exam/text/summary.ts";
+import type { KnownEntry } from "../../../exam/verdict/known_failing/known_entries.ts";
+import { KnownFailing } from "../../../exam/verdict/known_failing/known_failing.ts";
+import type { ResultRow } from "../../../exam/verdict/known_failing/ruling.ts";
+import { notice, UsageError, warn } from "../../arguments/usage.ts";
+import { writeFiles } from "../../lab_folder/write_files.ts";
+import { readTextFile, statsOf } from "../../system/files.ts";
+import type { Interruption } from "../../system/interruption.ts";
+import type { ExaminedLab } from "./examine.ts";
 
 /** Reads the file of --known-failing, and rewrites it for --update-known-failing. */
 
@@ -18,22 +19,22 @@ type ListedLab = Pick<ExaminedLab<NamedCase>, "commandLine" | "id" | "isCustom" 
 
 const UPDATE = "--update-known-failing";
 
-/** Returns null without --known-failing. The file needn't exist if it will be updated. */
+/** The list is empty without --known-failing. The file needn't exist if it will be updated. */
 export function readKnownFailing(
-  lab: ListedLab,
-  suite: readonly NamedCase[],
+  lab: ListedLab & Pick<ExaminedLab<NamedCase>, "cases" | "large">,
+  candidates: readonly NamedCase[],
   programs: readonly string[],
   formerNames: readonly string[] = [],
-): KnownFailing | null {
+): KnownFailing {
   const file = lab.commandLine.text("known-failing");
   const isUpdated = lab.commandLine.has("update-known-failing");
   if (isUpdated) checkUpdate(lab, file);
-  if (file === undefined) return null;
   const text =
-    isUpdated && !statsOf(file)
+    file === undefined || (isUpdated && !statsOf(file))
       ? ""
       : readTextFile("--known-failing", file, `expected a file, which ${UPDATE} can create`);
-  return new KnownFailing(text, file, suite, programs, formerNames, lab.isCustom);
+  const suite = [...new Set(lab.cases.concat(candidates, lab.large ?? []))];
+  return new KnownFailing(text, file ?? "", suite, programs, formerNames, lab.isCustom);
 }
 
 function checkUpdate({ commandLine, missingInputs = [] }: ListedLab, file?: string): void {
@@ -47,32 +48,17 @@ function checkUpdate({ commandLine, missingInputs = [] }: ListedLab, file?: stri
 }
 
 /**
- * Says for each program whether its result stops the large run from starting. A failure that the
- * list excuses, or is about to, doesn't: the exam could then pass without that run.
- */
-export function findBlockingFailures(
-  commandLine: ListedLab["commandLine"],
-  list: KnownFailing | null,
-  row: ResultRow,
-): boolean[] {
-  const isUpdated = commandLine.has("update-known-failing");
-  return (list?.check(row) ?? row).map(
-    (result) => result === null || (isBad(result.outcome) && !isUpdated),
-  );
-}
-
-/**
  * Rewrites the list if the user asked for that, and returns the list that decides the exam. Throws
  * a UsageError if a program doesn't work at all.
  */
 export function updateKnownFailing(
   { commandLine, id }: ListedLab,
-  list: KnownFailing | null,
+  list: KnownFailing,
   rows: readonly ResultRow[],
   others: readonly string[],
   interruption: Interruption,
-): KnownFailing | null {
-  if (list === null || !commandLine.has("update-known-failing")) return list;
+): KnownFailing {
+  if (!commandLine.has("update-known-failing")) return list;
   const file = commandLine.text("known-failing") as string;
   if (interruption.isOver) {
     warn(`assay exam: ${file} wasn't updated, because the exam was interrupted`);

@@ -1,11 +1,11 @@
 import { existsSync, lstatSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { KnownFailing } from "../../../../../src/cli/commands/exam/known_failing/known_failing.ts";
-import { updateKnownFailing } from "../../../../../src/cli/commands/exam/known_failing/known_file.ts";
-import { caseOf, mismatch } from "../../../../exam/exams.ts";
-import { PATTERNS, writeLab } from "../../../lab_folder/input_lab.ts";
-import { runCli, script, temporaryFolder, write } from "../../../support.ts";
+import { updateKnownFailing } from "../../../../src/cli/commands/exam/known_file.ts";
+import { KnownFailing } from "../../../../src/exam/verdict/known_failing/known_failing.ts";
+import { caseOf, mismatch } from "../../../exam/exams.ts";
+import { PATTERNS, writeLab } from "../../lab_folder/input_lab.ts";
+import { runCli, script, temporaryFolder, write } from "../../support.ts";
 
 const validCases = (count: number) =>
   Object.fromEntries(

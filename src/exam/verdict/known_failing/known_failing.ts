@@ -1,11 +1,6 @@
-import type { Case } from "../../../../exam/exam.ts";
-import {
-  findCrossStandings,
-  type Standing,
-  standingOf,
-} from "../../../../exam/verdict/standing.ts";
-import { type NamedCase, shortName } from "../cases.ts";
-import { joinedNotes, type ResultRow } from "../examine.ts";
+import type { Case } from "../../exam.ts";
+import { type NamedCase, shortName } from "../../plan/case_names.ts";
+import { findCrossStandings, type Standing, standingOf } from "../standing.ts";
 import {
   chooseField,
   coversField,
@@ -16,6 +11,7 @@ import {
   parseKnownLines,
   UNKNOWN_FIELD,
 } from "./known_entries.ts";
+import { applyRuling, KNOWN, type ResultRow, type Ruling } from "./ruling.ts";
 
 /** Each program's standing in one case. */
 interface CaseStandings {
@@ -23,33 +19,24 @@ interface CaseStandings {
   readonly standings: readonly Standing[];
 }
 
-/** What the list makes of one program's standing. */
-interface Ruling extends Pick<Case, "outcome"> {
-  /** Says how the standing contradicts the list, if it does. */
-  readonly contradiction?: string;
-}
-
-interface KnownFailingResult {
-  /** The results after applying the list. */
-  readonly rows: readonly ResultRow[];
+export interface ListReview {
   /** The entries that match no case. */
   readonly stale: readonly string[];
   /** The whole list, updated by the results; null if it isn't out of date. */
   readonly correction: string | null;
 }
 
-const KNOWN = "listed as known to fail";
-
 /** If the programs of a cross exam get different rulings, the case takes the first of these. */
 const CROSS_OUTCOMES = ["trouble", "failed", "unexpectedly-passed", "known-failing"] as const;
 
 /**
- * Applies a list of known failures to an exam's results. A row has a result for each program, or
+ * Rules on an exam's results by a list of known failures. A row has a result for each program, or
  * with --cross, one for all.
  */
 export class KnownFailing {
   readonly text: string;
   readonly entries: readonly KnownEntry[];
+  readonly suite: readonly NamedCase[];
   readonly programs: readonly string[];
   private readonly lines: readonly KnownLine[];
   private readonly entriesForCase: (name: string) => readonly KnownEntry[];
@@ -72,6 +59,7 @@ export class KnownFailing {
     this.lines = parseKnownLines(text, file, suite, programs, formerNames);
     this.entries = this.lines.flatMap(({ entry }) => entry ?? []);
     this.entriesForCase = indexEntries(this.entries, suite);
+    this.suite = suite;
     this.programs = programs;
     this.isCustomLab = isCustomLab;
     this.withText = (other) =>
@@ -79,46 +67,45 @@ export class KnownFailing {
   }
 
   /**
-   * Applies the list to all results. The list is out of date if a listed case passes or fails in a
+   * Checks the list against all results. It is out of date if a listed case passes or fails in a
    * different field, or if an entry matches neither a case nor one of `others`, the cases that
    * weren't examined.
    */
-  apply(rows: readonly ResultRow[], others: readonly string[] = []): KnownFailingResult {
+  review(rows: readonly ResultRow[], others: readonly string[] = []): ListReview {
     const used = new Set([...rows.map(nameOf), ...others].flatMap(this.entriesForCase));
     const stale = this.entries.filter(
       (entry) => !used.has(entry) && this.programIndexes().some(entry.appliesTo),
     );
     const isContradicted = (row: ResultRow): boolean =>
-      this.rule(row).some((ruling) => ruling?.contradiction !== undefined);
+      this.rulePrograms(row).some((ruling) => ruling?.contradiction !== undefined);
     const isOutdated = stale.length > 0 || rows.some(isContradicted);
     return {
-      rows: rows.map((row) => this.check(row)),
       stale: stale.map(({ glob }) => glob),
       correction: isOutdated ? this.correct(rows, others) : null,
     };
   }
 
   /**
-   * Applies the list to one case. A listed failure becomes `known-failing`, a listed pass
-   * `unexpectedly-passed`. A failure in a different field than listed stays a failure, with a note.
+   * Rules on each result of one case. A listed failure is `known-failing`, a listed pass
+   * `unexpectedly-passed`. A failure in a different field than listed stays a failure.
    */
+  rule(row: ResultRow): (Ruling | undefined)[] {
+    if (this.entries.length === 0) return [];
+    const rulings = this.rulePrograms(row);
+    return row.map(
+      (result, program) =>
+        (result?.cross ? this.mergeRulings(result, rulings) : rulings[program]) ?? undefined,
+    );
+  }
+
+  /** Returns one case's results as a report shows them. */
   check(row: ResultRow): ResultRow {
     const rulings = this.rule(row);
-    return row.map((result, program) => {
-      const ruling = result?.cross ? this.mergeRulings(result, rulings) : rulings[program];
-      if (!result || !ruling) return result;
-      const { outcome, contradiction = null } = ruling;
-      if (outcome === "known-failing") return { ...result, outcome, note: KNOWN };
-      const note =
-        outcome === "unexpectedly-passed" ? contradiction : joinedNotes(result.note, contradiction);
-      // With --cross, a known crash must not be shown as the reason why another program fails.
-      const isCrashKnown = result.outcome === "trouble" && outcome !== "trouble";
-      return { ...result, outcome, note, ...(isCrashKnown && { trouble: null }) };
-    });
+    return row.map((result, i) => result && applyRuling({ result, ruling: rulings[i] }));
   }
 
   /** Rules on each program in a case; null for one that neither fails nor contradicts the list. */
-  private rule(row: ResultRow): (Ruling | null)[] {
+  private rulePrograms(row: ResultRow): (Ruling | null)[] {
     const { name, standings } = this.standingsOf(row);
     const hasAllPassed = standings.every(({ kind }) => kind === "passed");
     return standings.map((standing, program) => {
@@ -219,7 +206,7 @@ export class KnownFailing {
       if (added.length === 0 && round > 0) break;
       if (added.length > 0)
         list = list.withText(`${[list.text.trimEnd(), ...added].filter(Boolean).join("\n")}\n`);
-      const { correction } = list.apply(rows, others);
+      const { correction } = list.review(rows, others);
       if (correction !== null) list = list.withText(correction);
     }
     return list;

@@ -1,8 +1,13 @@
-import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../../../base/text/line_cells.ts";
-import type { Standing } from "../../../../exam/verdict/standing.ts";
-import { pathText, readPath, wildcardPath } from "../../../../trees/path.ts";
-import { UsageError } from "../../../arguments/usage.ts";
-import { globMatcher, type NamedCase, nameMatcher, spellingsOfName } from "../cases.ts";
+import { Problem } from "../../../base/errors.ts";
+import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../../base/text/line_cells.ts";
+import { pathText, readPath, wildcardPath } from "../../../trees/path.ts";
+import {
+  globMatcher,
+  type NamedCase,
+  nameMatcher,
+  spellingsOfName,
+} from "../../plan/case_names.ts";
+import type { Standing } from "../standing.ts";
 
 /**
  * The syntax of a known-failing list: one `GLOB [FIELD]` per line, with `#` comments.
@@ -44,7 +49,7 @@ export interface KnownLine {
 }
 
 /**
- * Throws a UsageError for an invalid line. `suite` supplies the cases' aliases. `programs` has the
+ * Throws a Problem for an invalid line. `suite` supplies the cases' aliases. `programs` has the
  * programs' names, if any, and `formerNames` those that earlier versions gave them.
  */
 export function parseKnownLines(
@@ -77,9 +82,8 @@ export function parseKnownLines(
     const others = cells.filter((cell, at) => cell !== "" && !used.includes(at));
     const unread = isTable ? [glob, field].find((word) => /\s/.test(word)) : others[0];
     if (unread !== undefined || glob === "") {
-      throw new UsageError(
-        `${file}, line ${index + 1}: unexpected word ${JSON.stringify(unread ?? field)}; expected GLOB [FIELD]`,
-      );
+      const detail = `${file}, line ${index + 1}: unexpected word ${JSON.stringify(unread ?? field)}; expected GLOB [FIELD]`;
+      throw new Problem("invalid-parameters", [{ detail }]);
     }
     const reason = isTable ? others.join(", ") : "";
     const comment = reason === "" ? line.slice(content.length) : `# ${reason}`;

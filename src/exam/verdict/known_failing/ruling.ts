@@ -1,0 +1,35 @@
+import type { Case } from "../../exam.ts";
+import { joinedNotes } from "../decide_case.ts";
+
+/** The results of one case, one for each program; null if a program didn't run. */
+export type ResultRow = readonly (Case | null)[];
+
+/** What a known-failing list makes of a result. */
+export interface Ruling extends Pick<Case, "outcome"> {
+  /** Says how the result contradicts the list, if it does. */
+  readonly contradiction?: string;
+}
+
+/** `result` says what the program did, whatever the list says. */
+export interface RuledCase {
+  readonly result: Case;
+  readonly ruling?: Ruling | undefined;
+}
+
+export const KNOWN = "listed as known to fail";
+
+export function isKnownFailure({ ruling }: RuledCase): boolean {
+  return ruling?.outcome === "known-failing";
+}
+
+/** Merges a result with its ruling, as a report shows them. */
+export function applyRuling({ result, ruling }: RuledCase): Case {
+  if (ruling === undefined) return result;
+  const { outcome, contradiction = null } = ruling;
+  if (outcome === "known-failing") return { ...result, outcome, note: KNOWN };
+  const note =
+    outcome === "unexpectedly-passed" ? contradiction : joinedNotes(result.note, contradiction);
+  // With --cross, a known crash must not be shown as the reason why another program fails.
+  const isCrashKnown = result.outcome === "trouble" && outcome !== "trouble";
+  return { ...result, outcome, note, ...(isCrashKnown && { trouble: null }) };
+}
