@@ -48,7 +48,7 @@ export async function detectNondeterminism(
     // An answer that is wrong only in a stream doesn't show nondeterminism.
     if (
       suspect === program &&
-      !program.hasStreamed &&
+      !(testCase.input && program.streams?.isStreamed(testCase.input)) &&
       (await hasTurnedCorrect(result, printedHashOf(testCase, dump) ?? dump))
     )
       return isParallel

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { describeProcessEnd } from "../../exam/executions/ending.ts";
+import type { ProcessEnd } from "../../exam/executions/process_end.ts";
 import { waitForPendingIo } from "../system/clean_up.ts";
 import { ErrorExcerpt } from "./error_excerpt.ts";
 import { abortPrograms, type StartedProgram } from "./process/launcher.ts";
@@ -16,13 +17,22 @@ export interface StreamAnswer {
   readonly stderr: string;
 }
 
+export interface StreamEnd {
+  /** What went wrong, such as `exited with code 1`. Null after exit code 0 and a whole answer. */
+  readonly fault: string | null;
+  /** Whether Assay stopped the process at its time limit. */
+  readonly hasHung: boolean;
+  readonly ending: ProcessEnd;
+  /** An excerpt of all of the process's stderr. */
+  readonly stderr: string;
+}
+
 /**
  * A process that answers many cases. A request is `SIZE\n` and the input. An answer is
  * `CODE SIZE\n` and the output.
  */
 export class ProgramStream {
-  /** All of the process's stderr. */
-  readonly stderr = new ErrorExcerpt();
+  private readonly stderr = new ErrorExcerpt();
   private readonly program: StartedProgram;
   private readonly timeoutMilliseconds: number;
   private recentStderr = new ErrorExcerpt();
@@ -33,6 +43,7 @@ export class ProgramStream {
   private onAnswer = (): void => {};
   /** Why Assay stopped the process. */
   private fault: string | null = null;
+  private hasHung = false;
 
   constructor(program: StartedProgram, timeoutMilliseconds: number) {
     this.program = program;
@@ -64,13 +75,14 @@ export class ProgramStream {
     return { code, stdout, stderr: this.recentStderr.toString() };
   }
 
-  /** Closes the process's stdin, and waits for it. Says what went wrong, or returns null. */
-  async end(): Promise<string | null> {
+  /** Closes the process's stdin, and waits for it. */
+  async end(): Promise<StreamEnd> {
     this.program.stdin?.destroy();
     const ending = await this.wait("exit at the end of its input", this.program.closed);
     this.program.release();
     const isClean = ending.code === 0 && this.bytes === this.expectedBytes;
-    return this.fault ?? (isClean ? null : describeProcessEnd(ending));
+    const fault = this.fault ?? (isClean ? null : describeProcessEnd(ending));
+    return { fault, hasHung: this.hasHung, ending, stderr: this.stderr.toString() };
   }
 
   private receive(chunk: Buffer): void {
@@ -93,7 +105,10 @@ export class ProgramStream {
 
   private wait<T>(action: string, done: Promise<T>): Promise<T> {
     const fault = `didn't ${action} within ${this.timeoutMilliseconds / 1000} s`;
-    const timeLimit = new TimeLimit(this.timeoutMilliseconds, () => this.stop(fault));
+    const timeLimit = new TimeLimit(this.timeoutMilliseconds, () => {
+      this.hasHung = this.fault === null;
+      this.stop(fault);
+    });
     return done.finally(() => timeLimit.cancel());
   }
 

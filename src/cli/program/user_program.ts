@@ -36,7 +36,7 @@ import {
   type Sink,
 } from "./program.ts";
 import { RunFolder } from "./run_folder.ts";
-import { StreamPool } from "./stream_pool.ts";
+import { type StreamedCase, StreamPool, type StreamSettings } from "./stream_pool.ts";
 import { readWrittenDump } from "./written_dump.ts";
 
 type CaseArguments = Pick<CustomCase, "flags"> & OutputTraits & CaseKind;
@@ -58,13 +58,15 @@ export class UserProgram {
   /** Whether any run has created a folder at {dump}. */
   private writesFolder = false;
   /** Null unless the program answers input cases in streams. */
-  private readonly streams: StreamPool | null;
+  readonly streams: StreamPool<CaseArguments & StreamedCase> | null;
 
-  constructor(command: string, settings: ExecutionSettings, streamCommand?: string) {
+  constructor(command: string, settings: ExecutionSettings, stream?: StreamSettings) {
     this.streams =
-      streamCommand === undefined
+      stream === undefined
         ? null
-        : new StreamPool(streamCommand, this.environment, settings.timeoutMilliseconds);
+        : new StreamPool(stream, this.environment, settings.timeoutMilliseconds, (testCase) =>
+            this.run(testCase, this.dumpFlag(testCase, null), readWrittenDump, true),
+          );
     this.collector = new OutputCollector({ without: settings.without });
     this.command = command;
     this.settings = settings;
@@ -88,9 +90,8 @@ export class UserProgram {
     const testCase = this.permitted(wanted);
     const runAlone = () =>
       this.run(testCase, this.dumpFlag(testCase, after), readWrittenDump, isPerturbed);
-    const { input } = testCase;
-    const execution = await (input && after === null && this.streams
-      ? this.streams.run({ ...testCase, input, runAlone })
+    const execution = await (hasInput(testCase) && after === null && this.streams
+      ? this.streams.run(testCase, runAlone)
       : runAlone());
     if (execution.kind === "output" && testCase.printsHash && after === null) {
       const read = await readPrintedHash(null, execution.stdout);
@@ -107,10 +108,6 @@ export class UserProgram {
     if (!mayChoose || dump.kind === "output" || dump.trouble.kind === "timed-out") return dump;
     const plain = await this.executeWith(testCase, "", isPerturbed);
     return plain.kind === "output" && printedHashOf(testCase, plain.stdout) !== null ? plain : dump;
-  }
-
-  get hasStreamed(): boolean {
-    return this.streams?.hasAnswered === true;
   }
 
   /** Ends the streams, so that later cases run alone. Returns a test for the revised cases. */
@@ -235,6 +232,10 @@ export class UserProgram {
       await folder.remove();
     }
   }
+}
+
+function hasInput(testCase: CaseArguments): testCase is CaseArguments & StreamedCase {
+  return testCase.input !== undefined;
 }
 
 export function outputFlag(after: number | null): string {

@@ -74,6 +74,11 @@ export function standingOf(result: Case | null): Standing {
   return { kind: "failed", fields: firstFieldNames(report), shownFields, lacksDump };
 }
 
+/** Whether an entry's FIELD is a {@link Standing.crash}. */
+export function isCrashField(field: string): boolean {
+  return /^\(.+\)$/.test(field) && ![DIGESTS_FIELD, "(accepted)", "(rejected)"].includes(field);
+}
+
 /** A run failure that no entry can pin has no verdict, so it is never listed or excused. */
 function standingOfFailure({ kind, crash }: RunFailure): Standing {
   if (kind === "rejected" || kind === "accepted")

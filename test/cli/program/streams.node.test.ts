@@ -1,55 +1,9 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PATTERNS, writeLab } from "../lab_folder/input_lab.ts";
+import { writeLab } from "../lab_folder/input_lab.ts";
 import { BIN, run, runCli, temporaryFolder, write } from "../support.ts";
-
-/** A lab for a program that doubles the numbers 1 to 6, and rejects anything else. */
-function doublingLab(): string {
-  const pairs = [1, 2, 3, 4, 5, 6].flatMap((n) => [
-    [`ok/n${n}.in`, `${n}`],
-    [`ok/n${n}.out`, `${2 * n}`],
-  ]);
-  return writeLab(PATTERNS, { ...Object.fromEntries(pairs), "bad/x.in": "x" }, "double");
-}
-
-/**
- * Writes that program. `each` runs before every answer, with the number in `n` and the process's
- * count of cases in `seen`. `last` runs at the end of a stream.
- */
-function doubler({ each = "", last = "" } = {}) {
-  const folder = temporaryFolder();
-  const body = `echo "start $*" >>${folder}/starts
-answer() {
-  seen=$((seen + 1)) code=1 output=
-  ${each}
-  [[ $n == x ]] || code=0 output=$((2 * n))
-}
-if [ "$1" != --stream ]; then
-  n=$(cat); answer; printf %s "$output"; exit $code
-fi
-while read -r size; do
-  read -r -N "$size" n; answer; printf '%s %s\\n%s' $code \${#output} "$output"
-done
-${last}`;
-  const file = join(folder, "starts");
-  const starts = () => (existsSync(file) ? readFileSync(file, "utf8").trimEnd().split("\n") : []);
-  return { program: `bash ${write(folder, "double.sh", body)} {stream}`, starts };
-}
-
-function exam(program: string, ...more: string[]) {
-  return runCli(["exam", "--lab", doublingLab(), "--jobs", "1", "--program", program, ...more]);
-}
-
-/** The outcome of each case that doesn't pass. */
-async function faultsOf(program: string, ...more: string[]) {
-  const { cases } = JSON.parse((await exam(program, "--format", "json", ...more)).stdout);
-  return cases
-    .filter(({ outcome }) => outcome !== "passed")
-    .map(({ name, outcome, trouble }) => `${name} ${trouble?.kind ?? outcome}`);
-}
-
-const UBSAN = "echo 'double.cc:9:5: runtime error: signed integer overflow' >&2";
+import { doubler, doublingLab, exam, faultsOf, LEAK, UBSAN } from "./doubler.ts";
 
 test("one process answers every case", async () => {
   const { program, starts } = doubler();
@@ -111,7 +65,43 @@ test("a case that hangs is run alone, and a new stream takes the rest", {
 }, async () => {
   const { program, starts } = doubler({ each: "[ $n != 3 ] || sleep 600" });
   expect(await faultsOf(program, "--timeout", "3")).toEqual(["double/ok/n3 timed-out"]);
-  expect(starts()).toEqual(["start --stream", "start ", "start --stream"]);
+  expect(starts()).toEqual(["start --stream", "start ", "start --stream", "start --stream"]);
+});
+
+test("every leak is traced to its case, although it is reported only at the exit", async () => {
+  const { program } = doubler({ each: `[[ $n != [25] ]] || ${LEAK}` });
+  expect(await faultsOf(program)).toEqual(["double/ok/n2 crashed", "double/ok/n5 crashed"]);
+});
+
+test("a death doesn't hide the leak of an earlier case", async () => {
+  const { program } = doubler({ each: `[ $n != 2 ] || ${LEAK}; [ $n != 5 ] || kill -KILL $$` });
+  expect(await faultsOf(program)).toEqual(["double/ok/n2 crashed", "double/ok/n5 crashed"]);
+});
+
+test("a leak that needs both halves of a stream puts a case in trouble", async () => {
+  const { program } = doubler({ each: `[ $seen != 7 ] || ${LEAK}` });
+  expect(await faultsOf(program)).toEqual([expect.stringMatching(/ stream$/)]);
+});
+
+test("the answer that counts is the one from the clean stream", async () => {
+  const each =
+    '[[ $n != 2 || $size == "" || ! -e $0.died ]] || n=9; [ $n != 4 ] || { >$0.died; kill -SEGV $$; }';
+  expect(await faultsOf(doubler({ each }).program)).toEqual([
+    "double/ok/n2 failed",
+    "double/ok/n4 crashed",
+  ]);
+});
+
+test.each([
+  ["leaks in every case", { each: LEAK }],
+  ["prints a report in every case", { each: UBSAN }],
+  ["ends every stream with an error", { last: "exit 23" }],
+])("a program that %s costs little more than a process for each", async (_, parts) => {
+  const list = write(temporaryFolder(), "known.txt", "");
+  const { program, starts } = doubler(parts);
+  const args = ["--lab", doublingLab(31), "--jobs=1", "--known-failing", list];
+  expect((await runCli(["exam", ...args, "--program", program])).code).toBe(2);
+  expect(starts().filter((line) => line.endsWith("--stream")).length).toBeLessThanOrEqual(7);
 });
 
 test.each([
@@ -147,6 +137,42 @@ test("a known crash is run alone only once", async () => {
   const { program, starts } = doubler({ each: "[ $n != 3 ] || kill -SEGV $$" });
   expect((await exam(program, "--known-failing", list)).code).toBe(0);
   expect(starts()).toEqual(["start --stream", "start ", "start --stream"]);
+});
+
+test.each([
+  ["(rejected)", "[ $n != 3 ] || n=x"],
+  ["", "[ $n != 3 ] || n=9"],
+])("an entry with %j doesn't excuse a death that the case doesn't repeat", async (field, fault) => {
+  const list = write(temporaryFolder(), "known.txt", `ok/n3 ${field}\n`);
+  const { program } = doubler({ each: `[[ $n != 3 || $size == "" ]] || kill -SEGV $$; ${fault}` });
+  expect(await faultsOf(program, "--known-failing", list)).toEqual(["double/ok/n3 stream"]);
+});
+
+test.each([
+  ["alone", () => []],
+  ["with --cross", () => ["--program", doubler().program, "--cross", "--names", "a,b"]],
+])("a listed case that passes only in a stream stays listed, %s", async (_, more) => {
+  const list = write(temporaryFolder(), "known.txt", "ok/n3\nok/n4\n");
+  const { program } = doubler({ each: "[[ $n != 3 || $seen != 1 ]] || n=9" });
+  const args = [...more(), "--known-failing", list, "--update-known-failing"];
+  const { code, stdout } = await exam(program, ...args);
+  expect([code, readFileSync(list, "utf8")]).toEqual([0, "ok/n3\n"]);
+  expect(stdout).toContain("ok/n3 passes in a stream but fails alone; look for state");
+});
+
+test.each([
+  ["is its stream's first", '[[ $size == "" ]] || n=9', "ok/n1"],
+  ["is rejected like all others", "n=x", "bad/*"],
+])("a stream's state isn't blamed for a case that %s", async (_, each, scenario) => {
+  const { code, stdout } = await exam(doubler({ each }).program, "--scenario", scenario);
+  expect(code).toBe(1);
+  expect(stdout).not.toContain("look for state");
+});
+
+test("a program that ignores --stream is stopped at its first case, even an invalid one", async () => {
+  const program = "sh -c 'cat >/dev/null; exit 1' sh {stream}";
+  const { code, stderr } = await exam(program, "--scenario", "bad/*", "--timeout", "1");
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/didn't answer within 1 s.* flush /)]);
 });
 
 test("a failure that recurs alone doesn't blame the stream", async () => {

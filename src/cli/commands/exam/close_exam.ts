@@ -1,19 +1,16 @@
-import { rankFailures } from "../../../exam/answer/rank_failures.ts";
 import type { Case, Compared } from "../../../exam/exam.ts";
 import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import { isBad } from "../../../exam/text/summary.ts";
-import { joinedNotes } from "../../../exam/verdict/decide_case.ts";
 import { classifyLargeRun } from "../../../exam/verdict/decide_suite.ts";
 import type {
   KnownFailing,
   ListReview,
 } from "../../../exam/verdict/known_failing/known_failing.ts";
-import { standingOf } from "../../../exam/verdict/standing.ts";
-import { parseJobs } from "../../arguments/options.ts";
 import { inParallel } from "../../system/in_parallel.ts";
 import type { Interruption } from "../../system/interruption.ts";
 import type { ExaminedCase, ExaminedLab } from "./examine.ts";
 import { updateKnownFailing } from "./known_file.ts";
+import { rerunStreamedCases, type Streams } from "./streamed_cases.ts";
 
 /** The last stage of every exam: the large run, reruns outside streams, and the known failures. */
 
@@ -23,7 +20,7 @@ export interface ExamColumn<TCase> {
   readonly planned: readonly TCase[];
   /** Closing the exam adds and replaces results. */
   readonly results: Map<TCase, Case>;
-  readonly hasStreamed: boolean;
+  readonly streams: readonly Streams[];
   /** Runs a case outside any stream. Returns null if the exam has stopped. */
   examine(testCase: TCase): Promise<Case | null>;
 }
@@ -31,6 +28,7 @@ export interface ExamColumn<TCase> {
 export interface ClosedColumn<TCase> extends Pick<Compared, "large_run"> {
   readonly results: readonly ExaminedCase<TCase>[];
   readonly not_run: number;
+  readonly notes: readonly string[];
 }
 
 export async function closeExam<TCase extends NamedCase>(
@@ -47,14 +45,13 @@ export async function closeExam<TCase extends NamedCase>(
     const { planned, results } = column;
     const not_run = planned.filter((testCase) => testCase !== large).length - results.size;
     const checked = [...results.keys()].map((testCase) => given.check(rowOf(testCase))[i] as Case);
-    if (column.hasStreamed)
-      await markStreamOnlyFailures(column, checked, isUpdated, parseJobs(commandLine));
+    const notes = await rerunStreamedCases(lab, column, checked);
     // A failure that the list excuses, or is about to, must not let an exam pass without this run.
     const mayPass = not_run === 0 && (isUpdated || !checked.some(({ outcome }) => isBad(outcome)));
     const result = large && mayPass && planned.includes(large) ? await column.examine(large) : null;
     const large_run = classifyLargeRun(result);
     if (large && result && large_run === "compared") results.set(large, result);
-    return { not_run, ...(large !== undefined && { large_run }) };
+    return { not_run, notes, ...(large !== undefined && { large_run }) };
   });
 
   // The entries of the cases that no program ran aren't stale.
@@ -71,35 +68,4 @@ export async function closeExam<TCase extends NamedCase>(
     })),
   }));
   return { ...list.review(rows, others), columns: closed };
-}
-
-/**
- * Reruns failures from a stream alone, and marks those that don't recur. That is slow, so it checks
- * only the failure that the log explains, unless a known-failing list is being written.
- */
-async function markStreamOnlyFailures<TCase>(
-  column: ExamColumn<TCase>,
-  checked: readonly Case[],
-  isUpdated: boolean,
-  jobs: number,
-): Promise<void> {
-  const [explained] = rankFailures(checked, { conclusion: null });
-  const due = [...column.results].filter(([, { name, outcome, trouble }]) =>
-    isUpdated ? outcome !== "passed" && trouble?.kind !== "timed-out" : name === explained?.name,
-  );
-  await inParallel(due, jobs, async ([testCase, result]) => {
-    const alone = await column.examine(testCase);
-    if (alone === null || faultOf(alone) === faultOf(result)) return;
-    const how = alone.outcome === "passed" ? "passes" : "fails differently";
-    const advice = `this case ${how} when it runs alone; look for state that an earlier case leaves in the stream`;
-    const note = joinedNotes(advice, result.note);
-    column.results.set(testCase, { ...result, is_stream_only: true, note });
-  });
-}
-
-/** Everything about a failure that a known-failing list can pin. */
-function faultOf(result: Case): string {
-  const { groups, first_fields, failures } = result.cross ?? {};
-  const troubles = failures?.map(({ name, trouble }) => [name, trouble.kind, trouble.crash]);
-  return JSON.stringify([standingOf(result), groups, first_fields, troubles]);
 }

@@ -35,6 +35,7 @@ import {
 import { printCorrection, readKnownFailing } from "./known_file.ts";
 import { interruptionFields } from "./planned_runs.ts";
 import { type NamedProgram, namesByPath, parsePrograms } from "./program_names.ts";
+import { excludeKnownCrashes } from "./streamed_cases.ts";
 
 const OPTIONS = [
   ...RUN_OPTIONS,
@@ -102,6 +103,11 @@ async function runExam<TCase extends NamedCase>(
   const legacyNames =
     commandLine.text("names") === undefined ? namesByPath(commandLine.all("program")) : [];
   const list = readKnownFailing(lab, planner.candidates, names, legacyNames);
+  excludeKnownCrashes(
+    lab,
+    list,
+    examiners.map(({ streams }) => streams),
+  );
   const schedule = scheduleExam(commandLine, names, (row) => list.check(row), interruption);
   clearOutputs(commandLine);
   const plannedPrograms = await inParallel(examiners, 1, (examiner) =>
@@ -113,7 +119,7 @@ async function runExam<TCase extends NamedCase>(
     results: new Map(
       resultsForProgram(candidates, rows, i).map((run) => [run.testCase, run.result]),
     ),
-    hasStreamed: planned.examiner.hasStreamed === true,
+    streams: [planned.examiner.streams ?? null],
     examine: (testCase: TCase) =>
       examineAfter(planned, tallies[i] as SuiteTally, testCase, interruption),
   }));
@@ -126,16 +132,17 @@ async function runExam<TCase extends NamedCase>(
       commandLine.text("known-failing"),
       commandLine.text("suite"),
     ]);
-    const { results, not_run, large_run } = closed.columns[i] as ClosedColumn<TCase>;
+    const { results, not_run, large_run, ...closing } = closed.columns[i] as ClosedColumn<TCase>;
     const tally = tallies[i] as SuiteTally;
     const { versions, ...findings } = await examiner.conclude(results, interruption, tally);
     const cases = concludedCases(results.map(applyRuling), findings.conclusion ?? null);
     const facts = { program, lab: lab.id, suite, versions };
     const tallyFindings = summarizeTally(tally, large_run);
+    const notes = [tallyFindings, findings, closing].flatMap((part) => part.notes ?? []);
     const exam = buildExam(facts, cases, closed.stale, {
       ...tallyFindings,
       ...findings,
-      ...(findings.notes && { notes: [...(tallyFindings.notes ?? []), ...findings.notes] }),
+      ...(notes.length > 0 && { notes }),
       ...leftOutOf(lab),
       artifact,
       not_run,

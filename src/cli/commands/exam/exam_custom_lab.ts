@@ -46,6 +46,7 @@ import {
   decideWithValidInput,
   digestsOfProgram,
 } from "../../program/collect_case.ts";
+import type { StreamSettings } from "../../program/stream_pool.ts";
 import { UserProgram } from "../../program/user_program.ts";
 import type { Interruption } from "../../system/interruption.ts";
 import type { CaseRun } from "./examine.ts";
@@ -57,6 +58,7 @@ import {
   type ExamReportFields,
 } from "./examine.ts";
 import { customLabPlanner } from "./planned_runs.ts";
+import type { Streams } from "./streamed_cases.ts";
 
 /** Parses the command line of an exam in a custom lab. */
 export async function prepareCustomExam(
@@ -74,8 +76,8 @@ export async function prepareCustomExam(
   // Creating a program searches the PATH, so --list does it only once for each.
   const listed = new Map<string, UserProgram>();
   const suite = commandLine.text("suite") ?? "published";
-  const createProgram = (command: string, streamCommand?: string) =>
-    new UserProgram(command, programSettings, streamCommand);
+  const createProgram = (command: string, stream?: StreamSettings) =>
+    new UserProgram(command, programSettings, stream);
   return {
     commandLine,
     id: lab.id,
@@ -90,6 +92,7 @@ export async function prepareCustomExam(
       listed.set(command, program);
       return program.dumpCommand(customCase);
     },
+    inputOf: ({ customCase }) => customCase.input,
     crossLab: async () => (await import("./cross/cross_custom_lab.ts")).folderCrossLab(context),
     async createExaminers(programs) {
       if (
@@ -112,8 +115,8 @@ export async function prepareCustomExam(
           : readExpectation(expectedDumps, customCase),
       );
       return programs.map(
-        ({ command, streamCommand }) =>
-          new CustomLabProgram(context, createProgram(command, streamCommand), expectedOf),
+        ({ command, stream }) =>
+          new CustomLabProgram(context, createProgram(command, stream), expectedOf),
       );
     },
   };
@@ -255,8 +258,8 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     }
   }
 
-  get hasStreamed(): boolean {
-    return this.program.hasStreamed;
+  get streams(): Streams {
+    return this.program.streams;
   }
 
   async endStreams(): Promise<(testCase: FolderCase) => boolean> {

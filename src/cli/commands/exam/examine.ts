@@ -1,4 +1,5 @@
 import { LIMITS } from "../../../base/limits.ts";
+import type { CaseInput } from "../../../custom_labs/cases/read_cases.ts";
 import type { CaseFindings } from "../../../exam/cause/case_findings.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import type { AbsentCases } from "../../../exam/exam_of.ts";
@@ -20,6 +21,7 @@ import type { Interruption } from "../../system/interruption.ts";
 import type { CrossLab } from "./cross/cross_lab.ts";
 import { type ExamPlanner, PlannedRuns, type Planner } from "./planned_runs.ts";
 import type { NamedProgram } from "./program_names.ts";
+import type { Streams } from "./streamed_cases.ts";
 
 /**
  * The exam loop for every kind of lab. exam_simulated.ts and exam_custom_lab.ts implement
@@ -42,6 +44,7 @@ export interface ExaminedLab<TCase extends NamedCase> extends AbsentCases {
   readonly large?: TCase | null | undefined;
   createPlanner(selected: readonly TCase[]): Promise<ExamPlanner<TCase>>;
   commandOf(program: string, testCase: TCase): string;
+  inputOf?(testCase: TCase): CaseInput | undefined;
   crossLab(): Promise<CrossLab<TCase>>;
   /**
    * Creates an examiner for each program. Throws a UsageError if the lab has nothing to compare
@@ -68,7 +71,7 @@ export interface Examiner<TCase> {
    * cases whose results have changed since they ran.
    */
   endStreams?(): Promise<(testCase: TCase) => boolean>;
-  readonly hasStreamed?: boolean;
+  readonly streams?: Streams;
   /** Replaces `decideSuite` in custom labs, where deciding may need more runs. */
   decideAll?(outputs: readonly CaseOutputs[], before: SuiteTally): Promise<SuiteVerdict>;
 }

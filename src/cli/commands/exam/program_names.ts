@@ -1,14 +1,15 @@
 import { plural } from "../../../base/text/plural.ts";
-import { type CommandLine, requireText } from "../../arguments/options.ts";
+import { type CommandLine, parseJobs, requireText } from "../../arguments/options.ts";
 import { UsageError } from "../../arguments/usage.ts";
 import { quoteProgram, requireCommand, streamCommandOf } from "../../program/program_command.ts";
+import type { StreamSettings } from "../../program/stream_pool.ts";
 
 /** A program under test: its command, and its name in tables and known-failing lists. */
 export interface NamedProgram {
   readonly name: string;
   readonly command: string;
-  /** The command that answers many input cases in one process, if the program has one. */
-  readonly streamCommand?: string | undefined;
+  /** How to answer many input cases in one process, if the program can. */
+  readonly stream?: StreamSettings | undefined;
 }
 
 /** Matches what program names can't contain. Known-failing lists give some of these a meaning. */
@@ -31,11 +32,14 @@ export function parsePrograms(commandLine: CommandLine): NamedProgram[] {
     throw new UsageError(`--program ${twice} was passed twice; each program must be different`);
   }
   const names = givenNames(commandLine, commands.length) ?? namesOfCommands(commands);
-  return commands.map((command, i) => ({
-    name: names[i] as string,
-    command: quoteProgram(command),
-    streamCommand: streamCommandOf(commandLine.all("program")[i] as string),
-  }));
+  return commands.map((command, i) => {
+    const streamCommand = streamCommandOf(commandLine.all("program")[i] as string);
+    return {
+      name: names[i] as string,
+      command: quoteProgram(command),
+      ...(streamCommand && { stream: { command: streamCommand, jobs: parseJobs(commandLine) } }),
+    };
+  });
 }
 
 function isSame(a: string, b: string): boolean {

@@ -1,6 +1,6 @@
 import type { Case } from "../../exam.ts";
 import { type NamedCase, shortName } from "../../plan/case_names.ts";
-import { findCrossStandings, type Standing, standingOf } from "../standing.ts";
+import { findCrossStandings, isCrashField, type Standing, standingOf } from "../standing.ts";
 import {
   chooseField,
   coversField,
@@ -102,6 +102,13 @@ export class KnownFailing {
   check(row: ResultRow): ResultRow {
     const rulings = this.rule(row);
     return row.map((result, i) => result && applyRuling({ result, ruling: rulings[i] }));
+  }
+
+  /** Selects the cases that are listed as a crash or a timeout of one program. */
+  selectCrashes<TCase extends NamedCase>(cases: readonly TCase[], program: number): TCase[] {
+    const isCrash = ({ field }: KnownEntry) => isCrashField(field ?? "");
+    if (!this.entries.some(isCrash)) return [];
+    return cases.filter(({ name }) => this.entriesOf(name, program).some(isCrash));
   }
 
   /** Rules on each program in a case; null for one that neither fails nor contradicts the list. */

@@ -20,6 +20,7 @@ import { type ClosedColumn, closeExam } from "../close_exam.ts";
 import { type ExaminedLab, scheduleExam } from "../examine.ts";
 import { printCorrection, readKnownFailing } from "../known_file.ts";
 import { type ExamPlanner, interruptionFields } from "../planned_runs.ts";
+import { excludeKnownCrashes } from "../streamed_cases.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { explainCross } from "./cross_findings.ts";
 import { requireDumpSupport } from "./cross_invariants.ts";
@@ -35,6 +36,8 @@ export async function runCrossExam<TCase extends NamedCase>(
   const examiner = new CrossExaminer(await lab.crossLab(), commandLine, planner, interruption);
   const names = examiner.programs.map(({ name }) => name);
   const list = readKnownFailing(lab, planner.candidates, names);
+  const streams = examiner.programs.map(({ program }) => program.streams);
+  excludeKnownCrashes(lab, list, streams);
   // Do this outside the examiner, which treats a failure as a disagreement to explain.
   const originals = new WeakMap<Case, Case>();
   const enforce = (result: Case): Case => {
@@ -54,7 +57,7 @@ export async function runCrossExam<TCase extends NamedCase>(
   const column = {
     planned: [...plan.keys()],
     results: new Map([...examined].map(([testCase, result]) => [testCase, enforce(result)])),
-    hasStreamed: examiner.programs.some(({ program }) => program.hasStreamed),
+    streams,
     examine: (testCase: TCase) =>
       examiner.examine(testCase).then((result) => result && enforce(result)),
   };
@@ -69,7 +72,13 @@ export async function runCrossExam<TCase extends NamedCase>(
     explainCross(examiner, grouped, interruption, { reported }),
   );
   const exam = { suite, cases: [...reported.values()], stale_entries: [...stale], ...counts };
-  const code = writeCrossExam(commandLine, examiner, { ...exam, ...concluded }, interruption);
+  const notes = [...concluded.notes, ...counts.notes];
+  const code = writeCrossExam(
+    commandLine,
+    examiner,
+    { ...exam, ...concluded, notes },
+    interruption,
+  );
   printCorrection(correction);
   return code;
 }

@@ -76,7 +76,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     this.planner = planner;
     this.needsFields = commandLine.text("known-failing") !== undefined;
     this.programs = parsePrograms(commandLine).map((named) => {
-      const program = new UserProgram(named.command, lab.settings, named.streamCommand);
+      const program = new UserProgram(named.command, lab.settings, named.stream);
       const runner = new PlannedRuns(
         planner,
         (testCase, plan) => lab.collect(program, testCase, plan),
