@@ -17,7 +17,7 @@ import {
   requireText,
 } from "../arguments/options.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../arguments/usage.ts";
-import { type FolderLock, withFolderLock } from "../lab_folder/folder_lock.ts";
+import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { createLabContext, folderCase } from "../lab_folder/lab_context.ts";
@@ -31,6 +31,7 @@ import { writeOutputs } from "../output/exam_output.ts";
 import { checkOutputs } from "../output/output.ts";
 import { programOf } from "../program/program_command.ts";
 import { UserProgram } from "../program/user_program.ts";
+import type { HeldLock } from "../system/lock_file.ts";
 import { matchingCases, selectCasesByPattern } from "./exam/cases.ts";
 
 const OUTCOMES = {
@@ -62,7 +63,7 @@ export async function run(call: Invocation): Promise<number> {
 
 async function recordIn(
   folder: string,
-  lock: FolderLock,
+  lock: HeldLock,
   commandLine: CommandLine,
   command: string,
   call: Invocation,

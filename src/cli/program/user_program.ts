@@ -41,6 +41,9 @@ import { readWrittenDump } from "./written_dump.ts";
 
 type CaseArguments = Pick<CustomCase, "flags"> & OutputTraits & CaseKind;
 
+/** Null unless the program answers input cases in streams. */
+export type Streams = StreamPool<CaseArguments & StreamedCase> | null;
+
 interface DumpOptions {
   /** Asks for the dump after this step, not the final one. */
   readonly after?: number | null;
@@ -57,8 +60,7 @@ export class UserProgram {
   private readonly environment = { ...programEnvironment() };
   /** Whether any run has created a folder at {dump}. */
   private writesFolder = false;
-  /** Null unless the program answers input cases in streams. */
-  readonly streams: StreamPool<CaseArguments & StreamedCase> | null;
+  readonly streams: Streams;
 
   constructor(command: string, settings: ExecutionSettings, stream?: StreamSettings) {
     this.streams =

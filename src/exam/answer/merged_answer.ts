@@ -49,14 +49,16 @@ function findLeadingCaseName({ failure, trouble, rows }: Answer): string | undef
 }
 
 /**
- * Returns a program's exam-level failures, prefixed with its name. Stale known-failing entries and
- * missing inputs apply to all programs, so they are reported only for the first.
+ * Returns a program's exam-level failures, prefixed with its name. Missing inputs and stale
+ * entries may concern several programs, so they are reported only for the first of them.
  */
 export function listProgramFailures(answers: readonly Answer[], index: number): ExamFailure[] {
   const { name, failures } = answers[index] as Answer;
+  const earlier = answers.slice(0, index).flatMap((answer) => answer.failures);
+  const reported = new Set(earlier.map(({ message }) => message));
   return failures.flatMap((failure) => {
     if (failure.kind === "stale-entry" || failure.kind === "missing-inputs")
-      return index === 0 ? failure : [];
+      return reported.has(failure.message) ? [] : failure;
     if (name === "") return failure;
     return { ...failure, name: `${name}:${failure.name}`, message: `${name}: ${failure.message}` };
   });
@@ -64,9 +66,10 @@ export function listProgramFailures(answers: readonly Answer[], index: number): 
 
 function mergeExams(answers: readonly Answer[], rows: readonly CaseRow[]): Exam {
   const { exam } = answers[0] as Answer;
-  const { stale_entries, left_out, missing_inputs, interrupted } = exam;
+  const { left_out, missing_inputs, interrupted } = exam;
+  const stale = [...new Set(answers.flatMap((answer) => answer.exam.stale_entries))];
   const not_run = answers.reduce((sum, answer) => sum + answer.exam.not_run, 0);
-  return buildExam(exam, rows, stale_entries, { not_run, left_out, missing_inputs, interrupted });
+  return buildExam(exam, rows, stale, { not_run, left_out, missing_inputs, interrupted });
 }
 
 function describeStatus(

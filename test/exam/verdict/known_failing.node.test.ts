@@ -18,7 +18,12 @@ const gone = (name: string): Case =>
   caseOf(name, "trouble", { trouble: runFailure("crashed", "it crashed") });
 
 function apply(list: KnownFailing, rows: readonly ResultRow[], others?: readonly string[]) {
-  return { ...list.review(rows, others), rows: rows.map((row) => list.check(row)) };
+  const { stale, correction } = list.review(rows, others);
+  return {
+    stale: stale.map(({ glob }) => glob),
+    correction,
+    rows: rows.map((row) => list.check(row)),
+  };
 }
 
 function check(text: string, given: readonly Case[], others: readonly string[] = []) {
@@ -515,7 +520,7 @@ test.each([
     [failed(A), segfaulted(B)],
     "*\nB (SIGSEGV)\n",
   ],
-  ["escapes a name", "", [byHash("zab/a* #1"), passed("zab/ab  #1")], "zab/a???1\n"],
+  ["escapes a name", "", [byHash("zab/a* #1"), passed("zab/ab  #1")], '"zab/a\\* #1"\n'],
 ])("an update %s", (_, text, results, updated) => {
   const rows = results.map((result) => [result]);
   expect(new KnownFailing(text, "list.txt").update(rows, ["zab/D"]).text).toBe(updated);

@@ -8,22 +8,11 @@ import type {
 } from "../../../exam/verdict/known_failing/known_failing.ts";
 import { inParallel } from "../../system/in_parallel.ts";
 import type { Interruption } from "../../system/interruption.ts";
-import type { ExaminedCase, ExaminedLab } from "./examine.ts";
+import type { ExamColumn, ExaminedCase, ExaminedLab } from "./examine.ts";
 import { updateKnownFailing } from "./known_file.ts";
-import { rerunStreamedCases, type Streams } from "./streamed_cases.ts";
+import { rerunStreamedCases } from "./streamed_cases.ts";
 
 /** The last stage of every exam: the large run, reruns outside streams, and the known failures. */
-
-/** The results of one program, or with --cross, of all programs together. */
-export interface ExamColumn<TCase> {
-  /** Includes the large run, if it is selected. */
-  readonly planned: readonly TCase[];
-  /** Closing the exam adds and replaces results. */
-  readonly results: Map<TCase, Case>;
-  readonly streams: readonly Streams[];
-  /** Runs a case outside any stream. Returns null if the exam has stopped. */
-  examine(testCase: TCase): Promise<Case | null>;
-}
 
 export interface ClosedColumn<TCase> extends Pick<Compared, "large_run"> {
   readonly results: readonly ExaminedCase<TCase>[];
@@ -58,7 +47,7 @@ export async function closeExam<TCase extends NamedCase>(
   const hasRun = (testCase: NamedCase) => rowOf(testCase).some((result) => result !== null);
   const rows = given.suite.filter(hasRun).map(rowOf);
   const others = given.suite.filter((testCase) => !hasRun(testCase)).map(({ name }) => name);
-  const list = updateKnownFailing(lab, given, rows, others, interruption);
+  const list = await updateKnownFailing(lab, given, rows, others, interruption);
   const closed = totals.map((counts, i) => ({
     ...counts,
     results: [...(columns[i]?.results ?? [])].map(([testCase, result]) => ({

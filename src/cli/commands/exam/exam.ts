@@ -139,7 +139,8 @@ async function runExam<TCase extends NamedCase>(
     const facts = { program, lab: lab.id, suite, versions };
     const tallyFindings = summarizeTally(tally, large_run);
     const notes = [tallyFindings, findings, closing].flatMap((part) => part.notes ?? []);
-    const exam = buildExam(facts, cases, closed.stale, {
+    const stale = closed.stale.filter(({ appliesTo }) => appliesTo(i)).map(({ glob }) => glob);
+    const exam = buildExam(facts, cases, stale, {
       ...tallyFindings,
       ...findings,
       ...(notes.length > 0 && { notes }),

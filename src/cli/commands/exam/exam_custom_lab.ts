@@ -47,7 +47,7 @@ import {
   digestsOfProgram,
 } from "../../program/collect_case.ts";
 import type { StreamSettings } from "../../program/stream_pool.ts";
-import { UserProgram } from "../../program/user_program.ts";
+import { type Streams, UserProgram } from "../../program/user_program.ts";
 import type { Interruption } from "../../system/interruption.ts";
 import type { CaseRun } from "./examine.ts";
 import {
@@ -58,7 +58,6 @@ import {
   type ExamReportFields,
 } from "./examine.ts";
 import { customLabPlanner } from "./planned_runs.ts";
-import type { Streams } from "./streamed_cases.ts";
 
 /** Parses the command line of an exam in a custom lab. */
 export async function prepareCustomExam(

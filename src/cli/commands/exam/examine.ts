@@ -16,12 +16,12 @@ import { lacksExpectedDump } from "../../../report/files/unknown_byte.ts";
 import { type CommandLine, parseJobs } from "../../arguments/options.ts";
 import { OracleError } from "../../arguments/usage.ts";
 import { createFirstFailureLogger, showProgress } from "../../output/progress.ts";
+import type { Streams } from "../../program/user_program.ts";
 import { inParallel } from "../../system/in_parallel.ts";
 import type { Interruption } from "../../system/interruption.ts";
 import type { CrossLab } from "./cross/cross_lab.ts";
 import { type ExamPlanner, PlannedRuns, type Planner } from "./planned_runs.ts";
 import type { NamedProgram } from "./program_names.ts";
-import type { Streams } from "./streamed_cases.ts";
 
 /**
  * The exam loop for every kind of lab. exam_simulated.ts and exam_custom_lab.ts implement
@@ -165,6 +165,17 @@ export function scheduleExam(
       commandLine.has("fail-fast") && check(row).some((result) => result && isBad(result.outcome)),
     onRow: (row) => logFailure(check(row)),
   };
+}
+
+/** The results of one program, or with --cross, of all programs together. */
+export interface ExamColumn<TCase> {
+  /** Includes the large run, if it is selected. */
+  readonly planned: readonly TCase[];
+  /** Closing the exam adds and replaces results. */
+  readonly results: Map<TCase, Case>;
+  readonly streams: readonly Streams[];
+  /** Runs a case outside any stream. Returns null if the exam has stopped. */
+  examine(testCase: TCase): Promise<Case | null>;
 }
 
 export interface ExamResults {

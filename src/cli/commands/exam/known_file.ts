@@ -1,9 +1,6 @@
 import { realpathSync } from "node:fs";
-import { EMPTY_SHA256 } from "../../../base/hash_text.ts";
-import { errorSummary } from "../../../base/text/error_output.ts";
-import type { Case } from "../../../exam/exam.ts";
 import type { NamedCase } from "../../../exam/plan/case_names.ts";
-import { formatName } from "../../../exam/text/summary.ts";
+import { findBrokenProgram } from "../../../exam/verdict/known_failing/broken_program.ts";
 import type { KnownEntry } from "../../../exam/verdict/known_failing/known_entries.ts";
 import { KnownFailing } from "../../../exam/verdict/known_failing/known_failing.ts";
 import type { ResultRow } from "../../../exam/verdict/known_failing/ruling.ts";
@@ -11,6 +8,7 @@ import { notice, UsageError, warn } from "../../arguments/usage.ts";
 import { writeFiles } from "../../lab_folder/write_files.ts";
 import { readTextFile, statsOf } from "../../system/files.ts";
 import type { Interruption } from "../../system/interruption.ts";
+import { type HeldLock, withLockFile } from "../../system/lock_file.ts";
 import type { ExaminedLab } from "./examine.ts";
 
 /** Reads the file of --known-failing, and rewrites it for --update-known-failing. */
@@ -29,12 +27,14 @@ export function readKnownFailing(
   const file = lab.commandLine.text("known-failing");
   const isUpdated = lab.commandLine.has("update-known-failing");
   if (isUpdated) checkUpdate(lab, file);
-  const text =
-    file === undefined || (isUpdated && !statsOf(file))
-      ? ""
-      : readTextFile("--known-failing", file, `expected a file, which ${UPDATE} can create`);
+  const text = file === undefined ? "" : readList(file, isUpdated);
   const suite = [...new Set(lab.cases.concat(candidates, lab.large ?? []))];
   return new KnownFailing(text, file ?? "", suite, programs, formerNames, lab.isCustom);
+}
+
+function readList(file: string, mayBeMissing: boolean): string {
+  if (mayBeMissing && !statsOf(file)) return "";
+  return readTextFile("--known-failing", file, `expected a file, which ${UPDATE} can create`);
 }
 
 function checkUpdate({ commandLine, missingInputs = [] }: ListedLab, file?: string): void {
@@ -51,58 +51,39 @@ function checkUpdate({ commandLine, missingInputs = [] }: ListedLab, file?: stri
  * Rewrites the list if the user asked for that, and returns the list that decides the exam. Throws
  * a UsageError if a program doesn't work at all.
  */
-export function updateKnownFailing(
+export async function updateKnownFailing(
   { commandLine, id }: ListedLab,
   list: KnownFailing,
   rows: readonly ResultRow[],
   others: readonly string[],
   interruption: Interruption,
-): KnownFailing {
+): Promise<KnownFailing> {
   if (!commandLine.has("update-known-failing")) return list;
   const file = commandLine.text("known-failing") as string;
-  if (interruption.isOver) {
+  const target = statsOf(file) ? realpathSync(file) : file;
+  const rewrite = async (lock: HeldLock) => {
+    // Read the file again, because another exam may have updated it while this one ran.
+    const current = list.withText(readList(file, true));
+    const updated = current.update(rows, others);
+    if (!statsOf(file) || updated.text !== current.text) {
+      const lineEnd = current.text.includes("\r\n") ? "\r\n" : "\n";
+      lock.confirm();
+      writeFiles([[target, updated.text.replaceAll(/\r?\n/g, lineEnd)]]);
+    }
+    warn(`assay exam: updated ${file}: ${describeChanges(id, current.entries, updated.entries)}`);
+    return updated;
+  };
+  const updated = await interruption.unlessInterrupted(() => {
+    const reason = findBrokenProgram(list.programs, rows);
+    if (reason !== null) throw new UsageError(`${file} wasn't updated, because ${reason}`);
+    return withLockFile(`${target}.assay-lock`, rewrite, {
+      describeWait: (owner) => `# assay exam: waiting for ${owner} to finish updating ${file}`,
+      runContext: interruption.runContext,
+    });
+  });
+  if (updated === null)
     warn(`assay exam: ${file} wasn't updated, because the exam was interrupted`);
-    return list;
-  }
-  requireWorkingPrograms(file, list.programs, rows);
-  const updated = list.update(rows, others);
-  const exists = Boolean(statsOf(file));
-  if (!exists || updated.text !== list.text) {
-    const text = updated.text.replaceAll(/\r?\n/g, list.text.includes("\r\n") ? "\r\n" : "\n");
-    writeFiles([[exists ? realpathSync(file) : file, text]]);
-  }
-  warn(`assay exam: updated ${file}: ${describeChanges(id, list.entries, updated.entries)}`);
-  return updated;
-}
-
-/** A list of all the cases would make a program pass that doesn't even start. */
-function requireWorkingPrograms(
-  file: string,
-  names: readonly string[],
-  rows: readonly ResultRow[],
-): void {
-  for (const [i, name] of (names.length > 0 ? names : ["the program"]).entries()) {
-    const results = rows.flatMap((row) => (row[0]?.cross ? row[0] : row[i]) ?? []);
-    if (results.some((result) => showsWork(result, name))) continue;
-    const [first] = results;
-    const trouble = first?.cross
-      ? first.cross.failures?.find((failure) => failure.name === name)?.trouble
-      : first?.trouble;
-    const details = trouble
-      ? [`In ${formatName(first?.name ?? "")}, ${trouble.message}`, errorSummary(trouble.stderr)]
-      : [];
-    const refusal = `${file} wasn't updated, because ${name} passed no case and gave no output to compare`;
-    throw new UsageError([refusal, ...details].filter(Boolean).join("\n"));
-  }
-}
-
-/** A correct rejection counts too: it passes only if the program accepts some valid input. */
-function showsWork({ outcome, report, cross }: Case, program: string): boolean {
-  if (cross === undefined)
-    return outcome === "passed" || (report !== null && report.actual.sha256 !== EMPTY_SHA256);
-  const output = cross.outputs?.find(({ name }) => name === program);
-  const agrees = cross.groups.some((group) => group.length > 1 && group.includes(program));
-  return output !== undefined && (agrees || output.sha256 !== EMPTY_SHA256);
+  return updated ?? list;
 }
 
 /** An entry counts as changed if it has the same program and case, but another field. */

@@ -7,14 +7,11 @@ import { joinedNotes } from "../../../exam/verdict/decide_case.ts";
 import type { KnownFailing } from "../../../exam/verdict/known_failing/known_failing.ts";
 import { standingOf } from "../../../exam/verdict/standing.ts";
 import { parseJobs } from "../../arguments/options.ts";
-import type { UserProgram } from "../../program/user_program.ts";
+import type { Streams } from "../../program/user_program.ts";
 import { inParallel } from "../../system/in_parallel.ts";
-import type { ExamColumn } from "./close_exam.ts";
-import type { ExaminedLab } from "./examine.ts";
+import type { ExamColumn, ExaminedLab } from "./examine.ts";
 
 /** Runs cases outside streams where a known-failing list or the log depends on it. */
-
-export type Streams = UserProgram["streams"];
 
 const ADVICE = "look for state that an earlier case leaves in the stream";
 

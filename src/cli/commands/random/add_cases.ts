@@ -7,12 +7,12 @@ import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import { CASES_FILE, type CustomLab, openCustomLab } from "../../../custom_labs/custom_lab.ts";
 import { UsageError, warn } from "../../arguments/usage.ts";
 import type { CaseChange } from "../../lab_folder/case_change.ts";
-import type { FolderLock } from "../../lab_folder/folder_lock.ts";
 import { GoldenFolder } from "../../lab_folder/golden_folder.ts";
 import { isServedLab } from "../../lab_folder/lab_option.ts";
 import { runCases } from "../../lab_folder/record_cases.ts";
 import type { Recording } from "../../lab_folder/recording.ts";
 import { isAbsent } from "../../system/files.ts";
+import type { HeldLock } from "../../system/lock_file.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { appendLines } from "./extend_table.ts";
 import type { RandomPlan } from "./random_runs.ts";
@@ -38,7 +38,7 @@ export async function readCaseTableBytes({ files }: CustomLab): Promise<Uint8Arr
 export async function addCases(
   { context, reference }: RandomPlan,
   addition: Addition,
-  lock: FolderLock,
+  lock: HeldLock,
   runContext: RunContext,
 ): Promise<void> {
   if (isServedLab(context.folder)) throw new UsageError("a served lab can't be changed remotely");

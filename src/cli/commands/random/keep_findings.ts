@@ -5,10 +5,11 @@ import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import { CASES_FILE } from "../../../custom_labs/custom_lab.ts";
 import type { Exam } from "../../../exam/exam.ts";
 import { notice } from "../../arguments/usage.ts";
-import { type FolderLock, withFolderLock } from "../../lab_folder/folder_lock.ts";
+import { withFolderLock } from "../../lab_folder/folder_lock.ts";
 import type { CustomLabContext } from "../../lab_folder/lab_context.ts";
 import { isServedLab } from "../../lab_folder/lab_option.ts";
 import { openLabFolder } from "../../lab_folder/open_folder.ts";
+import type { HeldLock } from "../../system/lock_file.ts";
 import { type Addition, addCases, readCaseTableBytes } from "./add_cases.ts";
 import { formatCaseLines } from "./extend_table.ts";
 import type { RandomPlan } from "./random_runs.ts";
@@ -32,7 +33,7 @@ export async function keepFindings(
   if (findings.length === 0 && exams.some(({ differing_runs }) => differing_runs))
     notice("assay random: --keep added no cases: the output varies between runs");
   if (findings.length === 0) return new Map();
-  const keep = async (lock: FolderLock) => {
+  const keep = async (lock: HeldLock) => {
     const addition = await planAddition(context, findings);
     if (addition.newCases.length > 0) await addCases(plan, addition, lock, runContext);
     return [...addition.oldCases, ...addition.newCases];

@@ -1,5 +1,5 @@
 import { Problem } from "../../../base/errors.ts";
-import { CASE_HEADING, isIgnorableLine, splitLineCells } from "../../../base/text/line_cells.ts";
+import { CASE_HEADING } from "../../../base/text/line_cells.ts";
 import { pathText, readPath, wildcardPath } from "../../../trees/path.ts";
 import {
   globMatcher,
@@ -8,6 +8,7 @@ import {
   spellingsOfName,
 } from "../../plan/case_names.ts";
 import type { Standing } from "../standing.ts";
+import { asLiteral, asText, quoteName, splitEntryLine } from "./entry_line.ts";
 
 /**
  * The syntax of a known-failing list: one `GLOB [FIELD]` per line, with `#` comments.
@@ -24,7 +25,7 @@ export interface KnownEntry {
    */
   readonly prefix: string | null;
   readonly appliesTo: (program: number) => boolean;
-  /** The glob without its prefix. */
+  /** The glob without its prefix, to be matched with names that have passed through `asLiteral`. */
   readonly pattern: string;
   /** A pattern for the first wrong field, with or without indexes; null for any field. */
   readonly field: string | null;
@@ -59,35 +60,38 @@ export function parseKnownLines(
   programs: readonly string[],
   formerNames: readonly string[],
 ): KnownLine[] {
-  const names = suite.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
+  const isCase = (pattern: string) =>
+    suite.some((testCase) => literalNamesOf(testCase).some(nameMatcher(pattern)));
   let isFirst = true;
   let columns = PLAIN_COLUMNS;
   return text.split(/\r?\n/).map((line, index) => {
-    const content = line.replace(/#.*/, "");
-    if (isIgnorableLine(content.trim())) return { text: line, entry: null };
-    const isTable = /[,;]/.test(content);
-    const cells = splitLineCells(content);
-    const [first = ""] = cells;
-    const heading = isFirst ? cells.findIndex((cell) => CASE_HEADING.test(cell)) : -1;
+    const { cells, isTable, ...split } = splitEntryLine(line);
+    if (cells.length === 0) return { text: line, entry: null };
+    const texts = cells.map((cell) => cell.text);
+    const heading = isFirst ? texts.findIndex((cell) => CASE_HEADING.test(cell)) : -1;
     isFirst = false;
-    if ((heading === 0 || (heading > 0 && isTable)) && !names.some(nameMatcher(first))) {
-      const named = cells.findIndex((cell) => FIELD_HEADING.test(cell));
+    if ((heading === 0 || (heading > 0 && isTable)) && !isCase(texts[0] as string)) {
+      const named = texts.findIndex((cell) => FIELD_HEADING.test(cell));
       columns = [heading, named >= 0 ? named : heading === 0 ? 1 : 0];
       return { text: line, entry: null };
     }
     // Choose the columns per line, because a corrected list has plain lines below a table's
     // heading.
     const used = isTable ? columns : PLAIN_COLUMNS;
-    const [glob = "", field = ""] = used.map((at) => cells[at]);
-    const others = cells.filter((cell, at) => cell !== "" && !used.includes(at));
-    const unread = isTable ? [glob, field].find((word) => /\s/.test(word)) : others[0];
+    const [name, ...more] = used.map((at) => cells[at]);
+    const [glob = "", field = ""] = used.map((at) => texts[at]);
+    const others = texts.filter((cell, at) => cell !== "" && !used.includes(at));
+    const spaced = [name, ...more].find((cell) => cell && !cell.isQuoted && /\s/.test(cell.text));
+    const unread = isTable ? spaced?.text : others[0];
     if (unread !== undefined || glob === "") {
       const detail = `${file}, line ${index + 1}: unexpected word ${JSON.stringify(unread ?? field)}; expected GLOB [FIELD]`;
       throw new Problem("invalid-parameters", [{ detail }]);
     }
     const reason = isTable ? others.join(", ") : "";
-    const comment = reason === "" ? line.slice(content.length) : `# ${reason}`;
-    const colon = glob.indexOf(":");
+    const comment = reason === "" ? split.comment : `# ${reason}`;
+    // A colon inside quotes may belong to a case's name.
+    const isName = name?.isQuoted && glob.includes(":") && isCase(withLiteralColons(glob));
+    const colon = isName ? -1 : glob.indexOf(":");
     const prefix = colon < 0 ? null : glob.slice(0, colon);
     const listed = prefix === null || programs.some(globMatcher(prefix)) ? programs : formerNames;
     const appliesTo =
@@ -95,12 +99,18 @@ export function parseKnownLines(
         ? () => true
         : (program: number) =>
             program < programs.length && globMatcher(prefix)(listed[program] ?? "");
-    const pattern = glob.slice(colon + 1);
-    return {
-      text: line,
-      entry: { glob, prefix, appliesTo, pattern, field: field === "" ? null : field, comment },
-    };
+    const pattern = withLiteralColons(glob.slice(colon + 1));
+    const entry = { prefix, appliesTo, pattern, comment };
+    return { text: line, entry: { ...entry, glob: asText(glob), field: asText(field) || null } };
   });
+}
+
+function withLiteralColons(glob: string): string {
+  return glob.replaceAll(":", asLiteral(":"));
+}
+
+function literalNamesOf({ name, aliases = [] }: NamedCase): string[] {
+  return [name, ...aliases].map(asLiteral);
 }
 
 /**
@@ -111,12 +121,13 @@ export function indexEntries(
   entries: readonly KnownEntry[],
   suite: readonly NamedCase[],
 ): (name: string) => readonly KnownEntry[] {
-  const aliases = new Map(suite.map(({ name, aliases = [] }) => [name, aliases]));
+  if (entries.length === 0) return () => [];
+  const cases = new Map(suite.map((testCase) => [testCase.name, testCase]));
   const positions = new Map(entries.map((entry, position) => [entry, position]));
   const byName = Map.groupBy(entries, ({ pattern }) => (/[*?]/.test(pattern) ? null : pattern));
   const results = new Map<string, KnownEntry[]>();
   const search = (name: string): KnownEntry[] => {
-    const names = [name, ...(aliases.get(name) ?? [])];
+    const names = literalNamesOf(cases.get(name) ?? { name });
     const matching = new Set([
       ...names.flatMap(spellingsOfName).flatMap((spelling) => byName.get(spelling) ?? []),
       ...(byName.get(null) ?? []).filter(({ pattern }) => names.some(nameMatcher(pattern))),
@@ -137,11 +148,11 @@ export function formatKnownEntry(
   field: string | null,
   comment: string,
 ): string {
-  const glob = `${program === null ? "" : `${program}:`}${patternOf(name).replaceAll(/[:"*]/g, "?")}`;
+  const glob = `${program === null ? "" : `${program}:`}${quoteName(name)}`;
   return [glob, field && patternOf(field), comment].filter(Boolean).join(" ");
 }
 
-/** Turns a name into a glob without separators: `line 3` becomes `line?3`. */
+/** Turns a field's name into a glob without separators: `line 3` becomes `line?3`. */
 function patternOf(name: string): string {
   return name.replaceAll(/[\s#,;]/g, "?") || "*";
 }

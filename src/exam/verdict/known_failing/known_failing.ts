@@ -21,7 +21,7 @@ interface CaseStandings {
 
 export interface ListReview {
   /** The entries that match no case. */
-  readonly stale: readonly string[];
+  readonly stale: readonly KnownEntry[];
   /** The whole list, updated by the results; null if it isn't out of date. */
   readonly correction: string | null;
 }
@@ -41,7 +41,9 @@ export class KnownFailing {
   private readonly lines: readonly KnownLine[];
   private readonly entriesForCase: (name: string) => readonly KnownEntry[];
   private readonly isCustomLab: boolean;
-  private readonly withText: (text: string) => KnownFailing;
+  private fullNames: ReadonlySet<string> | undefined;
+  /** Reads another version of the same list. */
+  readonly withText: (text: string) => KnownFailing;
 
   /**
    * Takes the arguments of {@link parseKnownLines}. A custom lab's id depends on its folder, so new
@@ -72,6 +74,7 @@ export class KnownFailing {
    * weren't examined.
    */
   review(rows: readonly ResultRow[], others: readonly string[] = []): ListReview {
+    if (this.entries.length === 0) return { stale: [], correction: null };
     const used = new Set([...rows.map(nameOf), ...others].flatMap(this.entriesForCase));
     const stale = this.entries.filter(
       (entry) => !used.has(entry) && this.programIndexes().some(entry.appliesTo),
@@ -80,7 +83,7 @@ export class KnownFailing {
       this.rulePrograms(row).some((ruling) => ruling?.contradiction !== undefined);
     const isOutdated = stale.length > 0 || rows.some(isContradicted);
     return {
-      stale: stale.map(({ glob }) => glob),
+      stale,
       correction: isOutdated ? this.correct(rows, others) : null,
     };
   }
@@ -233,7 +236,11 @@ export class KnownFailing {
     field: string | null,
     comment: string,
   ): string {
-    return formatKnownEntry(program, this.isCustomLab ? shortName({ name }) : name, field, comment);
+    // Without its lab, `tests/tests/a` would also name the case `tests/a`.
+    const short = shortName({ name });
+    this.fullNames ??= new Set(this.suite.map((testCase) => testCase.name));
+    const isShort = this.isCustomLab && !this.fullNames.has(short);
+    return formatKnownEntry(program, isShort ? short : name, field, comment);
   }
 
   private correctOnce(rows: readonly ResultRow[], others: readonly string[]): string {

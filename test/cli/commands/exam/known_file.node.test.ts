@@ -1,4 +1,6 @@
-import { existsSync, lstatSync, readFileSync, symlinkSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, lstatSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { hostname } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { updateKnownFailing } from "../../../../src/cli/commands/exam/known_file.ts";
@@ -74,6 +76,21 @@ describe.each([
     },
   );
 
+  test("an update refuses a program that prints one output for every input", async () => {
+    const { exam, file } = setUp();
+    const { code, stderr } = await exam("echo library missing", UPDATE);
+    expect([code, existsSync(file)]).toEqual([2, false]);
+    expect(stderr).toContain("passed no case, and gave the same output in 4 cases");
+  });
+
+  test.each([
+    ["passes one case", "echo 1", []],
+    ["is tried on one case", "echo 9", ["--scenario=ok/1"]],
+    ["is wrong in different ways", "sed s/^/9/", []],
+  ])("an update accepts a program that %s", async (_, program, more) => {
+    expect((await setUp().exam(program, UPDATE, ...more)).code).toBe(0);
+  });
+
   test("regressions come before unexpected passes and known failures", async () => {
     const { exam, file } = setUp(60);
     write("", file, listOf(["ok/1", "ok/2?", "ok/3?"]));
@@ -114,14 +131,57 @@ describe("an update", () => {
     expect(stderr).toContain(message);
   });
 
-  test("writes nothing after an interruption", () => {
+  test("keeps the entries that another exam added while this one ran", async () => {
+    const file = write(temporaryFolder(), "list.txt", "");
+    const program = echoing(`2) echo go:ok/1 >${file}; n=7 ;;`);
+    const lab = writeLab(PATTERNS, { ...validCases(2), "bad/x.in": "x\n" });
+    const args = [
+      `--lab=${lab}`,
+      `--program=${program}`,
+      "--names=rust",
+      `--known-failing=${file}`,
+    ];
+    expect((await runCli(["exam", ...args, UPDATE])).code).toBe(0);
+    expect(readFileSync(file, "utf8")).toBe("go:ok/1\nrust:ok/2 line[1]\n");
+  });
+
+  test("takes the list's lock, and leaves none behind", async () => {
+    const folder = temporaryFolder();
+    const { pid } = spawnSync("true");
+    write(folder, "list.txt.assay-lock", JSON.stringify({ pid, host: hostname() }));
+    expect((await update(join(folder, "list.txt"), {}, "--scenario=ok/2")).code).toBe(0);
+    expect(readdirSync(folder)).toEqual(["list.txt"]);
+  });
+
+  test("writes nothing after an interruption", async () => {
     const file = join(temporaryFolder(), "list.txt");
     const lab = { id: "zab", commandLine: { has: () => true, text: () => file } };
     const [list, rows] = [
       new KnownFailing("", file),
       [[caseOf("zab/A", "failed", { report: mismatch })]],
     ];
-    expect(updateKnownFailing(lab, list, rows, [], { isOver: true })).toBe(list);
+    const interruption = { unlessInterrupted: async () => null };
+    expect(await updateKnownFailing(lab, list, rows, [], interruption)).toBe(list);
     expect(existsSync(file)).toBe(false);
   });
+});
+
+test("a stale entry counts against the program that it names, in every format", async () => {
+  const lab = writeLab(PATTERNS, { ...validCases(1), "bad/x.in": "x\n" });
+  const file = write(temporaryFolder(), "list.txt", "two:ok/gone\nok/lost\n");
+  const programs = [echoing(), echoing()].map((program) => `--program=${program}`);
+  const report = async (format: string) => {
+    const args = [`--lab=${lab}`, ...programs, "--names=one,two", `--known-failing=${file}`];
+    const { code, stdout } = await runCli(["exam", ...args, `--format=${format}`]);
+    expect(code).toBe(1);
+    return stdout;
+  };
+  const stale = JSON.parse(await report("json")).programs.map(({ exam }) => exam.stale_entries);
+  expect(stale).toEqual([["ok/lost"], ["two:ok/gone", "ok/lost"]]);
+  expect(await report("text")).toMatch(
+    /1 stale entry\ntwo .* 2 stale entries\n.* 2 stale entries\n$/,
+  );
+  const [, one, two] = (await report("junit")).split("<testsuite ");
+  expect([one, two].map((suite) => suite.includes("ok/gone"))).toEqual([false, true]);
+  expect((await report("tap")).match(/^not ok .*/gm)).toHaveLength(2);
 });

@@ -71,7 +71,8 @@ export async function runCrossExam<TCase extends NamedCase>(
   const concluded = await inPhase("finding the cause", () =>
     explainCross(examiner, grouped, interruption, { reported }),
   );
-  const exam = { suite, cases: [...reported.values()], stale_entries: [...stale], ...counts };
+  const stale_entries = stale.map(({ glob }) => glob);
+  const exam = { suite, cases: [...reported.values()], stale_entries, ...counts };
   const notes = [...concluded.notes, ...counts.notes];
   const code = writeCrossExam(
     commandLine,

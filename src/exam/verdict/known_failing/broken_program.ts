@@ -1,0 +1,57 @@
+import { EMPTY_SHA256 } from "../../../base/hash_text.ts";
+import { errorSummary } from "../../../base/text/error_output.ts";
+import type { Case } from "../../exam.ts";
+import { formatName } from "../../text/summary.ts";
+import type { ResultRow } from "./ruling.ts";
+
+/**
+ * Says why a program's failures must not be listed; null if every program works at all. A list of
+ * all the cases would make a program pass that doesn't start, or never calls its library.
+ */
+export function findBrokenProgram(
+  names: readonly string[],
+  rows: readonly ResultRow[],
+): string | null {
+  for (const [i, name] of (names.length > 0 ? names : ["the program"]).entries()) {
+    const results = rows.flatMap((row) => (row[0]?.cross ? row[0] : row[i]) ?? []);
+    if (results.some((result) => hasPassed(result, name))) continue;
+    const outputs = results.flatMap((result) => outputIn(result, name) ?? []);
+    const actual = new Set(outputs.map((output) => output.actual));
+    const expected = new Set(outputs.map((output) => output.expected));
+    if (outputs.every((output) => output.actual === EMPTY_SHA256))
+      return [
+        `${name} passed no case and gave no output to compare`,
+        ...describeTrouble(results[0], name),
+      ].join("\n");
+    if (actual.size === 1 && expected.size > 1)
+      return `${name} passed no case, and gave the same output in ${outputs.length} cases that expect different ones`;
+  }
+  return null;
+}
+
+/** A correct rejection counts too: it passes only if the program accepts some valid input. */
+function hasPassed(result: Case, program: string): boolean {
+  const { outcome, cross } = result;
+  if (cross === undefined) return outcome === "passed" || result.report?.verdict === "match";
+  const agrees = cross.groups.some((group) => group.length > 1 && group.includes(program));
+  return agrees && outputIn(result, program) !== null;
+}
+
+/** The hashes of a program's output and the expected one. With --cross, the others' stand in. */
+function outputIn({ report, cross }: Case, program: string) {
+  if (cross === undefined)
+    return report && { actual: report.actual.sha256, expected: report.expected.sha256 };
+  const { outputs = [] } = cross;
+  const output = outputs.find(({ name }) => name === program);
+  const others = outputs.filter((other) => other !== output).map(({ sha256 }) => sha256);
+  return output ? { actual: output.sha256, expected: others.join() } : null;
+}
+
+function describeTrouble(result: Case | undefined, program: string): string[] {
+  const trouble = result?.cross
+    ? result.cross.failures?.find(({ name }) => name === program)?.trouble
+    : result?.trouble;
+  if (!result || !trouble) return [];
+  const message = `In ${formatName(result.name)}, ${trouble.message}`;
+  return [message, errorSummary(trouble.stderr)].filter(Boolean);
+}
