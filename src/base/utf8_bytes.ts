@@ -55,7 +55,7 @@ export function utf8Bytes(text: string): Uint8Array {
 }
 
 export function utf8Length(text: string): number {
-  return ENCODER.encode(text).length;
+  return /\P{ASCII}/u.test(text) ? ENCODER.encode(text).length : text.length;
 }
 
 /** U+FFFD, the replacement character. */

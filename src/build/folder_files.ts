@@ -103,6 +103,7 @@ function listFiles(
     nearMisses: nearMisses.filter((path) => !isMetadata(path)),
     brokenLinks,
     describe: (path) => describeFile(root, path, options),
+    hashText: (text) => hash("sha256", text),
   };
 }
 

@@ -1,5 +1,5 @@
 import { Problem } from "../base/errors.ts";
-import { sha256Hex, textSha256 } from "../base/sha256.ts";
+import { chunkedTextSha256, sha256Hex, textSha256 } from "../base/sha256.ts";
 import { InputText } from "../base/text/input_text.ts";
 import { didYouMean } from "../base/text/near_names.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
@@ -17,6 +17,7 @@ import { readDigests } from "./golden/digest_list.ts";
 import { MANIFEST, type Manifest, type ManifestCase, readManifest } from "./golden/manifest.ts";
 import { describeConvertedInput, type InputConversion } from "./inputs/converted_input.ts";
 import { type FoundCases, findInputCases } from "./inputs/input_cases.ts";
+import type { PieceTexts } from "./json_suites/suite_pieces.ts";
 import { type CasePatterns, readConfig } from "./lab_config.ts";
 import {
   CONFIG_FILE,
@@ -122,7 +123,6 @@ export async function openCustomLab(
     ...outputOf(testCase.flags),
   }));
   const parts = [
-    all,
     recorded,
     layout_sha256,
     ...(config === null ? [] : [options]),
@@ -152,12 +152,24 @@ export async function openCustomLab(
     layout_sha256,
     ignored,
     manifest,
-    sha256: await textSha256(JSON.stringify(parts)),
+    sha256: await chunkedTextSha256(jsonChunksOf(all, parts)),
     files: selected.pieces ? withPieces(files, selected.pieces) : files,
   };
 }
 
-function withPieces(files: LabFiles, pieces: ReadonlyMap<string, string>): LabFiles {
+const CHUNK_CASES = 100;
+
+/** Yields the JSON of `[cases, ...parts]` in chunks, because that of a large suite has over 30 MB. */
+function* jsonChunksOf(cases: readonly CustomCase[], parts: readonly unknown[]): Generator<string> {
+  yield "[[";
+  for (let at = 0; at < cases.length; at += CHUNK_CASES) {
+    if (at > 0) yield ",";
+    yield JSON.stringify(cases.slice(at, at + CHUNK_CASES)).slice(1, -1);
+  }
+  yield `],${JSON.stringify(parts).slice(1)}`;
+}
+
+function withPieces(files: LabFiles, pieces: PieceTexts): LabFiles {
   const read = async (path: string) => {
     const text = pieces.get(path);
     return text === undefined ? files.read(path) : utf8Bytes(text);

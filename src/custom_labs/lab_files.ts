@@ -26,6 +26,8 @@ export interface FolderListing {
   readonly brokenLinks: readonly string[];
   /** Returns the size and hash of one of `paths`. Throws a LabFileError if it is unusable. */
   describe(path: string): ListedFile;
+  /** Hashes a part of a file. It is synchronous, because a suite may have 200,000 cases. */
+  hashText(text: string): string;
 }
 
 /** An input or an expected output. */

@@ -74,7 +74,9 @@ export async function createLabContext(
   isAdHocCase = false,
 ): Promise<CustomLabContext> {
   const texts = [...parsed.namedFiles, lab.manifest?.program ?? ""];
-  const commandLine = { ...parsed, namedFiles: findNamedFiles(texts, lab.cases) };
+  // The pieces of a suite aren't files, so no command can overwrite them.
+  const namedFiles = findNamedFiles(texts, lab.isSplit ? [] : lab.cases);
+  const commandLine = { ...parsed, namedFiles };
   // `assay random` loads no cases, so use a placeholder with the lab's output settings.
   const cases = lab.cases.length > 0 ? lab.cases : [lab.outputOf("")];
   const flagSettings = settingsOf(commandLine, { cases });

@@ -1,6 +1,6 @@
 import type { CustomCase } from "../cases/read_cases.ts";
 import type { Manifest } from "../golden/manifest.ts";
-import { casesOfPieces } from "../json_suites/suite_pieces.ts";
+import { casesOfPieces, PieceTexts } from "../json_suites/suite_pieces.ts";
 import type { CasePatterns } from "../lab_config.ts";
 import {
   CONFIG_FILE,
@@ -28,7 +28,7 @@ export interface FoundCases {
   /** Warnings about the lab's files, such as inputs that seem to have been missed. */
   readonly warnings: readonly string[];
   /** The inputs and answers that were split from JSON files on disk, by path. */
-  readonly pieces?: ReadonlyMap<string, string> | undefined;
+  readonly pieces?: PieceTexts | undefined;
 }
 
 /** Whether a recorded case that the lab doesn't list may return, so its recording must stay. */
@@ -78,8 +78,8 @@ async function findCasesOnDisk(
   const paths = new Set(chosen.map(({ input }) => input));
   const sources = { paths: [...paths], skipped: listing.paths.filter((path) => !paths.has(path)) };
   const { splitSuite } = await import("../json_suites/split_suite.ts");
-  const { pieces, texts, leftOut } = await splitSuite(files, sources, shape, skip);
-  return { ...others, cases: casesOfPieces(pieces), leftOut, pieces: texts };
+  const { cases, leftOut } = await splitSuite(files, sources, shape, skip, listing.hashText);
+  return { ...others, cases, leftOut, pieces: new PieceTexts(cases) };
 }
 
 function casesOf(

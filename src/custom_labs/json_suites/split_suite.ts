@@ -1,18 +1,11 @@
 import { LIMITS } from "../../base/limits.ts";
-import { sha256Hex } from "../../base/sha256.ts";
-import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import { decodeString, pathText } from "../../trees/path.ts";
 import { fitsKey } from "../../trees/selection.ts";
+import type { CustomCase } from "../cases/read_cases.ts";
 import { type FilePattern, matchesAny } from "../inputs/file_pattern.ts";
-import {
-  CONFIG_FILE,
-  checkFileSize,
-  LabFileError,
-  type LabFiles,
-  type ListedFile,
-} from "../lab_files.ts";
+import { CONFIG_FILE, checkFileSize, LabFileError, type LabFiles } from "../lab_files.ts";
 import { SuiteFile } from "./suite_file.ts";
-import { INVALID_SUFFIX, joinedAnswersPath, piecePath } from "./suite_pieces.ts";
+import { caseOfPieces, INVALID_SUFFIX, Piece, piecePath } from "./suite_pieces.ts";
 import type { CaseContent, CaseField, SuitePath, SuiteShape } from "./suite_shape.ts";
 
 /** A case, or a group on the way to it. */
@@ -38,8 +31,9 @@ export async function splitSuite(
   { paths, skipped }: Record<"paths" | "skipped", readonly string[]>,
   shape: SuiteShape,
   skip: readonly FilePattern[],
-): Promise<Pick<SuiteSplitter, "pieces" | "texts" | "leftOut">> {
-  const splitter = new SuiteSplitter(shape, skip);
+  hashText: (text: string) => string,
+): Promise<Pick<SuiteSplitter, "cases" | "leftOut">> {
+  const splitter = new SuiteSplitter(shape, skip, hashText);
   const add = async (path: string, isSkipped: boolean) =>
     splitter.add(path, (await files.read(path)) ?? new Uint8Array(), isSkipped);
   for (const path of paths) await add(path, false);
@@ -50,41 +44,41 @@ export async function splitSuite(
     });
   }
   splitter.requireUsedPaths();
-  if (splitter.pieces.length > 0) return splitter;
+  if (splitter.cases.length > 0) return splitter;
   throw new LabFileError(`${CONFIG_FILE}: every case is excluded; check skip`);
 }
 
 class SuiteSplitter {
-  /** Each case's input, followed by its answers. */
-  readonly pieces: ListedFile[] = [];
-  readonly texts = new Map<string, string>();
+  readonly cases: CustomCase[] = [];
   leftOut = 0;
   private readonly shape: SuiteShape;
   private readonly skip: readonly FilePattern[];
-  /** How many cases have each name. */
-  private readonly twins = new Map<string, number>();
+  private readonly hashText: (text: string) => string;
+  /** How many cases have each name, by folder. Small maps are faster than one large map. */
+  private readonly twins = new Map<string, Map<string, number>>();
   private readonly usedPaths = new Set<SuitePath>();
-  private cases = 0;
+  private count = 0;
   private bytes = 0;
 
-  constructor(shape: SuiteShape, skip: readonly FilePattern[]) {
+  constructor(shape: SuiteShape, skip: readonly FilePattern[], hashText: (text: string) => string) {
+    this.hashText = hashText;
     this.shape = shape;
     this.skip = skip;
   }
 
   /** Adds a file's cases, or only counts them if `isSkipped`. Throws a LabFileError. */
-  async add(path: string, bytes: Uint8Array, isSkipped: boolean): Promise<void> {
+  add(path: string, bytes: Uint8Array, isSkipped: boolean): void {
     checkFileSize(path, bytes.length, LIMITS.suite_bytes);
     const file = new SuiteFile(path, bytes);
     const folder = `${path.replace(/\.\w+$/, "")}/`;
     const root = { node: file.tree.root, folder, slug: "", inherited: new Map() };
-    const before = this.cases;
+    const before = this.count;
     for (const entry of this.findCases(file, root, 0)) {
-      if (++this.cases > LIMITS.suite_cases)
+      if (++this.count > LIMITS.suite_cases)
         file.refuse(entry.node, `the suite has more than ${LIMITS.suite_cases} cases; split it up`);
-      await this.addCase(file, entry, isSkipped);
+      this.addCase(file, entry, isSkipped);
     }
-    if (this.cases === before)
+    if (this.count === before)
       file.refuse(root.node, `the ${this.shape.cases.label} selects no objects or arrays`);
   }
 
@@ -116,7 +110,9 @@ class SuiteSplitter {
         const mayHaveName = depth === steps.length - 1 || tree.shape(node) === "record";
         const [name] = mayHaveName ? this.select(file, this.shape.name, node) : [];
         const slug = slugOf(name === undefined ? key : decodeString(file.json(name)));
-        yield* this.findCases(file, { ...entry, node, folder, slug }, depth + 1);
+        const inner = { node, folder, slug, inherited: entry.inherited };
+        if (depth === steps.length - 1) yield inner;
+        else yield* this.findCases(file, inner, depth + 1);
       }
       return;
     }
@@ -136,17 +132,21 @@ class SuiteSplitter {
     }
   }
 
-  private async addCase(file: SuiteFile, entry: Entry, isInSkippedFile: boolean): Promise<void> {
+  private addCase(file: SuiteFile, entry: Entry, isInSkippedFile: boolean): void {
     const { shape } = this;
     const { node, folder, slug } = entry;
     const inputs = this.render(file, shape.input, node, entry.inherited);
-    const input = await this.describe(file, node, inputs[0] ?? "");
+    const [input = ""] = inputs;
+    const sha256 = this.hashText(input);
     // Always add the hash: if only clashing names had it, a new case could rename an old one.
-    const stem = `${folder}${slug && `${slug}-`}${input.sha256.slice(0, 8)}`;
-    const twin = (this.twins.get(stem) ?? 0) + 1;
-    this.twins.set(stem, twin);
+    const stem = `${slug && `${slug}-`}${sha256.slice(0, 8)}`;
+    const twins = this.twins.get(folder) ?? new Map<string, number>();
+    const twin = (twins.get(stem) ?? 0) + 1;
+    this.twins.set(folder, twins.set(stem, twin));
     const isRejected = this.isRejected(file, node);
-    const name = `${stem}${twin > 1 ? `-${twin}` : ""}${isRejected ? INVALID_SUFFIX : ""}`;
+    const name = [folder, stem, twin > 1 ? `-${twin}` : "", isRejected ? INVALID_SUFFIX : ""].join(
+      "",
+    );
     if (isInSkippedFile || matchesAny(this.skip, name)) {
       for (const field of shape.expected?.fields ?? []) this.select(file, field, node);
       this.leftOut++;
@@ -156,30 +156,20 @@ class SuiteSplitter {
       const issue = inputs.length === 0 ? "no input" : "several inputs";
       file.refuse(node, `${issue}; check input and cases, or add ${name} to skip`);
     }
-    this.addPiece(piecePath(name, 0, shape.input), input);
-    if (isRejected || shape.expected === undefined) return;
-    const answers = this.render(file, shape.expected, node);
-    if (answers.length === 0)
-      file.refuse(node, `no expected value; check expected and rejected, or add ${name} to skip`);
-    for (const [i, answer] of answers.entries())
-      this.addPiece(
-        piecePath(name, i + 1, shape.expected),
-        await this.describe(file, node, answer),
-      );
-    if (answers.length > 1) this.texts.set(joinedAnswersPath(name), answers.join(""));
-  }
-
-  private async describe(file: SuiteFile, node: number, text: string) {
-    const bytes = utf8Bytes(text);
-    this.bytes += bytes.length;
+    const pieces = [new Piece(piecePath(name, 0, shape.input), input, sha256)];
+    if (!isRejected && shape.expected !== undefined) {
+      const answers = this.render(file, shape.expected, node);
+      if (answers.length === 0)
+        file.refuse(node, `no expected value; check expected and rejected, or add ${name} to skip`);
+      for (const answer of answers) {
+        const path = piecePath(name, pieces.length, shape.expected);
+        pieces.push(new Piece(path, answer, this.hashText(answer)));
+      }
+    }
+    for (const { size_bytes } of pieces) this.bytes += size_bytes;
     if (this.bytes > LIMITS.suite_bytes)
       file.refuse(node, `the suite's cases exceed ${LIMITS.suite_bytes} bytes; split it up`);
-    return { text, size_bytes: bytes.length, sha256: await sha256Hex(bytes) };
-  }
-
-  private addPiece(path: string, piece: Omit<ListedFile, "path"> & { text: string }): void {
-    this.pieces.push({ path, size_bytes: piece.size_bytes, sha256: piece.sha256 });
-    this.texts.set(path, piece.text);
+    this.cases.push(caseOfPieces(name, pieces));
   }
 
   private isRejected(file: SuiteFile, node: number): boolean {
@@ -197,34 +187,35 @@ class SuiteSplitter {
     node: number,
     inherited?: Entry["inherited"],
   ): string[] {
-    const present = fields.flatMap((field) => {
-      const own = this.select(file, field, node).map((at) => file.json(at));
-      const values = own.length > 0 ? own : inherited?.get(field);
-      return values ? { name: field.name, values } : [];
+    const columns = fields.map((field) => {
+      const own = this.select(file, field, node);
+      return own.length > 0 ? own.map((at) => file.json(at)) : (inherited?.get(field) ?? []);
     });
-    const count = Math.max(0, ...present.map(({ values }) => values.length));
-    return Array.from({ length: count }, (_, i) => {
-      const parts = present.map(({ name, values }) => {
+    const count = columns.reduce((max, { length }) => Math.max(max, length), 0);
+    const texts = new Array<string>(count);
+    for (let i = 0; i < count; i++) {
+      let text = "";
+      for (let column = 0; column < fields.length; column++) {
+        const { name, key } = fields[column] as CaseField;
+        const values = columns[column] as readonly string[];
+        if (values.length === 0) continue;
         const json =
           values[values.length === 1 ? 0 : i] ??
           file.refuse(node, `${name} has ${values.length} values, but another field has ${count}`);
-        if (!isText) return `${JSON.stringify(name)}:${json}`;
-        const text = decodeString(json);
-        if (json.startsWith('"') && text.isWellFormed()) return text;
-        return file.refuse(
-          node,
-          `${name} isn't a Unicode string; for JSON, put its path in a list`,
-        );
-      });
-      return isText ? parts.join("") : `{${parts.join(",")}}\n`;
-    });
+        text += isText ? decodeString(json) : `${text === "" ? "{" : ","}${key}:${json}`;
+        if (isText && !(json.startsWith('"') && text.isWellFormed()))
+          file.refuse(node, `${name} isn't a Unicode string; for JSON, put its path in a list`);
+      }
+      texts[i] = isText ? text : `${text}}\n`;
+    }
+    return texts;
   }
 
   /** The nodes that the field's first fitting path selects below `node`. */
   private select(file: SuiteFile, field: CaseField | undefined, node: number): number[] {
     for (const path of field?.paths ?? []) {
       let nodes = [node];
-      for (const step of path.steps) nodes = nodes.flatMap((at) => file.follow(at, step));
+      for (const step of path.steps) nodes = file.followAll(nodes, step);
       if (nodes.length === 0) continue;
       this.usedPaths.add(path);
       return nodes;

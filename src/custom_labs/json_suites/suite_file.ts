@@ -19,6 +19,10 @@ const DECODER = new TextDecoder();
 export class SuiteFile {
   readonly tree: JsonTree;
   private readonly path: string;
+  /** The text, if it is ASCII. A node is then an index into it, which saves decoding. */
+  private readonly ascii: string | null;
+  /** The object that was searched last, because all fields of a case are looked up in a row. */
+  private record = { node: -1, parts: [] as number[], names: [] as string[] };
 
   /** Throws a LabFileError unless the file is valid JSON. */
   constructor(path: string, bytes: Uint8Array) {
@@ -37,6 +41,7 @@ export class SuiteFile {
     }
     if (scan.isTooDeep) throw new LabFileError(`${path}: the JSON is nested too deeply`);
     this.tree = new JsonTree(scan, false);
+    this.ascii = text.length === scan.bytes.length ? text : null;
   }
 
   /** The parts of a node that a step selects. `[]` also selects an object's fields. */
@@ -44,19 +49,44 @@ export class SuiteFile {
     const { tree } = this;
     const shape = tree.shape(node);
     if (shape === "value") return [];
-    const parts = Array.from(tree.parts(node));
+    if ("name" in step) return shape === "record" ? this.fieldsNamed(node, step.name) : [];
+    const parts = this.partsOf(node);
     if ("any" in step) return parts;
     if ("key" in step) return parts.filter((part) => hasKey(tree, part, step));
-    if ("index" in step) return shape === "list" ? parts.slice(step.index, step.index + 1) : [];
-    return shape === "record" ? parts.filter((part) => tree.name(part) === step.name) : [];
+    return shape === "list" ? parts.slice(step.index, step.index + 1) : [];
+  }
+
+  followAll(nodes: readonly number[], step: PathStep): number[] {
+    // Most paths select one node, and flatMap is slow.
+    if (nodes.length === 1) return this.follow(nodes[0] as number, step);
+    return nodes.flatMap((node) => this.follow(node, step));
+  }
+
+  private fieldsNamed(node: number, name: string): number[] {
+    if (this.record.node !== node) {
+      const parts = this.partsOf(node);
+      this.record = { node, parts, names: parts.map((part) => this.tree.name(part)) };
+    }
+    const { parts, names } = this.record;
+    const first = names.indexOf(name);
+    if (first !== names.lastIndexOf(name)) return parts.filter((_, i) => names[i] === name);
+    return first < 0 ? [] : [parts[first] as number];
+  }
+
+  private partsOf(node: number): number[] {
+    const parts = this.tree.parts(node);
+    return Array.isArray(parts) ? parts : Array.from(parts);
   }
 
   /** A value without whitespace, so that reformatting the file renames no case. */
   json(node: number): string {
     const { bytes } = this.tree;
-    const compact = new Uint8Array(this.tree.end(node) - node);
+    const end = this.tree.end(node);
+    if (this.tree.shape(node) === "value")
+      return this.ascii?.slice(node, end) ?? DECODER.decode(bytes.subarray(node, end));
+    const compact = new Uint8Array(end - node);
     let size = 0;
-    for (let at = node; at < node + compact.length; at = afterSpace(bytes, at)) {
+    for (let at = node; at < end; at = afterSpace(bytes, at)) {
       const until = bytes[at] === QUOTE ? afterString(bytes, at) : at + 1;
       while (at < until) compact[size++] = bytes[at++] as number;
     }

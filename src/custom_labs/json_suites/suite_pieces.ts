@@ -1,3 +1,4 @@
+import { utf8Length } from "../../base/utf8_bytes.ts";
 import type { CustomCase } from "../cases/read_cases.ts";
 import type { ListedFile } from "../lab_files.ts";
 import type { CaseContent } from "./suite_shape.ts";
@@ -13,7 +14,8 @@ export const INVALID_SUFFIX = "-invalid";
 /** The path of a case's input (index 0), or of its nth right answer. */
 export function piecePath(name: string, index: number, { isText }: CaseContent): string {
   const stem = ["input", "expected"][index] ?? `expected-${index}`;
-  return `${name}/${stem}.${isText ? "txt" : "json"}`;
+  // `join` makes a flat string, which takes less memory than a concatenation.
+  return [name, "/", stem, isText ? ".txt" : ".json"].join("");
 }
 
 /**
@@ -24,15 +26,71 @@ export function joinedAnswersPath(name: string): string {
   return `${name}/answers`;
 }
 
+/** An input or an answer. Its text is private, so that a case's JSON doesn't include it. */
+export class Piece implements ListedFile {
+  readonly path: string;
+  readonly size_bytes: number;
+  readonly sha256: string;
+  readonly #text: string;
+
+  constructor(path: string, text: string, sha256: string) {
+    this.path = path;
+    this.size_bytes = utf8Length(text);
+    this.sha256 = sha256;
+    this.#text = text;
+  }
+
+  get text(): string {
+    return this.#text;
+  }
+}
+
+/** The texts of a suite's pieces, by path. */
+export class PieceTexts {
+  private readonly cases: readonly CustomCase[];
+  private byName: ReadonlyMap<string, CustomCase> | undefined;
+
+  /** The files of the `cases` must be {@link Piece}s. */
+  constructor(cases: readonly CustomCase[]) {
+    this.cases = cases;
+  }
+
+  get(path: string): string | undefined {
+    this.byName ??= new Map(this.cases.map((testCase) => [testCase.name, testCase]));
+    const testCase = this.byName.get(caseNameOf(path));
+    return testCase && textsOf(testCase).find(([piece]) => piece === path)?.[1];
+  }
+
+  *[Symbol.iterator](): Generator<[path: string, text: string]> {
+    for (const testCase of this.cases) yield* textsOf(testCase);
+  }
+}
+
+function textsOf({ name, input, expected, otherAnswers = [] }: CustomCase): [string, string][] {
+  const answers = (expected ? [expected, ...otherAnswers] : []) as Piece[];
+  const texts = [input as Piece, ...answers].map(({ path, text }): [string, string] => [
+    path,
+    text,
+  ]);
+  if (answers.length > 1)
+    texts.push([joinedAnswersPath(name), answers.map(({ text }) => text).join("")]);
+  return texts;
+}
+
+function caseNameOf(path: string): string {
+  return path.slice(0, path.lastIndexOf("/"));
+}
+
 /** Groups pieces into cases. Each input is followed by its answers. */
 export function casesOfPieces(pieces: Iterable<ListedFile>): CustomCase[] {
-  const byName = Map.groupBy(pieces, ({ path }) => path.slice(0, path.lastIndexOf("/")));
-  return Array.from(byName, ([name, [input, expected, ...otherAnswers]]) => ({
-    name,
-    flags: "",
-    input: input as ListedFile,
-    ...(expected && { expected }),
-    ...(otherAnswers.length > 0 && { otherAnswers }),
-    ...(name.endsWith(INVALID_SUFFIX) && { isRejected: true }),
-  }));
+  const byName = Map.groupBy(pieces, ({ path }) => caseNameOf(path));
+  return Array.from(byName, ([name, ownPieces]) => caseOfPieces(name, ownPieces));
+}
+
+export function caseOfPieces(name: string, pieces: readonly ListedFile[]): CustomCase {
+  const [input, expected] = pieces as [ListedFile, ListedFile?];
+  if (name.endsWith(INVALID_SUFFIX)) return { name, flags: "", input, isRejected: true };
+  if (expected === undefined) return { name, flags: "", input };
+  const testCase = { name, flags: "", input, expected };
+  return pieces.length > 2 ? { ...testCase, otherAnswers: pieces.slice(2) } : testCase;
 }

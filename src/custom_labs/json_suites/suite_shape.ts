@@ -13,6 +13,8 @@ export interface SuitePath {
 /** A part of a case: the values of the first of `paths` that selects any. */
 export interface CaseField {
   readonly name: string;
+  /** The name as a JSON string. */
+  readonly key: string;
   readonly paths: readonly SuitePath[];
   /** The value after `=`, which marks an invalid case. */
   readonly value?: string | undefined;
@@ -68,7 +70,8 @@ function readField(node: YamlNode, key: string): CaseField {
   const [, text = whole, value] = condition ?? [];
   const choices = (text.match(CHOICES) ?? [text]).map((choice) => choice.trim());
   const name = (choices[0] as string).replaceAll(/[[\]"]/g, "");
-  return { name, paths: choices.map((choice) => parsePath(node, key, choice)), value };
+  const paths = choices.map((choice) => parsePath(node, key, choice));
+  return { name, key: JSON.stringify(name), paths, value };
 }
 
 function readPathText(node: YamlNode, key: string): string {
