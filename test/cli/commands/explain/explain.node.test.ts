@@ -287,7 +287,7 @@ describe("assay explain", () => {
   });
 });
 
-test.each([["events", "--scenario", "A"], ["exam", "--scenario", "A"], ["explain"]])(
+test.each([["events", "--scenario", "A"], ["exam", "--scenario", "A", "--require", "digests"], ["explain"]])(
   "assay %s names a wrong timer constant as the cause",
   { tags: "deep" },
   async (...words) => {
