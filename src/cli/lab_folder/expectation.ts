@@ -1,3 +1,4 @@
+import { once } from "../../base/once.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import {
@@ -87,13 +88,5 @@ export async function servedExpectation(
       isFile && (await sha256Hex(actual)) === sha256 ? { ...listed, dump: actual } : dump(),
     digestsFor: async (actual) =>
       actual && (await digestsSha256(digestText(actual))) === digests_sha256 ? actual : digests(),
-  };
-}
-
-function once<T>(make: () => Promise<T>): () => Promise<T> {
-  let made: Promise<T> | undefined;
-  return () => {
-    made ??= make();
-    return made;
   };
 }

@@ -7,6 +7,11 @@ import { type TextRenderer, writeRendered } from "./output.ts";
 
 const EXAM_FORMATS = { ...REPORT_FORMATS, html: HTML };
 
+/** Whether a requested format shows the reports and commands of the cases that pass. */
+export function showsPassingReports({ outputs }: CommandLine): boolean {
+  return outputs.some(({ format }) => format === "json" || format === "html");
+}
+
 /**
  * Writes an exam in every requested format. `text` renders the text format, of which
  * `printBeginning` has already printed `beginning`.

@@ -66,12 +66,14 @@ export class ProgramStream {
     this.recentStderr = new ErrorExcerpt();
     this.program.stdin?.write(Buffer.concat([Buffer.from(`${input.length}\n`), input]));
     await this.wait("answer", new Promise<void>((resolve) => (this.onAnswer = resolve)));
-    // A crash report travels through another pipe, so it may be read after its answer.
-    await waitForPendingIo();
-    if (this.fault !== null || this.bytes !== this.expectedBytes) return null;
+    if (!this.isAnswered) return null;
     const answer = Buffer.concat(this.chunks);
     const stdout = answer.subarray(answer.indexOf("\n") + 1);
     const code = Number.parseInt(answer.toString("latin1", 0, MAX_HEADER_BYTES), 10);
+    // Stderr is another pipe, so it may be read after its answer. Don't wait for a silent program
+    // that has succeeded: the end of the stream checks all of its stderr.
+    if (code !== 0 || this.program.stderr.bytesRead > 0) await waitForPendingIo();
+    if (!this.isAnswered) return null;
     return { code, stdout, stderr: this.recentStderr.toString() };
   }
 
@@ -83,6 +85,10 @@ export class ProgramStream {
     const isClean = ending.code === 0 && this.bytes === this.expectedBytes;
     const fault = this.fault ?? (isClean ? null : describeProcessEnd(ending));
     return { fault, hasHung: this.hasHung, ending, stderr: this.stderr.toString() };
+  }
+
+  private get isAnswered(): boolean {
+    return this.fault === null && this.bytes === this.expectedBytes;
   }
 
   private receive(chunk: Buffer): void {

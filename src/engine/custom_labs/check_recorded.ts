@@ -9,6 +9,7 @@ import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { type CustomLab, goldenFile, readListedFile } from "../../custom_labs/custom_lab.ts";
 import { CONFIG_FILE, type ListedFile } from "../../custom_labs/lab_files.ts";
 import { compareFiles } from "../../files/diff/compare_files.ts";
+import { judgeRaw } from "../../files/diff/compare_raw.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../../files/diff/files_findings.ts";
 import { NothingCompared } from "../../files/diff/format_diff.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
@@ -77,12 +78,8 @@ export async function checkRecorded(
       reproduce,
     );
   const { layout, layout_sha256 } = lab;
-  // Pass the expected file's name, whose extension may identify the format.
-  const named = testCase.expected && {
-    fileNames: [testCase.expected.path, testCase.expected.path] as const,
-  };
   const compare = (dumps: TwoFiles) =>
-    compareLabDumps(dumps, layout, { ...settings, ...named }, runContext);
+    compareLabDumps(dumps, layout, settingsForCase(settings, testCase), runContext);
   let findings = await compare([expected.dump, dump]);
   let name = expected.name ?? expectedDumpName(testCase, expected);
   if (findings.comparison.verdict !== "match" && testCase.otherAnswers) {
@@ -115,6 +112,37 @@ export async function checkRecorded(
     versions: recordedVersions(lab),
     reproduce,
   };
+}
+
+/** Adds the expected file's name, whose extension may identify the format. */
+function settingsForCase(settings: CompareSettings, { expected }: CustomCase): CompareSettings {
+  return expected ? { ...settings, fileNames: [expected.path, expected.path] } : settings;
+}
+
+/** For larger dumps, a report costs little beside the comparison, which a mismatch would repeat. */
+const MAX_QUICK_BYTES = 16 * 1024;
+
+/**
+ * Whether a dump can be seen to match without building a report. If not, {@link checkRecorded}
+ * decides.
+ */
+export async function isQuickMatch(
+  { layout }: CustomLab,
+  testCase: CustomCase,
+  expected: ReferenceDump,
+  dump: Uint8Array,
+  settings: CompareSettings,
+): Promise<boolean> {
+  const isRaw = layout === null && settings.spans.length === 0 && !expected.isHash;
+  if (!isRaw || dump.length > MAX_QUICK_BYTES || printedHashOf(testCase, dump) !== null)
+    return false;
+  try {
+    const dumps = [expected.dump, dump] as const;
+    return (await judgeRaw(dumps, settingsForCase(settings, testCase), undefined)).isSame;
+  } catch (error) {
+    if (error instanceof NothingCompared) return false;
+    throw error;
+  }
 }
 
 /** Finds the first of a case's right answers that a dump matches; null if there is none. */

@@ -30,9 +30,10 @@ export function groupBlock(exam: Exam): Block {
  * published case if there is one, because only that shows which program is wrong.
  */
 function groupBySplit(exam: Exam, cases: readonly Case[]): Map<string, Case[]> {
+  const isBuiltIn = isOfBuiltInLab(exam);
   const describe = (cross: Cross | undefined, baseline: Cross["baseline"]) => {
     if (cross === undefined) return "";
-    const matching = isOfBuiltInLab(exam) ? [] : describeBaseline(cross);
+    const matching = isBuiltIn ? [] : describeBaseline(cross);
     return [describeGroups({ ...cross, baseline }), ...matching].join("; ");
   };
   const groups = Map.groupBy(cases, ({ cross }) => describe(cross, undefined));

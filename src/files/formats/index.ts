@@ -1,4 +1,5 @@
 import { hex } from "../../base/hex.ts";
+import { once } from "../../base/once.ts";
 import { type Contents, contentsOf } from "../../base/pasted/contents.ts";
 import type { BinaryFormat } from "./binary/binary_format.ts";
 import type { Format } from "./format.ts";
@@ -27,7 +28,7 @@ export const TEXT_ROW: FormatRow = {
   name: "text",
   hasLines: true,
   mayBe: () => true,
-  load: () => import("./lines/lines.ts").then(({ LINES }) => LINES),
+  load: once(() => import("./lines/lines.ts").then(({ LINES }) => LINES)),
 };
 
 /**
@@ -39,14 +40,14 @@ export const FORMATS: readonly FormatRow[] = [
     name: "json",
     hasLines: false,
     mayBe: mayBeJson,
-    load: () => import("./json/open_json.ts").then(({ JSON_FORMAT }) => JSON_FORMAT),
+    load: once(() => import("./json/open_json.ts").then(({ JSON_FORMAT }) => JSON_FORMAT)),
   },
   {
     name: "csv",
     hasLines: true,
     extensions: /\.[ct]sv$/i,
     mayBe: (bytes) => dialectOf(bytes).isEvident,
-    load: () => import("./csv.ts").then(({ CSV }) => CSV),
+    load: once(() => import("./csv.ts").then(({ CSV }) => CSV)),
   },
   TEXT_ROW,
 ];

@@ -20,13 +20,10 @@ import { visible } from "../../../report/text_parts/visible.ts";
 import type { CommandLine } from "../../arguments/options.ts";
 import { EXIT, messagesOf, UsageError } from "../../arguments/usage.ts";
 import { findArtifact } from "../../output/artifact.ts";
-import { writeOutputs } from "../../output/exam_output.ts";
+import { showsPassingReports, writeOutputs } from "../../output/exam_output.ts";
 import { protectInput } from "../../output/files/check_files.ts";
 import { listFolderFiles } from "../../system/files.ts";
 import { areEqualFiles, compareDanglingLinks } from "./folder_pairs.ts";
-
-/** The formats that include the reports on matching files. */
-const FULL_FORMATS = ["json", "html"];
 
 /**
  * Compares two folders file by file, reports the first differing pair, and lists the others.
@@ -49,7 +46,7 @@ export async function diffFolders(
     protectInput(commandLine, join(a, names[0]), "one of the compared files");
     protectInput(commandLine, join(b, names[1]), "one of the compared files");
   }
-  const listsReports = commandLine.outputs.some(({ format }) => FULL_FORMATS.includes(format));
+  const listsReports = showsPassingReports(commandLine);
   const judged = await judgeFolders(plan, {
     names: [a, b],
     async compare(pair) {

@@ -13,7 +13,7 @@ import { REPORT_OPTIONS, RUN_OPTIONS } from "../../arguments/options.ts";
 import { EXIT, exitCodeOf, UsageError } from "../../arguments/usage.ts";
 import { findLabFolder } from "../../lab_folder/lab_option.ts";
 import { findArtifact } from "../../output/artifact.ts";
-import { writeExams } from "../../output/exam_output.ts";
+import { showsPassingReports, writeExams } from "../../output/exam_output.ts";
 import { clearOutputs, clearStaleReports } from "../../output/files/clear_reports.ts";
 import { localWebUiUrl } from "../../output/local_web_ui.ts";
 import { isDetailsFlagUnavailable, writeAll } from "../../output/output.ts";
@@ -96,13 +96,15 @@ async function runExam<TCase extends NamedCase>(
     const { runCrossExam } = await import("./cross/cross_exam.ts");
     return runCrossExam(lab, planner, interruption);
   }
-  const examiners = await lab.createExaminers(programs, interruption);
   const candidates = planner.candidates.filter(isOrdinary);
   const isNamed = programs.length > 1 || commandLine.text("names") !== undefined;
   const names = isNamed ? programs.map(({ name }) => name) : [];
   const legacyNames =
     commandLine.text("names") === undefined ? namesByPath(commandLine.all("program")) : [];
   const list = readKnownFailing(lab, planner.candidates, names, legacyNames);
+  const showsAll = showsPassingReports(commandLine);
+  const showsPass = ({ name }: TCase) => showsAll || list.hasEntry(name);
+  const examiners = await lab.createExaminers(programs, interruption, showsPass);
   excludeKnownCrashes(
     lab,
     list,

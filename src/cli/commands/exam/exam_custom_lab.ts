@@ -3,7 +3,11 @@ import { adviseOnGuessedFlags } from "../../../custom_labs/cases/guessed_flags.t
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import { needsRecording } from "../../../custom_labs/custom_lab.ts";
 import { shortInputField } from "../../../custom_labs/inputs/short_input.ts";
-import { checkRecordedHash, recordedVersions } from "../../../engine/custom_labs/check_recorded.ts";
+import {
+  checkRecordedHash,
+  isQuickMatch,
+  recordedVersions,
+} from "../../../engine/custom_labs/check_recorded.ts";
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
 import { changedBetween } from "../../../engine/files/compare_runs.ts";
 import type { Case } from "../../../exam/exam.ts";
@@ -11,7 +15,7 @@ import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
 import { failedOutput, givenOutput, withReport } from "../../../exam/executions/outputs.ts";
 import { mayBeUninitialised } from "../../../exam/executions/perturbation.ts";
 import { checkDigestList } from "../../../exam/executions/read_outputs.ts";
-import type { ProgramTraits } from "../../../exam/verdict/decide_case.ts";
+import type { CaseVerdict, ProgramTraits } from "../../../exam/verdict/decide_case.ts";
 import { decideCase } from "../../../exam/verdict/decide_case.ts";
 import type { SuiteTally, SuiteVerdict } from "../../../exam/verdict/decide_suite.ts";
 import { withDoubtOnRules } from "../../../exam/verdict/former_rules.ts";
@@ -93,7 +97,7 @@ export async function prepareCustomExam(
     },
     inputOf: ({ customCase }) => customCase.input,
     crossLab: async () => (await import("./cross/cross_custom_lab.ts")).folderCrossLab(context),
-    async createExaminers(programs) {
+    async createExaminers(programs, _, showsPass) {
       if (
         expectedDumps.reference === null &&
         lab.manifest === null &&
@@ -115,7 +119,7 @@ export async function prepareCustomExam(
       );
       return programs.map(
         ({ command, stream }) =>
-          new CustomLabProgram(context, createProgram(command, stream), expectedOf),
+          new CustomLabProgram(context, createProgram(command, stream), expectedOf, showsPass),
       );
     },
   };
@@ -144,7 +148,7 @@ export async function collectAndCompare(
   program: UserProgram,
   customCase: CustomCase,
   expected: Expectation | null,
-  { reportsEqualDumps = true } = {},
+  { reportsMatches = true } = {},
 ): Promise<Pick<CaseRun, "outputs" | "seconds">> {
   const hasDigests = expected?.hasDigests === true;
   const isCovered = hasDigests && !ignoresNothing(context.settings);
@@ -167,7 +171,18 @@ export async function collectAndCompare(
   for (const name of ["hash", "dump"] as const) {
     const output = givenOutput(outputs, name);
     if (output === undefined) continue;
-    if (!reportsEqualDumps && output.sha256 === expected.hash.sha256) {
+    const isUnreported =
+      !reportsMatches &&
+      (output.sha256 === expected.hash.sha256 ||
+        (name === "dump" &&
+          (await isQuickMatch(
+            context.lab,
+            customCase,
+            await expected.dumpFor(actual.dump),
+            actual.dump,
+            context.settings,
+          ))));
+    if (isUnreported) {
       compared[name] = { ...output, isExpected: true };
       continue;
     }
@@ -211,12 +226,15 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly program: UserProgram;
   private readonly context: CustomLabContext;
   private readonly expectedOf: (customCase: CustomCase) => Promise<Expectation>;
+  private readonly showsPass: (testCase: FolderCase) => boolean;
 
   constructor(
     context: CustomLabContext,
     program: UserProgram,
     expectedOf = (customCase: CustomCase) => readExpectation(context.expectedDumps, customCase),
+    showsPass = (_: FolderCase) => true,
   ) {
+    this.showsPass = showsPass;
     this.program = program;
     this.context = context;
     this.expectedOf = expectedOf;
@@ -239,11 +257,21 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
     );
   }
 
-  async run({ customCase }: FolderCase): Promise<CaseRun> {
-    const commandFor = commandForCase(this.program, customCase);
+  async run(testCase: FolderCase): Promise<CaseRun> {
+    const { customCase } = testCase;
+    // A log may refer to the report on a correct dump if there are also digests or only a hash.
+    const isPlain =
+      customCase.input !== undefined && !customCase.printsHash && !customCase.mayPrintHash;
+    const reportsMatches = !isPlain || this.showsPass(testCase);
+    const commandFor = (verdict: CaseVerdict) =>
+      reportsMatches || verdict.outcome !== "passed"
+        ? commandForCase(this.program, customCase)(verdict)
+        : "";
     try {
       const expected = customCase.isRejected ? null : await this.expectedOf(customCase);
-      const run = await collectAndCompare(this.context, this.program, customCase, expected);
+      const run = await collectAndCompare(this.context, this.program, customCase, expected, {
+        reportsMatches,
+      });
       const hasPassed = decideCase(run.outputs).outcome === "passed";
       const shown = hasPassed ? {} : await shortInputField(this.context.lab, customCase);
       return { ...run, ...shown, commandFor };

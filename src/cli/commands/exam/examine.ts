@@ -48,11 +48,12 @@ export interface ExaminedLab<TCase extends NamedCase> extends AbsentCases {
   crossLab(): Promise<CrossLab<TCase>>;
   /**
    * Creates an examiner for each program. Throws a UsageError if the lab has nothing to compare
-   * with.
+   * with. A passing case needs no report and no command unless `showsPass` is true for it.
    */
   createExaminers(
     programs: readonly NamedProgram[],
     interruption: Interruption,
+    showsPass: (testCase: TCase) => boolean,
   ): Promise<ConcludingExaminer<TCase>[]>;
 }
 

@@ -234,7 +234,7 @@ async function collectChecked(
     program,
     testCase,
     expectationFrom(expected),
-    { reportsEqualDumps: false },
+    { reportsMatches: false },
   );
   return { outputs, referenceFailure: null };
 }

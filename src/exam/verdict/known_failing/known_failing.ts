@@ -107,6 +107,10 @@ export class KnownFailing {
     return row.map((result, i) => result && applyRuling({ result, ruling: rulings[i] }));
   }
 
+  hasEntry(name: string): boolean {
+    return this.entriesForCase(name).length > 0;
+  }
+
   /** Selects the cases that are listed as a crash or a timeout of one program. */
   selectCrashes<TCase extends NamedCase>(cases: readonly TCase[], program: number): TCase[] {
     const isCrash = ({ field }: KnownEntry) => isCrashField(field ?? "");

@@ -6,6 +6,7 @@ import { hasGoldenDigests } from "../../../../custom_labs/custom_lab.ts";
 import { shortInputField } from "../../../../custom_labs/inputs/short_input.ts";
 import {
   checkRecorded,
+  isQuickMatch,
   notesOnUnknownByte,
   recordedVersions,
 } from "../../../../engine/custom_labs/check_recorded.ts";
@@ -49,7 +50,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
     collect: async (program, { customCase }) =>
       collectCase(program, customCase, {
         wantsDigests: ignoresNothing(settings),
-        expectsDigests: await hasGoldenDigests(lab, customCase),
+        expectsDigests: !customCase.input && (await hasGoldenDigests(lab, customCase)),
       }),
     decideAll: (program, outputs, before) =>
       decideWithValidInput(program, lab.cases, outputs, before),
@@ -68,6 +69,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;
       const side = { name, sha256, dump: dumpOf(expected), provenance: "reference" } as const;
+      if (await isQuickMatch(lab, customCase, side, dumpOf(actual), settings)) return null;
       const reproduce = {
         program: saveDumpsCommand([expected, actual], customCase),
         assay: diffCommandOf(context, [expected, actual]),
@@ -99,6 +101,7 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
           if (typeof step === "number") return false;
         }
         if (output.sha256 === dump.sha256) return true;
+        if (await isQuickMatch(lab, customCase, dump, dumpOf(output), settings)) return true;
         const report = await checkRecordedDump(
           context,
           output.program,
