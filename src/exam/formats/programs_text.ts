@@ -42,7 +42,7 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
     labelledExams(answers).flatMap((exam, i) =>
       exam.folder === undefined ? [] : caveatLines(exam, paint, answers[i]?.name),
     ),
-    failureLines(failures, paint),
+    failureLines(failures, paint, isDetailed),
     machineLines(
       answers.map(({ exam }) => exam),
       paint,

@@ -60,10 +60,13 @@ export function renderExamText(
     isBrief || onlyCounts ? [] : tableLines(exam, renderOptions),
     ...otherCaseLines(answer, renderOptions),
     [
-      ...short.map((testCase) =>
-        failedLine(`${formatName(testCase.name)}: ${caseSummary(testCase)}`, paint),
+      ...firstLines(
+        short.map((testCase) =>
+          failedLine(`${formatName(testCase.name)}: ${caseSummary(testCase)}`, paint),
+        ),
+        isDetailed,
       ),
-      ...failureLines(answer.failures, paint),
+      ...failureLines(answer.failures, paint, isDetailed),
     ],
     [
       // A brief log omits the unsupported flags, because its `next` line suggests the most useful
@@ -91,10 +94,26 @@ export function failedLine(text: string, paint: Paint, word = "FAILED"): string 
   return `${paint("bad", word)}  ${paint("prose", text)}`;
 }
 
-export function failureLines(failures: readonly ExamFailure[], paint: Paint): string[] {
-  return failures.map(({ kind, message }) =>
-    failedLine(message, paint, kind === "unfinished" ? "ENDED" : "FAILED"),
-  );
+export function failureLines(
+  failures: readonly ExamFailure[],
+  paint: Paint,
+  isDetailed = false,
+): string[] {
+  const linesOf = (isStale: boolean) =>
+    failures
+      .filter(({ kind }) => (kind === "stale-entry") === isStale)
+      .map(({ kind, message }) =>
+        failedLine(message, paint, kind === "unfinished" ? "ENDED" : "FAILED"),
+      );
+  return [...linesOf(false), ...firstLines(linesOf(true), isDetailed)];
+}
+
+/** The most outdated entries of one kind that a short log names. A suite's upgrade may leave hundreds. */
+const LISTED_ENTRIES = 5;
+
+function firstLines(lines: readonly string[], isDetailed = false): readonly string[] {
+  const more = lines.length - LISTED_ENTRIES;
+  return isDetailed || more < 2 ? lines : [...lines.slice(0, LISTED_ENTRIES), `and ${more} more`];
 }
 
 /** Lists the optional flags that the program lacks, and the first note on a passed case. */

@@ -185,3 +185,15 @@ test("a stale entry counts against the program that it names, in every format", 
   expect([one, two].map((suite) => suite.includes("ok/gone"))).toEqual([false, true]);
   expect((await report("tap")).match(/^not ok .*/gm)).toHaveLength(2);
 });
+
+test("a short log names only a few outdated entries, and counts the rest", async () => {
+  const lab = writeLab(PATTERNS, { ...validCases(30), "bad/x.in": "x\n" });
+  const gone = Array.from({ length: 40 }, (_, i) => `ok/gone-${i}\n`).join("");
+  const file = write(temporaryFolder(), "list.txt", `${gone}ok/1?\n`);
+  const args = ["exam", `--lab=${lab}`, `--program=${echoing()}`, `--known-failing=${file}`];
+  const { stdout } = await runCli(args);
+  expect(stdout).toMatch(
+    /\n(FAILED .* passes\n){5}and 5 more\n(FAILED .* remove it\n){5}and 35 more\n/,
+  );
+  expect((await runCli([...args, "--details"])).stdout.match(/remove it$/gm)).toHaveLength(40);
+});
