@@ -26,7 +26,7 @@ jobs:
           cache: false
       # The runner already has rustup, a C++ compiler, CMake and Chrome.
       - run: rustup toolchain install stable --profile minimal --component clippy,rustfmt && rustup default stable
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb shellcheck libcurl4-openssl-dev nlohmann-json3-dev
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq gdb shellcheck libcurl4-openssl-dev
       - run: bash .ci/run --all
 
   debian:

@@ -1,32 +1,58 @@
+// Run with: PROGRAM=/path/to/zabctl go test -count=1
 package oracle
 
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
+	"io"
+	"mime/multipart"
 	"net/http"
 	"os"
+	"os/exec"
+	"strings"
 	"testing"
 )
 
-func TestScenarioA(t *testing.T) {
-	dump, err := os.ReadFile("dump.bin") // Or call your simulation.
-	if err != nil {
-		t.Fatal(err)
-	}
+// REPLACE THIS to call your simulation directly. It returns the dump for one scenario's flags.
+func dumpOf(flags []string) ([]byte, error) {
+	program := exec.Command(cmp.Or(os.Getenv("PROGRAM"), "./zabctl"), append(flags, "--dump")...)
+	program.Stderr = os.Stderr
+	return program.Output()
+}
+
+func TestPublishedSuite(t *testing.T) {
 	oracle := cmp.Or(os.Getenv("ORACLE"), "http://127.0.0.1:8787")
-	url := oracle + "/v1/labs/zab/verify?scenario=A&fail=0"
-	response, err := http.Post(url, "application/octet-stream", bytes.NewReader(dump))
-	if err != nil {
-		t.Fatal(err)
+	suite := oracle + "/v1/labs/" + cmp.Or(os.Getenv("LAB"), "zab") + "/suites/published"
+	client := http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	textOf := func(response *http.Response, err error) string {
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer response.Body.Close()
+		text, err := io.ReadAll(response.Body)
+		if err != nil || response.StatusCode != 200 {
+			t.Fatalf("HTTP %d\n%s", response.StatusCode, cmp.Or[any](err, string(text)))
+		}
+		return string(text)
 	}
-	defer response.Body.Close()
-	var reply struct{ Verdict, Answer, Detail string }
-	if err := json.NewDecoder(response.Body).Decode(&reply); err != nil {
-		t.Fatal(response.Status, err)
+
+	var body bytes.Buffer
+	form := multipart.NewWriter(&body)
+	for line := range strings.Lines(textOf(client.Get(suite + "?format=text"))) {
+		columns := strings.Split(strings.TrimSpace(line), "\t") // flags, size, hash, id
+		if len(columns) != 4 {
+			t.Fatalf("not a scenario: %q", line)
+		}
+		dump, err := dumpOf(strings.Fields(columns[0]))
+		if err != nil {
+			t.Fatalf("PROGRAM failed in scenario %s: %v", columns[3], err)
+		}
+		part, _ := form.CreateFormFile(columns[3], "dump.bin") // Writing to a buffer can't fail.
+		part.Write(dump)
 	}
-	if reply.Verdict != "match" {
-		// An error response has a `detail` field instead of `answer`.
-		t.Fatal(cmp.Or(reply.Answer, reply.Detail, response.Status))
+	if body.Len() == 0 {
+		t.Fatal("the oracle listed no scenarios")
 	}
+	form.Close()
+	t.Log(textOf(client.Post(suite+"/verify?format=text", form.FormDataContentType(), &body)))
 }

@@ -1,22 +1,47 @@
-use std::{env, error::Error, fs};
+// Run with: PROGRAM=/path/to/zabctl cargo test
+use std::process::{Command, Stdio};
+use std::{env, error::Error, io::Write};
+
+/// REPLACE THIS to call your simulation directly. It returns the dump for one scenario's flags.
+fn dump_of(flags: &[&str]) -> Vec<u8> {
+    let mut program = Command::new(env::var("PROGRAM").unwrap_or("./zabctl".into()));
+    program.args(flags).arg("--dump").stderr(Stdio::inherit());
+    let output = program.output().expect("PROGRAM failed to start");
+    let status = output.status;
+    assert!(status.success(), "PROGRAM failed: {program:?}: {status}");
+    output.stdout
+}
+
+fn text_of(response: ureq::http::Response<ureq::Body>) -> Result<String, ureq::Error> {
+    let status = response.status().as_u16();
+    let text = response.into_body().read_to_string()?;
+    assert!(status == 200, "HTTP {status}\n{text}");
+    Ok(text)
+}
 
 #[test]
-fn scenario_a() -> Result<(), Box<dyn Error>> {
-    let dump = fs::read("dump.bin")?; // Or call your simulation.
+fn published_suite() -> Result<(), Box<dyn Error>> {
     let oracle = env::var("ORACLE").unwrap_or("http://127.0.0.1:8787".into());
-    let mut response = ureq::post(format!("{oracle}/v1/labs/zab/verify?scenario=A&fail=0"))
-        .config()
-        .http_status_as_error(false)
-        .build()
-        .content_type("application/octet-stream")
-        .send(&dump)?;
-    let reply: serde_json::Value = serde_json::from_reader(response.body_mut().as_reader())?;
-    // An error response has a `detail` field instead of `answer`.
-    let answer = reply["answer"].as_str().or(reply["detail"].as_str());
-    assert!(
-        reply["verdict"] == "match",
-        "{}",
-        answer.unwrap_or("no answer")
-    );
+    let lab = env::var("LAB").unwrap_or("zab".into());
+    let suite = format!("{oracle}/v1/labs/{lab}/suites/published");
+    let config = ureq::Agent::config_builder().http_status_as_error(false);
+    let client = config.max_redirects(0).build().new_agent();
+
+    let boundary = "assay-4f1c9e7b02d6a835";
+    let mut form = Vec::new();
+    for line in text_of(client.get(format!("{suite}?format=text")).call()?)?.lines() {
+        let [flags, _size, _hash, id] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("not a scenario: {line}");
+        };
+        let part = format!("form-data; name=\"{id}\"; filename=\"dump.bin\"");
+        write!(form, "--{boundary}\r\nContent-Disposition: {part}\r\n\r\n")?;
+        form.extend(dump_of(&flags.split_whitespace().collect::<Vec<_>>()));
+        write!(form, "\r\n")?;
+    }
+    assert!(!form.is_empty(), "the oracle listed no scenarios");
+    write!(form, "--{boundary}--\r\n")?;
+    let request = client.post(format!("{suite}/verify?format=text"));
+    let request = request.content_type(format!("multipart/form-data; boundary={boundary}"));
+    print!("{}", text_of(request.send(&form)?)?);
     Ok(())
 }
