@@ -29,7 +29,12 @@ const hash = text.check(
   z.regex(SENT_SHA256, { abort: true }),
   z.overwrite((sent) => sent.slice(0, 64).toLowerCase()),
 );
-const parameters = z.record(text, z.union([text, z.int()]));
+/** Integers or tuples of them. No parameter has more than a partition. */
+const numberList = listOf(z.unknown(), 2 * LIMITS.partition_pairs).check(
+  z.refine((list) => list.flat().every(Number.isSafeInteger)),
+);
+/** Includes every form in which responses give a parameter. */
+const parameters = z.record(text, z.nullable(z.union([text, z.int(), numberList])));
 
 const dumpHash = described(hash, "The dump's hash");
 const base64Dump = described(text, "The dump, base64-encoded when sent in JSON");
@@ -52,7 +57,7 @@ const hashedCase = z.strictObject({
   scenario: described(orNull(text), "A scenario id, as an alternative to `parameters`"),
   parameters: described(
     z._default(parameters, {}),
-    "The scenario's parameters, with the same names and values as in a query string",
+    "The scenario's parameters, as in a query string or in the `parameters` of a response",
   ),
   hash: described(orNull(hash), "The hash that the program printed"),
   dump: described(orNull(hash), "The SHA-256 of the --dump output"),
@@ -74,8 +79,8 @@ const observation = z.strictObject({
     "A scenario id from one of the lab's suites. If you omit it, send `parameters`",
   ),
   parameters: described(
-    z._default(z.record(text, text), {}),
-    "The lab's parameters as strings, keyed by name. If you also set `scenario`, send either all of its parameters, or only those that select a state within its run",
+    z._default(parameters, {}),
+    "The lab's parameters, keyed by name. If you also set `scenario`, send either all of its parameters, or only those that select a state within its run",
   ),
   sha256: described(
     z.nullable(hash),

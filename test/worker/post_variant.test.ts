@@ -67,6 +67,13 @@ describe("a scenario sent in the body", () => {
     ["an unknown parameter", FORM, `${QUERY}&colour=red`, "colour"],
     ["a duplicate parameter", FORM, `${QUERY}&seed=2`, "seed"],
     ["a wrong value", JSON_TYPE, '{"seed":"x","nodes":5,"rounds":3,"proposals":0}', "seed"],
+    ["a null seed", JSON_TYPE, '{"seed":null,"nodes":5,"rounds":3,"proposals":0}', "seed"],
+    [
+      "half a link",
+      JSON_TYPE,
+      '{"seed":1,"nodes":5,"rounds":3,"proposals":0,"partition":[[0]]}',
+      "partition",
+    ],
     ["no parameters", FORM, "", "scenario"],
   ])(
     "with %s is rejected, and the error names the parameter",
@@ -77,11 +84,17 @@ describe("a scenario sent in the body", () => {
     },
   );
 
-  test.each(["{}", "[]", '{"seed":9007199254740993}', '{"seed":1,"seed":2}', '{"seed":null}', "x"])(
-    "must be an object of parameters if it is JSON, not %s",
-    async (body) => {
-      const answer = await post(PATH, body, JSON_TYPE);
-      expect(await answer.json<ProblemBody>()).toMatchObject({ code: "invalid-body" });
-    },
-  );
+  test.each([
+    "{}",
+    "[]",
+    '{"seed":9007199254740993}',
+    '{"seed":1,"seed":2}',
+    '{"seed":true}',
+    '{"partition":[[[0,1]]]}',
+    '{"partition":[0.5,1]}',
+    "x",
+  ])("must be an object of parameters if it is JSON, not %s", async (body) => {
+    const answer = await post(PATH, body, JSON_TYPE);
+    expect(await answer.json<ProblemBody>()).toMatchObject({ code: "invalid-body" });
+  });
 });

@@ -8,6 +8,7 @@ import {
   type CompareOption,
   describeOption,
 } from "../../engine/files/compare_options.ts";
+import { parameterTextsOf } from "../../labs/parts/parameter_types.ts";
 
 /** The tools for coding agents. Each calls an API endpoint, and inherits its limits and errors. */
 
@@ -193,7 +194,9 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       toRequest: ({ lab, observations, format, details }) => ({
         path: `/v1/labs/${lab}/explain?format=${format ?? "text"}${details ? "&details=1" : ""}`,
         type: "application/json",
-        body: JSON.stringify({ observations: (observations as Arguments[]).map(observationOf) }),
+        body: JSON.stringify({
+          observations: (observations as Arguments[]).map((sent) => ({ sha256: null, ...sent })),
+        }),
       }),
     },
     {
@@ -243,15 +246,8 @@ function pathOf(resource: string, args: Arguments, names: readonly string[]): st
 
 /** Converts the scenario arguments to query parameters. */
 function scenarioOf({ scenario, parameters }: Arguments): [string, string][] {
-  const texts = textsOf(parameters);
+  const texts = parameterTextsOf(parameters ?? {});
   return scenario === undefined ? texts : [["scenario", String(scenario)], ...texts];
-}
-
-/** Formats parameters as the API takes them. Responses show an unset one as null or as []. */
-function textsOf(parameters: unknown): [string, string][] {
-  return Object.entries(parameters ?? {})
-    .filter(([, value]) => value !== null && !(Array.isArray(value) && value.length === 0))
-    .map(([name, value]) => [name, [value].flat(2).join(",")]);
 }
 
 const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests", "events"];
@@ -325,13 +321,4 @@ function fromBase64(content: string, argument: string): Uint8Array<ArrayBuffer> 
   throw invalidArguments(
     `${argument} is not base64; use the standard alphabet (RFC 4648, section 4)`,
   );
-}
-
-/**
- * Converts an observation to the API's format, with string parameters and null for missing values.
- */
-function observationOf({ scenario, parameters, ...outputs }: Arguments): object {
-  const { sha256 = null, ...more } = outputs;
-  const texts = Object.fromEntries(textsOf(parameters));
-  return { scenario: scenario ?? null, parameters: texts, sha256, ...more };
 }

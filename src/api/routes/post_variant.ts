@@ -1,12 +1,13 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { parameterTextsOf } from "../../labs/parts/parameter_types.ts";
 import { parseJsonBody } from "../bodies/json_body.ts";
 import { readTextBody } from "../bodies/whole_body.ts";
 import { FORM_TYPE, JSON_TYPE, requireMediaType } from "../http/media_type.ts";
 import type { Endpoint, EndpointDoc, ResponseDoc } from "./endpoint.ts";
 
 const EXPECTED =
-  'scenario parameters as strings or integers (quote values above 2^53 - 1), such as {"seed": "42", …}';
+  'scenario parameters as strings, integers or lists of integers (quote values above 2^53 - 1), such as {"seed": "42", …}';
 
 const CONTENT = {
   [FORM_TYPE]: { schema: "ScenarioSubmission", is: "a form" },
@@ -26,7 +27,7 @@ export function postVariantOf(endpoint: Endpoint): Endpoint {
     summary: `${summary}, with the scenario in the request body`,
     description:
       "Use POST if a scenario is too long for a URL, which Cloudflare limits to 16 KB. " +
-      "Send the scenario's parameters as a form or a JSON object, and leave the route's other parameters in the query string. The response is the same as for GET.",
+      "Send the scenario's parameters as a form or a JSON object, such as the `parameters` of a response, and leave the route's other parameters in the query string. The response is the same as for GET.",
     query,
     takes: "lab",
     isForAnyLab,
@@ -61,5 +62,5 @@ async function parseJsonScenario(text: string): Promise<URLSearchParams> {
       { pointer: "", detail: `the body is empty; expected ${EXPECTED}` },
     ]);
   }
-  return new URLSearchParams(Object.entries(object).map(([name, value]) => [name, String(value)]));
+  return new URLSearchParams(parameterTextsOf(object));
 }

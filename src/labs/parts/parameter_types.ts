@@ -198,6 +198,16 @@ export function readParameters<D extends ParameterDeclarations>(
   return values as Values<D>;
 }
 
+/**
+ * Converts parameters from JSON, as {@link ParameterType.toJson} writes them, back to text. Null
+ * and an empty list mean that a parameter is unset.
+ */
+export function parameterTextsOf(json: object): [name: string, text: string][] {
+  return Object.entries(json)
+    .filter(([, value]) => value !== null && !(Array.isArray(value) && value.length === 0))
+    .map(([name, value]) => [name, [value].flat(2).join(",")]);
+}
+
 function unknownParameter(declaration: ParameterDeclarations, name: string): ProblemItem {
   const known = Object.keys(declaration).join(", ");
   return {

@@ -48,8 +48,10 @@ test("every number is a double, because a generated Go client would round it to 
 test("alternatives are a oneOf, which a generated Rust client needs, unless they overlap", async () => {
   const { components } = JSON.parse((await builtDocuments(LABS)).get("/openapi.json") as string);
   const { ScenarioSubmission, HashSubmission } = components.schemas;
-  const { oneOf, anyOf } = ScenarioSubmission.additionalProperties;
-  expect([oneOf.map(({ type }) => type), anyOf]).toEqual([["string", "integer"], undefined]);
+  expect(ScenarioSubmission.additionalProperties.anyOf).toMatchObject([
+    { oneOf: [{ type: "string" }, { type: "integer" }, { type: "array" }] },
+    { type: "null" },
+  ]);
   // A body with both a hash and a dump matches two alternatives.
   expect(HashSubmission.anyOf).toHaveLength(2);
 });

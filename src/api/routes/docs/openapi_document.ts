@@ -250,7 +250,7 @@ function adaptForClientGenerators(schema: Json): Json {
         maxItems: length,
       };
     }
-    if (Array.isArray(value?.anyOf) && areDisjointScalars(value.anyOf)) {
+    if (Array.isArray(value?.anyOf) && areDisjoint(value.anyOf)) {
       const { anyOf, ...rest } = value as Json;
       return { ...rest, oneOf: anyOf };
     }
@@ -265,11 +265,11 @@ function adaptForClientGenerators(schema: Json): Json {
   });
 }
 
-/** Whether each schema has a different scalar type, so that `oneOf` means the same as `anyOf`. */
-function areDisjointScalars(schemas: readonly Json[]): boolean {
+/** Whether each schema has a different simple type, so that `oneOf` means the same as `anyOf`. */
+function areDisjoint(schemas: readonly Json[]): boolean {
   const types = schemas.map(({ type }) => (type === "integer" ? "number" : type));
-  const scalars = ["string", "number", "boolean"].filter((scalar) => types.includes(scalar));
-  return scalars.length === schemas.length;
+  const simple = ["string", "number", "boolean", "array"].filter((type) => types.includes(type));
+  return simple.length === schemas.length;
 }
 
 /** Marks every number as a double. Go clients otherwise use float32, which rounds a large u32. */

@@ -5,7 +5,8 @@ import { explainResponseSchema } from "../../../exam/explain/explain_schema.ts";
 import { withoutFilledDefaults } from "../../../labs/default_values.ts";
 import { tryScenario } from "../../../labs/define.ts";
 import type { Lab, Scenario } from "../../../labs/lab.ts";
-import { resolveScenario } from "../../../labs/named_scenarios.ts";
+import { lookUpScenario, resolveScenario } from "../../../labs/named_scenarios.ts";
+import { parameterTextsOf } from "../../../labs/parts/parameter_types.ts";
 import type { SubmittedObservation } from "../../../report/request_schemas.ts";
 import { parseJsonBody } from "../../bodies/json_body.ts";
 import { readTextBody } from "../../bodies/whole_body.ts";
@@ -124,9 +125,10 @@ async function parseRunOutputs(
 }
 
 /** A request gives both a scenario's id and all its parameters, so a client may send both back. */
-function resolveObservation(lab: Lab, sent: SubmittedObservation): Promise<Scenario> {
-  const parameters = new Map(Object.entries(sent.parameters));
-  const isRepeated = tryScenario(lab, parameters)?.listed?.id === sent.scenario;
+async function resolveObservation(lab: Lab, sent: SubmittedObservation): Promise<Scenario> {
+  const parameters = new Map(parameterTextsOf(sent.parameters));
+  const named = sent.scenario === null ? null : await lookUpScenario(lab, sent.scenario);
+  const isRepeated = named !== null && tryScenario(lab, parameters)?.listed?.id === named.id;
   return resolveScenario(lab, {
     scenario: sent.scenario,
     parameters: isRepeated ? [] : parameters,

@@ -4,6 +4,7 @@ import type { BatchCase } from "../../../exam/verdict/check_batch.ts";
 import { type Verdicts, verdictsSchema } from "../../../exam/verdict/verdicts_schema.ts";
 import type { Lab, Scenario } from "../../../labs/lab.ts";
 import { resolveScenario } from "../../../labs/named_scenarios.ts";
+import { parameterTextsOf } from "../../../labs/parts/parameter_types.ts";
 import { computeVersions } from "../../../labs/version.ts";
 import type { HashedCase } from "../../../report/request_schemas.ts";
 import { parseJsonBody } from "../../bodies/json_body.ts";
@@ -63,7 +64,7 @@ async function scenarioOf(
   { scenario, parameters }: HashedCase,
   index: number,
 ): Promise<Scenario> {
-  const query = new Map(Object.entries(parameters).map(([name, value]) => [name, String(value)]));
+  const query = new Map(parameterTextsOf(parameters));
   const pointer = `/cases/${index}/${scenario == null ? "parameters" : "scenario"}`;
   try {
     if (scenario == null && query.size === 0) throw await noScenarioProblem(lab);
