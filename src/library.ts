@@ -16,6 +16,7 @@ import type { Lab, Scenario } from "./labs/lab.ts";
 import { findLabIn, type LabEntry } from "./labs/lab_entry.ts";
 import { resolveScenario } from "./labs/named_scenarios.ts";
 import { REGISTRY } from "./labs/registry.ts";
+import { usualLabId } from "./labs/usual_names.ts";
 import type { Report } from "./report/schema.ts";
 import { renderText } from "./report/text.ts";
 import { upgradeCommands } from "./report/upgrade_commands.ts";
@@ -122,8 +123,8 @@ export async function diff(
   const files = [checkedFile("expected", expected), checkedFile("actual", actual)] as const;
   const checked = checkedOptions(options);
   // Look the lab up first, because the engine's error would advise a custom lab's folder.
-  if (checked.lab !== undefined) findBuiltInLab(checked.lab);
-  return withAnswer(await compareFiles(...files, checked, CONTEXT));
+  const lab = checked.lab === undefined ? {} : { lab: findBuiltInLab(checked.lab).id };
+  return withAnswer(await compareFiles(...files, { ...checked, ...lab }, CONTEXT));
 }
 
 /**
@@ -134,10 +135,10 @@ export function asText(report: Report, options: { readonly details?: boolean } =
   return renderText(upgradeCommands(report), undefined, options.details);
 }
 
-function findBuiltInLab(id: string): LabEntry {
+function findBuiltInLab(name: string): LabEntry {
   const advice =
     "The library takes only built-in labs. Serve a custom lab with assay/miniflare, or compare your dump with the expected one by calling diff without a lab";
-  return findLabIn(REGISTRY, id, advice);
+  return findLabIn(REGISTRY, usualLabId(REGISTRY, name, []), advice);
 }
 
 async function resolveRequest(request: ScenarioRequest): Promise<Scenario> {

@@ -77,7 +77,6 @@ test("a custom lab's folder gets advice that works in the library", async () => 
   const advice = /only built-in labs.*assay\/miniflare.*diff/;
   await expect(verify({ ...D, lab: "./fruit" }, new Uint8Array())).rejects.toThrow(advice);
   await expect(diff("a", "a", { lab: "./fruit" })).rejects.toThrow(advice);
-  await expect(expected({ ...D, lab: "db-17" })).rejects.not.toThrow(advice);
 });
 
 test("a request may have keys that aren't parameters of its lab", async () => {

@@ -1,6 +1,7 @@
 import { Problem } from "../base/errors.ts";
 import { didYouMean } from "../base/text/near_names.ts";
-import { idInLab, type SuiteScenario } from "./parts/suite.ts";
+import type { SuiteScenario } from "./parts/suite.ts";
+import { type LabIds, usualScenarioId } from "./usual_names.ts";
 
 /**
  * Combines a scenario name with other parameters. This step of `resolveScenario` needs only plain
@@ -18,8 +19,7 @@ export const SUITE_WITH_LARGE_RUN = "thorough";
 export const SCENARIO_FLAG = "--scenario";
 
 /** A lab's scenario names and parameter names. */
-export interface LabNames {
-  readonly id: string;
+export interface LabNames extends LabIds {
   readonly scenarios: readonly NamedScenario[];
   readonly parameters: readonly {
     readonly name: string;
@@ -42,7 +42,7 @@ export function expandScenario(
   parameters: ReadonlyMap<string, string>,
   formatName: NameFormatter = (parameter) => parameter,
 ): Map<string, string> {
-  const id = idInLab(lab, name);
+  const id = usualScenarioId(lab, lab.scenarios, name);
   const scenario = lab.scenarios.find((candidate) => candidate.id === id);
   const runParameters = [...parameters.keys()].filter((key) =>
     lab.parameters.some((parameter) => parameter.name === key && !parameter.is_view),
@@ -73,13 +73,13 @@ function conflictProblem(names: readonly string[], formatName: NameFormatter): P
 }
 
 /** Lists the valid names as `one of A, B, K01 .. K04`, plus any hint about the `unknown` name. */
-export function describeNames(lab: Pick<LabNames, "id" | "scenarios">, unknown: string): string {
+export function describeNames(lab: Omit<LabNames, "parameters">, unknown: string): string {
   const ids = lab.scenarios.map(({ id }) => id);
   const ranges = [...Map.groupBy(ids, (id) => id.replace(/\d+$/, "#")).values()].flatMap((group) =>
     group.length > 2 ? `${group[0]} .. ${group.at(-1)}` : group,
   );
   const names = `one of ${ranges.join(", ")} (the case names in exam logs)`;
-  const hint = suggestName(idInLab(lab, unknown), ids);
+  const hint = suggestName(usualScenarioId(lab, lab.scenarios, unknown), ids);
   return hint === "" ? names : `${names}; ${hint}`;
 }
 

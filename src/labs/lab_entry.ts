@@ -1,12 +1,10 @@
 import { Problem } from "../base/errors.ts";
 import { magicOf } from "../dumps/layout/layout.ts";
 import type { Lab } from "./lab.ts";
+import type { LabIds } from "./usual_names.ts";
 
 /** A lab that is loaded on demand, since most requests need only one. */
-export interface LabEntry {
-  readonly id: string;
-  /** The course's name for the lab, if it has one. Only errors use it: it doesn't select the lab. */
-  readonly courseId?: string;
+export interface LabEntry extends LabIds {
   /** A copy of the lab's name, so that labs can be listed without loading them. */
   readonly name: string;
   /** The magic that the lab's dumps start with; null if there is none. */
@@ -39,8 +37,6 @@ export function findLabByMagic(registry: Registry, dump: Uint8Array): LabEntry |
   return registry.find(hasMagic) ?? null;
 }
 
-export type LabIds = Pick<LabEntry, "id" | "courseId">;
-
 /** Finds a lab or a registry entry by id. Throws a Problem that lists the valid ids. */
 export function findLabIn<T extends LabIds>(all: readonly T[], id: string, advice?: string): T {
   const match = all.find((lab) => lab.id === id);
@@ -56,8 +52,6 @@ export function describeUnknownLab(
   advice = "For any other lab, create a custom lab's folder: see docs/course.md#test-the-other-labs",
 ): string {
   const unknown = `unknown lab ${JSON.stringify(id.slice(0, 80))}`;
-  const meant = all.find(({ courseId }) => courseId === id.toLowerCase());
-  if (meant) return `${unknown}; use ${meant.id}, which is Assay's name for that lab`;
   const known = all.map((lab) => lab.id).join(", ");
   return `${unknown}; expected one of ${known}. ${advice}`;
 }

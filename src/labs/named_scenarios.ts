@@ -10,9 +10,10 @@ import {
 } from "./expand_scenario.ts";
 import type { Lab, Scenario } from "./lab.ts";
 import { listAutoLines } from "./parts/auto_data.ts";
-import { idInLab, type SuiteScenario } from "./parts/suite.ts";
+import type { SuiteScenario } from "./parts/suite.ts";
 import { parseQueryPairs } from "./parts/suite_data.ts";
-import { AUTO_SUITES } from "./registry.ts";
+import { AUTO_SUITES, labIdsOf } from "./registry.ts";
+import { usualScenarioId } from "./usual_names.ts";
 
 /**
  * Resolves user-supplied scenario names. A name refers to the same run for every program: the
@@ -47,11 +48,15 @@ export async function loadUnlistedScenarios(lab: Lab): Promise<readonly NamedSce
  * suite only if no listed scenario matches.
  */
 export async function lookUpScenario(lab: Lab, name: string): Promise<NamedScenario | null> {
-  const id = idInLab(lab, name);
-  const hasId = (scenario: NamedScenario): boolean => scenario.id === id;
   return (
-    offeredScenarios(lab).find(hasId) ?? (await loadUnlistedScenarios(lab)).find(hasId) ?? null
+    findNamed(lab, offeredScenarios(lab), name) ??
+    findNamed(lab, await loadUnlistedScenarios(lab), name)
   );
+}
+
+function findNamed(lab: Lab, scenarios: readonly NamedScenario[], name: string) {
+  const id = usualScenarioId(labIdsOf(lab), scenarios, name);
+  return scenarios.find((scenario) => scenario.id === id) ?? null;
 }
 
 /** The unvalidated user input that selects a scenario, from any front end. */
@@ -101,8 +106,9 @@ async function loadNames(lab: Lab, name: string): Promise<LabNames> {
   const offered = offeredScenarios(lab);
   const isKnown =
     parameters.some(({ flag, values }) => flag === SCENARIO_FLAG && values?.includes(name)) ||
-    offered.some(({ id }) => id === idInLab(lab, name));
-  return { id: lab.id, parameters, scenarios: isKnown ? offered : await loadAllScenarios(lab) };
+    findNamed(lab, offered, name) !== null;
+  const scenarios = isKnown ? offered : await loadAllScenarios(lab);
+  return { ...labIdsOf(lab), parameters, scenarios };
 }
 
 async function loadAllScenarios(lab: Lab): Promise<NamedScenario[]> {
@@ -116,5 +122,5 @@ export async function listScenarioNames(lab: Lab): Promise<string[]> {
 
 /** {@link describeNames} for all scenarios of a lab. */
 export async function describeScenarioNames(lab: Lab, unknown = ""): Promise<string> {
-  return describeNames({ id: lab.id, scenarios: await loadAllScenarios(lab) }, unknown);
+  return describeNames({ ...labIdsOf(lab), scenarios: await loadAllScenarios(lab) }, unknown);
 }

@@ -1,5 +1,6 @@
 import type { Registry } from "./lab_entry.ts";
 import type { AutoSuiteData } from "./parts/auto_data.ts";
+import type { LabIds } from "./usual_names.ts";
 
 // biome-ignore format: a lab is one line.
 /** All built-in labs. To add one, add a folder next to this file and a line here. */
@@ -9,6 +10,11 @@ export const REGISTRY: Registry = [
   { id: "raft", courseId: "db-17", name: "Raft", magic: "DSERAFT1", load: async () => (await import("./raft/index.ts")).raft },
   { id: "paxos", courseId: "db-18", name: "Multi-Paxos", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
+
+/** Adds the course's name to a lab's id. */
+export function labIdsOf({ id }: LabIds): LabIds {
+  return { id, courseId: REGISTRY.find((entry) => entry.id === id)?.courseId };
+}
 
 /** Loads the scenarios that only the `auto` suite has, by lab id. A lab need not have one. */
 export const AUTO_SUITES: Readonly<

@@ -200,7 +200,7 @@ describe("an MCP client", () => {
     }
   });
 
-  test.each(["db-17", "db-06"])("gets the API's error for the unknown lab %s", async (lab) => {
+  test.each(["zap", "db-06"])("gets the API's error for the unknown lab %s", async (lab) => {
     const text = describeUnknownLab(REGISTRY, lab);
     expect(await use("expected", { lab, scenario: "A" })).toEqual({ isError: true, text });
     expect(await (await call(`/v1/labs/${lab}`)).json()).toMatchObject({

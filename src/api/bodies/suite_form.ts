@@ -10,15 +10,14 @@ import type {
   PostedOutput,
   PostedResults,
 } from "../../exam/curl_job/posted_suite.ts";
-import { idInLab } from "../../labs/parts/suite.ts";
 import type { FormPart } from "./multipart.ts";
 
 /** Reads a form with a part for each case: `A=@A.bin`, `B=HASH`, `A:digests=@A.txt`. */
 
 export interface FormSuite {
-  /** The lab's id, not the suite's. */
-  readonly id: string;
   readonly names: readonly string[];
+  /** Converts another accepted spelling of a case's name, such as `zab/A`, to the usual one. */
+  readonly usualName: (name: string) => string;
   /** Whether programs print a hash. If not, a file containing only a hash is an ordinary dump. */
   readonly printsHash: boolean;
 }
@@ -57,7 +56,7 @@ function groupByCase(
   suite: FormSuite,
 ): Map<number, Map<string, FormPart>> {
   const indexes = new Map(suite.names.map((name, index) => [name, index]));
-  const indexOf = (name: string) => indexes.get(name) ?? indexes.get(idInLab(suite, name));
+  const indexOf = (name: string) => indexes.get(name) ?? indexes.get(suite.usualName(name));
   const suffix = suite.printsHash
     ? /^(.*):(hash|digests|events|exit|stderr)$/s
     : /^(.*):(digests|exit|stderr)$/s;

@@ -8,6 +8,8 @@ import {
   labAsset,
   type ServedLab,
 } from "../../custom_labs/lab_files.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import { usualLabId } from "../../labs/usual_names.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { deploymentOf } from "./conditional.ts";
@@ -21,6 +23,12 @@ export async function servedLabs(c: AppContext): Promise<readonly ServedLab[]> {
   const labs = index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
   if (labs.length > 0) c.set("hasSeenCustomLabs", true);
   return labs;
+}
+
+/** Like {@link usualLabId}. Lists the custom labs only if one of them could have that name. */
+export async function requestedLabId(c: AppContext, registry: Registry, name: string) {
+  if (usualLabId(registry, name, []) === name) return name;
+  return usualLabId(registry, name, await servedLabs(c));
 }
 
 /**

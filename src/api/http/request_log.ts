@@ -1,5 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
+import { labNamed } from "../../labs/usual_names.ts";
 import type { Middleware } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 
@@ -15,7 +16,7 @@ export function requestLog(operation: string, registry: Registry): Middleware {
     const code = error instanceof Problem ? error.code : "internal-error";
     const entry = {
       operation,
-      lab: registry.find(({ id }) => id === c.req.param("lab"))?.id ?? c.get("labId") ?? null,
+      lab: c.get("labId") ?? labNamed(registry, c.req.param("lab") ?? "")?.id ?? null,
       status: res.status,
       code: error === undefined ? null : code,
       verdict: res.headers.get("Assay-Verdict"),

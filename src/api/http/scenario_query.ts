@@ -28,7 +28,8 @@ export async function resolveQueryScenario(
   if (id === undefined) return resolveScenario(lab, { parameters, after: query.get(AFTER) });
   const cache = byId.get(lab) ?? new Map<string, Scenario>();
   const scenario = cache.get(id) ?? (await resolveScenario(lab, { scenario: id }));
-  byId.set(lab, cache.set(id, scenario));
+  // Cache only the usual spelling, because the others would multiply the cache's size.
+  if (scenario.listed?.id === id) byId.set(lab, cache.set(id, scenario));
   return scenario;
 }
 

@@ -7,7 +7,8 @@ import {
 } from "@modelcontextprotocol/server";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { describeUnknownLab, type LabIds } from "../../labs/lab_entry.ts";
+import { describeUnknownLab } from "../../labs/lab_entry.ts";
+import { type LabIds, usualLabId } from "../../labs/usual_names.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { describeFirstStep, listSpecifications } from "../agent_guide.ts";
 import { describeInvalidArguments } from "./check_arguments.ts";
@@ -63,7 +64,9 @@ function serverOf(oracle: McpOracle): Server {
   return server;
 }
 
-async function callTool(tool: Tool, args: Arguments, { labs, callApi }: McpOracle) {
+async function callTool(tool: Tool, sent: Arguments, { builtInLabs, labs, callApi }: McpOracle) {
+  const args = { ...sent };
+  if (typeof args["lab"] === "string") args["lab"] = usualLabId(builtInLabs, args["lab"], labs);
   const lab = tool.input.properties?.["lab"] && args["lab"];
   if (typeof lab === "string" && !labs.some(({ id }) => id === lab))
     return failure(describeUnknownLab(labs, lab));

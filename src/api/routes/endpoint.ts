@@ -5,7 +5,7 @@ import { streamIfLarge } from "../capacity/large_response.ts";
 import { RequestRunContext } from "../capacity/request_run_context.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
-import { servedLabs } from "../http/custom_labs.ts";
+import { requestedLabId, servedLabs } from "../http/custom_labs.ts";
 import { readIndexFile } from "../http/index_files.ts";
 import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
@@ -142,7 +142,7 @@ async function loadRequestedLab(
   registry: Registry,
   runContext: RequestRunContext,
 ): Promise<LabAdapter> {
-  const id = c.req.param("lab") ?? "";
+  const id = await requestedLabId(c, registry, c.req.param("lab") ?? "");
   const simulated = registry.find((candidate) => candidate.id === id);
   const labEntry = simulated ?? findLabIn([...registry, ...(await servedLabs(c))], id);
   c.set("labId", labEntry.id);

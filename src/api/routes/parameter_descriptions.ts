@@ -3,7 +3,7 @@ import type { Parameter } from "../../labs/parts/parameter_types.ts";
 /** Descriptions of path and scenario parameters, shared by the OpenAPI document and the manual. */
 
 export const PATH_DESCRIPTIONS = {
-  lab: "A lab id, as listed by `GET /v1/labs`",
+  lab: "A lab id, as listed by `GET /v1/labs`. For a built-in lab, any letter case works, and so does the course's name, unless a custom lab has exactly that name",
   suite: "One of the lab's suites, such as `published`",
   id: "A scenario id from any of the lab's suites",
   bug: "The id of one of the lab's known bugs",

@@ -9,6 +9,7 @@ import type { Report } from "../../../report/schema.ts";
 import { type DiffForm, fileOf, readDiffForm } from "../../bodies/diff_form.ts";
 import type { RequestRunContext } from "../../capacity/request_run_context.ts";
 import type { AppContext } from "../../http/app_env.ts";
+import { requestedLabId } from "../../http/custom_labs.ts";
 import { diffRequestCommand } from "../../http/diff_request.ts";
 import { replacingLabs } from "../../labs/replaced_lab.ts";
 
@@ -26,7 +27,8 @@ export async function compareUploads(
   runContext: RequestRunContext,
 ): Promise<{ readonly report: Report; readonly files: string[]; readonly isDetailed: boolean }> {
   const form = await readDiffForm(c.req.raw, runContext);
-  const { options } = form;
+  const options = { ...form.options };
+  if (options.lab) options.lab = await requestedLabId(c, registry, options.lab);
   const [a, b] = [form.expected.bytes, form.actual.bytes];
   // Equal dumps need no extra memory and little time, so they don't count as heavy.
   if (!areEqual(a, b)) runContext.declareCost(MEMORY_PER_INPUT_BYTE * (a.length + b.length));
@@ -45,7 +47,7 @@ export async function compareUploads(
     const isOptionError = error instanceof Problem && error.code === "invalid-parameters";
     throw isOptionError ? new Problem("invalid-body", error.items) : error;
   });
-  const reproduce = { ...report.reproduce, curl: curlOf(form, origin) };
+  const reproduce = { ...report.reproduce, curl: curlOf({ ...form, options }, origin) };
   const files = [nameOfA, nameOfB];
   return { report: { ...report, reproduce }, files, isDetailed: options.details === true };
 }

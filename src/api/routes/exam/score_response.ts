@@ -18,7 +18,9 @@ import { instantiateScenario } from "../../../labs/define.ts";
 import type { Lab } from "../../../labs/lab.ts";
 import type { Registry } from "../../../labs/lab_entry.ts";
 import { courseMarkOfDump } from "../../../labs/parts/course.ts";
-import { idInLab, type Suite } from "../../../labs/parts/suite.ts";
+import type { Suite } from "../../../labs/parts/suite.ts";
+import { labIdsOf } from "../../../labs/registry.ts";
+import { usualScenarioId } from "../../../labs/usual_names.ts";
 import { computeVersions, suiteSha256 } from "../../../labs/version.ts";
 import { causeSuffix } from "../../../report/blocks.ts";
 import { diagnosisDocument } from "../../../report/diagnosis/diagnosis_messages.ts";
@@ -138,7 +140,8 @@ async function hashesOfJson(lab: Lab, suite: Suite, text: string): Promise<Hashe
   const byId = (member: "hashes" | "digests"): Map<string, string> => {
     const hashById = new Map<string, string>();
     for (const [name, hash] of Object.entries(body[member])) {
-      const [id, pointer] = [idInLab(lab, name), pointerTo([member, name])];
+      const id = usualScenarioId(labIdsOf(lab), suite.scenarios, name);
+      const pointer = pointerTo([member, name]);
       if (!isScenario(suite, id)) problems.push({ pointer, detail: unknownId(suite, name) });
       else if (hashById.has(id)) problems.push({ pointer, detail: givenTwice(id) });
       hashById.set(id, hash);
@@ -180,7 +183,7 @@ function hashesOfLines(lab: Lab, suite: Suite, input: InputText): HashesOfSuite 
   for (const { number, offset, text } of input.lines()) {
     const [name = "", hash = "", ...more] = splitLineCells(text);
     const [digests, ...rest] = more.at(-1) === "-" ? more.slice(0, -1) : more;
-    const id = idInLab(lab, name);
+    const id = usualScenarioId(labIdsOf(lab), suite.scenarios, name);
     const isHeading = hashes.size === 0 && problems.length === 0 && CASE_HEADING.test(name);
     if (isHeading && !isScenario(suite, id)) continue;
     const areHashes =

@@ -14,9 +14,12 @@ import { renderExamText } from "../../../exam/text/exam_text.ts";
 import { examOutcome } from "../../../exam/verdict/decide_suite.ts";
 import type { Lab, Scenario } from "../../../labs/lab.ts";
 import { AUTO } from "../../../labs/parts/auto_data.ts";
+import { idInLab } from "../../../labs/parts/suite.ts";
+import { labIdsOf } from "../../../labs/registry.ts";
+import { usualScenarioId } from "../../../labs/usual_names.ts";
 import { isJobForm, readJobForm } from "../../bodies/job_form.ts";
 import { readParts } from "../../bodies/multipart.ts";
-import { readSuiteForm } from "../../bodies/suite_form.ts";
+import { type FormSuite, readSuiteForm } from "../../bodies/suite_form.ts";
 import { readSuiteJson } from "../../bodies/suite_json.ts";
 import { readWholeBody } from "../../bodies/whole_body.ts";
 import { getExpectedDump } from "../../capacity/expected_store.ts";
@@ -34,8 +37,7 @@ import { renderInstructions } from "./job_instructions.ts";
 type SuiteCall = ParsedRequest<"lab", typeof SUITE_QUERY, true>;
 
 /** A suite from a built-in or custom lab. */
-interface ServedSuite {
-  readonly names: readonly string[];
+interface ServedSuite extends Omit<FormSuite, "printsHash"> {
   verify(context: SuiteContext): Promise<Exam | null>;
 }
 
@@ -51,7 +53,7 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
     (option) => query[option],
     lab.simulation ?? { cases: lab.recorded?.cases ?? [] },
   );
-  const { names, verify } = lab.simulation
+  const { names, usualName, verify } = lab.simulation
     ? await simulatedSuite(call, lab.simulation, id, settings)
     : await customSuite(call, id);
   const remedy = "send hashes instead of dumps, and less stderr";
@@ -68,8 +70,8 @@ export async function suiteResponse(call: SuiteCall): Promise<Response> {
     bodyType !== JSON_TYPE && isJobForm(parts)
       ? await readJobForm(parts)
       : await readSuiteForm(parts, {
-          id: lab.id,
           names,
+          usualName,
           printsHash:
             lab.simulation !== null ||
             lab.printsHash === true ||
@@ -120,8 +122,10 @@ async function simulatedSuite(
   const suite = auto ?? findSuite(lab, id);
   const cases = "cases" in suite ? suite.cases : casesOf(lab, suite);
   const request = await requestSuite(lab, auto, cases, settings);
+  const scenarios = listCandidateCases(request).map(({ listed }) => listed);
   return {
-    names: listCandidateCases(request).map(({ listed }) => listed.id),
+    names: scenarios.map((scenario) => scenario.id),
+    usualName: (name) => usualScenarioId(labIdsOf(lab), scenarios, name),
     verify: (context) =>
       verifySimulatedSuite(lab, suite, request, { ...context, registry, expectedOf: cached }),
   };
@@ -135,6 +139,7 @@ async function customSuite({ lab }: SuiteCall, id: string): Promise<ServedSuite>
   const { withLabFileProblems } = await import("../../labs/custom_adapter.ts");
   return {
     names: recorded.cases.map(({ name }) => name),
+    usualName: (name) => idInLab(lab, name),
     verify: (context) =>
       withLabFileProblems(lab.id, verifyCustomSuite(recorded, id, known, context)),
   };
