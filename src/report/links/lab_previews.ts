@@ -1,14 +1,14 @@
 import { magicOf } from "../../dumps/layout/layout.ts";
 import { instantiateScenario } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
-import { DEFAULT_EXAMPLE } from "../../labs/registry.ts";
+import { DEFAULT_EXAMPLE, labIdsOf } from "../../labs/registry.ts";
+import type { LabIds } from "../../labs/usual_names.ts";
 
 /**
  * The lab data for the web UI's first screen. It is embedded in the HTML, so that screen needs no
  * further request.
  */
-export interface LabPreview {
-  readonly id: string;
+export interface LabPreview extends LabIds {
   readonly name: string;
   readonly program: string;
   readonly magic: string | null;
@@ -40,7 +40,7 @@ export interface ScenarioPreview {
 
 export function labPreviews(labs: Labs): LabPreview[] {
   return labs.map((lab) => ({
-    id: lab.id,
+    ...labIdsOf(lab),
     name: lab.name,
     program: lab.program,
     magic: magicOf(lab.layout),

@@ -9,13 +9,14 @@ import {
   type Suite,
   type SuiteScenario,
 } from "../../labs/parts/suite.ts";
+import { labIdsOf } from "../../labs/registry.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 
 /** Extracts what the web UI needs from a lab. Omits functions, which can't cross threads. */
 export async function labSummary(lab: Lab) {
-  const { id, name, program, step_name, scope } = lab;
+  const { name, program, step_name, scope } = lab;
   return {
-    id,
+    ...labIdsOf(lab),
     name,
     program,
     course_command: lab.course_command,

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { expandScenario, type LabNames, type NameFormatter } from "../../labs/expand_scenario.ts";
-import { idInLab } from "../../labs/parts/suite.ts";
+import { usualScenarioId } from "../../labs/usual_names.ts";
 import { defaultSubject, namesRun, type Subject } from "../../report/links/page_url.ts";
 
 /** Finds a scenario by name in any built-in suite. */
@@ -42,7 +42,8 @@ export function subjectInLab(
  * those that agree with the scenario are dropped. Any others are still errors.
  */
 export function expandLinkedRun(lab: SummaryNames, { scenario, parameters }: Run) {
-  const named = scenarioNamed(lab, scenario);
+  const id = scenario && usualScenarioId(lab, [...lab.scenarios, ...lab.unlisted], scenario);
+  const named = scenarioNamed(lab, id);
   const isRepeated = (name: string, text: string): boolean => {
     const parameter = lab.parameters.find((candidate) => candidate.name === name);
     return named !== undefined && text === (named.parameters[name] ?? parameter?.default);
@@ -63,7 +64,7 @@ export function expandRun(
   if (scenario === null) return { scenario, parameters, errors: [] };
   const scenarios = [...lab.scenarios, ...lab.unlisted];
   const texts = new Map(Object.entries(parameters));
-  const id = idInLab(lab, scenario);
+  const id = usualScenarioId(lab, scenarios, scenario);
   if (texts.size === 0 && scenarios.some((named) => named.id === id)) {
     return { scenario: id, parameters, errors: [] };
   }

@@ -5,7 +5,6 @@ import {
   isSameRun,
   namesRun,
   type PageState,
-  parseFragment,
 } from "../../report/links/page_url.ts";
 import {
   type CompareEvent,
@@ -27,7 +26,7 @@ import {
 import { type Intake, type IntakeEvent, intakeJob } from "./session/intake.ts";
 import { describeJobError, IDLE, type Need } from "./session/jobs.ts";
 import type { Unrecognised } from "./session/recognition.ts";
-import { firstLab, isBuiltIn, type Site } from "./session/site.ts";
+import { firstLab, isBuiltIn, parsePage, type Site } from "./session/site.ts";
 import { hold, type Store } from "./session/store.ts";
 import {
   type Chooser,
@@ -243,7 +242,7 @@ function showInVerify(session: Session, verify: VerifyInputs): Session {
 
 /** Rebuilds the inputs of an entry's tab from that entry and the store. */
 function openEntry(session: Session, { fragment, state }: Entry): Session {
-  const page = parseFragment(fragment);
+  const page = parsePage(session.site, fragment);
   const chooser = chooserOf(page, state) ?? "guess";
   const { subject, guess, dump, sha256, finding, beside } = page;
   const { lab = session.home.lab, text = "", place = null } = state ?? {};
@@ -264,7 +263,7 @@ function openEntry(session: Session, { fragment, state }: Entry): Session {
   }
   // Another tab's URL may have a dump too, which becomes Verify's submission unless it already is.
   const dumpOf = ({ dump, sha256 }: PageState) => fragmentOf({ ...EMPTY_STATE, dump, sha256 });
-  const current = parseFragment(session.lastVerify?.fragment ?? "");
+  const current = parsePage(session.site, session.lastVerify?.fragment ?? "");
   if ([EMPTY_STATE, current].map(dumpOf).includes(dumpOf(page))) return opened;
   const lastVerify = {
     fragment: fragmentOf({ ...EMPTY_STATE, subject, guess, dump, sha256, finding, beside }),
@@ -274,7 +273,7 @@ function openEntry(session: Session, { fragment, state }: Entry): Session {
 }
 
 function follow(session: Session, fragment: string, isTab: boolean, view: SessionView): Session {
-  const { tab, subject } = parseFragment(fragment);
+  const { tab, subject } = parsePage(session.site, fragment);
   const { lastVerify, run } = session;
   if (tab === "verify")
     return openEntry(session, (isTab && lastVerify) || { fragment, state: { chooser: "user" } });

@@ -499,3 +499,16 @@ function expectCurrentReport({ view: { check, comparison } }: FakeBrowser): void
     check.sha256 ?? hash("sha256", check.dump.bytes),
   ]);
 }
+
+test.each([
+  ["ZAB", SITE, "zab"],
+  ["db-19", ORCHARD_SITE, "zab"],
+  ["db-19", { ...SITE, served: [{ ...ORCHARD, id: "db-19" }] }, "db-19"],
+  ["ORCHARD", ORCHARD_SITE, "ORCHARD"],
+])("a link to %s means a built-in lab unless a custom lab has that name", (name, site, lab) => {
+  const browser = new FakeBrowser(site, {
+    fragment: `#verify?lab=${name}&scenario=a`,
+    state: null,
+  });
+  expect(browser.view.page.subject.lab).toBe(lab);
+});

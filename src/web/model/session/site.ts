@@ -1,5 +1,6 @@
+import { usualLabId } from "../../../labs/usual_names.ts";
 import type { LabPreview, ServedPreview } from "../../../report/links/lab_previews.ts";
-import type { Subject } from "../../../report/links/page_url.ts";
+import { type PageState, parseFragment, type Subject } from "../../../report/links/page_url.ts";
 
 /** What the oracle offers. It doesn't change while the page is open. */
 export interface Site {
@@ -12,6 +13,15 @@ export interface Site {
 /** The id of the lab that the home page selects at first. */
 export function firstLab({ labs, served }: Site): string {
   return (served[0] ?? labs.find(({ example }) => example !== null) ?? labs[0])?.id ?? "";
+}
+
+/** Parses a URL fragment, and converts the name of a built-in lab to its id. */
+export function parsePage({ labs, served }: Site, fragment: string): PageState {
+  const { subject, ...page } = parseFragment(fragment);
+  return {
+    ...page,
+    subject: subject && { ...subject, lab: usualLabId(labs, subject.lab, served) },
+  };
 }
 
 export function isBuiltIn({ labs }: Site, run: Subject | null): boolean {
