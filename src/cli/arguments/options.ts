@@ -15,7 +15,7 @@ import { resolveScenario } from "../../labs/named_scenarios.ts";
 import { type ParameterType, u32, u64 } from "../../labs/parts/parameter_types.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { parameterOption } from "../../report/text_parts/local_commands.ts";
-import { labFolderOf, warnOfHiddenFolder } from "../lab_folder/lab_option.ts";
+import { labFolderOf, localLabId, warnOfHiddenFolder } from "../lab_folder/lab_option.ts";
 import { describeStrayArguments, type UnusedOptions } from "./stray_arguments.ts";
 import { type Invocation, UsageError } from "./usage.ts";
 
@@ -266,11 +266,11 @@ export function loadLabOption(commandLine: CommandLine): Promise<Lab> {
 }
 
 /**
- * Loads a built-in lab by id. Throws a UsageError if there is none, or if the name is a lab's
+ * Loads a built-in lab by name. Throws a UsageError if there is none, or if the name is a lab's
  * folder.
  */
 export async function builtInLab(name: string): Promise<Lab> {
-  const labEntry = REGISTRY.find(({ id }) => id === name);
+  const labEntry = REGISTRY.find(({ id }) => id === localLabId(name));
   if (labEntry !== undefined) return labEntry.load();
   if (labFolderOf(name) !== null) {
     throw new UsageError(

@@ -4,6 +4,7 @@ import { hashInText } from "../../base/hash_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { REGISTRY } from "../../labs/registry.ts";
+import { labNamed } from "../../labs/usual_names.ts";
 import { hasLabFiles } from "../lab_folder/lab_option.ts";
 import { isAbsent } from "../system/files.ts";
 import { UsageError } from "./usage.ts";
@@ -12,7 +13,7 @@ import { UsageError } from "./usage.ts";
 export type UnusedOptions = ReadonlySet<string>;
 
 const matches = (pattern: RegExp) => (word: string) => pattern.test(word);
-const isBuiltInLab = (word: string) => REGISTRY.some(({ id }) => id === word);
+const isBuiltInLab = (word: string) => labNamed(REGISTRY, word) !== undefined;
 
 /** Recognises an option's value. The first unused option that fits wins. */
 const VALUE_TESTS: Readonly<Record<string, (word: string) => boolean>> = {

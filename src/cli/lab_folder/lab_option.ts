@@ -1,8 +1,9 @@
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { REGISTRY } from "../../labs/registry.ts";
+import { labNamed } from "../../labs/usual_names.ts";
 import { UsageError, warn } from "../arguments/usage.ts";
-import { readEndpoint } from "../oracles/http_oracle.ts";
+import { mayServeLab, readEndpoint } from "../oracles/http_oracle.ts";
 import { isFile, isFolder } from "../system/files.ts";
 
 /** Returns `lab` if it is a folder, or null. A built-in lab's name wins over a folder's. */
@@ -19,7 +20,25 @@ export function labFolderOf(lab: string | undefined): string | null {
 }
 
 export function hasLabFiles(folder: string): boolean {
-  return ["cases.tsv", "lab.yaml"].some((file) => isFile(join(folder, file)));
+  return ["cases.tsv", "lab.yaml", "layout.ksy"].some((file) => isFile(join(folder, file)));
+}
+
+/** The id of the built-in lab that `name` means, unless a lab's folder has exactly that name. */
+export function localLabId(name: string): string {
+  const id = labNamed(REGISTRY, name)?.id ?? name;
+  // List the directory, because the file system may ignore letter case.
+  return id !== name && hasLabFiles(name) && readdirSync(".").includes(name) ? name : id;
+}
+
+/** Applies {@link localLabId} to `--lab`, unless `--endpoint` serves a lab with that name. */
+export async function withUsualLabId(words: readonly string[]): Promise<readonly string[]> {
+  const option = optionIn(words, "lab");
+  if (option?.value === undefined) return words;
+  const id = localLabId(option.value);
+  if (id === option.value) return words;
+  const endpoint = optionIn(words, "endpoint")?.value;
+  if (endpoint !== undefined && (await mayServeLab(endpoint, option.value))) return words;
+  return words.toSpliced(option.at, option.size, "--lab", id);
 }
 
 /** Names already warned about, since a command reads `--lab` several times. */
@@ -68,7 +87,7 @@ export function withLabFirst(words: readonly string[]): readonly string[] {
   if (option === null) return words;
   if (!option.value) throw new UsageError("missing value for --lab");
   const others = words.toSpliced(option.at, option.size);
-  if (optionIn(others, "lab") !== null || REGISTRY.some(({ id }) => id === others[0])) {
+  if (optionIn(others, "lab") !== null || labNamed(REGISTRY, others[0] ?? "")) {
     throw new UsageError("the lab can only be specified once");
   }
   return [option.value, ...others];

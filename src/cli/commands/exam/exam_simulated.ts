@@ -4,7 +4,8 @@ import { comparesOnlyStates, planSuite } from "../../../exam/plan/plan_suite.ts"
 import { requestSuite } from "../../../exam/plan/suite_request.ts";
 import { knownCapabilities } from "../../../exam/verdict/decide_suite.ts";
 import { LARGE, SUITE_WITH_LARGE_RUN } from "../../../labs/expand_scenario.ts";
-import { idInLab, suiteById } from "../../../labs/parts/suite.ts";
+import { lookUpScenario } from "../../../labs/named_scenarios.ts";
+import { suiteById } from "../../../labs/parts/suite.ts";
 import {
   loadLabOption,
   type OptionName,
@@ -38,22 +39,27 @@ export async function prepareSimulatedExam(
   const commandLine = readCommandLine(call, optionNames, { repeated: ["program"] });
   await checkOutputs(call, commandLine);
   const lab = await loadLabOption(commandLine);
-  const suite =
-    commandLine.text("suite") ?? (await defaultSuite(lab, commandLine.text("scenario")));
+  const typed = commandLine.text("scenario");
+  const suite = commandLine.text("suite") ?? (await defaultSuite(lab, typed));
   const settings = settingsOf(commandLine, lab);
   const auto = await autoSuiteIn(lab, suite);
   const casesInSuite = auto?.cases ?? suiteCases(lab, suite);
+  const isBuiltInSuite = auto !== null || suiteById(lab.suites, suite) !== null;
+  // A suite file names its own cases, and those names are exact.
+  const named = typed !== undefined && isBuiltInSuite ? await lookUpScenario(lab, typed) : null;
   const large = lab.large && (auto || suite === SUITE_WITH_LARGE_RUN ? largeCaseOf(lab) : null);
   // If the user asks for the large run, the program must not refuse it.
-  const asked = idInLab(lab, commandLine.text("scenario") ?? "") === LARGE && large;
+  const asked = named?.id === LARGE && large;
   const cases = asked ? [...casesInSuite, asked] : casesInSuite;
-  if (auto || suiteById(lab.suites, suite))
-    await rejectCaseOfOtherSuite(lab, suite, cases, commandLine.text("scenario"));
+  if (named !== null) await rejectCaseOfOtherSuite(lab, suite, cases, typed);
   // --list doesn't run the program, so its capabilities are unknown.
   if (auto && commandLine.has("list"))
     notice("assay exam: to also list the cases for optional flags, pass those flags in --require");
   return {
-    commandLine,
+    commandLine: {
+      ...commandLine,
+      text: (name) => (name === "scenario" && named ? named.id : commandLine.text(name)),
+    },
     id: lab.id,
     suite,
     cases,
