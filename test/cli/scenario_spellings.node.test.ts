@@ -4,12 +4,14 @@ import { sha256Hex } from "../../src/base/sha256.ts";
 import { type MiniflareOracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { afterStep } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
-import { findLab } from "../../src/labs/index.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
 import { expected } from "../../src/library.ts";
-import { parseFragment, type Subject } from "../../src/report/links/page_url.ts";
+import { labPreviews } from "../../src/report/links/lab_previews.ts";
+import type { Subject } from "../../src/report/links/page_url.ts";
 import { hashOfFlags, hashOfRun } from "../../src/web/engine/run_hash.ts";
 import { labSummary } from "../../src/web/engine/summaries.ts";
 import { expandLinkedRun } from "../../src/web/model/named_scenario.ts";
+import { parsePage } from "../../src/web/model/session/site.ts";
 import { runCli, temporaryFolder, write } from "./support.ts";
 
 /** Each way of specifying a scenario means the same run in every front end, or all reject it. */
@@ -25,6 +27,9 @@ afterAll(async () => {
   await oracle.stop();
 });
 
+const SITE = { labs: labPreviews(LABS), served: [], origin: null };
+const idOf = (lab: string) => ({ ZAB: "zab", "db-19": "zab", "DB-20": "kv" })[lab] ?? lab;
+
 const KV_B = "seed=7&ops=2000&keys=128&workload=partition";
 const KV_SMALL = "seed=1&ops=40&keys=4";
 const ZAB_D = "seed=1&nodes=1&rounds=200&proposals=5";
@@ -33,6 +38,9 @@ const ZAB_D = "seed=1&nodes=1&rounds=200&proposals=5";
 const VALID = [
   ["zab", "scenario=D", ZAB_D],
   ["zab", "scenario=zab/D", ZAB_D],
+  ["ZAB", "scenario=d", ZAB_D],
+  ["db-19", "scenario=Db-19/d", ZAB_D],
+  ["DB-20", "scenario=b&replica=3", `${KV_B}&replica=3`],
   ["zab", ZAB_D, ZAB_D],
   ["zab", "scenario=D&after=50", `${ZAB_D}&after=50`],
   ["kv", "scenario=B", KV_B],
@@ -52,7 +60,9 @@ const INVALID = [
   ["kv", "scenario=B&replica=5", /replica is "5"/],
   ["kv", "scenario=B&stop=never", /stop is "never"/],
   ["kv", "scenario=A&stop=heal", /stop is given with workload "default"/],
-  ["kv", "scenario=b&replica=3", /scenario is "b"; expected one of A, B/],
+  ["kv", "scenario=z&replica=3", /scenario is "z"; expected one of A, B/],
+  ["zab", "scenario=RAFT/d", /scenario is "RAFT\/d"/],
+  ["kv", `${KV_SMALL}&scenario=PARTITION`, /workload is "PARTITION"/],
   ["kv", `${KV_SMALL}&scenario=partitoin`, /workload is "partitoin"/],
   ["kv", "scenario=partition", /seed/],
   ["kv", "replica=3&stop=heal", /seed/],
@@ -102,24 +112,24 @@ const FRONT_ENDS: Record<string, (lab: string, query: string) => Promise<string>
   async "the library, with top-level replica and stop"(lab, query) {
     const { parameters, ...request } = splitQuery(query);
     const { replica, stop, ...others } = parameters ?? {};
-    const spelling = lab === "kv" ? { replica, stop, parameters: others } : { parameters };
+    const spelling = idOf(lab) === "kv" ? { replica, stop, parameters: others } : { parameters };
     return (await expected({ lab, ...request, ...spelling })).sha256;
   },
   async "a link to the web UI"(lab, query) {
-    const subject = parseFragment(`#verify?lab=${lab}&${query}`).subject as Subject;
-    const { errors, ...run } = expandLinkedRun(await labSummary(findLab(lab)), subject);
+    const subject = parsePage(SITE, `#verify?lab=${lab}&${query}`).subject as Subject;
+    const { errors, ...run } = expandLinkedRun(await labSummary(findLab(subject.lab)), subject);
     if (errors.length > 0) throw new Error(errors.join());
     return (await hashOfRun({ subject: { ...subject, ...run } })).sha256;
   },
   async "flags pasted into the web UI"(lab, query) {
-    return (await hashOfFlags({ lab, text: toProgramFlags(query).join(" ") })).sha256;
+    return (await hashOfFlags({ lab: idOf(lab), text: toProgramFlags(query).join(" ") })).sha256;
   },
 };
 
 /** Hashes a run from plain parameters, bypassing the scenario resolution under test. */
 function simulateHash(lab: string, query: string): Promise<string> {
   const { parameters, after } = splitQuery(query);
-  const scenario = findLab(lab).scenario(new Map(Object.entries(parameters)));
+  const scenario = findLab(idOf(lab)).scenario(new Map(Object.entries(parameters)));
   return sha256Hex(simulate(after === undefined ? scenario : afterStep(scenario, String(after))));
 }
 

@@ -4,19 +4,8 @@ import { describeUnknownLab } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { ROOT, runCli } from "./support.ts";
 
-const use = (id: string) => `use ${id}, which is Assay's name for that lab`;
-
-test.each([
-  ["db-17", use("raft")],
-  ["db-18", use("paxos")],
-  ["DB-19", use("zab")],
-  ["db-20", use("kv")],
-  [
-    "db-06",
-    "expected one of zab, kv, raft, paxos. For any other lab, create a custom lab's folder: see docs/course.md#test-the-other-labs",
-  ],
-])("the error for the lab %s says what to use", async (lab, advice) => {
-  const text = `unknown lab "${lab}"; ${advice}`;
+test.each(["db-06", "zap", "19"])("the error for the lab %s says what to use", async (lab) => {
+  const text = `unknown lab "${lab}"; expected one of zab, kv, raft, paxos. For any other lab, create a custom lab's folder: see docs/course.md#test-the-other-labs`;
   expect(describeUnknownLab(REGISTRY, lab)).toBe(text);
   expect(await runCli(["exam", "--lab", lab, "--program=true"])).toMatchObject({
     code: 2,

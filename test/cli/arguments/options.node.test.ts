@@ -169,7 +169,7 @@ describe("the scenario of a command line", () => {
 
   test.each([
     ["--lab zab --scenario G", 'scenario is "G"; expected one of A, B, C, D, E, F'],
-    ["--lab zab --scenario a", 'scenario is "a"'],
+    ["--lab zab --scenario z", 'scenario is "z"'],
     [
       "--lab zab",
       /^missing scenario; pass --scenario ID \(see `assay labs`\), or --seed, --nodes, --rounds and --proposals$/,
