@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
 import { beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import packageJson from "../../../package.json" with { type: "json" };
-import { installFromClone } from "../../../scripts/examples/installation.ts";
+import { PATH_WITH_NODE } from "../../../scripts/examples/installation.ts";
 import { install } from "../../../scripts/package/packed.ts";
 import { openPage, startBrowser } from "../../../scripts/support/browser.ts";
 import { simulate } from "../../../src/labs/expected.ts";
@@ -78,7 +78,7 @@ async function expectWrongDumpToFail(args: string[], cwd: string): Promise<void>
 
 test("the pasted commands lead from a clone to the example for node:test, which fails only a wrong dump", async () => {
   const cwd = linkedClone();
-  const env = { ...(await serveMiniflareRegistry()), PATH: installFromClone() };
+  const env = { ...(await serveMiniflareRegistry()), PATH: PATH_WITH_NODE };
   const script = exampleWith("npm run tarball") + exampleWith("npm init");
   const pasted = await run("sh", ["-ec", script], { cwd, env });
   expect(pasted.code, pasted.stdout + pasted.stderr).toBe(0);
