@@ -458,11 +458,11 @@ test.each(["", "#suites?lab=raft"])("the course is linked on the page '%s'", asy
   expect(readFileSync("docs/course.md", "utf8")).toContain(`(${href})`);
 });
 
-test("a link and a pasted command may name a case in the auto suite", async () => {
+test("a link and a pasted command may name a case in the auto suite, in any letter case", async () => {
   const scenario = await findScenario(raft, "R042");
   const dump = dumpWith(scenario);
   const sha256 = createHash("sha256").update(dump).digest("hex");
-  const page = await open("#verify?lab=raft&scenario=raft/R042");
+  const page = await open("#verify?lab=DB-17&scenario=raft/r042");
   expect(await seen(page.locator(".expected-hash code"))).toBe(sha256);
   expect(await seen(page.getByLabel("Scenario").locator(":checked"))).toBe("R042");
   await dropFile(page, "dump.bin", dump);
@@ -473,7 +473,7 @@ test("a link and a pasted command may name a case in the auto suite", async () =
   await page.getByRole("link", { name: "Explore", exact: true }).click();
   await page.locator(".stage").first().waitFor();
   await page.getByRole("link", { name: "Assay", exact: true }).click();
-  await page.getByLabel("Paste your flags").fill("raftctl --scenario raft/R042");
+  await page.getByLabel("Paste your flags").fill("raftctl --scenario Raft/r042");
   expect(await seen(page.locator(".expected-hash code"))).toBe(sha256);
 });
 
