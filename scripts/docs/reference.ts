@@ -74,7 +74,7 @@ export function errorsPage(): string {
 export function runbooksPage(): string {
   return pageOf(
     "# Runbooks",
-    "A runbook says what to check, given a dump's first wrong byte. Published rows come from [the course](../course.md), whose own text `--details` shows; Assay added the rest.",
+    "A runbook says what to check, given a dump's first wrong byte. Published rows come from [the course](../course.md), whose advice `--details` paraphrases; Assay added the rest.",
     ...LABS.map(labRunbook),
     "## All labs",
     "These rows take precedence over each lab's own.",

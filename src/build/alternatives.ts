@@ -135,21 +135,25 @@ function isRuleName(node: AstNode, rules: ReadonlySet<string>): boolean {
 /** Nodes that give a value to a name. */
 const DECLARING = /^(VariableDeclarator|PropertyDefinition|Property|AssignmentPattern)$/;
 
-/** Describes a replacement as "`b` instead of `a`", with the surrounding expression if short. */
+/** Describes a replacement, with the surrounding expression if that is short. */
 function describeReplacement(node: AstNode, text: string, site: MutationSite): Phrase {
   const parent = site.ancestors.at(-1);
   const named = parent && nameOf(parent["id"] ?? parent["key"] ?? parent["left"] ?? parent);
   if (parent !== undefined && DECLARING.test(parent.type) && named !== null) {
-    return phrase`${named as string} is ${text} instead of ${code(node, site)}`;
+    return phrase`${named as string} is ${text}, but should be ${code(node, site)}`;
   }
   const shows = /^(Binary|Logical|Assignment|Call|Unary|Member|Conditional|New)Expression$/;
   if (parent !== undefined && shows.test(parent.type) && isShort(code(parent, site))) {
     const { source } = site;
     const whole =
       source.slice(parent.start, node.start) + text + source.slice(node.end, parent.end);
-    return phrase`${whole} instead of ${code(parent, site)}`;
+    return describeMistake(whole, code(parent, site));
   }
-  return phrase`${text} instead of ${code(node, site)}`;
+  return describeMistake(text, code(node, site));
+}
+
+function describeMistake(wrong: string, correct: string): Phrase {
+  return phrase`${wrong} is wrong; it should be ${correct}`;
 }
 
 function replacement(
@@ -158,8 +162,7 @@ function replacement(
   text: string,
   site: MutationSite,
 ): Alternative {
-  const what = phrase`${text} instead of ${code(node, site)}`;
-  return { mutator, text, what };
+  return { mutator, text, what: describeMistake(text, code(node, site)) };
 }
 
 function withoutOperand(

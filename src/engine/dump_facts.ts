@@ -4,13 +4,15 @@ import { buildDumpSubmission } from "../diagnose/check/submission.ts";
 import { rebuildDump } from "../diagnose/dump/rebuild_dump.ts";
 import { exercisesStage, findStagedDump } from "../diagnose/dump/staged_dumps.ts";
 import type { Finding } from "../diagnose/findings.ts";
+import { findDumpStuckAtHeal } from "../diagnose/recognition/healed_state.ts";
 import { isWellFormed } from "../dumps/layout/fields.ts";
 import type { Expected } from "../labs/expected.ts";
+import { healBefore } from "../labs/healed.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { buildRebuiltDump } from "../report/build.ts";
-import { progressDocument } from "../report/diagnosis/progress_messages.ts";
-import type { Report } from "../report/schema.ts";
+import { healProgressDocument, progressDocument } from "../report/diagnosis/progress_messages.ts";
+import type { Report, RunProgress } from "../report/schema.ts";
 import { expected as computeExpected } from "./expected.ts";
 
 /** The progress and dump recovered from a wrong hash. They hold even if the cause is unknown. */
@@ -25,17 +27,17 @@ export interface FactsContext {
   readonly runContext?: RunContext | undefined;
 }
 
-/** Tries the lab's stages, and then `causes`. A dump that the program gave us isn't rebuilt. */
+/** Tries the lab's stages and heal, then `causes`. A dump that the program gave us isn't rebuilt. */
 export async function findDumpFacts(
   expected: Expected,
   { kind, sha256 }: Pick<Findings["submission"], "kind" | "sha256">,
   causes: readonly Finding[],
   { registry, runContext }: FactsContext,
 ): Promise<DumpFacts> {
-  const staged = await findStagedDump(expected.scenario, sha256, expected.dump);
-  const fields = staged ? { progress: progressDocument(expected.scenario, staged, sha256) } : {};
+  const unfinished = await findUnfinishedRun(expected, sha256, runContext);
+  const fields = unfinished ? { progress: unfinished.progress } : {};
   if (kind === "dump") return { fields, rebuilt: null };
-  const dump = staged?.bytes ?? (await rebuildDump(expected, sha256, causes, runContext));
+  const dump = unfinished?.bytes ?? (await rebuildDump(expected, sha256, causes, runContext));
   if (dump === null) return { fields, rebuilt: null };
   const submission = await buildDumpSubmission(expected, dump);
   // Aligning is slow, and can't change the first divergence of a well-formed dump.
@@ -44,23 +46,45 @@ export async function findDumpFacts(
   return { fields: { rebuilt: buildRebuiltDump(findings), ...fields }, rebuilt: dump };
 }
 
+async function findUnfinishedRun(
+  { scenario, dump, sha256: expectedSha256 }: Expected,
+  sha256: string,
+  runContext: RunContext | undefined,
+): Promise<{ bytes: Uint8Array; progress: RunProgress } | null> {
+  if (sha256 === expectedSha256) return null;
+  const staged = await findStagedDump(scenario, sha256, dump);
+  if (staged) return { bytes: staged.bytes, progress: progressDocument(scenario, staged, sha256) };
+  const bytes = await findDumpStuckAtHeal(scenario, sha256, runContext);
+  const progress = bytes && healProgressDocument(scenario);
+  return bytes && progress && { bytes, progress };
+}
+
 /**
- * Marks a report's `progress` as stalled if the program `passed` a published scenario that needs
- * the next step. The program implements that step, so don't tell the user to write it.
+ * Weighs a report's `progress` against the program's other runs. It is stalled if the program passed
+ * a published scenario that needs the next step: don't tell the user to write that step. A heal is
+ * cleared if most runs without one fail too, since their bug may stop this run there by chance.
  */
 export async function withStalledProgress(
   report: Report,
   scenario: Scenario,
-  passed: readonly Scenario[],
+  { passed, failed }: Readonly<Record<"passed" | "failed", readonly Scenario[]>>,
   expectedOf = computeExpected,
 ): Promise<Report> {
-  const { progress, actual } = report;
+  const { progress, ...rest } = report;
   if (progress === undefined) return report;
-  const { leader, followers } = progress;
+  const { leader, followers = null } = progress;
+  if (leader === undefined) return countUnhealed(failed) > countUnhealed(passed) ? rest : report;
   const next = scenario.lab.stages?.[Math.min(leader, followers ?? leader)];
   for (const other of passed) {
     if (next && other.published && exercisesStage(await expectedOf(other), next))
-      return { ...report, progress: progressDocument(scenario, progress, actual.sha256, true) };
+      return {
+        ...report,
+        progress: progressDocument(scenario, { leader, followers }, report.actual.sha256, true),
+      };
   }
   return report;
+}
+
+function countUnhealed(scenarios: readonly Scenario[]): number {
+  return scenarios.filter((scenario) => healBefore(scenario) === null).length;
 }

@@ -417,6 +417,8 @@ const catchUpSchema = z
   })
   .meta({ id: "CatchUp" });
 
+const replicationSchema = catchUpSchema.omit({ kind: true });
+
 export const conclusionSchema = z
   .strictObject({
     failures: z.int().describe("The number of failed cases"),
@@ -469,6 +471,11 @@ export const conclusionSchema = z
       .optional()
       .describe(
         "Present if the program only fails after a heal, in a way that suggests the heal is at fault",
+      ),
+    replication: replicationSchema
+      .optional()
+      .describe(
+        "Present if only followers are wrong, even in a run without a partition, and the leader's snapshot is correct",
       ),
   })
   .meta({ id: "Conclusion" });
@@ -588,6 +595,10 @@ export const examSchema = z
     program: z.string(),
     lab: z.string(),
     suite: z.string(),
+    is_curl_job: z
+      .literal(true)
+      .optional()
+      .describe("Present if the curl job posted the suite of a built-in lab"),
     answer: z
       .string()
       .optional()
@@ -816,6 +827,7 @@ export type WrongPort = z.infer<typeof wrongPortSchema>;
 export type OddProgram = z.infer<typeof oddProgramSchema>;
 export type Score = z.infer<typeof scoreSchema>;
 export type CatchUpFinding = z.infer<typeof catchUpSchema>;
+export type ReplicationFinding = z.infer<typeof replicationSchema>;
 export type SharedProperty = z.infer<typeof sharedPropertySchema>;
 export type Conclusion = z.infer<typeof conclusionSchema>;
 export type Exam = z.infer<typeof examSchema>;

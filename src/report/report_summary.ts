@@ -2,7 +2,13 @@ import { capitalise, withoutFullStop } from "../base/text/sentences.ts";
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { ruleOfSection } from "../labs/parts/rule_id.ts";
 import { BYTE_ORDER_ROW } from "../labs/parts/runbook.ts";
-import { type Cause, fromOneScenario, isPartialProtocolBug, isProtocolMutation } from "./cause.ts";
+import {
+  type Cause,
+  fromOneScenario,
+  isPartialProtocolBug,
+  isProtocolMutation,
+  isSure,
+} from "./cause.ts";
 import { chooseErrataLink } from "./course/errata.ts";
 import { OTHER_RUNS, withCourseVerdict } from "./course/may_follow_course.ts";
 import { describeMiscount } from "./diagnosis/entry_messages.ts";
@@ -302,7 +308,8 @@ export function summarizeStall(
 
 /**
  * Adds how far the run got, and moves the guesses that an unfinished run attracts to the details:
- * an ambiguous cause, tied mutations, "not found", and pairs of bugs that aren't proven.
+ * an ambiguous cause, tied mutations, "not found", pairs of bugs that aren't proven, and whatever
+ * only reproduces one dump that is stuck at a heal.
  */
 export function withProgress(
   summary: ReportSummary,
@@ -310,8 +317,10 @@ export function withProgress(
 ): ReportSummary {
   if (progress === undefined) return summary;
   const areAllGuesses = summary.isAmbiguous === true || isTie(summary.causes);
-  const isGuess = ({ isPair, certainty }: Cause) =>
-    areAllGuesses || (isPair === true && certainty !== "proven");
+  const isGuess = (cause: Cause) =>
+    areAllGuesses ||
+    (cause.isPair === true && cause.certainty !== "proven") ||
+    (progress.is_at_heal === true && !isSure(cause) && cause.findings[0]?.gives !== "output");
   return { ...withoutGuesses(summary, isGuess), progress };
 }
 

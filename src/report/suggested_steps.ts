@@ -94,7 +94,9 @@ export function suggestDigestsUpload(command: string, stepName: string): Suggest
 export interface ProgramUnderTest extends RunSettings {
   readonly assay?: string | undefined;
   readonly lab: string;
+  /** Empty if the program's output was posted to an oracle. */
   readonly program: string;
+  readonly is_curl_job?: true | undefined;
 }
 
 type Options = Parameters<typeof parameterOptions>[0];
@@ -110,7 +112,7 @@ export function formatAssayCommand(
   more = "",
 ): string {
   const { assay = "assay", lab, program } = examined;
-  const subject = `${parameterOptions([["lab", lab], ...options])} ${quotedOption("program", program)}`;
+  const subject = `${parameterOptions([["lab", lab], ...options])} ${quotedOption("program", program || YOUR_PROGRAM)}`;
   return `${assay} ${name} ${subject}${more}${settingsOptions(settingsFor(name, examined))}`;
 }
 

@@ -1,6 +1,11 @@
 import { certaintyLabel, isPartialProtocolBug } from "./cause.ts";
 import { chooseAdvice, withoutWeakerLeads } from "./dump/dump_advice.ts";
-import { dependsOnRun, listCausesAndGuesses, summarizeReport } from "./report_summary.ts";
+import {
+  dependsOnRun,
+  listCausesAndGuesses,
+  summarizeReport,
+  withProgress,
+} from "./report_summary.ts";
 import type { Report } from "./schema.ts";
 import { renderText } from "./text.ts";
 
@@ -23,7 +28,10 @@ export function causeDocument(report: Report): NonNullable<Report["cause"]> | nu
   const guess = report.guess && { others: report.guess.others };
   const options = { isSubmission: true, keepsPartialBugs: true };
   const diagnosed = summarizeReport({ ...report, guess }, options);
-  const summary = withoutWeakerLeads(diagnosed, chooseAdvice(report, diagnosed));
+  const located = report.progress?.is_at_heal
+    ? withProgress(diagnosed, report.progress)
+    : diagnosed;
+  const summary = withoutWeakerLeads(located, chooseAdvice(report, located));
   const [cause] = listCausesAndGuesses(summary);
   if (cause === undefined) return null;
   const { bug, title, evidence, fix } = cause;

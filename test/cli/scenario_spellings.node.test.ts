@@ -213,9 +213,9 @@ describe("a correct follower's snapshot after heal()", () => {
     expect(await response.text()).toContain("/v1/labs/kv/verify?scenario=B&stop=heal");
   });
 
-  test("still gets a cause if it is submitted as the final state", async () => {
+  test("points to heal() if it is submitted as the final state", async () => {
     const { stdout } = await verify((await expected(follower)).dump, "--lab=kv", "--scenario=B");
-    expect(stdout).toMatch(/^ *cause +likely: .*\n +if so +propose: /m);
+    expect(stdout).toMatch(/^ *progress .* correct state at heal\(\)/m);
   });
 
   test("isn't recognised if a byte is wrong", async () => {

@@ -20,7 +20,10 @@ export interface SimpleStore {
     | "the stop comes after the proposal"
     | "the cut isn't cleared"
     | "proposals stop at a quorum"
-    | "the leader's ack isn't counted";
+    | "the leader's ack isn't counted"
+    | "heal() ends all commits"
+    | "only three acks commit"
+    | "followers store other values";
   /** A custom heal(), with the same signature as the functions in SLIPS. */
   readonly heal?: (healed, leader) => void;
   readonly porting?: Porting;
@@ -147,6 +150,8 @@ export function runStore(store: SimpleStore, line: string) {
   }));
   const [leader] = replicas;
   const [ops, isCut] = [Number(flags.ops), flags.scenario === "partition"];
+  const sent = (correct) =>
+    slip === "followers store other values" && correct[1] !== null ? [correct[0], 0n] : correct;
   let away = [];
   let digests = "";
   for (let i = 0; i < ops; i++) {
@@ -164,11 +169,15 @@ export function runStore(store: SimpleStore, line: string) {
     const connected = replicas.filter((replica) => !away.includes(replica));
     if (slip === "proposals stop at a quorum") connected.length = 3;
     for (const replica of connected.slice(1)) {
-      if (replica.log.length === leader.log.length - 1) replica.log.push(leader.log.at(-1));
+      if (replica.log.length === leader.log.length - 1) replica.log.push(sent(leader.log.at(-1)));
       else replay(replica, leader);
     }
     const acks = connected.length - Number(slip === "the leader's ack isn't counted");
-    for (const replica of acks >= 3 ? connected : []) commitTo(replica, leader.log.length);
+    const isStuck =
+      (slip === "heal() ends all commits" && isCut && i >= Math.floor((ops * 3) / 4)) ||
+      (slip === "only three acks commit" && acks > 3);
+    for (const replica of acks >= 3 && !isStuck ? connected : [])
+      commitTo(replica, leader.log.length);
     if (flags.digests)
       digests += `${i} ${hash("sha256", Buffer.concat(replicas.map((replica) => snapshotOf(replica))))}\n`;
     if (heals && flags.stop) break;

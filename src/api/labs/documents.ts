@@ -121,7 +121,7 @@ export const labSchema = z
         published_text: z
           .string()
           .optional()
-          .describe("The course's text, present if `culprit` is Assay's rewording"),
+          .describe("A paraphrase of the course's advice, present if `culprit` is Assay's own"),
         source: z.enum(["published", "assay"]),
       }),
     ),

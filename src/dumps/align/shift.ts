@@ -50,6 +50,11 @@ export function maxSearchedBytes(work: number = LIMITS.diagnosis_work): number {
   return Math.min(LIMITS.kept_submission_bytes, work * BYTES_PER_WORK);
 }
 
+/** A well-formed dump hasn't shifted: its own counts and lengths account for every byte. */
+function mayHaveShifted({ map, actual, comparison }: ComparedDumps): boolean {
+  return comparison.verdict === "mismatch" && !isWellFormed(map, actual);
+}
+
 /** How many elements of each list are compared to choose between candidate gaps. */
 const SAMPLED_ELEMENTS = 32;
 
@@ -59,16 +64,11 @@ const SAMPLED_ELEMENTS = 32;
  * node, and it fails if values are wrong too.
  */
 export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | null> {
-  const { map, expected, actual, comparison } = dumps;
-  const { first, verdict } = comparison;
-  if (first === null || verdict !== "mismatch") return null;
+  const { expected, actual, comparison } = dumps;
+  const { first } = comparison;
   if (Math.max(expected.length, actual.length) > maxSearchedBytes(work)) return null;
-  const isSmall = actual.length <= LIMITS.weighed_dump_bytes;
-  // A small dump may parse by chance. If it parses, accept only a gap that leaves no wrong value.
-  const mustBeExact = isWellFormed(map, actual);
-  if (mustBeExact && (!isSmall || actual.length === expected.length)) return null;
-  const all = yield* new GapSearch(dumps).findFits(isSmall && !mustBeExact);
-  const fits = all.filter(({ wrong }) => !mustBeExact || wrong.size === 0);
+  if (first === null || !mayHaveShifted(dumps)) return null;
+  const fits = yield* new GapSearch(dumps).findFits(actual.length <= LIMITS.weighed_dump_bytes);
   const minWrong = Math.min(...fits.map(({ wrong }) => wrong.size));
   const closest = fits.filter(({ wrong }) => wrong.size === minWrong);
   // Prefer the smallest gap, because a large one may fit by swallowing whole elements.
@@ -106,8 +106,7 @@ export function shiftOfAlignment(
   if (first === undefined) return null;
   const { root, site, detail } = first;
   if (root.kind !== "inserted" && root.kind !== "removed") return null;
-  // A well-formed dump has no shift: its lengths and counts account for every byte.
-  if (dumps.comparison.verdict !== "mismatch" || isWellFormed(dumps.map, dumps.actual)) return null;
+  if (!mayHaveShifted(dumps)) return null;
   // Give up if most of the dump is missing, because the rest could align anywhere by chance.
   if (2 * dumps.actual.length < dumps.expected.length) return null;
   const growth = root.actual_size - root.expected_size;

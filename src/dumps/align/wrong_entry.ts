@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { Divergence } from "../compare/comparator.ts";
 import { type EntryList, type ListEntry, readEntries, readLists } from "../layout/entry_lists.ts";
-import { isReadable } from "../layout/fields.ts";
+import { walkByLengths } from "../layout/wrong_length.ts";
 import { compareEntries, type EntryChange, firstDifferentEntry } from "./entry_change.ts";
 import { type ComparedDumps, findShift, maxSearchedBytes, type Shift } from "./shift.ts";
 
@@ -30,16 +30,7 @@ export interface EntryAndShift {
 export function* findEntryAndShift(dumps: ComparedDumps, work?: number): Work<EntryAndShift> {
   const match = yield* findEntry(dumps, work);
   const shift = match.shift === null ? yield* findShift(dumps, work) : null;
-  return shift === null || hasOtherCount(dumps, match.entry) ? match : { entry: null, shift };
-}
-
-/**
- * Whether a well-formed dump first differs by an extra or missing entry, whose bytes could be
- * mistaken for a shift.
- */
-function hasOtherCount({ map, actual }: ComparedDumps, entry: WrongEntry | null): boolean {
-  const isWhole = entry?.kind === "extra" || entry?.kind === "missing";
-  return isWhole && entry.is_first && isReadable(map, actual);
+  return shift === null ? match : { entry: null, shift };
 }
 
 /** Like {@link findEntryAndShift}, for a dump that is known to have the right fields. */
@@ -67,8 +58,12 @@ class EntrySearch {
 
   *run(): Work<EntryAndShift | null> {
     const { dumps, first, counter } = this;
-    const lists = (yield* readLists(dumps.map, dumps.expected, counter)) ?? [];
-    const actualLists = yield* readLists(dumps.map, dumps.actual, counter);
+    const { walk } = dumps.map;
+    const lists = (yield* readLists(walk, dumps.expected, counter)) ?? [];
+    const byLengths = walkByLengths(walk);
+    const actualLists =
+      (yield* readLists(walk, dumps.actual, counter)) ??
+      (byLengths && (yield* readLists(byLengths, dumps.actual, counter)));
     if (actualLists !== null) return yield* this.compareLists(lists, actualLists);
     // Check the previous list too: an extra entry at its end makes the next list's count the first
     // wrong field.

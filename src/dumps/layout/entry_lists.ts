@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { FieldCursor, type FieldMap, LayoutMismatch, type Leaf } from "./field_map.ts";
+import { FieldCursor, LayoutMismatch, type Leaf } from "./field_map.ts";
 import { UNITS_PER_FIELD } from "./field_source.ts";
 import type { EntryNaming } from "./layout.ts";
 import { decodeValue, isTextType } from "./value.ts";
@@ -46,13 +46,13 @@ export interface ListEntry {
 
 /** The named lists of a dump, in order; null if it doesn't fit the layout. */
 export function* readLists(
-  map: FieldMap,
+  walk: WalkProgram,
   dump: Uint8Array,
   counter: YieldCounter,
 ): Work<EntryList[] | null> {
-  const types = listTypes(map.walk);
+  const types = listTypes(walk);
   const lists: EntryList[] = [];
-  const cursor = map.cursor(dump);
+  const cursor = new FieldCursor(walk, dump);
   try {
     while (cursor.next()) {
       if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;

@@ -40,7 +40,7 @@ export function findWrongLengthField(map: FieldMap, dump: Uint8Array): WrongLeng
  * Rewrites the layout so that fixed-size fields take their size from their `_len` field. Returns
  * null if it has no such fields.
  */
-function walkByLengths(walk: WalkProgram): WalkProgram | null {
+export function walkByLengths(walk: WalkProgram): WalkProgram | null {
   const program: Instruction[] = [...walk.program];
   let { registers } = walk;
   for (const [at, step] of walk.program.entries()) {

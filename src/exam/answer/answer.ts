@@ -70,6 +70,7 @@ export interface CaseRow extends SummarizedCase {
   readonly advice: DumpAdvice | undefined;
   /** Whether the row is a single submitted dump or hash, from an unknown program. */
   readonly isSubmission: boolean;
+  readonly isFromCurlJob: boolean;
   readonly isFailing: boolean;
   /** The report's verdict, or `listing` if only the digests are wrong. */
   readonly verdict: string | null;

@@ -118,6 +118,7 @@ function buildRow(
     detailedSummary: isRuledOut ? located : withProgress(fullSummary, progress),
     advice,
     isSubmission: isSingleReport(exam),
+    isFromCurlJob: exam.is_curl_job === true,
     isFailing,
     verdict: isDigestsFailure(testCase) ? "listing" : (testCase.report?.verdict ?? null),
     reason: caseSummary({ ...testCase, summary }),

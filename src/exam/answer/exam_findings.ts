@@ -42,6 +42,7 @@ export function collectFindings(exam: Exam, failure: Case | undefined): ExamFind
     doubtful,
     patterns: findPatterns(exam),
     hasOneCause: hasOneCause(conclusion),
+    isStuckAtHeal: failure?.report?.progress?.is_at_heal === true,
     hasCaseCause: !mayFitByChance && summary.causes.length === 0,
     isBelowProtocol: conclusion?.first_fault?.is_foundation,
   };

@@ -1,5 +1,4 @@
 import { joinList } from "../../base/text/lists.ts";
-import { YOUR_PROGRAM } from "../../report/dump/unknown_program.ts";
 import { linkToManual } from "../../report/links/manual_address.ts";
 import { namedCauseOf } from "../../report/report_summary.ts";
 import type { Report } from "../../report/schema.ts";
@@ -18,13 +17,12 @@ export function withLeaderStep(answer: Answer): Answer {
   if (!isPublished || !report?.leaders || report.scenario === null || hasFinding(answer))
     return answer;
   const { expected, actual } = report.leaders;
-  const examined = { ...exam, program: exam.program || YOUR_PROGRAM };
   const next = block(
     "next",
     prose(
       `Scenario ${report.scenario} ends with ${describeNodes(actual)} leading, expected ${describeNodes(expected)}. Trace your program's elections:`,
     ),
-    formatAssayCommand("trace", examined, [["scenario", report.scenario]], " --changes"),
+    formatAssayCommand("trace", exam, [["scenario", report.scenario]], " --changes"),
     prose(describeHelp(report)),
   );
   return { ...answer, next: [next] };

@@ -19,6 +19,7 @@ export type LeadKind =
   | "sure-cause"
   | "hash"
   | "catch-up"
+  | "replication"
   | "property"
   | "likely-cause"
   | "event"
@@ -33,6 +34,8 @@ export interface LeadFacts {
   readonly summary: ReportSummary;
   readonly patterns: Patterns;
   readonly hasOneCause?: boolean;
+  /** Whether the case that the log shows has stopped changing at a heal. */
+  readonly isStuckAtHeal?: boolean;
   /** Whether the causes come from the dump of the case that the log shows. */
   readonly hasCaseCause?: boolean;
   /**
@@ -148,11 +151,20 @@ const LEADS: readonly LeadRow[] = [
   },
   {
     kind: "catch-up",
-    applies: ({ patterns }) => patterns["catch-up"] !== undefined,
+    applies: ({ patterns, isStuckAtHeal = false }) =>
+      isStuckAtHeal || patterns["catch-up"] !== undefined,
     // Show the cause too: a bug elsewhere, such as a wrong quorum, may fail only these cases.
     arrange: (facts) => layOutPattern(facts, true),
     next: () => "fix",
     isExcusable: false,
+  },
+  {
+    kind: "replication",
+    applies: ({ patterns }) => patterns.replication !== undefined,
+    arrange: (facts) => layOutPattern(facts, true),
+    next: () => "fix",
+    // The course specifies a follower's snapshot only after a heal.
+    isExcusable: true,
   },
   {
     kind: "property",

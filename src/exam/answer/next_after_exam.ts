@@ -2,7 +2,6 @@ import { nextBlocks } from "../../report/blocks.ts";
 import { isEncodingOrTransport, isSure } from "../../report/cause.ts";
 import { IF_COURSE, IF_SPECIFICATION } from "../../report/course/course_messages.ts";
 import { pointsToEncoding } from "../../report/dump/encoding_evidence.ts";
-import { YOUR_PROGRAM } from "../../report/dump/unknown_program.ts";
 import {
   namedCauseOf,
   namesUnfinishedWork,
@@ -18,7 +17,7 @@ import {
   textStep,
 } from "../../report/suggested_steps.ts";
 import { asDetails, type Block, block, prose, proseAround } from "../../report/text_parts/block.ts";
-import { givenParameters } from "../../report/text_parts/local_commands.ts";
+import { passedParameters } from "../../report/text_parts/local_commands.ts";
 import { hasOneCause } from "../cause/conclusion.ts";
 import { suggestDumps, suggestEventLogs, suggestPublishedExam } from "../cross/cross_conclusion.ts";
 import type { Case, Exam } from "../exam.ts";
@@ -84,8 +83,8 @@ function suggestLongerSearch(exam: Exam, { report }: Case): SuggestedStep {
   if (exam.suite === EXPLANATION)
     return textStep("Debug the failing run, and compare it with the output of assay trace.");
   // A scenario outside the suites has no id, so pass its parameters.
-  const run = report?.scenario === null ? givenParameters(report) : [];
-  return suggestExplain({ ...exam, program: exam.program || YOUR_PROGRAM }, run);
+  const run = report?.scenario === null ? passedParameters(report) : [];
+  return suggestExplain(exam, run);
 }
 
 /** Suggests how to confirm or find the cause; null if there is nothing to suggest. */
@@ -173,7 +172,7 @@ function suggestAfterJobCause(exam: Exam, lead: ReportSummary): SuggestedStep | 
   if (lead.causes.some(isSure) || isEncodingOrTransport(lead)) return null;
   if (exam.auto === undefined) return suggestAutoSuite(exam);
   const text = "Test this cause with assay exam, which also checks it against --events:";
-  return suggestFullExam(text, { ...exam, program: YOUR_PROGRAM });
+  return suggestFullExam(text, exam);
 }
 
 function suggestAutoSuite(exam: Exam): SuggestedStep {

@@ -1,7 +1,7 @@
 import { allOf, plural } from "../../base/text/plural.ts";
 import { capitalise } from "../../base/text/sentences.ts";
 import type { RunDivergence } from "../../report/divergence_schema.ts";
-import type { Case, CatchUpFinding, Exam, SharedProperty } from "../exam.ts";
+import type { Case, CatchUpFinding, Exam, ReplicationFinding, SharedProperty } from "../exam.ts";
 import { hasMalformedHash, idOfCase } from "../text/summary.ts";
 
 /**
@@ -9,7 +9,7 @@ import { hasMalformedHash, idOfCase } from "../text/summary.ts";
  * whatever the cause is, and whichever rules the program follows.
  */
 export interface Pattern {
-  readonly kind: "hash" | "dump" | "catch-up" | "property";
+  readonly kind: "hash" | "dump" | "catch-up" | "replication" | "property";
   readonly sentences: readonly string[];
   readonly fix: string;
   /** The case that best illustrates the pattern, if any. */
@@ -32,6 +32,7 @@ export function findPatterns(exam: Exam): Patterns {
       findWrongDigest(conclusion?.first_fault, property),
     dump: findWrongDumpOutput(exam),
     "catch-up": conclusion?.catch_up && describeCatchUp(conclusion.catch_up),
+    replication: conclusion?.replication && describeReplication(conclusion.replication),
     property: property && { kind: "property", ...describeProperty(property) },
   };
 }
@@ -113,6 +114,10 @@ function describeCatchUp({ kind, message, ...finding }: CatchUpFinding): Pattern
     sentences: [message],
     needsDivergence: kind === "digests",
   };
+}
+
+function describeReplication({ message, ...finding }: ReplicationFinding): Pattern {
+  return { ...finding, kind: "replication", sentences: [message] };
 }
 
 function describeProperty(property: SharedProperty): Pick<Pattern, "sentences" | "fix"> {

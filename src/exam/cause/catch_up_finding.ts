@@ -3,11 +3,11 @@ import type { Lab } from "../../labs/lab.ts";
 import type { CatchUp, Heal } from "../../labs/parts/catch_up.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import type { Report } from "../../report/schema.ts";
-import type { Case, CatchUpFinding } from "../exam.ts";
+import type { Case, CatchUpFinding, ReplicationFinding } from "../exam.ts";
 
 /**
- * Detects a bug in how followers catch up after a heal, from which cases fail. Needs only hashes,
- * and no extra runs.
+ * Detects a bug in how followers replicate, or catch up after a heal, from which cases fail. Needs
+ * only hashes, and no extra runs.
  */
 
 export interface ComparedCase extends Pick<Case, "name" | "listing" | "is_example"> {
@@ -18,7 +18,6 @@ export interface ComparedCase extends Pick<Case, "name" | "listing" | "is_exampl
 
 interface HealedCase extends Heal {
   readonly name: string;
-  /** Identifies the run: all parameters except the replica to dump. */
   readonly run: string;
   /** Like `run`, but also without the parameter that stops the run at the heal. */
   readonly workload: string;
@@ -74,11 +73,49 @@ export function hasDivergedFollower(
   );
 }
 
-/** Whether some follower's snapshot is wrong, and none of the leader's is. */
+/** A bug in all replicas may fail only followers' cases. Accept a chance of one in this many. */
+const MIN_ODDS = 20n;
+
+/**
+ * Whether some follower's snapshot is wrong, while the leader's was compared and is always correct.
+ * Unless both come from one run, too many cases must fail for that to be a coincidence.
+ */
 export function areOnlyFollowersWrong(lab: Lab, cases: readonly ComparedCase[]): boolean {
-  const wrong = cases.flatMap(({ report }) => (report && report.verdict !== "match" ? report : []));
+  const { catch_up: catchUp } = lab;
+  if (catchUp === undefined) return false;
+  const reports = cases.flatMap(({ report }) => report ?? []);
+  const leaders = reports.filter(({ parameters }) => !catchUp.dumpsFollower(parameters));
+  if (leaders.length === 0 || leaders.some(({ verdict }) => verdict !== "match")) return false;
+  const wrong = reports.filter(({ verdict }) => verdict !== "match");
   if (wrong.length === 0) return hasDivergedFollower(lab, cases);
-  return wrong.every(({ parameters }) => lab.catch_up?.dumpsFollower(parameters));
+  const leaderRuns = new Set(leaders.map(({ parameters }) => runOf(catchUp, parameters)));
+  if (wrong.some(({ parameters }) => leaderRuns.has(runOf(catchUp, parameters)))) return true;
+  const countWays = (caseCount: number) => BigInt(caseCount) ** BigInt(wrong.length);
+  return countWays(reports.length) >= MIN_ODDS * countWays(reports.length - leaders.length);
+}
+
+/** Returns a finding if only followers are wrong, and one of them in a run that has no cut. */
+export function findReplicationMistake(
+  lab: Lab,
+  cases: readonly ComparedCase[],
+): ReplicationFinding | null {
+  const { catch_up: catchUp } = lab;
+  if (catchUp === undefined || !areOnlyFollowersWrong(lab, cases)) return null;
+  const uncut = cases.filter(
+    ({ report }) => report && report.verdict !== "match" && !catchUp.hasCut(report.parameters),
+  );
+  const example = uncut.find(({ is_example }) => is_example) ?? uncut[0];
+  if (example === undefined) return null;
+  return {
+    case: example.name,
+    message: "Only followers are wrong: the leader's snapshot is correct wherever it was compared.",
+    fix: `${catchUp.replicationAdvice} (${catchUp.section}).`,
+  };
+}
+
+/** Identifies a run: all parameters except the replica to dump. */
+function runOf({ parameters: { replica } }: CatchUp, parameters: Report["parameters"]): string {
+  return JSON.stringify({ ...parameters, [replica]: undefined });
 }
 
 function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): HealedCase[] {
@@ -87,9 +124,8 @@ function listHealedCases(catchUp: CatchUp, cases: readonly ComparedCase[]): Heal
     const heal = report && catchUp.healOf(report.parameters);
     if (report === null || heal === null) return [];
     const { parameters, verdict, actual } = report;
-    const { replica, stop } = catchUp.parameters;
-    const run = JSON.stringify({ ...parameters, [replica]: undefined });
-    const workload = JSON.stringify({ ...parameters, [replica]: undefined, [stop]: undefined });
+    const run = runOf(catchUp, parameters);
+    const workload = runOf(catchUp, { ...parameters, [catchUp.parameters.stop]: null });
     return {
       ...heal,
       name,

@@ -20,6 +20,7 @@ import {
   areOnlyFollowersWrong,
   type ComparedCase,
   findCatchUpMistake,
+  findReplicationMistake,
   hasDivergedFollower,
 } from "./catch_up_finding.ts";
 
@@ -62,6 +63,7 @@ export function conclusionOf(
         },
   );
   const catch_up = findCatchUpMistake(lab, cases, isHealTested);
+  const replication = findReplicationMistake(lab, cases);
   // The course also requires equal snapshots after a heal, so it can't excuse replicas that
   // diverge.
   const hasConverged = catch_up === null && !hasDivergedFollower(lab, cases);
@@ -83,20 +85,27 @@ export function conclusionOf(
     diagnosis: document,
     explained_by,
     in_common,
-    ...(divergence && { first_fault: withoutFutileEvents(divergence, lab, cases) }),
+    ...(divergence && { first_fault: narrowToFollowers(divergence, lab, cases) }),
     ...(catch_up && { catch_up }),
+    ...(replication && { replication }),
   };
 }
 
-/** Drops the offer of --events if only followers are wrong: events describe only the leader. */
-function withoutFutileEvents(
+/**
+ * If only followers are wrong, drops the offer of --events, which describe only the leader. If
+ * replication is at fault, also drops the suspected rules, which the leader runs correctly.
+ */
+function narrowToFollowers(
   divergence: RunDivergence,
   lab: Lab,
   cases: readonly CaseResult[],
 ): RunDivergence {
   const { state_only } = divergence;
   if (state_only === undefined || !areOnlyFollowersWrong(lab, cases)) return divergence;
-  return { ...divergence, state_only: { ...state_only, events_link: null } };
+  if (findReplicationMistake(lab, cases) === null)
+    return { ...divergence, state_only: { ...state_only, events_link: null } };
+  const unplaced = { place: null, link: null, suspects: [], events_link: null };
+  return { ...divergence, rule: null, state_only: unplaced };
 }
 
 /** Whether a hash that the course specifies is wrong, and no cause reproduces all such hashes. */

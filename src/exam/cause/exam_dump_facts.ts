@@ -1,12 +1,14 @@
 import { LIMITS } from "../../base/limits.ts";
-import { hasSmallBudget } from "../../base/run_context.ts";
+import { hasSmallBudget, workBudgetOf } from "../../base/run_context.ts";
 import { isAbsentFromIndex } from "../../diagnose/cause_index/look_up.ts";
 import { diagnose } from "../../diagnose/dump/diagnose.ts";
 import { isRebuildable } from "../../diagnose/dump/rebuild_dump.ts";
 import type { Finding } from "../../diagnose/findings.ts";
+import { findDumpStuckAtHeal } from "../../diagnose/recognition/healed_state.ts";
 import { type FactsContext, findDumpFacts, withStalledProgress } from "../../engine/dump_facts.ts";
 import type { Expected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import { healProgressDocument } from "../../report/diagnosis/progress_messages.ts";
 import type { Report } from "../../report/schema.ts";
 import { hasWrongPublishedHash, rankFailures } from "../answer/rank_failures.ts";
 import { applyRuling } from "../verdict/known_failing/ruling.ts";
@@ -26,7 +28,25 @@ export async function addProgress(
   for (const failure of failures.filter(mayBeStaged)) await addFacts(failure, "dump", [], context);
 }
 
-/** Weighs each failure's `progress` against the passing cases. Call this after all are set. */
+/** Adds `progress` to the failures that are stuck at a heal, within one diagnosis's budget. */
+export async function addHealProgress(
+  results: readonly ScenarioOutcome[],
+  context: ExamFactsContext,
+): Promise<void> {
+  let budget = workBudgetOf(context.runContext);
+  for (const { scenario, result } of results) {
+    const { report } = result;
+    const progress = report?.verdict === "mismatch" && healProgressDocument(scenario);
+    if (!progress || report.progress || scenario.steps > budget) continue;
+    budget -= scenario.steps;
+    if (await findDumpStuckAtHeal(scenario, report.actual.sha256, context.runContext))
+      result.report = { ...report, progress };
+  }
+  // Such a failure becomes the log's example, so weigh it before that is chosen.
+  await markStalledRuns(results, context);
+}
+
+/** Weighs each failure's `progress` against the other cases. Call this after all are set. */
 export async function markStalledRuns(
   results: readonly ScenarioOutcome[],
   { expectedOf }: ExamFactsContext,
@@ -34,8 +54,12 @@ export async function markStalledRuns(
   const passed = results.flatMap(({ scenario, result }) =>
     result.report?.verdict === "match" ? scenario : [],
   );
+  const failed = results.flatMap(({ scenario, result }) =>
+    result.report && result.report.verdict !== "match" ? scenario : [],
+  );
+  const runs = { passed, failed };
   for (const { scenario, result } of results)
-    result.report &&= await withStalledProgress(result.report, scenario, passed, expectedOf);
+    result.report &&= await withStalledProgress(result.report, scenario, runs, expectedOf);
 }
 
 /**
@@ -51,6 +75,7 @@ export async function rebuildOneFailure(
 ): Promise<void> {
   // Discard what was rebuilt for single cases, before it was known whether the output varies.
   for (const { result } of results) result.report &&= withoutRebuiltDump(result.report);
+  await addHealProgress(results, context);
   if (exam.differing_runs || results.some(hasGivenDump)) return;
 
   const failures = chooseFailures(results, exam);

@@ -51,6 +51,7 @@ async function explainGroup(
   const passed = [...published].flatMap(([result, scenario]) =>
     listCorrectPorts(result).includes(name) ? scenario : [],
   );
+  const failed = [...published.values()].filter((scenario) => !passed.includes(scenario));
   let encodingBugs: FindingDocument[] | undefined;
   for (const result of rankFailures([...published.keys()], { conclusion: null })) {
     const scenario = published.get(result) as Scenario;
@@ -64,7 +65,7 @@ async function explainGroup(
       names,
       like,
       case: result.name,
-      report: await withStalledProgress(report, scenario, passed),
+      report: await withStalledProgress(report, scenario, { passed, failed }),
       ...(encodingBugs.length > 0 && { encoding_bugs: encodingBugs }),
     };
   }

@@ -67,6 +67,7 @@ import {
   plannedRequest,
   requestFor,
   toExecution,
+  withPostedFlags,
   withPostedParts,
 } from "./posted_executions.ts";
 import type { ExecutionRequest } from "./posted_suite.ts";
@@ -121,7 +122,7 @@ export async function verifyCustomSuite(
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
   const cases = results.map(({ result }) => result);
-  const findings = summarizeTally(tally);
+  const findings = summarizeTally(withPostedFlags(context.posted, tally));
   const notes = [
     ...(findings.notes ?? []),
     ...adviceOnRules(lab.manifest, `./${lab.id}`, results),

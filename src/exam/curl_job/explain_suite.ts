@@ -21,7 +21,12 @@ import {
   type ExamCause,
   type ProgramDriver,
 } from "../cause/choose_cause.ts";
-import { addProgress, markStalledRuns, rebuildOneFailure } from "../cause/exam_dump_facts.ts";
+import {
+  addHealProgress,
+  addProgress,
+  markStalledRuns,
+  rebuildOneFailure,
+} from "../cause/exam_dump_facts.ts";
 import { withWrongKind } from "../cause/wrong_kind.ts";
 import type { Case, Exam } from "../exam.ts";
 import type { Capabilities } from "../executions/capabilities.ts";
@@ -81,7 +86,10 @@ export async function explainSuite(
     buildCauseFields(lab, exam.cases, unproven, exam.untested_heal === undefined);
 
   const dumped = failed.filter(({ shownBy }) => shownBy === "dump");
-  if (diagnoses) await addProgress(dumped, context);
+  if (diagnoses) {
+    await addHealProgress(results, context);
+    await addProgress(dumped, context);
+  }
   const draft = { ...exam, ...buildExplanation() };
   const mayBeExcused = diagnoses && !posted.isPending && chooseAnswer(draft).lead.mayFollowCourse;
   const leadingFailure = pickLeadingFailure(draft, failed);

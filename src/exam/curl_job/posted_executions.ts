@@ -19,6 +19,7 @@ import {
   OUTPUT_NAMES,
 } from "../executions/outputs.ts";
 import { SWITCHES, uninitialisedMemory } from "../executions/perturbation.ts";
+import type { SuiteTally } from "../verdict/decide_suite.ts";
 import type { ExecutionRequest, PostedExecution, PostedSuite } from "./posted_suite.ts";
 
 /** Requests and reads the executions that an exam needs, in any kind of lab. */
@@ -120,6 +121,11 @@ export function withPostedParts(posted: PostedSuite, outputs: CaseOutputs): Case
     return output?.kind === "failed" ? { ...output, isDeclined: false } : output;
   });
   return { ...outputs, hash, dump, digests };
+}
+
+/** Other clients choose their program's flags, so they need no advice to exclude one. */
+export function withPostedFlags(posted: PostedSuite, tally: SuiteTally): SuiteTally {
+  return posted.isJob ? tally : { ...tally, unusableFlags: [] };
 }
 
 /**

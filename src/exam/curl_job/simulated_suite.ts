@@ -37,7 +37,7 @@ import {
   summarizeTally,
 } from "../verdict/decide_suite.ts";
 import { scoreDocument, verdictsOf } from "../verdict/score.ts";
-import { formatExecutionCommand } from "./posted_executions.ts";
+import { formatExecutionCommand, withPostedFlags } from "./posted_executions.ts";
 import type { ScenarioResult } from "./scenario_outputs.ts";
 import { type ReadCase, type ScenarioCase, ScenarioReader } from "./scenario_outputs.ts";
 import { requireSameSuite, type SimulatedContext } from "./suite_exam.ts";
@@ -120,8 +120,9 @@ async function decideScenarios(
   });
   const cases = results.map(({ result }) => result);
   const exam = buildExam({ program: "", lab: lab.id, suite: suite.id, versions }, cases, [], {
+    ...(posted.isJob && { is_curl_job: true }),
     ...dumpFileField(posted.namedFiles),
-    ...summarizeTally(tally, lab.large && "not-run"),
+    ...summarizeTally(withPostedFlags(posted, tally), lab.large && "not-run"),
     ...summarizeCaseOutcomes(
       lab,
       results.map((caseResult) => [caseResult, caseResult.result]),

@@ -213,9 +213,8 @@ function mayDifferLater({ score, cases }: Exam): boolean {
   return departsFromCourse(score) && cases.every(({ report }) => report?.provenance !== "computed");
 }
 
-export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {
+export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags" | "is_curl_job"> & {
   readonly suite?: string | undefined;
-  readonly program?: string | undefined;
 };
 
 /**
@@ -223,7 +222,7 @@ export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {
  * them.
  */
 export function describeMissingFlags(
-  { refused_flags: refused = [], ignored_flags: ignored = [], suite, program }: MissingFlags,
+  { refused_flags: refused = [], ignored_flags: ignored = [], suite, is_curl_job }: MissingFlags,
   who?: string,
 ): string[] {
   const lines: string[] = [];
@@ -240,7 +239,7 @@ export function describeMissingFlags(
     );
   }
   if (lines.length === 0 || [undefined, "basic", "published", AUTO].includes(suite)) return lines;
-  const option = program === "" ? "SUITE=" : "--suite ";
+  const option = is_curl_job ? "SUITE=" : "--suite ";
   return [
     ...lines,
     `Run an exam with ${option}${AUTO}, which adapts to your program, or ${option}basic, which needs only the published flags.`,

@@ -49,8 +49,11 @@ const LISTED_NAMES = 6;
  */
 export function renderAnswers(
   answers: readonly Answer[],
-  renderOptions: RenderOptions = {},
+  requested: RenderOptions = {},
 ): string[][] {
+  // The curl job has no setting for the details.
+  const isCurlJob = answers.some(({ exam }) => exam.is_curl_job);
+  const renderOptions = isCurlJob ? { ...requested, hidesDetailsHints: true } : requested;
   const { paint = UNPAINTED } = renderOptions;
   const excused = answers.filter(({ lead }) => lead.mayFollowCourse);
   const isCourseFirst = excused.every(({ lead }) => lead.causes.length === 0);

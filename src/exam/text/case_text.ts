@@ -65,10 +65,8 @@ export function renderTitledCase(
  * Renders a case's short report. A cross exam's rows omit the cause, which is left to the answer.
  */
 export function rowLines(row: CaseRow): string[] {
-  return (
-    submissionLines(row, false) ??
-    renderCase(row, { hidesCause: row.cross !== undefined }, row.advice)
-  );
+  const options = { hidesCause: row.cross !== undefined, hidesDetailsHints: row.isFromCurlJob };
+  return submissionLines(row, false) ?? renderCase(row, options, row.advice);
 }
 
 function submissionLines({ isSubmission, report }: CaseRow, isDetailed: boolean): string[] | null {

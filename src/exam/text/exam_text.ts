@@ -10,7 +10,7 @@ import {
   paragraphs,
   UNPAINTED,
 } from "../../report/text_parts/labelled.ts";
-import { givenParameters } from "../../report/text_parts/local_commands.ts";
+import { passedParameters } from "../../report/text_parts/local_commands.ts";
 import type { Answer } from "../answer/answer.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import { notableCases } from "../cross/cross_conclusion.ts";
@@ -153,7 +153,7 @@ function pageLines({ failure }: Answer, origin: string, paint: Paint): string[] 
   const { report } = failure ?? {};
   if (!report || report.files !== undefined || report.reproduce.page !== null) return [];
   const { lab, scenario, after, actual, first_divergence: first } = report;
-  const parameters = scenario === null ? Object.fromEntries(givenParameters(report)) : {};
+  const parameters = scenario === null ? Object.fromEntries(passedParameters(report)) : {};
   const subject = { lab, scenario, parameters, after: after === null ? null : String(after) };
   const submission = { sha256: actual.sha256, dump: null, finding: linkedFinding(first) };
   return renderBlocks([block("page", pageUrl(origin, subject, submission))], { paint });

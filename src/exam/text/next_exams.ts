@@ -11,12 +11,9 @@ import { type Block, type BlockLine, block, proseAround } from "../../report/tex
 import type { Exam } from "../exam.ts";
 import { departsFromCourse } from "../verdict/score.ts";
 
-/**
- * Formats the command that runs the auto suite. An empty `program` means the curl job, which gets a
- * setting instead.
- */
+/** Formats the command that runs the auto suite. The curl job gets a setting instead. */
 export function autoCommand(examined: ProgramUnderTest, programs = [examined.program]): string {
-  return examined.program === "" ? `SUITE=${AUTO}` : examCommand(examined, programs, AUTO);
+  return examined.is_curl_job ? `SUITE=${AUTO}` : examCommand(examined, programs, AUTO);
 }
 
 /** Formats the --cross command, with placeholders for ports that Assay doesn't know. */
@@ -64,8 +61,10 @@ export function excuseBlock(
   return block("course", proseAround(text, crossCommand(examined, programs)));
 }
 
-function listStepsToSkipDigests({ program, required, score }: ScoredProgram): string[] {
+function listStepsToSkipDigests(examined: ScoredProgram): string[] {
+  const { program, is_curl_job, required, score } = examined;
   const steps = required?.includes("--digests") ? ["stop requiring them"] : [];
   if (score?.suite.id === "published" && departsFromCourse(score)) return steps;
-  return [...steps, program === "" ? "set WITHOUT=digests" : "add --without digests"];
+  if (is_curl_job) return [...steps, "set WITHOUT=digests"];
+  return [...steps, program === "" ? "don't post the digests" : "add --without digests"];
 }

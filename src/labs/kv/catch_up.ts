@@ -22,6 +22,11 @@ export const catchUp: CatchUp = {
     "First check that the replay in heal() applies every committed entry: this run wasn't compared right after it.",
   stopAdvice:
     "End the run when heal() returns, before that operation draws or proposes anything. heal() must not change the leader. Without --cut-until, it runs in operation ops * 3 / 4: multiply first.",
+  stuckAdvice:
+    "Check that heal() copies the leader's log without changing it, ends the partition, and leaves every follower with the whole log",
+  replicationAdvice:
+    "Check replication: what propose sends to each follower, and how a follower appends it (try_append), commits it and is dumped",
+  section: 'kv.md, "Operations"',
   hasCut: ({ workload }) => workload === "partition",
   dumpsFollower: ({ replica }) => replica !== LEADER,
   healOf(parameters) {

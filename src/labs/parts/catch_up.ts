@@ -20,6 +20,12 @@ export interface CatchUp {
   readonly replayAdvice: string;
   /** What to check if the leader is wrong only in runs that stop when `procedure` returns. */
   readonly stopAdvice: string;
+  /** What to check if a state stops changing when `procedure` runs. */
+  readonly stuckAdvice: string;
+  /** What to check if only followers are wrong, even in a run that cuts off none of them. */
+  readonly replicationAdvice: string;
+  /** The specification section for `procedure` and replication. */
+  readonly section: string;
   /** Whether the run cuts off any replica. Takes `Scenario.parameters`. */
   hasCut(parameters: Readonly<Record<string, unknown>>): boolean;
   /** Whether the run's dump is a follower's snapshot. Takes `Scenario.parameters`. */

@@ -18,9 +18,9 @@ const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 const FEW_ROUNDS = 8;
 
 const ENUM_VALUES = "Check the enum values: Follower = 0, Candidate = 1, Leader = 2.";
-const SLOT_ORDER = "Slots start at 0, and are written in numerical order.";
+const SLOT_ORDER = "The first value goes in slot 0, and slots are written in numerical order.";
 const NO_OP = "This slot should hold a no-op, which is an empty value.";
-const VALUE = "A value is val-<i>, with i counted from 0 and no NUL.";
+const VALUE = "The values are val-0, val-1 and so on, without a NUL.";
 const LEARNED = "A slot is decided by nodes/2 + 1 distinct acceptors of one ballot.";
 const LEARNED_FEWER =
   "If the count is too low, check Accepted, Decided, CatchUp (from the first gap), and that heartbeats resend undecided Accepts.";

@@ -11,7 +11,7 @@ import { sharedRows } from "../parts/runbook.ts";
 const NO_VOTE = "Write the i64 -1, not 0, if the node hasn't voted.";
 const ENUM_VALUES = "Check the enum values (Follower = 0, Candidate = 1, Leader = 2)";
 const PAYLOAD =
-  "A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty.";
+  "The payloads are cmd-0, cmd-1 and so on (not p00), without a NUL; a no-op's is empty.";
 
 /** The course has no runbook for this lab, so all rows are Assay's. */
 export const runbook: readonly RunbookRow[] = [

@@ -35,7 +35,7 @@ export function describeMutation(lab: Lab, change: MutationDescription): Mutatio
   const [actual, expected] = rule.values ?? [];
   // Give the values only if the phrase names their field: users don't know Assay's other names.
   const isNamed = actual !== undefined && about.endsWith(`initial ${where}`);
-  const wrongValue = isNamed ? `: ${where} is ${actual} instead of ${expected}` : "";
+  const wrongValue = isNamed ? `: ${where} is ${actual}, but should be ${expected}` : "";
   return {
     title,
     sentence: `The cause is in ${about}${wrongValue}.`,

@@ -1,4 +1,5 @@
 import type { StagedDump } from "../../diagnose/dump/staged_dumps.ts";
+import { healBefore } from "../../labs/healed.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { RunStage } from "../../labs/parts/stages.ts";
 import type { RunProgress } from "../schema.ts";
@@ -45,6 +46,18 @@ export function progressDocument(
     ...(other && { other_scenario: other.id }),
     ...(isStalled && { is_stalled: true }),
   };
+}
+
+/** Says that a dump is the correct state at the heal; null if the run has no heal. */
+export function healProgressDocument(scenario: Scenario): RunProgress | null {
+  const { lab, listed } = scenario;
+  const heal = healBefore(scenario);
+  if (lab.catch_up === undefined || heal === null) return null;
+  const { procedure, stuckAdvice, section } = lab.catch_up;
+  const dump = listed === null ? "The dump" : `In scenario ${listed.id}, the dump`;
+  const fact = `${dump} is exactly the correct state at ${procedure}, in ${lab.step_name} ${heal.step}: nothing has changed since.`;
+  const sentence = `${fact} ${stuckAdvice} (${section}).`;
+  return { is_at_heal: true, sentence, section, withheld_rows: [] };
 }
 
 function describeWhoLags(leader: number, followers: number): string {

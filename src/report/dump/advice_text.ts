@@ -30,11 +30,13 @@ export function valueSourceBlocks(valueSource: ValueSourceDocument | null): Bloc
   ];
 }
 
-/** Labels the runbook line and the value source's check, for formats that have no --details. */
-export function listAdviceNotes(submitted: Report, { runbook, valueSource }: DumpAdvice): string[] {
+/** Labels the `runbook`, `leader` and `check` lines, for formats that have no --details. */
+export function listAdviceNotes(submitted: Report, advice: DumpAdvice): string[] {
+  const { runbook, leader, valueSource } = advice;
   const line = describeRunbook(withRebuiltDump(submitted), runbook);
   return [
     ...(line === null ? [] : [`runbook: ${line}`]),
+    ...(leader === null ? [] : [`leader: ${leader}`]),
     ...(valueSource?.check.length ? [`check: ${valueSource.check.join(" ")}`] : []),
   ];
 }

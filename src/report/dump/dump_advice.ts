@@ -25,6 +25,7 @@ import { pointsToEncoding } from "./encoding_evidence.ts";
 import { mayBeOtherRun } from "./guessed_report.ts";
 import { showsEmptyList } from "./node_table_text.ts";
 import { withRebuiltDump } from "./rebuilt_dump.ts";
+import { describeOtherLeader } from "./seen_messages.ts";
 
 /**
  * The advice and facts that a report shows beside a wrong dump's causes. `chooseAdvice` selects
@@ -32,6 +33,8 @@ import { withRebuiltDump } from "./rebuilt_dump.ts";
  */
 export interface DumpAdvice {
   readonly nodes: NodeTable | null;
+  /** What to check if only the leader differs, unless an exam has found a cause. */
+  readonly leader: string | null;
   readonly valueSource: ValueSourceDocument | null;
   /** The first wrong entry of a list, if it follows the first wrong field. */
   readonly entry: { readonly sentence: string; readonly isDetail: boolean } | null;
@@ -49,6 +52,14 @@ export interface ExamLead {
 /** A lead that says where a run goes wrong, so that only its cause's row gives advice. */
 export const BESIDE_LEAD: ExamLead = { namesBug: false, needsRunbook: false };
 
+const STUCK_AT_HEAL: DumpAdvice = {
+  nodes: null,
+  leader: null,
+  valueSource: null,
+  entry: null,
+  runbook: "details",
+};
+
 /** Chooses the advice to show beside the causes in `summary`, and beside an exam's `lead`. */
 export function chooseAdvice(
   submitted: Report,
@@ -56,6 +67,8 @@ export function chooseAdvice(
   lead?: ExamLead,
 ): DumpAdvice {
   const report = withRebuiltDump(submitted);
+  // Every difference in such a dump follows from the steps that it lacks.
+  if (report.progress?.is_at_heal) return STUCK_AT_HEAL;
   const cause = namedCauseOf(summary);
   const valueSource = findRelevantSource(report, cause);
   const nodes = lead?.namesBug || cause || hasMoved(report) ? null : (report.nodes ?? null);
@@ -63,6 +76,7 @@ export function chooseAdvice(
   const isEntryDetail = namesExplanation(summary) || mayBeOtherRun(report);
   return {
     nodes,
+    leader: lead && (lead.namesBug || cause) ? null : describeOtherLeader(report),
     valueSource: lead?.namesBug ? null : valueSource,
     entry: entry === null ? null : { sentence: entry, isDetail: isEntryDetail },
     runbook: chooseRunbookExtent(report, summary, { cause, valueSource, lead }),

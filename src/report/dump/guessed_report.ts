@@ -50,9 +50,10 @@ export function withAcceptedGuess(report: Report, guess: ScenarioGuess | null): 
   const { diagnosis } = report;
   if (diagnosis === null) return guessed;
   if (guess.healed !== undefined && report.scenario !== null) {
-    // A correct program can write this dump, so drop the bugs that also reproduce it.
+    // A correct program can write this dump, so drop whatever would blame the program.
     const findings = [buildHealedFinding(report, report.scenario, guess.healed)];
-    return { ...guessed, diagnosis: { ...diagnosis, findings } };
+    const { progress: _, ...healed } = guessed;
+    return { ...healed, diagnosis: { ...diagnosis, findings } };
   }
   // Drop partial explanations: almost any two runs differ in a way that some bug partly explains.
   const dropped: Certainty[] = isUnexplainedState(report)

@@ -22,7 +22,7 @@ import {
   textStep,
 } from "../suggested_steps.ts";
 import { downloadJobCommand } from "../text_parts/curl_command.ts";
-import { givenParameters } from "../text_parts/local_commands.ts";
+import { passedParameters } from "../text_parts/local_commands.ts";
 import { suggestConfirmingGuess } from "./guessed_report.ts";
 import { describePlaceholder, flagsOf, isFromBuiltInLab, YOUR_PROGRAM } from "./unknown_program.ts";
 
@@ -89,7 +89,7 @@ export function suggestAfterDump(
 }
 
 function scenarioOptions(report: Report): [string, string][] {
-  return report.scenario === null ? givenParameters(report) : [["scenario", report.scenario]];
+  return report.scenario === null ? passedParameters(report) : [["scenario", report.scenario]];
 }
 
 /** Asks the user to check the scenario, since the file may not be a dump of this run at all. */

@@ -15,6 +15,14 @@ export function givenParameters({ parameters }: Pick<Report, "parameters">): [st
     .map(([name, value]) => [name, Array.isArray(value) ? value.flat().join(",") : String(value)]);
 }
 
+/** Lists the parameters with which a report's case ran. A program may lack a default's flag. */
+export function passedParameters(
+  report: Pick<Report, "parameters" | "reproduce">,
+): [string, string][] {
+  const query = report.reproduce.arguments?.query;
+  return givenParameters(report).filter(([name]) => query === undefined || name in query);
+}
+
 /** Formats parameters as options: `--seed 1 --nodes 3`. */
 export function parameterOptions(parameters: readonly (readonly [string, string])[]): string {
   return parameters.map(([name, text]) => `--${parameterOption(name)} ${text}`).join(" ");

@@ -128,9 +128,9 @@ export const HANDLERS = {
       input,
       exam?.diagnosis ? "alignment" : "diagnosis",
     );
-    const passed = exam?.passed ?? [];
+    const runs = exam ?? { passed: [], failed: [] };
     const weighInSet = (alone: Report) =>
-      withStalledProgress(alone, findings.expected.scenario, passed);
+      withStalledProgress(alone, findings.expected.scenario, runs);
     if (exam?.diagnosis) {
       const dumpSetNote = `Assay assumes that one program wrote ${allOf(exam.dumps, "dumps")}, and diagnosed them together.`;
       const { expected, submission } = findings;

@@ -15,6 +15,7 @@ export interface SetDiagnosis {
   readonly causes: readonly Finding[];
   /** The scenarios whose dumps are correct. */
   readonly passed: readonly Scenario[];
+  readonly failed: readonly Scenario[];
 }
 
 /** Cached, so that switching between the dumps of a set doesn't repeat the search. */
@@ -54,7 +55,9 @@ export async function diagnoseDumpSet(
   for (const finding of diagnosis?.findings ?? [])
     finding.evidence = `reproduces your ${cases.length} dumps exactly`;
   const passed = others.flatMap(({ scenario, final }) => (final?.agrees ? scenario : []));
-  const exam = { dumps: cases.length, diagnosis, causes: suiteDiagnosis?.findings ?? [], passed };
+  const failed = others.flatMap(({ scenario, final }) => (final?.agrees ? [] : scenario));
+  const causes = suiteDiagnosis?.findings ?? [];
+  const exam = { dumps: cases.length, diagnosis, causes, passed, failed };
   last = { key, exam };
   return exam;
 }

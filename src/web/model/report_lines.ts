@@ -12,6 +12,9 @@ export function linesByLabel(report: Report, isDetailed: boolean): Partial<Recor
   const summary = summarizeWithNextStep(report, { isWeb: true });
   const blocks = submissionBlocks(withPageOrigin(report), summary).flat();
   return Object.fromEntries(
-    selectBlocks(blocks, isDetailed).map(({ label, lines }) => [label, lines.join(" ")]),
+    selectBlocks(blocks, isDetailed).map((block) => [
+      block.label,
+      (block.withoutHint ?? block).lines.join(" "),
+    ]),
   );
 }

@@ -210,8 +210,8 @@ test("corrected advice is marked as Assay's, and leaves the published row's JSON
 test.each([
   ["zab", "nodes[].history[].zxid.epoch", 1, /^A zxid /, /payload/],
   ["zab", "nodes[].history[].zxid.counter", 1, /^A zxid /, /payload/],
-  ["zab", "nodes[].history[].payload_len", 1, /^A payload /, /zxid/],
-  ["zab", "nodes[].history[].payload", 1, /^A payload /, /zxid/],
+  ["zab", "nodes[].history[].payload_len", 1, /^The payloads /, /zxid/],
+  ["zab", "nodes[].history[].payload", 1, /^The payloads /, /zxid/],
   ["paxos", "nodes[].learned_len", 1, /too high/, /too low/],
   ["paxos", "nodes[].learned_len", -1, /too low/, /too high/],
 ])(

@@ -17,7 +17,7 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { testRows } from "../../support/deep.ts";
 
 const PATIENT = { work: 40_000_000, bytes: 400_000_000 };
-const SPREAD = "`ELECTION_SPREAD` is `151` instead of `150`.";
+const SPREAD = "`ELECTION_SPREAD` is `151`, but should be `150`.";
 
 const named = ({ findings }: Diagnosis): string[] =>
   findings.map(({ certainty, bugs, changes }) => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { renderExamText } from "../../../src/exam/text/exam_text.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import { asText, expected as expectedDump, verify } from "../../../src/library.ts";
 import { integrationRows } from "../../support/deep.ts";
@@ -206,4 +207,12 @@ describe("one dump of scenario B", () => {
     const report = await verify(request(0), dumpOf(4, "nobody is replayed"));
     expect(report.first_divergence.culprit.id).toBe("commit-count");
   });
+});
+
+test("a bug in what followers receive points to replication, not to the workload", async () => {
+  const store = { has: [...BOTH, "dump"], slip: "followers store other values" };
+  const { exam, log } = await examine(store);
+  expect(log).toMatch(/^wrong +Only followers are wrong.*\ncheck +Check replication.*try_append/m);
+  expect(log).toContain(`FAILED  ${exam.conclusion.replication.case}`);
+  expect(renderExamText(exam, { isDetailed: true })).not.toMatch(/^shows in/m);
 });

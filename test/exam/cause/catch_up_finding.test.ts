@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
-import { findCatchUpMistake } from "../../../src/exam/cause/catch_up_finding.ts";
+import {
+  findCatchUpMistake,
+  findReplicationMistake,
+} from "../../../src/exam/cause/catch_up_finding.ts";
 import { scenarioOfFlags } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 
@@ -29,4 +32,30 @@ test.each([
   expect(findCatchUpMistake(kv, [example, ...DRAWN])).toEqual(
     finding && expect.objectContaining(finding),
   );
+});
+
+function uncutCase(seed: number, replica: number, verdict: string) {
+  const flags = `--seed ${seed} --ops 9 --keys 8 --scenario default --replica ${replica}`;
+  return {
+    name: `kv/${seed}`,
+    report: { verdict, parameters: scenarioOfFlags(kv, flags).parameters },
+  };
+}
+
+const LEADERS = [1, 2, 3, 4, 5, 6].map((seed) => uncutCase(seed, 0, "match"));
+const FOLLOWERS = [7, 8, 9].map((seed) => uncutCase(seed, 2, "mismatch"));
+
+test.each([
+  ["one run has a correct leader", [LEADERS[0], uncutCase(1, 2, "mismatch")], true],
+  ["many followers fail", [...LEADERS, ...FOLLOWERS], true],
+  ["no leader was compared", FOLLOWERS, false],
+  ["one follower may fail by chance", [...LEADERS, FOLLOWERS[0]], false],
+  ["a leader is wrong too", [...LEADERS, ...FOLLOWERS, uncutCase(10, 0, "mismatch")], false],
+  [
+    "only runs with a cut fail",
+    [healedCase("a", "--ops 12", "match"), healedCase("b", "--ops 12 --replica 3", "mismatch")],
+    false,
+  ],
+])("whether replication is blamed if %s", (_, cases, isBlamed) => {
+  expect(findReplicationMistake(kv, cases) !== null).toBe(isBlamed);
 });

@@ -42,34 +42,37 @@ function sentences(text: string): string[] {
 }
 
 test.each([
-  ["const SPREAD = 150;", "`SPREAD` is `151` instead of `150`."],
-  ["const SPREAD = 150;", "`SPREAD` is `149` instead of `150`."],
+  ["const SPREAD = 150;", "`SPREAD` is `151`, but should be `150`."],
+  ["const SPREAD = 150;", "`SPREAD` is `149`, but should be `150`."],
   ["function f(a) { if (a < 2) g(); }", "f: the condition `a < 2` is always true."],
-  ["function f(a) { if (a < 2) g(); }", "f: `a <= 2` instead of `a < 2`."],
+  ["function f(a) { if (a < 2) g(); }", "f: `a <= 2` is wrong; it should be `a < 2`."],
   ["function f(a) { if (a.ok) g(); }", "f: the condition `a.ok` is negated."],
-  ["function f(a) { return a >>> 3; }", "f: `a >> 3` instead of `a >>> 3`."],
-  ["function f(a) { return a >>> 0; }", "f: `a >> 0` instead of `a >>> 0`."],
-  ["function f(a, b) { return a - b; }", "f: `a + b` instead of `a - b`."],
+  ["function f(a) { return a >>> 3; }", "f: `a >> 3` is wrong; it should be `a >>> 3`."],
+  ["function f(a) { return a >>> 0; }", "f: `a >> 0` is wrong; it should be `a >>> 0`."],
+  ["function f(a, b) { return a - b; }", "f: `a + b` is wrong; it should be `a - b`."],
   ["function f(a, b) { return a ^ b; }", "f: `a` is left out of `a ^ b`."],
   [
     "function f(a, b) { return Math.min(a, b); }",
-    "f: `Math.max(a, b)` instead of `Math.min(a, b)`.",
+    "f: `Math.max(a, b)` is wrong; it should be `Math.min(a, b)`.",
   ],
   ["function f(a, b) { return Math.min(a, b); }", "f: `b` is left out of `Math.min(a, b)`."],
   ["function f(a) { g(a); h(); }", "f: `g(a)` is left out."],
   ["function f(a) { g(a); h(); }", "f: `h()` comes before `g(a)`."],
   ["function f(a) { g(a); h(); }", "f: nothing is done."],
-  ["function f(a: number, b: number) { f(a, b); }", "f: `f(b, a)` instead of `f(a, b)`."],
+  [
+    "function f(a: number, b: number) { f(a, b); }",
+    "f: `f(b, a)` is wrong; it should be `f(a, b)`.",
+  ],
   [
     "function f(a) { for (let i = 0; i < a; i++) g(i); }",
     "f: the loop over `i = 0; i < a; i++` runs backwards.",
   ],
   ["function f(a) { for (const b of a) g(b); }", "f: the loop over `b of a` runs backwards."],
-  ["function f(a) { return a.toSorted(g); }", "f: `a` instead of `a.toSorted(g)`."],
+  ["function f(a) { return a.toSorted(g); }", "f: `a` is wrong; it should be `a.toSorted(g)`."],
   ["function resetTimer(t) { g(t); }", "reset_timer: `g(t)` is left out."],
   [
     "class A { last_epoch = 0; new_epoch = 0; f() { return this.new_epoch; } }",
-    "f: `last_epoch` instead of `new_epoch`.",
+    "f: `last_epoch` is wrong; it should be `new_epoch`.",
   ],
 ])("%s has the mutation %s", (text, sentence) => {
   expect(sentences(text)).toContain(sentence);
@@ -77,7 +80,7 @@ test.each([
 
 test("the sentence for a mutated rule switch uses the switch's name", () => {
   expect(sentences("export const RIGHT = { commits: true };")).toEqual([
-    "The rule `commits` is `false` instead of `true`.",
+    "The rule `commits` is `false`, but should be `true`.",
   ]);
 });
 

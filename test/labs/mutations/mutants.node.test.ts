@@ -220,9 +220,9 @@ describe.each(LABS)("the mutations of $id", (lab) => {
 });
 
 test.each([
-  ["zab", "The rule `commitAdvances` is `false` instead of `true`.", "follower-ignores-commit"],
-  ["zab", "The rule `firstCounter` is `0` instead of `1`.", "counter-from-zero"],
-  ["kv", "The rule `firstDeletingKind` is `2` instead of `3`.", "kind-two-deletes"],
+  ["zab", "The rule `commitAdvances` is `false`, but should be `true`.", "follower-ignores-commit"],
+  ["zab", "The rule `firstCounter` is `0`, but should be `1`.", "counter-from-zero"],
+  ["kv", "The rule `firstDeletingKind` is `2`, but should be `3`.", "kind-two-deletes"],
 ])("%s: %s This is the known bug %s.", async (id, sentence, bug) => {
   const lab = findLab(id);
   const mutations = await ofLab(lab);
@@ -240,7 +240,7 @@ test.each([
 test("a modulus that is one too high is a mutation, and digests reveal it", async () => {
   const lab = findLab("zab");
   const mutations = await ofLab(lab);
-  const number = await numberBy(mutations, "`ELECTION_SPREAD` is `151` instead of `150`.");
+  const number = await numberBy(mutations, "`ELECTION_SPREAD` is `151`, but should be `150`.");
   const flags =
     "--seed 42 --nodes 3 --rounds 900 --proposals 3 --outage 60,700,0,1,60,700,0,2,60,700,2,0,60,700,2,1";
   const scenario = scenarioOfFlags(lab, flags);

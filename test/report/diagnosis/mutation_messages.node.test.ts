@@ -23,7 +23,7 @@ test.each(LABS)("causes in $id only use names from its specification", async (la
       const { title, sentence } = describeMutation(lab, change);
       if (hypothesis.bugs.length === 0) titles.add(title);
       for (const [name] of sentence.matchAll(/\w+(?=\()/g)) called.add(name);
-      const [, field] = /^The cause is in .*: (.*) is \S+ instead of/.exec(sentence) ?? [];
+      const [, field] = /^The cause is in .*: (.*) is \S+, but should be/.exec(sentence) ?? [];
       if (field !== undefined) expect(isKnown(field), sentence).toBe(true);
     }
   }

@@ -200,14 +200,12 @@ test("the JSON says where zeros were inserted, and which integer they may have w
   });
 });
 
-test("a shifted dump that is readable by chance breaks no invariant", async () => {
+test("a dump that its counts and lengths describe has no shift, even if a gap fits too", async () => {
   const expected = await expectedOf(scenarioById(findLab("paxos"), "C"));
   const dump = written(expected, { "nodes[].my_ballot.round": before(0, 0, 0, 0) });
   expect(fieldsOf(expected.scenario.lab.field_map, dump)).not.toBeNull();
-  expect(await reportOn(expected, dump)).toMatchObject({
-    first_divergence: { shift: { size_bytes: 4 } },
-    violations: [],
-  });
+  const { shift, culprit } = (await reportOn(expected, dump)).first_divergence;
+  expect([shift, culprit.id]).toEqual([undefined, "node-id"]);
 });
 
 test("the second of two dumps can be described as lacking the first one's field", async () => {

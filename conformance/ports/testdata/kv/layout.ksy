@@ -7,7 +7,7 @@ seq:
     -assay-culprit: 'The magic must be the 8 bytes DSEDKV20, without a NUL: strcpy writes 9 bytes.'
   - id: commit_index
     type: u8
-    -assay-culprit: 'If it is above 0: Every committed operation counts, even a Del of an absent key. Check how many operations the loop proposes (one per iteration, also during the partition), the quorum, and when entries commit. If it is 0: Nothing was committed, or commits aren''t counted. One possible reason is assert(c.propose(...)), which a C++ release build removes.'
+    -assay-culprit: 'If it is above 0: commit_index must count every committed operation, even a Del of an absent key. Check how many operations the loop proposes (one per iteration, also during the partition), the quorum, and when entries commit. If it is 0: Nothing was committed, or commits aren''t counted. One possible reason is assert(c.propose(...)), which a C++ release build removes.'
   - id: current_term
     type: u8
     doc: always 1

@@ -42,24 +42,24 @@ types:
       - id: slot
         type: u8
         doc: in ascending order, from 0
-        -assay-culprit: Slots start at 0, and are written in numerical order. Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.
+        -assay-culprit: The first value goes in slot 0, and slots are written in numerical order. Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.
       - id: ballot
         type: nodes_accepts_ballot
       - id: value_len
         type: u4
-        -assay-culprit: A value is val-<i>, with i counted from 0 and no NUL. Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.
+        -assay-culprit: The values are val-0, val-1 and so on, without a NUL. Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.
       - id: value
         type: str
         size: value_len
         encoding: ASCII
         doc: 'ASCII: a client''s value, val-0, val-1, …; a no-op is empty'
-        -assay-culprit: A value is val-<i>, with i counted from 0 and no NUL. Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.
+        -assay-culprit: The values are val-0, val-1 and so on, without a NUL. Check the schedule, and which leader gets the value. If the leader changed, check that recovery picks the value with the highest ballot.
   nodes_learned:
     seq:
       - id: slot
         type: u8
         doc: in ascending order, from 0
-        -assay-culprit: Slots start at 0, and are written in numerical order. Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.
+        -assay-culprit: The first value goes in slot 0, and slots are written in numerical order. Check next_slot, the sorting (Go maps), lost messages, and that no-ops fill gaps.
       - id: value_len
         type: u4
         -assay-culprit: A value is learned once a quorum accepts it under one ballot, and never changes. Check that quorum, and the slot and value in Decided.

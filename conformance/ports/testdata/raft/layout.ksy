@@ -21,13 +21,13 @@ types:
       - id: payload_len
         type: u4
         doc: 0 for a no-op
-        -assay-culprit: A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.
+        -assay-culprit: The payloads are cmd-0, cmd-1 and so on (not p00), without a NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.
       - id: payload
         type: str
         size: payload_len
         encoding: ASCII
         doc: 'ASCII: the client command, cmd-0, cmd-1, …; empty for a no-op'
-        -assay-culprit: A payload is cmd-<i> (not p<i> with two digits), with i counted from 0 and no NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.
+        -assay-culprit: The payloads are cmd-0, cmd-1 and so on (not p00), without a NUL; a no-op's is empty. Check the schedule, and whether a command was lost or repeated.
   nodes:
     seq:
       - id: id

@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import { expected as computeExpected } from "../../../src/engine/expected.ts";
+import { verify } from "../../../src/engine/verify.ts";
+import { chooseAnswer } from "../../../src/exam/answer/choose_answer.ts";
+import { examOfReport } from "../../../src/exam/exam_of.ts";
+import { REPORT_FORMATS } from "../../../src/exam/formats/formats.ts";
+import { scenarioById, scenarioOfFlags } from "../../../src/labs/define.ts";
+import { kv } from "../../../src/labs/kv/index.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { renderText } from "../../../src/report/text.ts";
+import { runStore } from "../../support/simple_store.ts";
+
+const ORIGIN = "http://127.0.0.1:8787";
+
+async function check(scenario, change: (dump: Buffer) => Buffer, context = {}) {
+  const expected = await computeExpected(scenario);
+  const dump = change(Buffer.from(expected.dump));
+  return verify(expected, dump, { registry: REGISTRY, until: "alignment", ...context });
+}
+
+/** Wraps a report as the only case of a program's exam. */
+function examOf(report) {
+  return { ...examOfReport(report, `${report.lab}/case`, "./port"), program: "./port", suite: "s" };
+}
+
+test("a wrong zxid counter gets the value to reset it to", async () => {
+  const report = await check(scenarioById(zab, "A"), (dump) => dump.fill(6, 0x1d, 0x1e));
+  expect(renderText(report)).toMatch(/runbook .*reset its counter to 0.* has counter 1/);
+});
+
+test("if only the leader differs, a report and an exam mention the order of a broadcast", async () => {
+  const [SECOND_ROLE, THIRD_ROLE] = [0x86, 0xfc];
+  const report = await check(scenarioById(zab, "A"), (dump) => {
+    [dump[SECOND_ROLE], dump[THIRD_ROLE]] = [dump[THIRD_ROLE], dump[SECOND_ROLE]];
+    return dump;
+  });
+  const texts = Object.values(REPORT_FORMATS).map(({ render }) => render(examOf(report)));
+  for (const text of [renderText(report), ...texts])
+    expect(text).toContain("broadcast goes to the peers in ascending id order");
+});
+
+test.each([0, 5])("an extra key with an empty value is named, after %i operations", async (ops) => {
+  const scenario = scenarioOfFlags(kv, `--seed 1 --ops ${ops} --keys 8 --scenario default`);
+  const report = await check(scenario, (dump) => {
+    dump.writeUInt32LE(dump.readUInt32LE(24) + 1, 24);
+    return Buffer.concat([dump, Buffer.from("\x02\0\0\0k9\0\0\0\0")]);
+  });
+  expect(report.first_divergence.shift).toBeUndefined();
+  expect(renderText(report)).toContain('the key "k9" is extra');
+});
+
+test("a suggested command has only the flags with which the case ran", async () => {
+  const flags = "--seed 1 --ops 8 --keys 8 --scenario partition --replica 4";
+  const { stdout } = runStore({ has: ["dump", "replica"] }, `${flags.replace("1", "2")} --dump`);
+  const report = await check(scenarioOfFlags(kv, flags), () => stdout);
+  const { next } = chooseAnswer(examOf(report));
+  expect(next[0].lines.at(-1)).toBe(
+    "assay explain --lab kv --seed 1 --ops 8 --keys 8 --workload partition --replica 4 --program ./port",
+  );
+});
+
+test("an oracle's withheld advice is behind details=1, not behind a link", async () => {
+  const scenario = scenarioOfFlags(kv, "--seed 1 --ops 8 --keys 8 --scenario partition");
+  const { stdout } = runStore({ has: ["dump", "stop"] }, `${scenario.flags} --stop heal --dump`);
+  const report = await check(scenario, () => stdout, { origin: ORIGIN, until: "bugs" });
+  expect(renderText(report)).toMatch(/runbook +Row "commit_index"; details=1 .*shows its advice/);
+  expect(renderText(report, undefined, true)).toContain("count every committed operation");
+  const guessed = { ...report, progress: undefined, guess: { others: [], is_unconfirmed: true } };
+  expect(renderText(guessed)).toContain(`${ORIGIN}/docs/reference/runbooks#kv`);
+});
