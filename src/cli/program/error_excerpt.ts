@@ -31,6 +31,7 @@ export class ErrorExcerpt {
   }
 
   toString(): string {
+    if (this.bytes === 0) return "";
     const hidden = this.bytes - this.head.length - this.tail.length;
     if (hidden === 0) return Buffer.concat([this.head, this.tail]).toString();
     this.search(0);

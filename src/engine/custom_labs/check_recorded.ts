@@ -9,7 +9,7 @@ import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
 import { type CustomLab, goldenFile, readListedFile } from "../../custom_labs/custom_lab.ts";
 import { CONFIG_FILE, type ListedFile } from "../../custom_labs/lab_files.ts";
 import { compareFiles } from "../../files/diff/compare_files.ts";
-import { judgeRaw } from "../../files/diff/compare_raw.ts";
+import { areSameTexts } from "../../files/diff/compare_formats.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../../files/diff/files_findings.ts";
 import { NothingCompared } from "../../files/diff/format_diff.ts";
 import type { LayoutFile } from "../../files/formats/kaitai/layout/read_layout.ts";
@@ -136,13 +136,7 @@ export async function isQuickMatch(
   const isRaw = layout === null && settings.spans.length === 0 && !expected.isHash;
   if (!isRaw || dump.length > MAX_QUICK_BYTES || printedHashOf(testCase, dump) !== null)
     return false;
-  try {
-    const dumps = [expected.dump, dump] as const;
-    return (await judgeRaw(dumps, settingsForCase(settings, testCase), undefined)).isSame;
-  } catch (error) {
-    if (error instanceof NothingCompared) return false;
-    throw error;
-  }
+  return areSameTexts([expected.dump, dump], settingsForCase(settings, testCase));
 }
 
 /** Finds the first of a case's right answers that a dump matches; null if there is none. */

@@ -91,6 +91,8 @@ export async function readHash(
   return failedOutput({ ...failure, hashes: { expected, printed } });
 }
 
+const DECODER = new TextDecoder();
+
 export async function readDumpOutput(execution: Execution): Promise<GivenOutput | FailedOutput> {
   if (execution.kind === "trouble") return readFailedExecution(execution);
   const head = execution.stdout.subarray(0, HEAD_BYTES);
@@ -99,7 +101,7 @@ export async function readDumpOutput(execution: Execution): Promise<GivenOutput 
     kind: "given",
     sha256: execution.sha256 ?? (await sha256Hex(execution.stdout)),
     isExpected: null,
-    ...(hasWholeHead && isText(head) && { text: new TextDecoder().decode(head) }),
+    ...(hasWholeHead && isText(head) && { text: DECODER.decode(head) }),
   };
 }
 

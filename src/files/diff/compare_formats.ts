@@ -46,6 +46,72 @@ interface ParsedFiles extends OpenResult {
   readonly format: Format;
 }
 
+/** Diffs two different files in the first format that parses both; null if none does. */
+async function diffInFirstFormat(
+  { contents, rows }: DetectedFormats,
+  settings: FormatSettings,
+  runContext: RunContext | undefined,
+) {
+  const { ignoredPaths, listed, start } = settings;
+  const options = {
+    selection: selectionOf(settings),
+    masks: ignoredPaths.filter(isMaskName),
+    linesBefore: start?.line,
+    isNamed: !!settings.as,
+    fileNames: settings.fileNames,
+    counter: runContext?.counter ?? new YieldCounter(),
+  };
+  const { read, refusals } = await parseInFirstFormat(contents, rows(), options, runContext);
+  if (read === null) return null;
+  const both = [contents[0].bytes, contents[1].bytes] as const;
+  const compare = (grouped: readonly string[]) =>
+    diffWithMasks(both, read, options, grouped, listed);
+  const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
+  const comparing = read.row.hasLines
+    ? groupVaryingParts(compare, options.masks, lineCount)
+    : compare([]);
+  const pass = await runInSlices(comparing, runContext);
+  const encodingsDiffer = !haveSameEncoding(contents);
+  const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
+  // Without options, any byte difference is a mismatch, even whitespace in JSON.
+  const isSame = pass.diff.isSame && !options.selection.isEmpty && !hasOtherEncoding;
+  return { options, read, refusals, both, pass, encodingsDiffer, hasOtherEncoding, isSame };
+}
+
+/** Diffs parsed files, after parsing them again if `grouped` adds line masks. */
+function* diffWithMasks(
+  both: TwoFiles,
+  read: ParsedFiles,
+  options: ParseOptions,
+  grouped: readonly string[],
+  listed: number | undefined,
+): Work<DiffPass> {
+  const { row, format } = read;
+  const opened =
+    grouped.length === 0
+      ? read
+      : {
+          ...((yield* format.open(both, {
+            ...options,
+            masks: [...options.masks, ...grouped],
+          })) as ParsedFiles),
+          row,
+        };
+  return yield* runDiffPass(opened, grouped, listed, options.counter);
+}
+
+/**
+ * Whether two different texts can be seen to match without describing them. False leaves the verdict
+ * to a full comparison.
+ */
+export async function areSameTexts(files: TwoFiles, settings: FormatSettings): Promise<boolean> {
+  const kind = detectFormats(files, settings);
+  // Only the full comparison tries binary formats, and checks that `only` selects something.
+  if (kind.binary.length > 0 || settings.only?.length) return false;
+  const diffed = await diffInFirstFormat(kind, settings, undefined);
+  return diffed?.isSame === true && !diffed.pass.diff.isTooDeep;
+}
+
 /**
  * Compares two different files in the first format that parses both; null if none does. Throws
  * NothingCompared or LimitReached.
@@ -56,34 +122,11 @@ export async function compareFormats(
   settings: FormatSettings,
   runContext: RunContext | undefined,
 ): Promise<FormatDiff | null> {
-  const { ignoredPaths, listed, start } = settings;
-  const { contents } = kind;
-  const counter = runContext?.counter ?? new YieldCounter();
-  const both = [contents[0].bytes, contents[1].bytes] as const;
-  const masks = ignoredPaths.filter(isMaskName);
-  const selection = selectionOf(settings);
-  const options = {
-    selection,
-    masks,
-    linesBefore: start?.line,
-    isNamed: !!settings.as,
-    fileNames: settings.fileNames,
-    counter,
-  };
-  const { read, refusals } = await parseInFirstFormat(contents, kind.rows(), options, runContext);
-  if (read === null) return null;
-  const { row, format } = read;
-  const plain = read;
-  function* compare(grouped: readonly string[]): Work<DiffPass> {
-    const again = { ...options, masks: [...masks, ...grouped] };
-    const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
-    return yield* runDiffPass({ ...(opened as ParsedFiles), row }, grouped, listed, counter);
-  }
-  const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
-  const comparing = row.hasLines ? groupVaryingParts(compare, masks, lineCount) : compare([]);
-  const pass = await runInSlices(comparing, runContext);
-  const encodingsDiffer = !haveSameEncoding(contents);
-  const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
+  const diffed = await diffInFirstFormat(kind, settings, runContext);
+  if (diffed === null) return null;
+  const { options, read, refusals, both, pass, encodingsDiffer, hasOtherEncoding, isSame } = diffed;
+  const { selection, masks, counter } = options;
+  const [{ start }, { contents }, { row }] = [settings, kind, read];
   const ignored = [
     ...pass.diff.ignored.map((difference) =>
       row.hasLines ? describeMask(difference) : difference,
@@ -104,8 +147,6 @@ export async function compareFormats(
     ),
     ...(pass.diff.isGivenUp ? [{ why: "given-up" } as const] : []),
   ];
-  // Without options, any byte difference is a mismatch, even whitespace in JSON.
-  const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
   if (!isSame && refusals.some(({ isLog }) => isLog)) {
     const asJson = await matchAsJson(files, settings, runContext);
     if (asJson !== null) return asJson;

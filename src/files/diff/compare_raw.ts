@@ -28,38 +28,29 @@ const SHOWN_BYTES = 64;
 /** How far to look back for the beginning of a line. */
 const MAX_LOOKBACK_BYTES = 1024;
 
-/** Decides whether two files without a layout match, without describing how they differ. */
-export async function judgeRaw(
-  files: TwoFiles,
+/** Compares two files without a layout: in a detected format, or as bytes. */
+export async function compareRaw(
+  [expected, originalActual]: TwoFiles,
   settings: CompareSettings,
   runContext: RunContext | undefined,
-) {
-  const ends = equalEnds(...files);
-  const isEqual = ends.prefix === Math.max(files[0].length, files[1].length);
-  const kind = await recogniseFiles(files, settings, runContext);
-  const text = isEqual ? null : await compareFormats(files, kind, settings, runContext);
+): Promise<RawFindings> {
+  const ends = equalEnds(expected, originalActual);
+  const isEqual = ends.prefix === Math.max(expected.length, originalActual.length);
+  const kind = await recogniseFiles([expected, originalActual], settings, runContext);
+  const areTexts = kind.contents[0].encoding !== null;
+  const text = isEqual
+    ? null
+    : await compareFormats([expected, originalActual], kind, settings, runContext);
   // Binary formats apply only to whole files, not to excerpts (`settings.start`).
   const isPlain =
     isEqual || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("./binary/compare_binary.ts").then(({ compareBinary }) =>
-        compareBinary(files, kind.binary, settings, runContext),
+        compareBinary([expected, originalActual], kind.binary, settings, runContext),
       );
-  return { ends, kind, text, binary, doubts, isEqual, isSame: (binary ?? text)?.isSame === true };
-}
-
-/** Compares two files without a layout: in a detected format, or as bytes. */
-export async function compareRaw(
-  files: TwoFiles,
-  settings: CompareSettings,
-  runContext: RunContext | undefined,
-): Promise<RawFindings> {
-  const [expected, originalActual] = files;
-  const judged = await judgeRaw(files, settings, runContext);
-  const { ends, kind, text, binary, doubts, isEqual, isSame } = judged;
-  const areTexts = kind.contents[0].encoding !== null;
   // If only ignored parts differ, treat the files as equal.
+  const isSame = (binary ?? text)?.isSame === true;
   const actual = isSame ? expected : originalActual;
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;

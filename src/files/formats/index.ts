@@ -171,15 +171,19 @@ export function detectFormats(
       ? contents.some(({ bytes }) => row.mayBe(bytes))
       : row === named;
   const areTexts = contents[0].encoding !== null;
-  function* rows() {
-    if (!areTexts) return;
-    const byExtension = FORMATS.filter(
-      (row) => as === undefined && matchesExtension(row, fileNames ?? []),
-    );
-    yield* byExtension;
-    for (const row of FORMATS) if (!byExtension.includes(row) && fits(row)) yield row;
-  }
+  const rows = () => textRowsFor(as === undefined ? (fileNames ?? []) : [], areTexts, fits);
   return { contents, rows, binary: candidatesFor(files, as, fileNames ?? [], areTexts) };
+}
+
+function* textRowsFor(
+  fileNames: readonly string[],
+  areTexts: boolean,
+  fits: (row: FormatRow) => boolean,
+): Generator<FormatRow> {
+  if (!areTexts) return;
+  const byExtension = FORMATS.filter((row) => matchesExtension(row, fileNames));
+  yield* byExtension;
+  for (const row of FORMATS) if (!byExtension.includes(row) && fits(row)) yield row;
 }
 
 export function matchesExtension(

@@ -19,7 +19,7 @@ class ValueBuffer implements ValueSink {
   /** The three arguments of each call of `padding`. */
   private readonly paddings: number[] = [];
   private paddingSize = 0;
-  private units = new Uint8Array(256);
+  private units = new Uint8Array(64);
   private size = 0;
 
   read(tree: Tree, node: number, wantsNumbers: boolean): void {

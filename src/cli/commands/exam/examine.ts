@@ -214,11 +214,12 @@ export async function examineAll<TCase extends NamedCase>(
   );
   const rows = cases.map(() => programs.map((): Case | null => null));
   const tasks = rows
-    .flatMap((row, index) => programs.map((of, i) => ({ ...of, i, row, index })))
-    .filter(({ plan, index }) => plan.has(cases[index] as TCase));
+    .flatMap((row, index) => programs.map((program, i) => ({ program, i, row, index })))
+    .filter(({ program, index }) => program.plan.has(cases[index] as TCase));
   let [done, last] = [0, cases.length];
   showProgress(done, tasks.length);
-  const examine = async ({ examiner, runner, plan, runs, dumps, i, row, index }: Task<TCase>) => {
+  const examine = async ({ program, i, row, index }: Task<TCase>) => {
+    const { examiner, runner, plan, runs, dumps } = program;
     if (index > last) return;
     const testCase = cases[index] as TCase;
     let whole = await runner.run(testCase, plan.get(testCase) as CasePlan);
@@ -262,7 +263,8 @@ interface ProgramRuns<TCase extends NamedCase> extends PlannedProgram<TCase> {
   readonly dumps: Map<number, Uint8Array | null>;
 }
 
-interface Task<TCase extends NamedCase> extends ProgramRuns<TCase> {
+interface Task<TCase extends NamedCase> {
+  readonly program: ProgramRuns<TCase>;
   /** The program's column in `row`. */
   readonly i: number;
   readonly row: (Case | null)[];

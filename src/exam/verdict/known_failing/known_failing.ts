@@ -93,7 +93,7 @@ export class KnownFailing {
    * `unexpectedly-passed`. A failure in a different field than listed stays a failure.
    */
   rule(row: ResultRow): (Ruling | undefined)[] {
-    if (this.entries.length === 0) return [];
+    if (!this.hasEntry(nameOf(row))) return [];
     const rulings = this.rulePrograms(row);
     return row.map(
       (result, program) =>
@@ -104,6 +104,7 @@ export class KnownFailing {
   /** Returns one case's results as a report shows them. */
   check(row: ResultRow): ResultRow {
     const rulings = this.rule(row);
+    if (rulings.length === 0) return row;
     return row.map((result, i) => result && applyRuling({ result, ruling: rulings[i] }));
   }
 

@@ -48,6 +48,9 @@ export interface CachedValue {
   readonly parts: Int32Array;
 }
 
+/** V8 allocates a typed array of up to 64 bytes on its heap, which is many times faster. */
+const SMALL_INTS = 16;
+
 /**
  * One pass over a file of JSON, which builds no values: a file may have millions. It checks the
  * structure: one or more documents, without comments or trailing commas. Malformed scalars are
@@ -76,13 +79,13 @@ export class JsonScan {
   firstError: { readonly token: number; readonly text: number } | null = null;
   isTooDeep = false;
   /** A stack of offsets: the documents so far, then the parts of each open value. */
-  private starts = new Int32Array(64);
+  private starts = new Int32Array(SMALL_INTS);
   private count = 0;
   /**
    * For each open value: its start, the index of its first part in `starts`, and how many of its
    * bytes are in cached values.
    */
-  private open = new Int32Array(3 * 16);
+  private open = new Int32Array(3 * Math.floor(SMALL_INTS / 3));
   private depth = 0;
   /** The offset at which to resume, or that of the invalid token. */
   private at = 0;
@@ -118,7 +121,8 @@ export class JsonScan {
     for (;;) {
       const before = binarySearch(parts.length, (i) => (parts[i] as number) >= equal) - 1;
       start = parts[before] as number;
-      this.starts = enlarged(this.starts, this.starts.length + parts.length);
+      if (this.count + parts.length >= this.starts.length)
+        this.starts = enlarged(this.starts, this.starts.length + parts.length);
       this.starts.set(parts.subarray(0, before), this.count);
       this.count += before;
       const inner = twin.cache.get(start)?.parts;
