@@ -17,7 +17,7 @@ import {
 } from "../../trees/tree.ts";
 import type { Format, ParseOptions, RaggedRow } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
-import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
+import { MAX_COLUMNS, readRow, unquoted } from "./lines/rows.ts";
 import { writeNoPadding } from "./lines/text_numbers.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
 
@@ -437,18 +437,6 @@ class CsvTree implements Tree {
     this.row = row;
     readRow(this.bytes, this.rows.starts[row] as number, this.dialect, this.edges);
   }
-}
-
-/** The text of a cell, with CRLF converted to LF. An unquoted cell is returned without copying. */
-function unquoted(cell: Uint8Array): Uint8Array {
-  if (cell[0] !== QUOTE || closingQuote(cell, 0) !== cell.length - 1) return cell;
-  const text = new Uint8Array(cell.length);
-  let size = 0;
-  for (let at = 1; at < cell.length - 1; at++) {
-    if (cell[at] === QUOTE || (cell[at] === RETURN && cell[at + 1] === LINE_FEED)) at++;
-    text[size++] = cell[at] as number;
-  }
-  return text.subarray(0, size);
 }
 
 /** Encodes the line ends as digits: 1 for LF, 2 for CRLF, 0 for a final CR. */

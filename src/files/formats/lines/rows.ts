@@ -70,3 +70,15 @@ export function closingQuote(bytes: Uint8Array, start: number): number {
   while (at >= 0 && bytes[at + 1] === QUOTE) at = bytes.indexOf(QUOTE, at + 2);
   return at;
 }
+
+/** The text of a cell, with CRLF converted to LF. An unquoted cell is returned without copying. */
+export function unquoted(cell: Uint8Array): Uint8Array {
+  if (cell[0] !== QUOTE || closingQuote(cell, 0) !== cell.length - 1) return cell;
+  const text = new Uint8Array(cell.length);
+  let size = 0;
+  for (let at = 1; at < cell.length - 1; at++) {
+    if (cell[at] === QUOTE || (cell[at] === RETURN && cell[at + 1] === LINE_FEED)) at++;
+    text[size++] = cell[at] as number;
+  }
+  return text.subarray(0, size);
+}

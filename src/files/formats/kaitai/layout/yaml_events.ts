@@ -44,7 +44,7 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
 }
 
 /** Rewrites the parser's error in plain words, and finds the offset of its likely cause. */
-function explainYamlError(
+export function explainYamlError(
   reason: string,
   text: string,
   errorOffset: number,
