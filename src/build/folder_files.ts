@@ -86,7 +86,7 @@ function listFiles(
       entries.add(path);
       const isFolder = kind === "folder" || kind === "cycle";
       const isFound = isFolder ? reaches(patterns, path) : matchesAny(patterns, path);
-      if (isFound && isLink && kind !== "broken") checkLink(root, path);
+      if (isFound && isLink && kind !== "broken") resolveInside(root, path);
       if (isFolder) continue;
       if (isFound) paths.push(path);
       else if (kind === "broken" && reaches(patterns, path)) brokenLinks.push(path);
@@ -103,21 +103,35 @@ function listFiles(
     nearMisses: nearMisses.filter((path) => !isMetadata(path)),
     brokenLinks,
     describe: (path) => describeFile(root, path, options),
+    resolve: (path) => resolveFile(root, path, options),
+    readInput: (path) => readInput(root, path, options),
     hashText: (text) => hash("sha256", text),
   };
 }
 
-function checkLink(root: string, path: string): void {
-  if (join(realpathSync(root + path), sep).startsWith(root)) return;
+function resolveFile(root: string, path: string, { onRead }: ReadOptions): string | null {
+  onRead?.(path);
+  return statsOf(root, path) === undefined ? null : resolveInside(root, path);
+}
+
+/** Returns the real path, relative to `root`. Throws a LabFileError if it is outside. */
+function resolveInside(root: string, path: string): string {
+  const real = realpathSync(root + path);
+  if (join(real, sep).startsWith(root)) return real.slice(root.length).replaceAll(sep, "/");
   throw new LabFileError(
     `${path}: this link points outside the lab's folder; use a path inside it`,
   );
 }
 
-function describeFile(folder: string, path: string, options: ReadOptions): ListedFile {
+function readInput(folder: string, path: string, options: ReadOptions): Uint8Array {
   const bytes = readFile(folder, path, options);
   if (bytes === null) throw readError(path, "it no longer exists");
   if (isLfsPointer(bytes)) throw new LabFileError(`${path}: a Git LFS pointer; run git lfs pull`);
+  return bytes;
+}
+
+function describeFile(folder: string, path: string, options: ReadOptions): ListedFile {
+  const bytes = readInput(folder, path, options);
   return { path, size_bytes: bytes.length, sha256: hash("sha256", bytes) };
 }
 

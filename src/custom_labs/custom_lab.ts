@@ -44,7 +44,7 @@ export interface CustomLab extends FoundCases {
   readonly id: string;
   /** Whether the lab's cases are input files, not lines of flags. */
   readonly hasInputs: boolean;
-  /** Whether the cases are inside JSON files. */
+  /** Whether the cases are inside a suite's files. */
   readonly isSplit: boolean;
   /** The comparison options in `lab.yaml`, except the layout. */
   readonly options: CompareOptions;
@@ -93,7 +93,7 @@ export async function openCustomLab(
       `${CONFIG_FILE}: the cases are input files, so flags can't replace them; choose cases with assay exam --scenario`,
     );
   }
-  const labCases = await casesOf(files, manifest, patterns).catch((error) => {
+  const labCases = await casesOf(id, files, manifest, patterns).catch((error) => {
     // Ignore a missing or invalid table if the caller supplies the cases.
     if (cases && error instanceof LabFileError) return allOf([]);
     throw error;
@@ -101,7 +101,7 @@ export async function openCustomLab(
   const selected = cases
     ? withOwnHashes(cases(manifest?.cases), labCases.cases, manifest)
     : labCases;
-  const { leftOut, missingInputs } = selected;
+  const { leftOut, unusedEntries, commentRows, missingInputs } = selected;
   const printsHash = declared?.printsHash === true;
   const declaredLayout = await loadLayout(files, layout);
   const loaded = printsHash ? null : declaredLayout;
@@ -127,12 +127,15 @@ export async function openCustomLab(
     layout_sha256,
     ...(config === null ? [] : [options]),
     ...(leftOut > 0 ? [leftOut] : []),
+    ...(unusedEntries || commentRows ? [[unusedEntries, commentRows]] : []),
     ...missingInputs,
   ];
   return {
     id,
     cases: all,
     leftOut,
+    unusedEntries,
+    commentRows,
     missingInputs,
     isInferred: labCases.isInferred,
     guessedFlagsColumn: selected.guessedFlagsColumn,
@@ -224,13 +227,14 @@ function outdatedWarnings(cases: readonly CustomCase[], manifest: Manifest | nul
 }
 
 async function casesOf(
+  id: string,
   files: LabFiles,
   manifest: Manifest | null,
   patterns: CasePatterns | null,
 ): Promise<FoundCases> {
   const bytes = await files.read(CASES_FILE);
   if (patterns !== null) {
-    if (bytes === null) return findInputCases(files, patterns, manifest);
+    if (bytes === null) return findInputCases(id, files, patterns, manifest);
     throw new LabFileError(
       `${CASES_FILE}: ${CONFIG_FILE} also defines cases, as input files; use only one of the two`,
     );

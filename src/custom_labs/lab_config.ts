@@ -1,4 +1,3 @@
-import { didYouMean } from "../base/text/near_names.ts";
 import {
   COMPARE_OPTIONS,
   listItems,
@@ -17,13 +16,18 @@ import {
 import type { OutputTraits } from "./cases/case_output.ts";
 import { requireNoConflict } from "./golden/merge_conflict.ts";
 import { FilePattern } from "./inputs/file_pattern.ts";
-import { readSuiteShape, type SuiteShape } from "./json_suites/suite_shape.ts";
+import {
+  readSuiteShape,
+  requireKnownKeys,
+  SECTION_KEYS,
+  type SuiteShape,
+} from "./json_suites/suite_shape.ts";
 import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
 
 /** The version of the format. Raise it when an older Assay would misread the file. */
 const FORMAT = "1";
 
-const CASE_KEYS = ["files", "cases", "name", "input", "expected", "rejected", "skip", "list"];
+const CASE_KEYS = [...SECTION_KEYS, "sections", "skip", "list"];
 const CODES_KEY = "rejection-codes";
 const KEYS = [
   "assay",
@@ -42,7 +46,7 @@ export interface CasePatterns {
   readonly skip: readonly FilePattern[];
   /** The file that lists the inputs to use; null for all. */
   readonly list: string | null;
-  /** Set if the cases are inside JSON files. `input` then matches those files. */
+  /** Set if the cases are inside files. `input` then matches those files. */
   readonly shape: SuiteShape | undefined;
 }
 
@@ -62,9 +66,10 @@ export function readConfig(text: string | null): LabConfig {
   requireNoConflict(CONFIG_FILE, text);
   try {
     const entries = readEntries(text);
+    const patterns = readPatterns(entries);
     return {
-      patterns: readPatterns(entries),
-      rejectionCodes: readRejectionCodes(entries),
+      patterns,
+      rejectionCodes: readRejectionCodes(entries, patterns?.shape),
       output: readOutput(entries),
       options: readOptions(entries),
     };
@@ -79,7 +84,7 @@ function readEntries(text: string): Entries {
   const line =
     text
       .split("\n")
-      .findIndex((sourceLine) => /^(\w+:\s+(\[([^"'#]*,)?\s*)?|\s*-\s+)\*/.test(sourceLine)) + 1;
+      .findIndex((sourceLine) => /^(\s*\w+:\s+(\[([^"'#]*,)?\s*)?|\s*-\s+)\*/.test(sourceLine)) + 1;
   if (line > 0) {
     refuse(
       { file: CONFIG_FILE, line },
@@ -96,19 +101,13 @@ function readEntries(text: string): Entries {
       `assay is ${JSON.stringify(readYamlString(version, "assay"))}; expected ${FORMAT}. Try a newer version of Assay`,
     );
   }
-  for (const [key, node] of entries) {
-    if (!KEYS.includes(key)) {
-      const remedy = didYouMean(key, KEYS, `expected one of ${KEYS.join(", ")}`);
-      refuse(node, `unknown key ${JSON.stringify(key)}; ${remedy}`);
-    }
-    if (node.kind === "text" && node.text === "") refuse(node, `${key} has no value`);
-  }
+  requireKnownKeys(entries, KEYS);
   return entries;
 }
 
 function readPatterns(entries: Entries): CasePatterns | null {
-  const shape = readSuiteShape(entries);
-  const input = readPatternList(entries, shape ? "files" : "input");
+  const shape = readSuiteShape(entries, (section) => readPatternList(section, "files"));
+  const input = shape?.flatMap(({ files }) => files) ?? readPatternList(entries, "input");
   const expected = shape ? [] : readExpected(entries, input);
   const rejected = shape ? [] : readPatternList(entries, "rejected");
   const list = entries.get("list");
@@ -170,10 +169,10 @@ function readOutput(entries: Entries): OutputTraits | undefined {
 /** `timeout` and shells exit with these codes if a program hangs or can't be started. */
 const RESERVED_CODES = [124, 126, 127];
 
-function readRejectionCodes(entries: Entries): number[] | undefined {
+function readRejectionCodes(entries: Entries, shape?: SuiteShape): number[] | undefined {
   const node = entries.get(CODES_KEY);
   if (node === undefined) return undefined;
-  if (!entries.has("rejected"))
+  if (!entries.has("rejected") && !shape?.some(({ rejected }) => rejected))
     refuse(node, `${CODES_KEY} needs 'rejected' to list invalid inputs`);
   const items = readList(node, CODES_KEY);
   if (items.length === 0) refuse(node, `${CODES_KEY} has no value`);

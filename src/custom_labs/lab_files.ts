@@ -26,6 +26,13 @@ export interface FolderListing {
   readonly brokenLinks: readonly string[];
   /** Returns the size and hash of one of `paths`. Throws a LabFileError if it is unusable. */
   describe(path: string): ListedFile;
+  /**
+   * Follows the links in any path; null if there is no such file. Throws a LabFileError if they lead
+   * out of the lab's folder.
+   */
+  resolve(path: string): string | null;
+  /** Reads a file that becomes part of a case. Throws a LabFileError if it is unusable. */
+  readInput(path: string): Uint8Array;
   /** Hashes a part of a file. It is synchronous, because a suite may have 200,000 cases. */
   hashText(text: string): string;
 }

@@ -13,12 +13,13 @@ import {
 import { matchesAny } from "./file_pattern.ts";
 import { withoutMetadata } from "./metadata_files.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
+import type { SkipList } from "./skip_list.ts";
 
 /** The inputs that remain after `skip` and `list`, with warnings about files that no case uses. */
 
 export interface ChosenInputs {
   readonly chosen: readonly PairedInput[];
-  readonly leftOut: number;
+  readonly excluded: readonly PairedInput[];
   readonly missingInputs: readonly string[];
   readonly warnings: readonly string[];
 }
@@ -39,7 +40,9 @@ export function wouldPickUp(patterns: CasePatterns, path: string): boolean {
 function canBeCaseFile({ expected, list, shape }: CasePatterns, path: string): boolean {
   return (
     ![CONFIG_FILE, OFFSET_TABLE, list].includes(path) &&
-    (expected.length > 0 || shape?.expected !== undefined || !path.startsWith("golden/"))
+    (expected.length > 0 ||
+      shape?.every(({ isRecorded }) => !isRecorded) ||
+      !path.startsWith("golden/"))
   );
 }
 
@@ -51,22 +54,29 @@ export async function chooseInputs(
   files: LabFiles,
   listing: FolderListing,
   patterns: CasePatterns,
+  skip: SkipList,
   manifest: Manifest | null,
 ): Promise<ChosenInputs> {
-  const { rejected, skip, list } = patterns;
+  const { rejected, list } = patterns;
   const isSuiteFile = (path: string) => canBeCaseFile(patterns, path);
   const matches = listing.paths.filter(isSuiteFile).toSorted();
   checkPatterns(matches, patterns);
   const existing = new Set(matches);
   const { listed, absent } =
-    list === null ? { listed: null, absent: [] } : await readList(files, list, existing, patterns);
+    list === null
+      ? { listed: null, absent: [] }
+      : await readList(files, list, existing, patterns, skip);
   // A recorded case is named after its whole path if names would clash without their extensions.
   const isListedOrRecorded = ({ name, input }: PairedInput) =>
     Boolean(listed?.has(input) || manifest?.cases.has(name) || manifest?.cases.has(input));
   const paths = withoutMetadata(matches, listing.metadata, patterns, isListedOrRecorded);
   const all = pairInputs(paths, patterns);
-  const isWanted = (path: string) => !matchesAny(skip, path) && (listed?.has(path) ?? true);
-  const chosen = all.filter(({ input, name }) => isWanted(input) && !matchesAny(skip, name));
+  // Try every name, so that `skip` knows which of its patterns match nothing.
+  const names = [...listing.paths, ...all.map(({ name }) => name)];
+  const skipped = new Set(names.filter((name) => skip.matches(name)));
+  const isWanted = (path: string) => !skip.matches(path) && (listed?.has(path) ?? true);
+  const isChosen = ({ input, name }: PairedInput) => isWanted(input) && !skipped.has(name);
+  const chosen = all.filter(isChosen);
   if (chosen.length === 0) {
     throw new LabFileError(`${CONFIG_FILE}: every case is excluded; check skip and list`);
   }
@@ -89,7 +99,7 @@ export async function chooseInputs(
     "an expected output without an input": paths.filter((path) => !used.has(path)),
     // A link hides nothing if `skip` excludes everything below it.
     "a broken link, which may hide cases": listing.brokenLinks.filter(
-      (link) => !matchesAny(skip, `${link}/*/*`),
+      (link) => !skip.matches(`${link}/*/*`),
     ),
   }).map((issue) => `${issue}; ${remedy}`);
   for (const issue of warningsOn(absent, `an entry in ${list} that names no file`))
@@ -101,7 +111,7 @@ export async function chooseInputs(
       .filter((pair) => !pair.isRejected && matchesAny(rejected, pair.input))
       .map((pair) => pair.input),
   });
-  return { chosen, leftOut: all.length - chosen.length, missingInputs, warnings };
+  return { chosen, excluded: all.filter((pair) => !isChosen(pair)), missingInputs, warnings };
 }
 
 function checkPatterns(
@@ -127,6 +137,7 @@ async function readList(
   list: string,
   existing: ReadonlySet<string>,
   patterns: CasePatterns,
+  skip: SkipList,
 ): Promise<{ listed: ReadonlySet<string>; absent: readonly string[] }> {
   const bytes = await files.read(list);
   if (bytes === null) throw new LabFileError(`${list}: no such file (named in ${CONFIG_FILE})`);
@@ -141,10 +152,10 @@ async function readList(
     const candidates = [folder + path, path];
     const meanings = candidates.filter((candidate) => matchesAny(searched, candidate));
     const meant = meanings.find((candidate) => existing.has(candidate)) ?? meanings[0];
-    if (meant !== undefined && !existing.has(meant) && !matchesAny(patterns.skip, meant)) {
+    if (meant !== undefined && !existing.has(meant) && !skip.matches(meant)) {
       throw new LabFileError(`${list}:${i + 1}: ${meant}: no such file`);
     }
-    const entry = meant ?? (await findOtherFile(files, candidates, patterns));
+    const entry = meant ?? (await findOtherFile(files, candidates, skip));
     if (entry === null) absent.push(path);
     else listed.add(entry);
   }
@@ -155,11 +166,11 @@ async function readList(
 async function findOtherFile(
   files: LabFiles,
   paths: readonly string[],
-  { skip }: CasePatterns,
+  skip: SkipList,
 ): Promise<string | null> {
   for (const path of paths) {
     // Reading a folder or a broken link throws.
-    if (matchesAny(skip, path) || (await files.read(path).catch(() => null)) !== null) return path;
+    if (skip.matches(path) || (await files.read(path).catch(() => null)) !== null) return path;
   }
   return null;
 }

@@ -14,6 +14,7 @@ import {
 import { chooseFileName, type NamedFiles } from "../printed_files.ts";
 import { chooseInputs, searchedPatterns } from "./choose_inputs.ts";
 import { type PairedInput, pairInputs } from "./pair_inputs.ts";
+import { SkipList } from "./skip_list.ts";
 
 export interface FoundCases {
   /** Whether reading `cases.tsv` literally would give different cases. */
@@ -21,13 +22,17 @@ export interface FoundCases {
   /** The column that the flags came from, such as `column "run"`, unless its title means flags. */
   readonly guessedFlagsColumn?: string | undefined;
   readonly cases: readonly CustomCase[];
-  /** How many more cases there would be without `skip` and `list` in `lab.yaml`. */
+  /** How many more cases there would be without `skip`, `list` and `where` in `lab.yaml`. */
   readonly leftOut: number;
+  /** How many entries in a suite's files are neither cases nor inputs, and aren't skipped. */
+  readonly unusedEntries?: number | undefined;
+  /** How many rows of a suite's tables start with `#`. */
+  readonly commentRows?: number | undefined;
   /** Why the lab lacks inputs, each with its remedy. Its cases still run, but no exam passes. */
   readonly missingInputs: readonly string[];
   /** Warnings about the lab's files, such as inputs that seem to have been missed. */
   readonly warnings: readonly string[];
-  /** The inputs and answers that were split from JSON files on disk, by path. */
+  /** The inputs and answers that were split from a suite's files on disk, by path. */
   readonly pieces?: PieceTexts | undefined;
 }
 
@@ -36,24 +41,32 @@ export function mayHideCases({ leftOut, missingInputs }: FoundCases): boolean {
   return leftOut > 0 || missingInputs.length > 0;
 }
 
-const NO_VALID_INPUT = `the lab has no valid input, so any broken program would pass; add one that matches input in ${CONFIG_FILE}, and check skip and list`;
+function describeNoValidInput({ shape }: CasePatterns): string {
+  const remedy = shape
+    ? `check rejected and skip in ${CONFIG_FILE}`
+    : `add one that matches input in ${CONFIG_FILE}, and check skip and list`;
+  return `the lab has no valid input, so any broken program would pass; ${remedy}`;
+}
 
 /**
- * Creates a case for each input file, or for each case inside JSON files. Throws a LabFileError if
+ * Creates a case for each input file, or for each case inside a suite's files. Throws a LabFileError if
  * files are missing.
  */
 export async function findInputCases(
+  labId: string,
   files: LabFiles,
   patterns: CasePatterns,
   manifest: Manifest | null,
 ): Promise<FoundCases> {
   const listing = files.list?.(searchedPatterns(patterns));
   if (listing !== undefined) {
-    const found = await findCasesOnDisk(files, listing, patterns, manifest);
+    const found = await findCasesOnDisk(labId, files, listing, patterns, manifest);
     const hasValidInput = found.cases.some(({ isRejected }) => !isRejected);
     return {
       ...found,
-      missingInputs: found.missingInputs.concat(hasValidInput ? [] : NO_VALID_INPUT),
+      missingInputs: found.missingInputs.concat(
+        hasValidInput ? [] : describeNoValidInput(patterns),
+      ),
     };
   }
   // A served lab's file list is already split, and filtered by `skip` and `list`.
@@ -67,19 +80,32 @@ export async function findInputCases(
 }
 
 async function findCasesOnDisk(
+  labId: string,
   files: LabFiles,
   listing: FolderListing,
   patterns: CasePatterns,
   manifest: Manifest | null,
 ): Promise<FoundCases> {
-  const { chosen, ...others } = await chooseInputs(files, listing, patterns, manifest);
-  const { shape, skip } = patterns;
-  if (shape === undefined) return { ...others, cases: casesOf(chosen, listing.describe) };
-  const paths = new Set(chosen.map(({ input }) => input));
-  const sources = { paths: [...paths], skipped: listing.paths.filter((path) => !paths.has(path)) };
+  const { shape } = patterns;
+  const titles = shape?.map(({ title }) => title) ?? [];
+  const skip = new SkipList(patterns.skip, labId, [...listing.paths, ...titles]);
+  const inputs = await chooseInputs(files, listing, patterns, skip, manifest);
+  const { chosen, excluded, missingInputs, warnings } = inputs;
+  if (shape === undefined) {
+    const cases = casesOf(chosen, listing.describe);
+    const leftOut = excluded.length;
+    return { cases, leftOut, missingInputs, warnings: [...warnings, ...skip.warnings] };
+  }
+  const pathsOf = (pairs: readonly PairedInput[]) => pairs.map(({ input }) => input);
+  const sources = { paths: pathsOf(chosen), skipped: pathsOf(excluded) };
   const { splitSuite } = await import("../json_suites/split_suite.ts");
-  const { cases, leftOut } = await splitSuite(files, sources, shape, skip, listing.hashText);
-  return { ...others, cases, leftOut, pieces: new PieceTexts(cases) };
+  const suite = await splitSuite(files, listing, sources, shape, skip);
+  return {
+    ...suite,
+    missingInputs,
+    warnings: [...warnings, ...skip.warnings, ...suite.warnings],
+    pieces: new PieceTexts(suite.cases),
+  };
 }
 
 function casesOf(
@@ -108,25 +134,41 @@ export function filesOfCases(cases: readonly CustomCase[]): ListedFile[] {
 interface FileList {
   readonly files: readonly ListedFile[];
   readonly left_out: number;
+  readonly unused_entries?: number | undefined;
+  readonly comment_rows?: number | undefined;
   readonly missing: readonly string[];
 }
 
-export function fileListText({ cases, leftOut, missingInputs: missing }: FoundCases): string {
-  const list: FileList = { files: filesOfCases(cases), left_out: leftOut, missing };
-  return JSON.stringify(list, ["files", "left_out", "missing", "path", "size_bytes", "sha256"]);
+export function fileListText(found: FoundCases): string {
+  const list: FileList = {
+    files: filesOfCases(found.cases),
+    left_out: found.leftOut,
+    unused_entries: found.unusedEntries || undefined,
+    comment_rows: found.commentRows || undefined,
+    missing: found.missingInputs,
+  };
+  return JSON.stringify(list, [...Object.keys(list), "path", "size_bytes", "sha256"]);
 }
 
 async function readFileList(labFiles: LabFiles) {
   const text = await readLabText(labFiles, FILE_LIST);
   try {
-    const { files, left_out, missing }: FileList = JSON.parse(text ?? "");
+    const { files, left_out, unused_entries, comment_rows, missing }: FileList = JSON.parse(
+      text ?? "",
+    );
     const listed = files.map(({ path, size_bytes, sha256 }) => ({
       path: `${path}`,
       size_bytes,
       sha256,
     }));
     const byPath = new Map(listed.map((file) => [file.path, file]));
-    return { byPath, leftOut: Number(left_out), missingInputs: missing.map(String) };
+    return {
+      byPath,
+      leftOut: Number(left_out),
+      unusedEntries: Number(unused_entries ?? 0),
+      commentRows: Number(comment_rows ?? 0),
+      missingInputs: missing.map(String),
+    };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
     return refuseFileList();

@@ -1,88 +1,88 @@
-import { firstDifference } from "../../base/bytes.ts";
-import { countLines, InputText } from "../../base/text/input_text.ts";
-import { replaceInvalidBytes, utf8Bytes } from "../../base/utf8_bytes.ts";
-import { finished, YieldCounter } from "../../base/work.ts";
-import { jsonParseError } from "../../files/formats/json/json_parse_error.ts";
 import { afterSpace, afterString, QUOTE } from "../../files/formats/json/json_scalars.ts";
-import { JsonScan } from "../../files/formats/json/json_scan.ts";
 import { JsonTree } from "../../files/formats/json/json_tree.ts";
-import type { PathStep } from "../../trees/path.ts";
+import type { Path, PathStep } from "../../trees/path.ts";
 import { hasKey } from "../../trees/selection.ts";
 import { LabFileError } from "../lab_files.ts";
+import type { CaseField } from "./case_fields.ts";
+import type { SuiteJson } from "./formats/suite_json.ts";
+import { ODD_NUMBER } from "./formats/yaml_json.ts";
 
 const DECODER = new TextDecoder();
+const NO_NODES: readonly number[] = [];
 
 /**
- * A JSON file of cases. Its values are copied as text, never parsed, so that large numbers, -0 and
+ * A file of cases. Its values are copied as text, never parsed, so that large numbers, -0 and
  * duplicate names survive. A node is the offset of a value.
  */
 export class SuiteFile {
+  readonly path: string;
   readonly tree: JsonTree;
-  private readonly path: string;
+  private readonly format: SuiteJson["format"];
   /** The text, if it is ASCII. A node is then an index into it, which saves decoding. */
   private readonly ascii: string | null;
   /** The object that was searched last, because all fields of a case are looked up in a row. */
-  private record = { node: -1, parts: [] as number[], names: [] as string[] };
+  private record = { node: -1, parts: NO_NODES, names: [] as string[] };
 
-  /** Throws a LabFileError unless the file is valid JSON. */
-  constructor(path: string, bytes: Uint8Array) {
+  constructor(path: string, { format, json, scan }: SuiteJson) {
     this.path = path;
-    const { text, isUnicode } = new InputText(bytes);
-    if (!isUnicode) {
-      const line = 1 + countLines(bytes, 0, firstDifference(bytes, replaceInvalidBytes(bytes)));
-      throw new LabFileError(`${path}:${line}: invalid UTF-8; save the file as UTF-8`);
-    }
-    const scan = finished(JsonScan.of(utf8Bytes(text), "all", new YieldCounter()));
-    try {
-      // The scan alone would accept malformed numbers and strings.
-      JSON.parse(text);
-    } catch (error) {
-      throw new LabFileError(describeInvalidFile(path, scan, error as SyntaxError));
-    }
-    if (scan.isTooDeep) throw new LabFileError(`${path}: the JSON is nested too deeply`);
     this.tree = new JsonTree(scan, false);
-    this.ascii = text.length === scan.bytes.length ? text : null;
+    this.format = format;
+    this.ascii = json.length === scan.bytes.length ? json : null;
+  }
+
+  /** The nodes that the field's first fitting path selects. */
+  select(node: number, field: CaseField | undefined): readonly number[] {
+    for (const { steps } of field?.paths ?? []) {
+      const nodes = this.followPath(node, steps);
+      if (nodes.length > 0) return nodes;
+    }
+    return NO_NODES;
+  }
+
+  followPath(node: number, steps: Path): readonly number[] {
+    // Most paths have one step, and flatMap is slow.
+    if (steps.length === 1) return this.follow(node, steps[0] as PathStep);
+    return steps.reduce((nodes, step) => nodes.flatMap((at) => this.follow(at, step)), [node]);
   }
 
   /** The parts of a node that a step selects. `[]` also selects an object's fields. */
-  follow(node: number, step: PathStep): number[] {
+  follow(node: number, step: PathStep): readonly number[] {
     const { tree } = this;
     const shape = tree.shape(node);
-    if (shape === "value") return [];
-    if ("name" in step) return shape === "record" ? this.fieldsNamed(node, step.name) : [];
+    if ("name" in step) return shape === "record" ? this.fieldsNamed(node, step.name) : NO_NODES;
     const parts = this.partsOf(node);
     if ("any" in step) return parts;
     if ("key" in step) return parts.filter((part) => hasKey(tree, part, step));
-    return shape === "list" ? parts.slice(step.index, step.index + 1) : [];
+    return shape === "list" ? parts.slice(step.index, step.index + 1) : NO_NODES;
   }
 
-  followAll(nodes: readonly number[], step: PathStep): number[] {
-    // Most paths select one node, and flatMap is slow.
-    if (nodes.length === 1) return this.follow(nodes[0] as number, step);
-    return nodes.flatMap((node) => this.follow(node, step));
+  partsOf(node: number): readonly number[] {
+    if (this.isScalar(node)) return NO_NODES;
+    const parts = this.tree.parts(node);
+    return Array.isArray(parts) ? parts : Array.from(parts);
   }
 
-  private fieldsNamed(node: number, name: string): number[] {
+  isScalar(node: number): boolean {
+    return this.tree.shape(node) === "value";
+  }
+
+  private fieldsNamed(node: number, name: string): readonly number[] {
     if (this.record.node !== node) {
       const parts = this.partsOf(node);
       this.record = { node, parts, names: parts.map((part) => this.tree.name(part)) };
     }
     const { parts, names } = this.record;
     const first = names.indexOf(name);
-    if (first !== names.lastIndexOf(name)) return parts.filter((_, i) => names[i] === name);
-    return first < 0 ? [] : [parts[first] as number];
-  }
-
-  private partsOf(node: number): number[] {
-    const parts = this.tree.parts(node);
-    return Array.isArray(parts) ? parts : Array.from(parts);
+    if (first < 0) return NO_NODES;
+    if (!names.includes(name, first + 1)) return [parts[first] as number];
+    return parts.filter((_, i) => names[i] === name);
   }
 
   /** A value without whitespace, so that reformatting the file renames no case. */
   json(node: number): string {
     const { bytes } = this.tree;
     const end = this.tree.end(node);
-    if (this.tree.shape(node) === "value")
+    if (this.isScalar(node))
       return this.ascii?.slice(node, end) ?? DECODER.decode(bytes.subarray(node, end));
     const compact = new Uint8Array(end - node);
     let size = 0;
@@ -93,18 +93,21 @@ export class SuiteFile {
     return DECODER.decode(compact.subarray(0, size));
   }
 
-  /** Throws a LabFileError with the node's line and column. */
+  /** Finds a YAML number in or below the nodes that isn't valid JSON. */
+  findOddNumber(nodes: readonly number[]): number | undefined {
+    if (this.format !== "yaml") return undefined;
+    for (const node of nodes) {
+      if (this.isScalar(node) && ODD_NUMBER.test(this.json(node))) return node;
+      const inner = this.findOddNumber(this.partsOf(node));
+      if (inner !== undefined) return inner;
+    }
+    return undefined;
+  }
+
+  /** Throws a LabFileError with the node's line and, in a JSON file, its column. */
   refuse(node: number, message: string): never {
     const lines = DECODER.decode(this.tree.bytes.subarray(0, node)).split("\n");
-    const column = 1 + (lines.at(-1) as string).length;
-    throw new LabFileError(`${this.path}:${lines.length}:${column}: ${message}`);
+    const column = this.format === "json" ? `:${1 + (lines.at(-1) as string).length}` : "";
+    throw new LabFileError(`${this.path}:${lines.length}${column}: ${message}`);
   }
-}
-
-function describeInvalidFile(path: string, scan: JsonScan, { message }: SyntaxError): string {
-  if (/\.ya?ml$/i.test(path)) return `${path}: YAML suites aren't supported; convert it to JSON`;
-  if (scan.firstError === null) return `${path}: invalid JSON: ${message}`;
-  const { line, column, found } = jsonParseError(scan);
-  const issue = found === null ? "it ends too early" : `unexpected ${JSON.stringify(found)}`;
-  return `${path}:${line}:${column}: invalid JSON: ${issue}`;
 }

@@ -1,10 +1,10 @@
 import { utf8Length } from "../../base/utf8_bytes.ts";
 import type { CustomCase } from "../cases/read_cases.ts";
 import type { ListedFile } from "../lab_files.ts";
-import type { CaseContent } from "./suite_shape.ts";
+import type { CaseContent } from "./case_fields.ts";
 
 /**
- * A case inside a JSON file appears as a folder of pieces, which exist only in memory and among a
+ * A case inside a suite's file appears as a folder of pieces, which exist only in memory and among a
  * deployment's assets.
  */
 

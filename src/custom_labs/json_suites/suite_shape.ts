@@ -1,86 +1,140 @@
+import { didYouMean } from "../../base/text/near_names.ts";
 import { refuse } from "../../files/formats/kaitai/layout/layout_error.ts";
-import { readYamlString, type YamlNode } from "../../files/formats/kaitai/layout/yaml_node.ts";
-import { type Path, readPath } from "../../trees/path.ts";
+import {
+  readYamlMap,
+  readYamlString,
+  type YamlNode,
+} from "../../files/formats/kaitai/layout/yaml_node.ts";
+import type { FilePattern } from "../inputs/file_pattern.ts";
+import {
+  type CaseContent,
+  type CaseField,
+  type Condition,
+  readCaseField,
+  readConditions,
+  readContent,
+} from "./case_fields.ts";
 
-export interface SuitePath {
-  readonly steps: Path;
-  /** Cites the path in a message: `input path "doc"`. */
-  readonly label: string;
-  /** Its line in `lab.yaml`. */
+/** The settings in `lab.yaml` that find cases inside files. */
+export type SuiteShape = readonly SuiteSection[];
+
+/** One kind of case. A lab without `sections` has a single one, whose title is empty. */
+export interface SuiteSection {
+  readonly title: string;
   readonly line: number;
-}
-
-/** A part of a case: the values of the first of `paths` that selects any. */
-export interface CaseField {
-  readonly name: string;
-  /** The name as a JSON string. */
-  readonly key: string;
-  readonly paths: readonly SuitePath[];
-  /** The value after `=`, which marks an invalid case. */
-  readonly value?: string | undefined;
-}
-
-/** An input or an expected output: one string's text, or else a JSON object of the fields. */
-export interface CaseContent {
-  readonly fields: readonly CaseField[];
-  readonly isText: boolean;
-}
-
-/** The settings in `lab.yaml` that find cases inside JSON files. */
-export interface SuiteShape {
-  readonly cases: SuitePath;
+  readonly files: readonly FilePattern[];
+  readonly lines: LineFormat | undefined;
+  /** The columns that its paths name. If there are any, a table's first row is a header. */
+  readonly columns: readonly string[];
+  readonly cases: CaseField;
+  readonly where: readonly Condition[];
   readonly name: CaseField | undefined;
   readonly input: CaseContent;
   readonly expected: CaseContent | undefined;
-  readonly rejected: CaseField | undefined;
+  readonly rejected: readonly Condition[] | undefined;
+  /** All fields whose paths start at a case. */
+  readonly fields: readonly CaseField[];
+  /** Whether its answers come from `assay record`. */
+  readonly isRecorded: boolean;
 }
 
-/** The paths in `a | b`. A quoted name may contain a bar. */
-const CHOICES = /(?:"(?:\\.|[^"\\])*"|[^|])+/g;
+const LINE_FORMATS = ["json", "csv", "tsv"] as const;
+export type LineFormat = (typeof LINE_FORMATS)[number];
 
-/** Returns undefined if the lab's cases aren't inside JSON files. */
-export function readSuiteShape(entries: ReadonlyMap<string, YamlNode>): SuiteShape | undefined {
-  const first = entries.get("files") ?? entries.get("cases") ?? entries.get("name");
-  if (first === undefined) return undefined;
+/** The keys that only suites have. */
+const SUITE_KEYS = ["files", "lines", "cases", "where", "name"];
+export const SECTION_KEYS = [...SUITE_KEYS, "input", "expected", "rejected"];
+
+/** A title is restricted because it appears in file names and URLs. */
+const TITLE = /^\w[\w-]{0,59}$/;
+
+type Entries = ReadonlyMap<string, YamlNode>;
+type FilesReader = (entries: Entries) => FilePattern[];
+
+/** Returns undefined if each case is a file or a line of flags. */
+export function readSuiteShape(entries: Entries, readFiles: FilesReader): SuiteShape | undefined {
+  const sections = entries.get("sections");
+  if (sections === undefined) {
+    const first = SUITE_KEYS.map((key) => entries.get(key)).find(Boolean);
+    return first && [readSection("", first, entries, readFiles)];
+  }
+  const titled = readYamlMap(sections, "sections");
+  if (titled.size === 0) refuse(sections, "sections has no value");
+  return Array.from(titled, ([title, node]) => {
+    if (!TITLE.test(title))
+      refuse(node, `invalid section name ${JSON.stringify(title)}; use letters, digits, _ and -`);
+    const own = readYamlMap(node, `section ${title}`);
+    requireKnownKeys(own, SECTION_KEYS);
+    return readSection(title, node, new Map([...entries, ...own]), readFiles);
+  });
+}
+
+/** Throws a LayoutError for a key that isn't one of `keys`, or has no value. */
+export function requireKnownKeys(entries: Entries, keys: readonly string[]): void {
+  for (const [key, node] of entries) {
+    if (!keys.includes(key)) {
+      const remedy = didYouMean(key, keys, `expected one of ${keys.join(", ")}`);
+      refuse(node, `unknown key ${JSON.stringify(key)}; ${remedy}`);
+    }
+    if (node.kind === "text" && node.text === "") refuse(node, `${key} has no value`);
+  }
+}
+
+function readSection(
+  title: string,
+  place: YamlNode,
+  entries: Entries,
+  readFiles: FilesReader,
+): SuiteSection {
+  const subject = title === "" ? "a suite" : `section ${title}`;
   const required = (key: string) =>
-    entries.get(key) ??
-    refuse(first, `missing ${key}; cases inside JSON files need files, cases and input`);
+    entries.get(key) ?? refuse(place, `missing ${key}; ${subject} needs files, cases and input`);
   const optional = <T>(key: string, read: (node: YamlNode, key: string) => T) =>
     entries.has(key) ? read(required(key), key) : undefined;
   required("files");
-  const cases = required("cases");
+  const lines = optional("lines", readLineFormat);
+  const separator = lines === "csv" ? "," : lines === "tsv" ? "\t" : undefined;
+  const cases = readCaseField(required("cases"), "cases");
+  const where = optional("where", readConditions) ?? [];
+  const name = optional("name", readCaseField);
+  const input = readContent(required("input"), "input", title);
+  const expected = optional("expected", (node, key) => readContent(node, key, title, separator));
+  const rejected = optional("rejected", readConditions);
+  const fields = [where, name ?? [], input.fields, expected?.fields ?? [], rejected ?? []].flat();
   return {
-    cases: parsePath(cases, "cases", readPathText(cases, "cases")),
-    name: optional("name", readField),
-    input: readContent(required("input"), "input"),
-    expected: optional("expected", readContent),
-    rejected: optional("rejected", readField),
+    title,
+    line: place.line,
+    files: readFiles(entries),
+    lines,
+    columns: separator === undefined ? [] : readColumns(place, fields),
+    cases,
+    where,
+    name,
+    input,
+    expected,
+    rejected,
+    fields,
+    isRecorded: expected === undefined && !rejected?.every(isAlwaysTrue),
   };
 }
 
-function readContent(node: YamlNode, key: string): CaseContent {
-  const items = node.kind === "list" ? node.items : [node];
-  if (items.length === 0) refuse(node, `${key} has no value`);
-  return { fields: items.map((item) => readField(item, key)), isText: node.kind !== "list" };
+function readLineFormat(node: YamlNode, key: string): LineFormat {
+  const text = readYamlString(node, key);
+  return (
+    LINE_FORMATS.find((format) => format === text) ??
+    refuse(node, `${key} is ${JSON.stringify(text)}; expected json, csv or tsv`)
+  );
 }
 
-function readField(node: YamlNode, key: string): CaseField {
-  const whole = readPathText(node, key);
-  const condition = key === "rejected" ? /^(.+?)=\s*([^\]]+)$/.exec(whole) : null;
-  const [, text = whole, value] = condition ?? [];
-  const choices = (text.match(CHOICES) ?? [text]).map((choice) => choice.trim());
-  const name = (choices[0] as string).replaceAll(/[[\]"]/g, "");
-  const paths = choices.map((choice) => parsePath(node, key, choice));
-  return { name, key: JSON.stringify(name), paths, value };
+function readColumns(place: YamlNode, fields: readonly CaseField[]): string[] {
+  const steps = fields.flatMap(({ paths }) => paths).flatMap(({ steps }) => steps.slice(0, 1));
+  const names = steps.flatMap((step) => ("name" in step ? step.name : []));
+  if (names.length > 0 && steps.some((step) => "index" in step))
+    refuse(place, "a table's columns are selected both by name and by index; use one of the two");
+  return [...new Set(names)];
 }
 
-function readPathText(node: YamlNode, key: string): string {
-  if (node.kind === "list") refuse(node, `${key} takes a path; quote one that starts with [`);
-  return readYamlString(node, key);
-}
-
-function parsePath(node: YamlNode, key: string, text: string): SuitePath {
-  const label = `${key} path ${JSON.stringify(text)}`;
-  const steps = readPath(text) ?? refuse(node, `invalid ${label}; write it like tests[].input`);
-  return { steps, label, line: node.line };
+/** Whether a condition is `.`, which holds for every case. */
+function isAlwaysTrue({ paths, value, isNegated }: Condition): boolean {
+  return paths[0]?.steps.length === 0 && value === undefined && !isNegated;
 }

@@ -8,34 +8,15 @@ import { openCustomLab, readListedFile } from "../../../src/custom_labs/custom_l
 import { filesOfCases } from "../../../src/custom_labs/inputs/input_cases.ts";
 import { joinedAnswersPath } from "../../../src/custom_labs/json_suites/suite_pieces.ts";
 import { labAsset } from "../../../src/custom_labs/lab_files.ts";
-import { examSchema } from "../../../src/exam/exam.ts";
 import { run, runCli, temporaryFolder, write } from "../support.ts";
 import { type Files, SEVERAL_ANSWERS, writeLab } from "./input_lab.ts";
+import { examineSuite, splitLab } from "./suite_lab.ts";
 
 /** Tests labs whose cases are inside JSON files. post_dumps.node.test.ts tests them over HTTP. */
 
 const SHAPE = 'files: "*.json"\ncases: tests[]\nname: name\ninput: in\nexpected: out';
 const suiteOf = (...tests: unknown[]) => JSON.stringify({ tests });
 const ONE = { name: "One", in: "1", out: "1" };
-
-/** Each case's input and answers, by its name with `#` for the hash. */
-async function split(config: string, files: Files) {
-  const lab = await openLabFolder(writeLab(config, files));
-  return Object.fromEntries(
-    lab.cases.map((testCase) => [
-      testCase.name.replace(/[0-9a-f]{8}/, "#"),
-      filesOfCases([testCase]).map(({ path }) => lab.pieces?.get(path)),
-    ]),
-  );
-}
-
-async function exam(lab: string, program: string, ...more: string[]) {
-  const args = ["exam", "--lab", lab, "--program", program, "--format=json", ...more];
-  const { code, stdout, stderr } = await runCli(args);
-  expect(stdout, stderr).not.toBe("");
-  const { cases } = examSchema.parse(JSON.parse(stdout));
-  return { code, cases, outcomes: cases.map(({ outcome }) => outcome) };
-}
 
 test.each<[string, string, string, Record<string, string[]>]>([
   [
@@ -97,7 +78,7 @@ test.each<[string, string, string, Record<string, string[]>]>([
     { "s/#": [""], "s/#-2": [""] },
   ],
 ])("%s", async (_, config, suite, expected) => {
-  expect(await split(`files: s.json\n${config}`, { "s.json": suite })).toEqual(expected);
+  expect(await splitLab(`files: s.json\n${config}`, { "s.json": suite })).toEqual(expected);
 });
 
 test("names survive an insertion, reformatting and another encoding", async () => {
@@ -139,7 +120,6 @@ test.each<[string, Files, string]>([
   [SHAPE, { "t.json": `${suiteOf(ONE)}\n${suiteOf(ONE)}` }, "(line 2 column 1)"],
   [SHAPE, { "t.json": '{"tests": [1.2.3]}' }, "t.json: invalid JSON: "],
   [SHAPE, { "t.json": Buffer.from('\n"é"', "latin1") }, "t.json:2: invalid UTF-8"],
-  [SHAPE.replace("json", "yml"), { "s.yml": "tests:\n- in: a" }, "YAML suites aren't supported"],
 ])("%j with %j is refused", async (config, files, message) => {
   const lab = writeLab(config, { "s.json": suiteOf(ONE), ...files });
   const { code, stderr } = await runCli(["exam", "--lab", lab, "--program", "cat"]);
@@ -149,7 +129,7 @@ test.each<[string, Files, string]>([
 
 test("an inherited input counts toward the size limit in every case", async () => {
   const suite = { in: "x".repeat(LIMITS.suite_bytes / 64), tests: Array(65).fill({ out: "" }) };
-  await expect(split(SHAPE, { "s.json": JSON.stringify(suite) })).rejects.toThrow(
+  await expect(splitLab(SHAPE, { "s.json": JSON.stringify(suite) })).rejects.toThrow(
     `the suite's cases exceed ${LIMITS.suite_bytes} bytes`,
   );
 });
@@ -170,7 +150,7 @@ test("skip leaves out cases, groups and files, even unusable ones", async () => 
 test.each(["cat", "cat {input}"])("%s gets the input, and so does its rerun", async (program) => {
   const text = "-%s \\n 'é' $HOME\0\r\n\u202e1\n";
   const lab = writeLab(SHAPE, { "s.json": suiteOf({ ...ONE, in: text, out: text }) });
-  const { code, cases } = await exam(lab, program);
+  const { code, cases } = await examineSuite(lab, program);
   expect(code).toBe(0);
   const rerun = await run("sh", ["-c", cases[0]?.command ?? ""], { cwd: temporaryFolder() });
   expect(rerun.stdout).toBe(Buffer.from(text).toString("latin1"));
@@ -188,7 +168,7 @@ test.each([
   ["printf a", ["--reference", "printf b"], "passed"],
   ["printf a", ["--reference", "printf c"], "failed"],
 ])("with the right answers a and b, %s %j is %s", async (program, more, outcome) => {
-  const { outcomes } = await exam(several, program, "--scenario", "s/either-*", ...more);
+  const { outcomes } = await examineSuite(several, program, "--scenario", "s/either-*", ...more);
   expect(outcomes).toEqual([outcome]);
 });
 
@@ -205,12 +185,12 @@ test("without expected, record supplies the answers, which never become cases", 
   const config = SHAPE.replace("\nexpected: out", "").replace("*", "**/*");
   const lab = writeLab(config, { "s.json": suiteOf(ONE) });
   expect(await runCli(["record", "--lab", lab, "--program", "cat"])).toMatchObject({ code: 0 });
-  expect((await exam(lab, "cat")).outcomes).toEqual(["passed"]);
-  expect((await exam(lab, "echo 2")).outcomes).toEqual(["failed"]);
+  expect((await examineSuite(lab, "cat")).outcomes).toEqual(["passed"]);
+  expect((await examineSuite(lab, "echo 2")).outcomes).toEqual(["failed"]);
 });
 
 test("a suite that has its answers may be in golden/", async () => {
-  const cases = await split(SHAPE.replace("*", "golden/*"), { "golden/s.json": suiteOf(ONE) });
+  const cases = await splitLab(SHAPE.replace("*", "golden/*"), { "golden/s.json": suiteOf(ONE) });
   expect(cases).toEqual({ "golden/s/one-#": ["1", "1"] });
 });
 
