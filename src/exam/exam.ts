@@ -623,6 +623,8 @@ export const examSchema = z
       .optional()
       .describe("Present if Ctrl-C or SIGTERM ended the exam"),
     left_out: z.int().optional().describe("Any cases that lab.yaml excludes"),
+    unused_entries: z.int().optional().describe("Any entries of a suite that lab.yaml doesn't use"),
+    comment_rows: z.int().optional().describe("Any rows of a suite that start with #"),
     missing_inputs: z
       .array(z.string())
       .optional()

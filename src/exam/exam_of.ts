@@ -39,13 +39,19 @@ export function buildExam(
 export interface AbsentCases {
   /** How many cases the lab's configuration excludes. */
   readonly leftOut?: number;
+  readonly unusedEntries?: number | undefined;
+  readonly commentRows?: number | undefined;
   readonly missingInputs?: readonly string[];
 }
 
-export function leftOutOf(lab: AbsentCases): Pick<Exam, "left_out" | "missing_inputs"> {
-  const { leftOut = 0, missingInputs = [] } = lab;
+export function leftOutOf(
+  lab: AbsentCases,
+): Pick<Exam, "left_out" | "unused_entries" | "comment_rows" | "missing_inputs"> {
+  const { leftOut = 0, unusedEntries = 0, commentRows = 0, missingInputs = [] } = lab;
   return {
     ...(leftOut > 0 && { left_out: leftOut }),
+    ...(unusedEntries > 0 && { unused_entries: unusedEntries }),
+    ...(commentRows > 0 && { comment_rows: commentRows }),
     ...(missingInputs.length > 0 && { missing_inputs: [...missingInputs] }),
   };
 }

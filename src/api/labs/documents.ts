@@ -166,6 +166,8 @@ export const suiteSummarySchema = z
       .optional()
       .describe("Any additional cases in which the program must reject the file at `input`"),
     left_out: z.int().optional().describe("Any cases that lab.yaml excludes"),
+    unused_entries: z.int().optional().describe("Any entries of a suite that lab.yaml doesn't use"),
+    comment_rows: z.int().optional().describe("Any rows of a suite that start with #"),
     missing_inputs: z
       .array(z.string())
       .optional()

@@ -66,10 +66,11 @@ export function listProgramFailures(answers: readonly Answer[], index: number): 
 
 function mergeExams(answers: readonly Answer[], rows: readonly CaseRow[]): Exam {
   const { exam } = answers[0] as Answer;
-  const { left_out, missing_inputs, interrupted } = exam;
+  const { left_out, unused_entries, comment_rows, missing_inputs, interrupted } = exam;
   const stale = [...new Set(answers.flatMap((answer) => answer.exam.stale_entries))];
   const not_run = answers.reduce((sum, answer) => sum + answer.exam.not_run, 0);
-  return buildExam(exam, rows, stale, { not_run, left_out, missing_inputs, interrupted });
+  const absent = { left_out, unused_entries, comment_rows, missing_inputs };
+  return buildExam(exam, rows, stale, { not_run, ...absent, interrupted });
 }
 
 function describeStatus(

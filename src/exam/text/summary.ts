@@ -374,6 +374,8 @@ export function totalsLine({
   not_run,
   interrupted,
   left_out,
+  unused_entries,
+  comment_rows,
   missing_inputs,
   stale_entries,
 }: Exam): string {
@@ -389,6 +391,8 @@ export function totalsLine({
   if (not_run > 0) parts.push(`${not_run} not run`);
   else if (interrupted) parts.push("interrupted");
   if (left_out) parts.push(`${left_out} left out`);
+  if (unused_entries) parts.push(plural(unused_entries, "unused entry", "unused entries"));
+  if (comment_rows) parts.push(plural(comment_rows, "comment row"));
   if (missing_inputs) parts.push("inputs missing");
   if (stale_entries.length > 0) {
     parts.push(plural(stale_entries.length, "stale entry", "stale entries"));

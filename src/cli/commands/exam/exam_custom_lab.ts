@@ -88,6 +88,8 @@ export async function prepareCustomExam(
     suite,
     cases: lab.cases.map((customCase) => folderCase(lab, customCase)),
     leftOut: lab.leftOut,
+    unusedEntries: lab.unusedEntries,
+    commentRows: lab.commentRows,
     missingInputs: lab.missingInputs,
     createPlanner: async (selected) => customLabPlanner(selected, programSettings),
     commandOf(command, { customCase }) {

@@ -40,6 +40,8 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
     id: lab.id,
     settings: context.programSettings,
     leftOut: lab.leftOut,
+    unusedEntries: lab.unusedEntries,
+    commentRows: lab.commentRows,
     missingInputs: lab.missingInputs,
     versions: recordedVersions(lab),
     stepName: "step",
