@@ -74,7 +74,10 @@ async function recordIn(
       `${folder} has nothing to record: lab.yaml defines the expected results. Run assay exam`,
     );
   }
-  const all = lab.cases.map((customCase) => folderCase(lab, customCase));
+  // Some of a suite's sections may have their own answers.
+  const all = lab.cases
+    .filter(({ expected }) => expected === undefined)
+    .map((customCase) => folderCase(lab, customCase));
   const named = commandLine.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
   const updated = new Set(named.map(({ customCase }) => customCase.name));
   const context = await createLabContext(commandLine, folder, lab);
