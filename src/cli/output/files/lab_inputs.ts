@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { folderFiles } from "../../../build/folder_files.ts";
 import { walkFolder } from "../../../build/walk_folder.ts";
 import { CASES_FILE, type CasesOverride, openCustomLab } from "../../../custom_labs/custom_lab.ts";
@@ -45,7 +45,8 @@ export async function findLabInputs(folder: string): Promise<LabInputs> {
   const locate = (path: string) => join(folder, path);
   try {
     // Accept a manifest with a merge conflict, since `record` does.
-    const open = (cases?: CasesOverride) => openCustomLab(folder, watched, cases, mergeManifest);
+    const open = (cases?: CasesOverride) =>
+      openCustomLab(basename(resolve(folder)), watched, cases, mergeManifest);
     const { cases } = await open().catch((error) => {
       if (!(error instanceof LabFileError)) throw error;
       // Retry without cases: `random` and `--suite FILE` accept a lab that has none.
