@@ -18,6 +18,7 @@ import {
   SEVERAL_ANSWERS,
   writeLab,
 } from "./lab_folder/input_lab.ts";
+import { SECTIONS, SECTIONS_TOTALS, UPPER_CASE } from "./lab_folder/suite_lab.ts";
 import { standIn } from "./mock_oracle.ts";
 import {
   flip,
@@ -108,6 +109,7 @@ beforeAll(async () => {
       hashed,
       partial,
       writeLab(...SEVERAL_ANSWERS, "split"),
+      writeLab(...SECTIONS, "sections"),
     ]),
   });
 });
@@ -280,6 +282,19 @@ test("cases inside a JSON file accept each right answer, in a job and in a serve
       expect(log).toMatchObject(result);
       expect(log.stdout.includes("  input     a\n")).toBe(failed === 1);
     }
+  }
+});
+
+test("a lab with sections has the same totals in the job and over --endpoint", {
+  tags: "integration",
+}, async () => {
+  const PROGRAM = script(folder, "sections.sh", UPPER_CASE);
+  const exam = ["exam", "--lab", "sections", "--endpoint", oracle.url, "--program", PROGRAM];
+  for (const log of [await job({ LAB: "sections", PROGRAM }), await runCli(exam)])
+    expect(log).toMatchObject({ code: 0, stdout: expect.stringContaining(SECTIONS_TOTALS) });
+  for (const path of ["in/b.txt", "in/private.txt", "s.yml"]) {
+    const response = await fetch(`${oracle.url}/v1/lab-files?lab=sections&path=${path}`);
+    expect(response.status).toBe(404);
   }
 });
 
