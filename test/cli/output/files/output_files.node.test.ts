@@ -258,7 +258,8 @@ test.each([
     const cwd = dirname(writeLab(config, { "a.conf": "a", "a.json": "a", v1: "a.conf" }, "json"));
     symlinkSync("json", join(cwd, "link"));
     const exam = "exam --lab json --program 'touch ran; cat'";
-    const stderr = code === 0 ? "" : expect.stringContaining("matches a pattern");
+    const warning = more.startsWith("skip") ? expect.stringContaining("matches no case") : "";
+    const stderr = code === 0 ? warning : expect.stringContaining("matches a pattern");
     expect(await assay(cwd, `${exam} --output ${output}`)).toMatchObject({ code, stderr });
     expect(existsSync(join(cwd, "ran"))).toBe(code === 0);
     expect(await assay(cwd, `${exam} --output ${output}`)).toMatchObject({ code });
