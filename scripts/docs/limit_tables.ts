@@ -63,8 +63,9 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     assets: "Files per deployment on the paid plan",
     free_plan_assets: "Files per deployment on the free plan",
     case_list_bytes: "`cases.tsv`, or a list of input files",
-    suite_bytes: "a JSON file of cases, and all of a lab's inputs and answers from such files",
-    suite_cases: "cases inside a lab's JSON files",
+    suite_bytes:
+      "a suite's file as JSON, with aliases expanded, and all of a suite's inputs and answers",
+    suite_cases: "cases in a suite's files, except skipped ones",
     layout_characters: "Characters in a layout",
     binary_values: "Values in a file that has a binary format",
     served_binary_values: "Values in such a file, over HTTP",

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { filesDefinedIn } from "../../../scripts/examples/examples.ts";
 import { examSchema } from "../../../src/exam/exam.ts";
 import { ROOT, run, runCli, script, temporaryFolder } from "../support.ts";
+import { splitLab } from "./suite_lab.ts";
 
 /** Tests conformance/examples/integers, the suite in docs/json_suites.md. */
 
@@ -13,6 +14,17 @@ test("the guide shows the example's files", () => {
   const files = filesDefinedIn(readFileSync(join(ROOT, "docs/json_suites.md"), "utf8"));
   expect(files.size).toBe(4);
   for (const [path, text] of files) expect(text).toBe(readFileSync(join(EXAMPLES, path), "utf8"));
+});
+
+test("the guide's example with sections has the cases that the guide lists", async () => {
+  const guide = readFileSync(join(ROOT, "docs/json_suites.md"), "utf8");
+  const text = guide.slice(guide.indexOf("## Suites with several kinds of case"));
+  const [suite = "", config = ""] = Array.from(text.matchAll(/```yaml\n(.*?)```/gs), (m) => m[1]);
+  const cases = Object.values(
+    await splitLab(config.replace("assay: 1", ""), { "cases.yml": suite }),
+  );
+  expect(cases).toHaveLength(text.match(/^\| `\{/gm)?.length ?? 0);
+  for (const [input] of cases) expect(text).toContain(`| \`${input?.trim()}\` |`);
 });
 
 test.for([
