@@ -36,6 +36,12 @@ export class WatchedLab {
     return this.opened;
   }
 
+  /** A suite's input or answer, from the version of the lab that was opened last. */
+  async readPiece(path: string): Promise<string | undefined> {
+    const lab = await this.opened?.catch(() => null);
+    return lab?.pieces?.get(path);
+  }
+
   private async open(): Promise<CustomLab> {
     const { folder, times } = this;
     const onRead = (path: string): void => {

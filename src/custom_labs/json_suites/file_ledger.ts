@@ -76,7 +76,8 @@ export class FileLedger {
     file.refuse(root, `${issue}; check it, or add ${file.path} to skip`);
   }
 
-  private visit(node: number): void {
+  /** `alias` names a group that has no name by its index, so that `skip` can single it out. */
+  private visit(node: number, alias?: string): void {
     if (this.has(node, TAKEN | INHERITED)) return;
     const { file } = this;
     const parts = this.has(node, GROUP) ? file.partsOf(node) : [];
@@ -89,14 +90,20 @@ export class FileLedger {
     const gap = isEntered ? undefined : this.gaps.get(node);
     if (gap !== undefined) {
       const reason = this.rivals.get(node) ?? gap;
-      if (!this.isSkipped(folder)) file.refuse(node, `${reason}, or add ${folder}* to skip`);
+      if (!this.isSkipped(folder) && !this.isSkipped(alias ?? folder))
+        file.refuse(node, `${reason}, or add ${alias ?? folder}* to skip`);
       this.isInUse = true;
       return;
     }
     const isList = file.tree.shape(node) === "list";
     const hasCases = parts.some((part) => this.has(part, FOUND | TAKEN));
-    for (const part of parts) {
-      if (this.marks[part] !== 0) this.visit(part);
+    const aliasOf = (part: number, index: number) => {
+      if (this.folders.get(part) !== folder) return undefined;
+      return isList ? subfolderOf(alias ?? folder, `${index}`) : alias;
+    };
+    for (const [i, part] of parts.entries()) {
+      if (this.has(part, TAKEN)) continue;
+      if (this.marks[part] !== 0) this.visit(part, aliasOf(part, i));
       else if (!isList && !file.isScalar(part)) this.countField(part, folder);
       // A scalar field of a group, such as its description, can't be a case.
       else if ((isList || hasCases) && !this.isSkipped(folder)) this.unused++;

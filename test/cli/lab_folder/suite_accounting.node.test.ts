@@ -14,6 +14,7 @@ const open = (config: string, suite: unknown, files: Files = {}) =>
 test.each<[string, unknown, Files, string, string]>([
   ['cases: "[][]"', { ok: [ONE], "Must Fail": ["x"] }, {}, "only scalars here", "s/must-fail/*"],
   ['cases: "[][]"', { ok: [ONE], bad: { a: "x" } }, {}, "only scalars here", "s/bad/*"],
+  ['cases: "[].tests[]"', [{ tests: [ONE] }, { tests: ["x"] }], {}, "only scalars", "s/1/*"],
   ["cases: tests[]", { tests: [ONE] }, { "t.json": '{"tests": ["x"]}' }, "only scalars", "t/*"],
   [
     "cases: a[] | b[]",

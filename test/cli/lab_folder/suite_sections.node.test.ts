@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { buildLabs } from "../../../src/build/build_labs.ts";
-import { openLabFolder } from "../../../src/cli/lab_folder/open_folder.ts";
+import { openLabFolder, serveLabFolders } from "../../../src/cli/lab_folder/open_folder.ts";
 import { WatchedLab } from "../../../src/cli/lab_folder/watched_lab.ts";
 import { openCustomLab } from "../../../src/custom_labs/custom_lab.ts";
 import { labAsset } from "../../../src/custom_labs/lab_files.ts";
@@ -196,6 +196,12 @@ describe("read", () => {
     const files = { "t/s.json": suite, "t/big": "x".repeat(LIMITS.suite_bytes / 64) };
     await expect(openLab(CONFIG, files)).rejects.toThrow(`exceed ${LIMITS.suite_bytes} bytes`);
   });
+});
+
+test("a suite whose file has no extension is served", async () => {
+  const lab = writeLab('files: t\nlines: csv\ncases: "[]"\ninput: "[0]"', { t: "a" });
+  const readAsset = await serveLabFolders([lab]);
+  expect(await readAsset(labAsset("suite", "t/ca978112/input.txt"))).toBe("a");
 });
 
 describe("a lab with sections", () => {
