@@ -287,16 +287,16 @@ describe("assay explain", () => {
   });
 });
 
-test.each([["events", "--scenario", "A"], ["exam", "--scenario", "A", "--require", "digests"], ["explain"]])(
-  "assay %s names a wrong timer constant as the cause",
-  { tags: "deep" },
-  async (...words) => {
-    const program = mutantProgram("raft timers-40-150-150");
-    const { code, stdout } = await runCli([...words, "--lab", "raft", "--program", program], {
-      effort: BRIEF,
-    });
-    expect(code).toBe(1);
-    expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
-    expect(stdout).not.toMatch(/(missing|extra) reset/);
-  },
-);
+test.each([
+  ["events", "--scenario", "A"],
+  ["exam", "--scenario", "A", "--require", "digests"],
+  ["explain"],
+])("assay %s names a wrong timer constant as the cause", { tags: "deep" }, async (...words) => {
+  const program = mutantProgram("raft timers-40-150-150");
+  const { code, stdout } = await runCli([...words, "--lab", "raft", "--program", program], {
+    effort: BRIEF,
+  });
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
+  expect(stdout).not.toMatch(/(missing|extra) reset/);
+});
