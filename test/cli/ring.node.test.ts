@@ -3,11 +3,11 @@ import { ring } from "../support/ring/index.ts";
 import { runCli, temporaryFolder, write } from "./support.ts";
 
 /** Adds a lab to the registry, for both the command line and the web UI's engine. */
-vi.mock("../../src/labs/registry.ts", async (importOriginal) => {
+vi.mock("../../src/labs/registry.ts", async () => {
   const { registryOf } = await import("../../src/labs/lab_entry.ts");
   const { zab } = await import("../../src/labs/zab/index.ts");
   const { ring: another } = await import("../support/ring/index.ts");
-  return { ...(await importOriginal()), REGISTRY: registryOf([zab, another]), AUTO_SUITES: {} };
+  return { REGISTRY: registryOf([zab, another]), AUTO_SUITES: {}, labIdsOf: ({ id }) => ({ id }) };
 });
 
 const [R1] = ring.suites[0].scenarios;
