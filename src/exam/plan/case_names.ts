@@ -44,5 +44,5 @@ export function nameMatcher(glob: string): (name: string) => boolean {
 
 /** A case's name with and without its lab. */
 export function spellingsOfName(name: string): string[] {
-  return [name, name.slice(name.indexOf("/") + 1)];
+  return [name, shortName({ name })];
 }
