@@ -26,7 +26,7 @@ export interface StreamSettings {
 
 export type StreamedCase = CaseKind & { readonly input: CaseInput };
 
-/** What a run alone showed: a crash, or a crash report that doesn't fail its case. */
+/** A case that runs alone may end in trouble, or print a crash report and still answer. */
 type Finding = "trouble" | CrashKind;
 
 /** Runs cases one after another, and replaces its stream whenever that ends. */
@@ -44,7 +44,10 @@ interface Source {
   readonly position: number | null;
 }
 
-/** Cases skip the streams while this many more recent runs alone had a finding than not. */
+/**
+ * A run alone adds 1 to the lead if it has a finding, and otherwise subtracts 1. At this lead or
+ * more, cases skip the streams, so a program that always leaks costs about one process per case.
+ */
 const MAX_FINDINGS_LEAD = 3;
 
 export class StreamPool<TCase extends StreamedCase> {
@@ -260,7 +263,7 @@ function findingIn(result: ProgramResult): Finding | null {
   return result.trouble.kind === "rejected" ? crashIn(result.trouble.stderr) : "trouble";
 }
 
-/** Equal for two results that a case is judged the same by. */
+/** If two results have the same fingerprint, their case needn't be judged again. */
 function fingerprintOf(result: ProgramResult): string {
   return result.kind === "output"
     ? hash("sha256", result.stdout, "binary")

@@ -7,7 +7,7 @@ import { doubler, doublingLab, LEAK, UBSAN } from "./doubler.ts";
 
 const CASES = 6;
 
-/** What an adapter does in a case, and the entry that excuses it when it runs alone. */
+/** The adapter runs `code` in a case. A list entry with `field` excuses that case's failure alone. */
 const BEHAVIOURS = {
   right: { code: ":", field: null },
   wrong: { code: "n=99", field: "" },

@@ -4,7 +4,7 @@ import { joinedNotes } from "../decide_case.ts";
 /** The results of one case, one for each program; null if a program didn't run. */
 export type ResultRow = readonly (Case | null)[];
 
-/** What a known-failing list makes of a result. */
+/** A case's outcome after the known-failing list is applied. */
 export interface Ruling extends Pick<Case, "outcome"> {
   /** Says how the result contradicts the list, if it does. */
   readonly contradiction?: string;
