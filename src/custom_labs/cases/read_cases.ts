@@ -22,6 +22,8 @@ export interface CustomCase extends OutputTraits {
   /** The program's flags, quoted against shell expansion. See `quotedFlags` for the exception. */
   readonly flags: string;
   readonly input?: CaseInput;
+  /** Only for a case inside a suite's file. */
+  readonly place?: CasePlace;
   /** The expected output, unless it is recorded in `golden/`. */
   readonly expected?: ListedFile;
   /** Outputs that are just as right as `expected`. */
@@ -36,6 +38,17 @@ export interface CustomCase extends OutputTraits {
   readonly hasFormerName?: boolean;
   /** The line and spelling of the hash in `cases.tsv`, if the recording's hash differs. */
   readonly hashCell?: { readonly line: number; readonly text: string };
+}
+
+/** Where a case is written, and what the suite calls it. */
+export interface CasePlace {
+  /** The suite's file, in the lab's folder. */
+  readonly path: string;
+  readonly line: number;
+  /** The titles of the enclosing groups and of the case. Empty if the suite gives none. */
+  readonly title: string;
+  /** Empty if `lab.yaml` has no sections. */
+  readonly section: string;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { CustomCase } from "../cases/read_cases.ts";
+import type { CasePlace, CustomCase } from "../cases/read_cases.ts";
 import type { Manifest } from "../golden/manifest.ts";
 import { casesOfPieces, PieceTexts } from "../json_suites/suite_pieces.ts";
 import type { CasePatterns } from "../lab_config.ts";
@@ -70,10 +70,10 @@ export async function findInputCases(
     };
   }
   // A served lab's file list is already split, and filtered by `skip` and `list`.
-  const { byPath, ...others } = await readFileList(files);
+  const { byPath, places, ...others } = await readFileList(files);
   const describe = (path: string) => byPath.get(path) ?? refuseFileList();
   const cases = patterns.shape
-    ? casesOfPieces(byPath.values())
+    ? casesOfPieces(byPath.values(), places)
     : casesOf(pairInputs([...byPath.keys()].sort(), patterns), describe);
   if (cases.length === 0) refuseFileList();
   return { cases, ...others, warnings: [] };
@@ -133,6 +133,8 @@ export function filesOfCases(cases: readonly CustomCase[]): ListedFile[] {
 
 interface FileList {
   readonly files: readonly ListedFile[];
+  /** One for each case inside a suite's files. */
+  readonly places?: readonly CasePlace[] | undefined;
   readonly left_out: number;
   readonly unused_entries?: number | undefined;
   readonly comment_rows?: number | undefined;
@@ -142,20 +144,21 @@ interface FileList {
 export function fileListText(found: FoundCases): string {
   const list: FileList = {
     files: filesOfCases(found.cases),
+    places: found.pieces && found.cases.map(({ place }) => place as CasePlace),
     left_out: found.leftOut,
     unused_entries: found.unusedEntries || undefined,
     comment_rows: found.commentRows || undefined,
     missing: found.missingInputs,
   };
-  return JSON.stringify(list, [...Object.keys(list), "path", "size_bytes", "sha256"]);
+  const fields = ["path", "size_bytes", "sha256", "line", "title", "section"];
+  return JSON.stringify(list, [...Object.keys(list), ...fields]);
 }
 
 async function readFileList(labFiles: LabFiles) {
   const text = await readLabText(labFiles, FILE_LIST);
   try {
-    const { files, left_out, unused_entries, comment_rows, missing }: FileList = JSON.parse(
-      text ?? "",
-    );
+    const list: FileList = JSON.parse(text ?? "");
+    const { files, places = [], left_out, unused_entries, comment_rows, missing } = list;
     const listed = files.map(({ path, size_bytes, sha256 }) => ({
       path: `${path}`,
       size_bytes,
@@ -164,6 +167,7 @@ async function readFileList(labFiles: LabFiles) {
     const byPath = new Map(listed.map((file) => [file.path, file]));
     return {
       byPath,
+      places,
       leftOut: Number(left_out),
       unusedEntries: Number(unused_entries ?? 0),
       commentRows: Number(comment_rows ?? 0),

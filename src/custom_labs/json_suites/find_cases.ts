@@ -13,6 +13,8 @@ export interface SuiteEntry {
   readonly folder: string;
   /** The entry's own name, which may be empty. */
   readonly slug: string;
+  /** The names of the enclosing groups and the entry, as the suite spells them. */
+  readonly title: string;
   /** The first key that `[]` matched on the way. */
   readonly group: string | undefined;
   /** The input fields of the enclosing objects. */
@@ -52,9 +54,9 @@ export class CaseFinder {
     const { file, path } = this;
     const node = file.tree.root;
     const folder = fileFolderOf(file.path);
-    const root = { node, folder, slug: "", group: undefined, inherited: new Map() };
+    const root = { node, folder, slug: "", title: "", group: undefined, inherited: new Map() };
     if (path.steps.length > 0) this.descend(root, 0, onCase);
-    else if (this.fits(path)) onCase({ ...root, slug: this.readSlug(node, "") });
+    else if (this.fits(path)) onCase({ ...root, ...namesOf(root, this.readName(node, "")) });
   }
 
   /** Picks the first of `a | b` that selects anything in this file. */
@@ -134,8 +136,9 @@ export class CaseFinder {
       const key = isRecord ? file.tree.name(node) : undefined;
       // In an array of cases, a name such as `[0]` would select the first case.
       const mayHaveName = rest.length === 0 || file.tree.shape(node) === "record";
-      const slug = mayHaveName ? this.readSlug(node, key ?? "") : slugOf(key ?? "");
-      visit({ node, folder, slug, group: entry.group ?? key, inherited });
+      const name = mayHaveName ? this.readName(node, key ?? "") : (key ?? "");
+      const { slug, title } = namesOf(entry, name);
+      visit({ node, folder, slug, title, group: entry.group ?? key, inherited });
     }
   }
 
@@ -179,11 +182,19 @@ export class CaseFinder {
       .some((end) => fields.some((field) => file.select(end, field).length > 0));
   }
 
-  private readSlug(node: number, key: string): string {
+  private readName(node: number, key: string): string {
     const { file, section } = this;
     const name = file.select(node, section.name)[0];
-    if (name === undefined || section.name === undefined) return slugOf(key);
+    if (name === undefined || section.name === undefined) return key;
     this.usage.noteGroupField(file, section, node, section.name);
-    return slugOf(decodeString(file.json(name)));
+    return decodeString(file.json(name));
   }
+}
+
+/** Limits each name in a title, because all of a group's cases repeat the group's name. */
+const NAME_CHARACTERS = 200;
+
+function namesOf(group: SuiteEntry, name: string): Pick<SuiteEntry, "slug" | "title"> {
+  const separator = group.title !== "" && name !== "" ? " / " : "";
+  return { slug: slugOf(name), title: group.title + separator + name.slice(0, NAME_CHARACTERS) };
 }

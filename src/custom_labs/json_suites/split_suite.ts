@@ -137,7 +137,9 @@ class SuiteSplitter {
         pieces.push(this.countPiece(file, entry, piece));
       }
     }
-    if (this.cases.push(caseOfPieces(name, pieces)) > LIMITS.suite_cases)
+    const line = file.lineOf(entry.node);
+    const place = { path: file.path, line, title: entry.title, section: section.title };
+    if (this.cases.push(caseOfPieces(name, pieces, place)) > LIMITS.suite_cases)
       file.refuse(entry.node, `the suite has more than ${LIMITS.suite_cases} cases; split it up`);
     return isRejected ? "invalid" : "valid";
   }

@@ -1,3 +1,4 @@
+import { countLines } from "../../base/text/input_text.ts";
 import { afterSpace, afterString, QUOTE } from "../../files/formats/json/json_scalars.ts";
 import { JsonTree } from "../../files/formats/json/json_tree.ts";
 import type { Path, PathStep } from "../../trees/path.ts";
@@ -22,6 +23,8 @@ export class SuiteFile {
   private readonly ascii: string | null;
   /** The object that was searched last, because all fields of a case are looked up in a row. */
   private record = { node: -1, parts: NO_NODES, names: [] as string[] };
+  /** The node whose line was counted last. Cases come in order, so each line is counted once. */
+  private counted = { node: 0, line: 1 };
 
   constructor(path: string, { format, json, scan }: SuiteJson) {
     this.path = path;
@@ -102,6 +105,12 @@ export class SuiteFile {
       if (inner !== undefined) return inner;
     }
     return undefined;
+  }
+
+  lineOf(node: number): number {
+    const from = node < this.counted.node ? { node: 0, line: 1 } : this.counted;
+    this.counted = { node, line: from.line + countLines(this.tree.bytes, from.node, node) };
+    return this.counted.line;
   }
 
   /** Throws a LabFileError with the node's line and, in a JSON file, its column. */

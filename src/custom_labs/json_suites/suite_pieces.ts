@@ -1,5 +1,5 @@
 import { utf8Length } from "../../base/utf8_bytes.ts";
-import type { CustomCase } from "../cases/read_cases.ts";
+import type { CasePlace, CustomCase } from "../cases/read_cases.ts";
 import type { ListedFile } from "../lab_files.ts";
 import type { CaseContent } from "./case_fields.ts";
 
@@ -81,16 +81,23 @@ function caseNameOf(path: string): string {
   return path.slice(0, path.lastIndexOf("/"));
 }
 
-/** Groups pieces into cases. Each input is followed by its answers. */
-export function casesOfPieces(pieces: Iterable<ListedFile>): CustomCase[] {
+/** Groups pieces into cases, which are at `places`. Each input is followed by its answers. */
+export function casesOfPieces(
+  pieces: Iterable<ListedFile>,
+  places: readonly CasePlace[],
+): CustomCase[] {
   const byName = Map.groupBy(pieces, ({ path }) => caseNameOf(path));
-  return Array.from(byName, ([name, ownPieces]) => caseOfPieces(name, ownPieces));
+  return Array.from(byName, ([name, own], i) => caseOfPieces(name, own, places[i] as CasePlace));
 }
 
-export function caseOfPieces(name: string, pieces: readonly ListedFile[]): CustomCase {
+export function caseOfPieces(
+  name: string,
+  pieces: readonly ListedFile[],
+  place: CasePlace,
+): CustomCase {
   const [input, expected] = pieces as [ListedFile, ListedFile?];
-  if (name.endsWith(INVALID_SUFFIX)) return { name, flags: "", input, isRejected: true };
-  if (expected === undefined) return { name, flags: "", input };
-  const testCase = { name, flags: "", input, expected };
+  if (name.endsWith(INVALID_SUFFIX)) return { name, flags: "", input, place, isRejected: true };
+  if (expected === undefined) return { name, flags: "", input, place };
+  const testCase = { name, flags: "", input, place, expected };
   return pieces.length > 2 ? { ...testCase, otherAnswers: pieces.slice(2) } : testCase;
 }
