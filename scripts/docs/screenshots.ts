@@ -7,9 +7,11 @@
 import { hash } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { dropFile, dropFiles, openPage, startBrowser } from "../support/browser.ts";
+import { writeComparisonPage } from "./comparison_page.ts";
 
 const SCREENSHOTS_FOLDER = join(PROJECT_ROOT, "build/screenshots");
 const IMAGES = join(PROJECT_ROOT, "docs/images");
@@ -301,6 +303,15 @@ try {
       clip: { x: 0, y: from, width, height },
     });
     await page.close();
+  }
+  if (isWanted("docs/images/comparison.png")) {
+    const { page } = await openPage(
+      browser,
+      `${pathToFileURL(writeComparisonPage(SCREENSHOTS_FOLDER))}`,
+    );
+    await page.setViewportSize({ width: 900, height: 640 });
+    await page.getByText("plus sign").first().click();
+    await page.screenshot({ path: join(IMAGES, "comparison.png") });
   }
 } finally {
   await browser.close();

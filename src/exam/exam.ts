@@ -261,6 +261,12 @@ const crossSchema = z
   })
   .meta({ id: "Cross" });
 
+const sideFields = {
+  input: z.string().optional().describe("A failing case's input, if it is a short text"),
+  expected: z.string().optional().describe("Likewise its answer, unless a field isn't compared"),
+  output: z.string().optional().describe("Likewise its output, unless a field isn't compared"),
+};
+
 const caseSchema = z
   .strictObject({
     /** The name that --scenario and --known-failing match, such as `zab/A`. */
@@ -268,7 +274,25 @@ const caseSchema = z
     outcome: outcomeSchema,
     /** The command line that was run, or would reproduce the case. */
     command: z.string(),
-    input: z.string().optional().describe("A failing case's input, if it is a short text"),
+    place: z
+      .strictObject({
+        path: z.string().describe("The file with the case's input, in the lab's folder"),
+        line: z.int().nullable().describe("null if the whole file is the input"),
+        title: z.string().describe("As the suite spells it, after those of its groups; or empty"),
+        section: z.string().describe("Empty if lab.yaml has no sections"),
+      })
+      .optional()
+      .describe("Present if the case has an input"),
+    ...sideFields,
+    beginnings: z
+      .strictObject(sideFields)
+      .optional()
+      .describe("The start of `input`, `expected` and `output`, for those that aren't short"),
+    must_reject: z
+      .literal(true)
+      .optional()
+      .describe("Present if a failing case's input is invalid"),
+    known_reason: z.string().optional().describe("A known failure's comment in the list"),
     report: reportSchema
       .nullable()
       .describe(
@@ -280,7 +304,7 @@ const caseSchema = z
     artifact: z
       .string()
       .optional()
-      .describe("When comparing folders, the file that this case's alert points to"),
+      .describe("The file that this case's alert points to, if the case has one of its own"),
     trouble: runFailureSchema.nullable(),
     trouble_in: z
       .enum(["hash", "dump", "digests"])
@@ -593,6 +617,7 @@ const wrongPortSchema = z
 export const examSchema = z
   .strictObject({
     program: z.string(),
+    program_name: z.string().optional().describe("Its name in the scores of a lab of inputs"),
     lab: z.string(),
     suite: z.string(),
     is_curl_job: z
@@ -603,13 +628,13 @@ export const examSchema = z
       .string()
       .optional()
       .describe(
-        "The plain-text answer at the top of the log, or the totals if there is nothing to explain. The wording may change. Absent in reports from earlier versions",
+        "The plain-text answer at the top of the log, or the totals if there is nothing to explain. The wording may change",
       ),
     status: z
       .enum(["passed", "failed", "unfinished"])
       .optional()
       .describe(
-        "`passed` if and only if the exit code is 0. An `unfinished` exam may also contain failures. Absent in reports from earlier versions",
+        "`passed` if and only if the exit code is 0. An `unfinished` exam may also contain failures",
       ),
     cases: z.array(caseSchema),
     totals: totalsSchema,

@@ -18,7 +18,14 @@ import {
   SEVERAL_ANSWERS,
   writeLab,
 } from "./lab_folder/input_lab.ts";
-import { SECTIONS, SECTIONS_TOTALS, UPPER_CASE } from "./lab_folder/suite_lab.ts";
+import {
+  NAIVE,
+  PLURALS,
+  SECTIONS,
+  SECTIONS_TOTALS,
+  secretLab,
+  UPPER_CASE,
+} from "./lab_folder/suite_lab.ts";
 import { standIn } from "./mock_oracle.ts";
 import {
   flip,
@@ -39,6 +46,7 @@ import {
 const EXAMPLES = join(ROOT, "conformance/examples");
 const JOB = join(EXAMPLES, "post_dumps.sh");
 const folder = temporaryFolder();
+const plurals = writeLab(...PLURALS, "plurals");
 const scenarios = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 const RIGHT = program(folder, "right", scenarios);
 const WRONG = program(folder, "flipped", scenarios, flip(0x1d));
@@ -110,6 +118,8 @@ beforeAll(async () => {
       partial,
       writeLab(...SEVERAL_ANSWERS, "split"),
       writeLab(...SECTIONS, "sections"),
+      plurals,
+      writeLab(...secretLab("ignore: [token]"), "secret"),
     ]),
   });
 });
@@ -296,6 +306,28 @@ test("a lab with sections has the same totals in the job and over --endpoint", {
     const response = await fetch(`${oracle.url}/v1/lab-files?lab=sections&path=${path}`);
     expect(response.status).toBe(404);
   }
+});
+
+test("a served lab shows its failing cases as a local one does", async () => {
+  const PROGRAM = script(folder, "naive.sh", NAIVE);
+  const exam = ["exam", "--program", PROGRAM, "--format=junit"];
+  const report = join(folder, "plurals.xml");
+  await job({ LAB: "plurals", PROGRAM }, `junit=${report}`);
+  const sides = (text: string) => text.match(/ {2}(where|title|input|expected|output) .*/g);
+  const local = sides((await runCli([...exam, "--lab", plurals])).stdout);
+  expect(local).toContain("  output    r2d2s");
+  expect(
+    sides((await runCli([...exam, "--lab=plurals", "--endpoint", oracle.url])).stdout),
+  ).toEqual(local);
+  expect(sides(readFileSync(report, "utf8"))).toEqual(local);
+});
+
+test("the job quotes no output of a lab that ignores a field", async () => {
+  const PROGRAM = script(folder, "secret.sh", `echo '{"n": 7, "token": "SECRET"}'`);
+  const { stdout } = await job({ LAB: "secret", PROGRAM });
+  expect(stdout).toContain("n is 7, expected 1");
+  expect(stdout).toContain("gave the same output");
+  expect(stdout).not.toContain("SECRET");
 });
 
 test("a long suite is posted in batches, and passes only if all of them do", {

@@ -13,11 +13,11 @@ export function findArtifact(
   others: readonly (string | undefined)[] = [],
 ): string | null {
   const words = program.split(/\s+/).map((word) => word.replaceAll(/["']/g, ""));
-  const files = [...words, ...others.map((other) => other ?? ""), workflowFile()]
-    .filter(isFile)
-    .filter((file) => workspacePath(file) !== null);
+  const files = [...words, ...others.map((other) => other ?? ""), workflowFile()].filter(
+    (file) => findInWorkspace(file) !== null,
+  );
   const file = files.find(isText) ?? files[0];
-  return file === undefined ? null : workspacePath(file);
+  return file === undefined ? null : findInWorkspace(file);
 }
 
 /** The running workflow's file, or "" outside GitHub. The variable is OWNER/REPOSITORY/PATH@REF. */
@@ -34,7 +34,9 @@ function isText(file: string): boolean {
   }
 }
 
-function workspacePath(file: string): string | null {
+/** A file's path as {@link findArtifact} gives it; null if it is missing or outside. */
+export function findInWorkspace(file: string): string | null {
+  if (!isFile(file)) return null;
   const path = relative(workspaceRoot(), realpathSync(file));
   return path === ".." || path.startsWith(`..${sep}`) || isAbsolute(path)
     ? null

@@ -9,7 +9,7 @@ const EXAM_FORMATS = { ...REPORT_FORMATS, html: HTML };
 
 /** Whether a requested format shows the reports and commands of the cases that pass. */
 export function showsPassingReports({ outputs }: CommandLine): boolean {
-  return outputs.some(({ format }) => format === "json" || format === "html");
+  return outputs.some(({ format }) => format === "json");
 }
 
 /**

@@ -73,7 +73,10 @@ export async function collectCase(
       ? program.executeWith(testCase, output === "dump" ? "--dump" : "", isPerturbed)
       : program.executeForDump(testCase, { isPerturbed }));
     seconds = (performance.now() - began) / 1000;
-    return { execution, output: await readState(execution, output, mayChoose) };
+    return {
+      execution,
+      output: await readState(execution, output, mayChoose, program.settings.hidesOutputs),
+    };
   };
   const { outputs, executions } = await program.collector.collect(planned, run, known);
   const hash = givenOutput(outputs, "hash");

@@ -24,6 +24,7 @@ import { buildHashFields } from "../../report/common_fields.ts";
 import { type Damage, withRunbookAndDamage } from "../../report/files/custom_lab_report.ts";
 import { reportOfFiles } from "../../report/files/files_report.ts";
 import type { Report } from "../../report/schema.ts";
+import { mayHoldSecret, reportWithoutSecrets } from "./secrets.ts";
 
 export const BYTE_UNKNOWN = `the wrong byte can't be located: ${ONLY_HASHES}`;
 
@@ -94,7 +95,9 @@ export async function checkRecorded(
     actual: source.name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
-  const report = reportOfFiles(findings, names, reproduce.program);
+  const build = (shown: FilesFindings) => reportOfFiles(shown, names, reproduce.program);
+  const hasSecret = testCase.input !== undefined && mayHoldSecret(lab, settings);
+  const report = hasSecret ? reportWithoutSecrets(findings, build) : build(findings);
   if (report.verdict !== "match" && testCase.otherAnswers && expected.provenance === "recorded") {
     const count = testCase.otherAnswers.length + 1;
     report.files?.notes.push(`none of the ${count} right answers matches; this shows the first`);

@@ -16,7 +16,6 @@ import {
 } from "../../custom_labs/custom_lab.ts";
 import { digestText } from "../../custom_labs/golden/digest_list.ts";
 import { inputHref, printedCopyName, queryValue } from "../../custom_labs/inputs/input_cases.ts";
-import { shortInputField } from "../../custom_labs/inputs/short_input.ts";
 import {
   chooseFileName,
   DUMP_FILE,
@@ -31,10 +30,13 @@ import {
   recordedVersions,
 } from "../../engine/custom_labs/check_recorded.ts";
 import { ignoresNothing, labSettings } from "../../engine/custom_labs/lab_settings.ts";
+import { mayHoldSecret } from "../../engine/custom_labs/secrets.ts";
 import type { CompareSettings } from "../../files/diff/files_findings.ts";
+import type { ReferenceDump } from "../../labs/any_lab.ts";
 import { buildHashFields } from "../../report/common_fields.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
+import { placeField, quoteSides, type ShownFields } from "../case_sides.ts";
 import type { Case, Exam, OutputName } from "../exam.ts";
 import { buildExam, leftOutOf } from "../exam_of.ts";
 import {
@@ -44,7 +46,7 @@ import {
   stateIn,
 } from "../executions/case_executions.ts";
 import { OutputCollector, type PlannedExecution } from "../executions/execution_plan.ts";
-import type { CaseOutputs, Output } from "../executions/outputs.ts";
+import { type CaseOutputs, hasState, type Output } from "../executions/outputs.ts";
 import { mayBeUninitialised } from "../executions/perturbation.ts";
 import {
   checkDigestList,
@@ -112,13 +114,15 @@ export async function verifyCustomSuite(
   const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
   const repeated = repeats && reader.stateRequest(suspect.testCase, stateOf(suspect.testCase));
   const differing = repeated && findDifferingJobRuns(posted, repeated, reader.commandOf(repeated));
-  if (posted.isPending) return null;
-  // Each input costs a subrequest, so read only those of the cases that the log explains.
+  // Each file costs a subrequest, so quote only the cases that the report explains.
   const firstFailures = ["failed", "trouble"].flatMap(
     (outcome) => results.find(({ result }) => result.outcome === outcome) ?? [],
   );
-  for (const { testCase, result } of new Set([...firstFailures, ...locatable.slice(0, located)]))
-    Object.assign(result, await shortInputField(lab, testCase));
+  const troubled = results.filter(({ result }) => result.trouble !== null);
+  const explained = new Set([...firstFailures, ...[...locatable, ...troubled].slice(0, located)]);
+  for (const { testCase, result } of explained)
+    Object.assign(result, await reader.quote(testCase, outputs[testCase.index] as CaseOutputs));
+  if (posted.isPending) return null;
   const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
   const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
   const cases = results.map(({ result }) => result);
@@ -148,6 +152,8 @@ class CaseReader {
   private readonly known: ReadonlyMap<string, Report["expected"]>;
   private readonly settings: CompareSettings;
   private readonly context: SuiteContext;
+  /** The small dumps that have been read, so that quoting them costs no further subrequest. */
+  private readonly smallDumps = new Map<SuiteCase, ReferenceDump>();
 
   constructor(
     lab: CustomLab,
@@ -251,14 +257,35 @@ class CaseReader {
       verdict.shownBy === "digests"
         ? requestFor(testCase, "digests")
         : this.stateRequest(testCase, verdict.shownBy);
-    return verdictToCase(`${this.lab.id}/${testCase.name}`, this.commandOf(request), verdict);
+    const name = `${this.lab.id}/${testCase.name}`;
+    return { ...verdictToCase(name, this.commandOf(request), verdict), ...placeField(testCase) };
+  }
+
+  /** Quotes a failing case. The job has no HTML report, so it needs no output that is long. */
+  quote(testCase: SuiteCase, outputs: CaseOutputs): Promise<ShownFields> {
+    const { posted } = this.context;
+    if (mayHoldSecret(this.lab, this.settings)) return quoteSides(this.lab, testCase);
+    const request = this.stateRequest(testCase);
+    const isSmall = (size?: number | null) => (size ?? Infinity) <= LIMITS.shown_side_bytes;
+    const hasOutput = hasState(outputs) && isSmall(posted.find(request.name)?.output?.size);
+    const hasAnswer = isSmall(this.known.get(testCase.name)?.size_bytes);
+    return quoteSides(this.lab, testCase, {
+      expected: async () => (hasAnswer ? (await this.readExpected(testCase)).dump : null),
+      output: async () => (hasOutput ? posted.requestBytes(request) : null),
+    });
+  }
+
+  private async readExpected(testCase: SuiteCase): Promise<ReferenceDump> {
+    const expected = this.smallDumps.get(testCase) ?? (await readGoldenDump(this.lab, testCase));
+    if (expected.dump.length <= LIMITS.shown_side_bytes) this.smallDumps.set(testCase, expected);
+    return expected;
   }
 
   async compare(testCase: SuiteCase, dump: Uint8Array): Promise<Report> {
     const { lab, settings } = this;
     const { runContext } = this.context;
     await runContext.queue?.();
-    const expected = await readGoldenDump(lab, testCase);
+    const expected = await this.readExpected(testCase);
     return checkRecorded(
       lab,
       withOnlyOutput("dump", testCase),
@@ -284,6 +311,7 @@ class CaseReader {
       mayBeEmpty ? ended : requireDump(ended, testCase, flag),
       output,
       mayChoose,
+      mayHoldSecret(this.lab, this.settings),
     );
     const expected = this.known.get(testCase.name);
     if (dump?.kind !== "given" || expected === undefined) return dump;

@@ -141,14 +141,19 @@ export async function readOptionalDump(execution: Execution): Promise<GivenOutpu
 
 /**
  * Reads the final state in a custom lab. If the program `mayChoose` its output, an execution
- * without --dump may print anything.
+ * without --dump may print anything. If it `mayHoldSecret`, the result doesn't keep the dump's text.
  */
 export async function readState(
   execution: Execution,
   output: "hash" | "dump",
   mayChoose: boolean,
+  mayHoldSecret = false,
 ): Promise<GivenOutput | FailedOutput> {
-  if (output === "dump") return mayChoose ? readOptionalDump(execution) : readDumpOutput(execution);
+  if (output === "dump") {
+    const dump = await (mayChoose ? readOptionalDump(execution) : readDumpOutput(execution));
+    if (!mayHoldSecret || dump.kind !== "given" || !dump.text) return dump;
+    return { kind: "given", sha256: dump.sha256, isExpected: null };
+  }
   if (!mayChoose || execution.kind === "trouble") return readHash(execution, null);
   const sha256 = isCut(execution) ? null : printedHashOf({ mayPrintHash: true }, execution.stdout);
   if (sha256 !== null) return { kind: "given", sha256, isExpected: null, text: sha256 };

@@ -4,7 +4,8 @@ import { shorten, visible } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { renderAnswers, renderRemarks, repeatsFailure } from "../text/answer_text.ts";
-import { inputBlock, rowBlocks, rowLines } from "../text/case_text.ts";
+import { rowBlocks, rowLines } from "../text/case_text.ts";
+import { sideBlocks } from "../text/side_blocks.ts";
 import { describeOutcome, formatName, formatTitle, stderrLines, TOOL } from "../text/summary.ts";
 
 /** GitHub shows ten error annotations per step and silently drops the rest. */
@@ -25,15 +26,16 @@ export function renderGithub(answers: readonly Answer[]): string {
     ...failing.map((row) => ({
       title: `${formatTitle(row)}: ${describeOutcome(row)}`,
       lines: message(row),
+      location: locationOf(row),
     })),
-    ...failures.map(({ name, message: text }) => ({ title: name, lines: [text] })),
+    ...failures.map(({ name, message: text }) => ({ title: name, lines: [text], location: "" })),
   ];
   const rest = errors.length - MAX_ANNOTATIONS;
   const ending = rest > 0 ? `\nand ${plural(rest, "more error")} in this exam` : "";
   const commands = errors
     .slice(0, MAX_ANNOTATIONS)
-    .map(({ title, lines }, index) =>
-      command("error", title, lines, index === MAX_ANNOTATIONS - 1 ? ending : ""),
+    .map(({ title, lines, location }, index) =>
+      command("error", title, lines, index === MAX_ANNOTATIONS - 1 ? ending : "", location),
     );
   const notice = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [command("notice", title, lines.map(visible))];
@@ -63,7 +65,7 @@ function message(row: CaseRow): string[] {
   if (row.cross) return rowLines(row);
   const lines = [
     shorten(row.reason, SUMMARY_LENGTH),
-    ...renderBlocks([inputBlock(row)]),
+    ...renderBlocks(sideBlocks(row)),
     ...(row.rerun ? [`rerun: ${row.rerun}`] : []),
   ];
   if (row.trouble !== null) return [...lines, ...stderrLines(row.trouble.stderr)];
@@ -71,14 +73,20 @@ function message(row: CaseRow): string[] {
   return [...lines, ...renderBlocks(blocks, { hidesDetailsHints: true })];
 }
 
+/** The properties that attach an annotation to a case's file; empty if it has none here. */
+function locationOf({ place, artifact }: CaseRow): string {
+  return place && artifact ? `,file=${escapeProperty(artifact)},line=${place.line ?? 1}` : "";
+}
+
 function command(
   name: "error" | "warning" | "notice",
   title: string,
   lines: readonly string[],
   ending = "",
+  location = "",
 ): string {
   const text = shorten(lines.join("\n"), MESSAGE_LENGTH - ending.length);
-  return `::${name} title=${escapeProperty(title)}::${escapeData(text + ending)}`;
+  return `::${name} title=${escapeProperty(title)}${location}::${escapeData(text + ending)}`;
 }
 
 /** Escapes the percent sign first, because the other escapes contain it. */

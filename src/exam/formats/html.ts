@@ -14,13 +14,14 @@ import { type Block, block, renderBlocks } from "../../report/text_parts/block.t
 import {
   escapeHtml,
   escapeHtmlLines,
+  folded,
   htmlDocument,
   table,
+  textRow,
 } from "../../report/text_parts/html_document.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
-import { crossTable } from "../cross/cross_messages.ts";
 import type { Exam } from "../exam.ts";
 import { onlyReportOf } from "../exam_of.ts";
 import { renderOverview } from "../text/answer_text.ts";
@@ -34,8 +35,10 @@ import {
   withCaseCommands,
 } from "../text/summary.ts";
 import { describeRandomRuns } from "../verdict/random_totals.ts";
+import { compareAnswers } from "./comparison.ts";
+import { renderComparisonHtml } from "./comparison_html.ts";
 import type { ReportFormat } from "./formats.ts";
-import { describeExamined, divergenceCells, headOfCases } from "./page_parts.ts";
+import { describeExamined, divergenceCells, headOfCases, titledCrossTable } from "./page_parts.ts";
 
 /** Renders reports as HTML. */
 
@@ -75,6 +78,8 @@ function renderHtml(exam: Exam): string {
   if (only !== null) return htmlOfReport(only.report, only.name);
   const title = `${TOOL}: ${formatName(exam.program || joinList(exam.files ?? [exam.lab]))}`;
   const answer = chooseAnswer(exam);
+  const comparison = compareAnswers([answer]);
+  if (comparison !== null) return renderComparisonHtml([answer], comparison);
   return htmlDocument(title, examParts(answer, renderOverview([answer], { isDetailed: true })));
 }
 
@@ -185,10 +190,7 @@ function downloadLink({ name, bytes }: SavedDumps["files"][number]): string {
 
 function differingFields({ fields, more_fields, files }: SavedDumps): string[] {
   if (fields.length === 0) return [];
-  const rows = fields.map(
-    ({ field, expected, actual }) =>
-      `<tr><th scope="row">${escapeHtml(field)}</th><td>${escapeHtml(expected)}</td><td>${escapeHtml(actual)}</td></tr>`,
-  );
+  const rows = fields.map(({ field, expected, actual }) => textRow([field, expected, actual]));
   const names = files.map(({ name }) => escapeHtml(name));
   const tableOf = (some: readonly string[]) => table(["field", ...names], some);
   const rest = rows.slice(OPEN_FIELDS);
@@ -242,12 +244,10 @@ function verdictLine(verdict: string, sentence: string): string {
 }
 
 function casesTable(exam: Exam, cases: readonly CaseRow[]): string {
-  const row = ([name = "", ...cells]: readonly (string | undefined)[]) =>
-    `<tr><th scope="row">${escapeHtml(name)}</th>${cells.map((text) => `<td>${escapeHtml(text ?? "")}</td>`).join("")}</tr>`;
-  const [crossHead, ...crossRows] = crossTable(cases);
-  if (crossHead && !exam.files) return table(crossHead, crossRows.map(row));
+  const [crossHead, ...crossRows] = titledCrossTable(cases);
+  if (crossHead && !exam.files) return table(crossHead, crossRows.map(textRow));
   const rows = cases.map((testCase) =>
-    row([formatTitle(testCase), describeOutcome(testCase), ...divergenceCells(testCase)]),
+    textRow([formatTitle(testCase), describeOutcome(testCase), ...divergenceCells(testCase)]),
   );
   return table(headOfCases(exam), rows);
 }
@@ -299,10 +299,6 @@ function reportParts(
     ),
     ...(dumps === undefined ? [] : [...differingFields(dumps), ...dumpParts(dumps)]),
   ];
-}
-
-function folded(summary: string, body: string): string {
-  return `<details><summary>${summary}</summary>${body}</details>`;
 }
 
 /** Matches a web UI URL as page_url.ts writes it: the root path, then a tab and its state. */

@@ -53,7 +53,7 @@ function testsOfCases(answer: Answer): Test[] {
 function testOfCase(row: CaseRow, ending: readonly string[]): Test {
   const { name, seconds, outcome, trouble, verdict, reason: message } = row;
   if (outcome === "known-failing")
-    return { name, seconds, result: { element: "skipped", message } };
+    return { name, seconds, result: { element: "skipped", message: row.known_reason ?? message } };
   if (!row.isFailing) return { name, seconds };
   const element = outcome === "trouble" ? "error" : "failure";
   const type = trouble?.kind ?? (outcome === "failed" ? verdict : null) ?? outcome;

@@ -5,7 +5,6 @@ import { visible } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
 import { notableCases } from "../cross/cross_conclusion.ts";
-import { crossTable } from "../cross/cross_messages.ts";
 import type { Exam } from "../exam.ts";
 import type { Programs } from "../programs_exam.ts";
 import { renderOverview, renderRemarks, repeatsFailure } from "../text/answer_text.ts";
@@ -13,15 +12,17 @@ import { regressionsFirst } from "../text/case_order.ts";
 import { detailedRowLines } from "../text/case_text.ts";
 import { describeOutcome, formatName, formatTitle, TOOL, totalsLine } from "../text/summary.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
-import { describeExamined, divergenceCells, headOfCases } from "./page_parts.ts";
+import { type Comparison, compareAnswers, formatPercent, labelOfCase } from "./comparison.ts";
+import { describeExamined, divergenceCells, headOfCases, titledCrossTable } from "./page_parts.ts";
 import { programsTable } from "./programs_text.ts";
 
 /**
  * GitHub drops a step summary that exceeds 1 MiB (GitHub Docs, "Workflow commands", step isolation
- * and limits). The table may use only half, which leaves space for the reports.
+ * and limits). The tables may use only part of it, which leaves space for the reports.
  */
 const SUMMARY_BYTES = 1024 * 1024;
 const TABLE_BYTES = SUMMARY_BYTES / 2;
+const SCORES_BYTES = SUMMARY_BYTES / 8;
 /** Space for the footer and the blank lines between blocks. */
 const RESERVED_BYTES = 4096;
 const FULL_REPORTS = 10;
@@ -34,12 +35,15 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   const isAlone = answers.length === 1;
   const overview = answers.some(repeatsFailure) ? renderRemarks : renderOverview;
   const ordered = regressionsFirst(rows, ({ outcome }) => [outcome]);
+  const comparison = compareAnswers(answers);
+  const listed = comparison ? ordered.filter(({ outcome }) => outcome !== "passed") : ordered;
   const blocks = [
     `## ${TOOL}: ${heading}`,
+    ...(comparison ? scoreTables(exam, comparison) : []),
     // The overview has the totals of random runs, which its few cases don't add up to.
     exam.random ? "" : isAlone ? totals : answers.map(totalsItem).join("\n"),
     fencedLines(overview(answers, { hidesDetailsHints: true })),
-    isAlone ? casesTable(exam, notableCases(exam, ordered)) : programsRows(answers),
+    isAlone ? casesTable(exam, notableCases(exam, listed)) : programsRows(answers),
     failureList(failures),
   ].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
@@ -51,36 +55,50 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   return `${[...blocks, ...reports, footer].join("\n\n")}\n`;
 }
 
+function scoreTables({ lab }: Exam, { scores, parts }: Comparison): string[] {
+  const scoreRows = scores.map(({ name, passed, total }) => [
+    code(name),
+    `**${formatPercent(passed, total)}**`,
+    `${passed} of ${total}`,
+  ]);
+  const partRows = parts.map(({ label, cells }) => [code(label), ...cells]);
+  const names = scores.map(({ name }) => code(name));
+  return [
+    table(["program", `score in ${code(formatName(lab))}`, "passed"], scoreRows),
+    table(["section or file", ...names], partRows, { bytes: SCORES_BYTES, rowName: "row" }),
+  ];
+}
+
 function totalsItem({ name, exam }: Answer): string {
   return `- ${code(name)}: ${totalsLine(exam)}`;
 }
 
 function casesTable(exam: Exam, cases: readonly CaseRow[]): string {
   const isFirst = (index: number) => cases[index]?.outcome !== "passed";
-  const [crossHead, ...rows] = crossTable(cases);
+  const [crossHead, ...rows] = titledCrossTable(cases);
   if (crossHead && !exam.files)
     return table(
       crossHead,
       rows.map((cells) => cells.map(code)),
-      isFirst,
+      { isFirst },
     );
-  return table([...headOfCases(exam), "cause"], cases.map(row), isFirst);
+  return table([...headOfCases(exam), "cause"], cases.map(row), { isFirst });
 }
 
 /**
- * Renders a table with a row per case. If not all rows fit, those that satisfy `isFirst` take
+ * Renders a table. If not all rows fit into `bytes`, those that satisfy `isFirst` take
  * priority.
  */
 function table(
   head: readonly string[],
   cells: readonly (readonly string[])[],
-  isFirst = (_index: number) => true,
+  { isFirst = (_index: number): boolean => true, bytes = TABLE_BYTES, rowName = "case" } = {},
 ): string {
   if (cells.length === 0) return "";
   const line = (rowCells: readonly string[]): string => `| ${rowCells.join(" | ")} |`;
   const rows = cells.map(line);
   const order = [...rows.keys()].sort((a, b) => Number(isFirst(b)) - Number(isFirst(a)));
-  let left = TABLE_BYTES;
+  let left = bytes;
   const shown = new Set(
     order.filter((index) => {
       left -= utf8Length(rows[index] ?? "") + 1;
@@ -92,7 +110,7 @@ function table(
   if (hidden > 0) {
     lines.push(
       "",
-      `${plural(hidden, "more case")} left out of the table: a summary is limited to 1 MiB.`,
+      `${plural(hidden, `more ${rowName}`)} left out of the table: a summary is limited to 1 MiB.`,
     );
   }
   return lines.join("\n");
@@ -102,7 +120,7 @@ function row(testCase: CaseRow): string[] {
   const [offset = "", ...values] = divergenceCells(testCase);
   const cause = testCase.summary.isAmbiguous ? "ambiguous" : code(testCase.cause);
   return [
-    code(formatTitle(testCase)),
+    code(testCase.place ? labelOfCase(testCase) : formatTitle(testCase)),
     describeOutcome(testCase),
     offset,
     ...values.map(code),
@@ -184,7 +202,7 @@ export function code(text: string): string {
 }
 
 function programsRows(programs: Programs): string {
-  const [head = [], ...cells] = programsTable(programs);
+  const [head = [], ...cells] = programsTable(programs, labelOfCase);
   const rows = cells.map(([name = "", ...results]) => [code(name), ...results]);
   return table(
     head.map((title, i) => (i === 0 ? title : code(title))),

@@ -1,11 +1,28 @@
 import type { CaseRow } from "../answer/answer.ts";
+import { crossTable } from "../cross/cross_messages.ts";
 import { describeOffset } from "../divergence/shown_divergence.ts";
 import type { Exam } from "../exam.ts";
+import { formatName } from "../text/summary.ts";
+import { labelOfCase } from "./comparison.ts";
 
 /** The parts that the Markdown and HTML formats share. */
 
 export function headOfCases({ files }: Exam): string[] {
   return [files ? "file" : "case", "outcome", "offset", "field", "expected", "actual"];
+}
+
+/** The table of a cross exam. Cases with inputs get their titles, and failing ones their inputs. */
+export function titledCrossTable(cases: readonly CaseRow[]): string[][] {
+  const [head, ...rows] = crossTable(cases);
+  if (head === undefined || cases[0]?.place === undefined) return head ? [head, ...rows] : [];
+  const inputs = cases.map(({ input, beginnings }) => input ?? beginnings?.input);
+  const hasInput = inputs.some((input) => input !== undefined);
+  const titled = rows.map(([, ...cells], i) => [
+    labelOfCase(cases[i] as CaseRow),
+    ...(hasInput ? [formatName(inputs[i]?.trimEnd() ?? "")] : []),
+    ...cells,
+  ]);
+  return [hasInput ? head.toSpliced(1, 0, "input") : head, ...titled];
 }
 
 /** A row's `offset`, `field`, `expected` and `actual` cells. */

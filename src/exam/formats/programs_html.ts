@@ -12,6 +12,8 @@ import { buildCaseCommand, type SharedCase, sharedCases } from "../programs_exam
 import { renderOverview } from "../text/answer_text.ts";
 import { rowHints } from "../text/case_text.ts";
 import { describeOutcome, formatName, TOOL } from "../text/summary.ts";
+import { compareAnswers } from "./comparison.ts";
+import { renderComparisonHtml } from "./comparison_html.ts";
 import { examParts, statusLine } from "./html.ts";
 
 /**
@@ -36,6 +38,8 @@ h2{overflow-wrap:anywhere}`;
  * program. A failed cell expands to show the first wrong field and the rerun command.
  */
 export function renderProgramsHtml(programs: readonly Answer[]): string {
+  const comparison = compareAnswers(programs);
+  if (comparison !== null) return renderComparisonHtml(programs, comparison);
   const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;
   const cases = sharedCases(programs.map(({ rows }) => rows));
   const passedCount = cases.filter(allPassed).length;

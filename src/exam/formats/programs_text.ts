@@ -17,6 +17,7 @@ import {
   otherCaseLines,
 } from "../text/exam_text.ts";
 import { describeOutcome, formatName, totalsLine } from "../text/summary.ts";
+import { rowOf } from "./comparison.ts";
 
 /** Renders several programs for a CI log: their answers, a table, and finally their totals. */
 export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOptions = {}): string {
@@ -59,7 +60,10 @@ export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOpt
  * Builds a table with a column per program and a row per case. If there are many cases, it omits
  * those that every program passed.
  */
-export function programsTable(programs: Programs): string[][] {
+export function programsTable(
+  programs: Programs,
+  labelOf = ({ name }: Case) => formatName(name),
+): string[][] {
   const cases = regressionsFirst(
     sharedCases(programs.map(({ exam }) => exam.cases)),
     ({ results }) => results.flatMap((testCase) => testCase?.outcome ?? []),
@@ -71,7 +75,7 @@ export function programsTable(programs: Programs): string[][] {
   if (listed.length === 0) return [];
   return [
     ["case", ...programs.map(({ name }) => name)],
-    ...listed.map(({ name, results }) => [formatName(name), ...results.map(cell)]),
+    ...listed.map((shared) => [labelOf(rowOf(shared)), ...shared.results.map(cell)]),
   ];
 }
 

@@ -161,7 +161,7 @@ function resultOfFailure(
 
 /**
  * Identifies the same problem across runs (3.27.17). GitHub reads only primaryLocationLineHash. Its
- * upload action would derive that from the source line, which all our results share.
+ * upload action would derive that from the source line, which results may share.
  */
 function fingerprintsOf(parts: readonly string[]): object {
   const identity = parts.map((part) => visible(part)).join(" ");
@@ -172,16 +172,17 @@ function fingerprintsOf(parts: readonly string[]): object {
 const DUMP = "dump.bin";
 
 /**
- * Builds an alert's location (3.28): the first line of a file, and the field's path. GitHub rejects
+ * Builds an alert's location (3.28): the case's line or a file's first, and the field's path. GitHub rejects
  * the whole log if a result has no file, so the dump is the fallback.
  */
 function locationsOf(
   exam: Exam,
-  { name, report, artifact }: Pick<Case, "name" | "report" | "artifact">,
+  { name, report, artifact, place }: Pick<Case, "name" | "report" | "artifact" | "place">,
 ): object[] {
   const field = firstDivergenceOf(report)?.field ?? null;
   const uri = (artifact ?? exam.artifact ?? DUMP).split("/").map(encodeUri).join("/");
-  const region = { startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 };
+  const line = (artifact && place?.line) || 1;
+  const region = { startLine: line, startColumn: 1, endLine: line, endColumn: 1 };
   return [
     {
       physicalLocation: { artifactLocation: { uri }, region },

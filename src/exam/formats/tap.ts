@@ -19,7 +19,10 @@ export function renderTap(answers: readonly Answer[]): string {
     ...rows.map((row) => ({
       isOk: row.outcome === "passed",
       name: formatName(row.name),
-      directive: row.outcome === "known-failing" ? " # TODO known failing" : "",
+      directive:
+        row.outcome === "known-failing"
+          ? ` # TODO ${formatName(row.known_reason ?? "known failing")}`
+          : "",
       diagnostic: row.outcome === "passed" ? null : diagnostic(row),
     })),
     ...failures.map(({ kind, name, message }) => ({

@@ -216,7 +216,10 @@ function countLine(answer: Answer): string[] {
 function describeBadOutcome(testCase: SummarizedCase): string {
   const { outcome, trouble } = testCase;
   const label = outcome === "trouble" ? "in trouble" : outcome.replace("-", " ");
-  return trouble === null ? label : `${label} (${labelOfTrouble(testCase, trouble)})`;
+  // A wrongly rejected or accepted input is counted with the other failures.
+  return trouble === null || outcome === "failed"
+    ? label
+    : `${label} (${labelOfTrouble(testCase, trouble)})`;
 }
 
 /**

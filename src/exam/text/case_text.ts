@@ -20,6 +20,7 @@ import { describeGroups } from "../cross/cross_messages.ts";
 import { sharedFaultOf } from "../cross/shared_fault.ts";
 import type { Case } from "../exam.ts";
 import { nameInProgram } from "../programs_exam.ts";
+import { sideBlocks, withoutDescribedSides } from "./side_blocks.ts";
 import { caseLines, formatCaseCommand, formatName, type SummarizedCase } from "./summary.ts";
 
 /** Renders a case's report, with a command if the programs share a fault. */
@@ -30,17 +31,10 @@ export function renderCase(
 ): string[] {
   const rerun = block("rerun", sharedFaultOf(testCase.cross) ? formatCaseCommand(testCase) : null);
   return [
-    ...indented(renderBlocks([inputBlock(testCase)], renderOptions)),
+    ...indented(renderBlocks(sideBlocks(testCase), renderOptions)),
     ...caseLines(testCase, renderOptions, advice),
     ...indented(renderBlocks([rerun], renderOptions)),
   ];
-}
-
-const INPUT_LINES = 12;
-
-export function inputBlock({ input }: Case): Block {
-  const lines = input === "" ? ["(empty)"] : input?.replace(/\n$/, "").split("\n");
-  return block("input", lines && lines.length <= INPUT_LINES ? lines : null);
 }
 
 /** Adds a heading to a case's `lines`, and a count of the other cases that fail the same way. */
@@ -75,10 +69,11 @@ function submissionLines({ isSubmission, report }: CaseRow, isDetailed: boolean)
 }
 
 /** The labelled blocks that the text has below a failing row's verdict. */
-export function rowBlocks({ report, isSubmission, summary, advice }: CaseRow): Block[] {
+export function rowBlocks(row: CaseRow): Block[] {
+  const { report, isSubmission, summary, advice } = row;
   if (report === null) return [];
   if (isSubmission) return submissionBlocks(report, summarizeWithNextStep(report)).flat();
-  return reportBlocks(report, summary, false, {}, advice).flat();
+  return withoutDescribedSides(row, reportBlocks(report, summary, false, {}, advice).flat());
 }
 
 export function rowAdviceNotes({ report, advice }: CaseRow): string[] {

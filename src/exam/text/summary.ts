@@ -46,6 +46,7 @@ import {
 } from "../cross/cross_messages.ts";
 import { describeOffset } from "../divergence/shown_divergence.ts";
 import type { Case, Cross, Exam, Outcome, RunFailure } from "../exam.ts";
+import { withoutDescribedSides } from "./side_blocks.ts";
 
 /**
  * Helpers shared by all exam formats. They escape text, because names, messages and stderr come
@@ -203,7 +204,9 @@ export function caseLines(
   if (isDigestsFailure(testCase)) lines.push(...wrongDigestsLines(testCase, renderOptions));
   else if (report !== null) {
     const shown = withCaseCommands(testCase, report);
-    const blocks = reportBlocks(shown, reportSummaryOf(testCase), false, renderOptions, advice);
+    const blocks = reportBlocks(shown, reportSummaryOf(testCase), false, renderOptions, advice).map(
+      (group) => withoutDescribedSides(testCase, group),
+    );
     const text = `${renderVerdict(report, renderOptions.paint)}${renderParagraphs(blocks, renderOptions)}`;
     lines.push(...text.trimEnd().split("\n"));
     // The plain command prints only a hash, so show the hash to compare it with.

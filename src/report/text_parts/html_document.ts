@@ -35,8 +35,10 @@ export function escapeHtml(text: string): string {
   return visible(text).replace(/[&<>"']/g, (character) => ENTITIES[character] as string);
 }
 
+/** Escapes the content of a `<pre>`. Quotes stay, because their entities would double JSON's size. */
 export function escapeHtmlLines(lines: readonly string[]): string {
-  return lines.map(escapeHtml).join("\n");
+  const text = lines.map(visible).join("\n");
+  return text.replace(/[&<>]/g, (character) => ENTITIES[character] as string);
 }
 
 /** Builds a complete HTML file. `style` is appended to the default CSS. */
@@ -60,6 +62,16 @@ ${parts.filter((part) => part !== "").join("\n")}
 </body>
 </html>
 `;
+}
+
+/** `summary` and `body` must already be escaped. */
+export function folded(summary: string, body: string): string {
+  return `<details><summary>${summary}</summary>${body}</details>`;
+}
+
+/** Builds a table row from plain text. The first cell is its heading. */
+export function textRow([name = "", ...cells]: readonly string[]): string {
+  return `<tr><th scope="row">${escapeHtml(name)}</th>${cells.map((text) => `<td>${escapeHtml(text)}</td>`).join("")}</tr>`;
 }
 
 /** `heads` and `rows` must already be escaped. */

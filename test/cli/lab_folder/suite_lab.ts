@@ -54,3 +54,28 @@ export const UPPER_CASE = 'text=$(cat); [ "$text" != no ] && printf %s "$text" |
 
 export const SECTIONS_TOTALS =
   "3 passed, 0 failed, 0 in trouble, 1 left out, 2 unused entries, 1 comment row\n";
+
+/** A lab in which {@link NAIVE} gives a wrong answer, rejects a word and accepts an invalid one. */
+export const PLURALS: [config: string, files: Files] = [
+  'files: "*.json"\ncases: "[]"\nname: title\ninput: word\nexpected: plural\nrejected: invalid',
+  {
+    "odd.json": `[
+      {"title": "A vowel changes", "word": "foot", "plural": "feet"},
+      {"title": "Ends in <F> & so on", "word": "leaf", "plural": "leaves"},
+
+      {"word": "r2d2", "invalid": true}]`,
+    "plain.json": '[{"word": "cat", "plural": "cats"}, {"word": "dog", "plural": "dogs"}]',
+  },
+];
+
+export const NAIVE =
+  'word=$(cat); [ "$word" != leaf ] || { echo no rule >&2; exit 1; }; printf %s "$word"s';
+
+/** A lab whose answers have a token. */
+export function secretLab(options: string): [config: string, files: Files] {
+  const tests = [1, 2].map((n) => ({ in: `${n}`, n, token: "SECRET" }));
+  return [
+    `files: s.json\ncases: "[]"\ninput: in\nexpected: [n, token]\nrejected: bad\n${options}`,
+    { "s.json": JSON.stringify([...tests, { in: "no", bad: true }]) },
+  ];
+}

@@ -147,6 +147,7 @@ async function runExam<TCase extends NamedCase>(
       ...findings,
       ...(notes.length > 0 && { notes }),
       ...leftOutOf(lab),
+      ...(cases[0]?.place && { program_name: name }),
       artifact,
       not_run,
     });

@@ -2,7 +2,6 @@ import { withOnlyOutput } from "../../../custom_labs/cases/case_output.ts";
 import { adviseOnGuessedFlags } from "../../../custom_labs/cases/guessed_flags.ts";
 import type { CustomCase } from "../../../custom_labs/cases/read_cases.ts";
 import { needsRecording } from "../../../custom_labs/custom_lab.ts";
-import { shortInputField } from "../../../custom_labs/inputs/short_input.ts";
 import {
   checkRecordedHash,
   isQuickMatch,
@@ -10,6 +9,7 @@ import {
 } from "../../../engine/custom_labs/check_recorded.ts";
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
 import { changedBetween } from "../../../engine/files/compare_runs.ts";
+import { placeField, type ShownFields } from "../../../exam/case_sides.ts";
 import type { Case } from "../../../exam/exam.ts";
 import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
 import { failedOutput, givenOutput, withReport } from "../../../exam/executions/outputs.ts";
@@ -43,6 +43,7 @@ import {
   findUninitialisedMemoryOf,
 } from "../../lab_folder/nondeterminism.ts";
 import { warnOfOrphanDumps } from "../../lab_folder/open_folder.ts";
+import { showFailure } from "../../lab_folder/shown_case.ts";
 import { checkOutputs } from "../../output/output.ts";
 import {
   collectCase,
@@ -151,7 +152,7 @@ export async function collectAndCompare(
   customCase: CustomCase,
   expected: Expectation | null,
   { reportsMatches = true } = {},
-): Promise<Pick<CaseRun, "outputs" | "seconds">> {
+): Promise<Pick<CaseRun, "outputs" | "seconds"> & { readonly printed: Uint8Array | null }> {
   const hasDigests = expected?.hasDigests === true;
   const isCovered = hasDigests && !ignoresNothing(context.settings);
   const wantsDigests = hasDigests && !isCovered;
@@ -167,7 +168,8 @@ export async function collectAndCompare(
       ? async () => (await expected.digestsFor(null))?.words.length
       : undefined,
   });
-  if (expected === null || actual.dump === null) return { outputs, seconds };
+  const printed = actual.dump;
+  if (expected === null || actual.dump === null) return { outputs, seconds, printed };
 
   const compared = { ...outputs };
   for (const name of ["hash", "dump"] as const) {
@@ -221,6 +223,7 @@ export async function collectAndCompare(
   return {
     outputs: await withDoubtOnRules(manifest, customCase, { ...compared, digests }, withDump),
     seconds,
+    printed,
   };
 }
 
@@ -271,20 +274,39 @@ export class CustomLabProgram implements ConcludingExaminer<FolderCase> {
         : "";
     try {
       const expected = customCase.isRejected ? null : await this.expectedOf(customCase);
-      const run = await collectAndCompare(this.context, this.program, customCase, expected, {
-        reportsMatches,
-      });
-      const hasPassed = decideCase(run.outputs).outcome === "passed";
-      const shown = hasPassed ? {} : await shortInputField(this.context.lab, customCase);
-      return { ...run, ...shown, commandFor };
+      const { outputs, seconds, printed } = await collectAndCompare(
+        this.context,
+        this.program,
+        customCase,
+        expected,
+        { reportsMatches },
+      );
+      const shown =
+        decideCase(outputs).outcome === "passed"
+          ? placeField(customCase)
+          : await this.showFailure(customCase, expected, printed);
+      return { outputs, seconds, shown, commandFor };
     } catch (error) {
       if (!(error instanceof NoExpectationError)) throw error;
       return {
         outputs: { required: "dump", dump: failedOutput(error.trouble) },
+        shown: await showFailure(this.context, customCase),
         commandFor,
         seconds: null,
       };
     }
+  }
+
+  private showFailure(
+    customCase: CustomCase,
+    expected: Expectation | null,
+    printed: Uint8Array | null,
+  ): Promise<ShownFields> {
+    if (this.program.settings.hidesOutputs) return showFailure(this.context, customCase);
+    return showFailure(this.context, customCase, {
+      expected: async () => (await expected?.dumpFor(printed ?? new Uint8Array()))?.dump ?? null,
+      output: async () => printed,
+    });
   }
 
   get streams(): Streams {

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import type { CaseInput } from "../../../custom_labs/cases/read_cases.ts";
+import type { ShownFields } from "../../../exam/case_sides.ts";
 import type { CaseFindings } from "../../../exam/cause/case_findings.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import type { AbsentCases } from "../../../exam/exam_of.ts";
@@ -115,8 +116,7 @@ export interface CaseRun {
   readonly commandFor: (verdict: CaseVerdict) => string;
   readonly seconds: number | null;
   readonly note?: string | null;
-  /** The input, if the case fails and it is short enough to show. */
-  readonly input?: string;
+  readonly shown?: ShownFields;
   /** The program's dump, kept for diagnosis. */
   readonly dump?: Uint8Array | null;
 }
@@ -133,7 +133,7 @@ export function caseOfRun(name: string, run: CaseRun, verdict = decideCase(run.o
     report && lacksExpectedDump(report) && givenOutput(run.outputs, "dump") && !dump_fault;
   return {
     ...verdictToCase(name, run.commandFor(verdict), verdict),
-    ...(run.input !== undefined && { input: run.input }),
+    ...run.shown,
     ...(hasUnusedDump && { wrote_dump: true }),
     note,
     seconds: run.seconds,

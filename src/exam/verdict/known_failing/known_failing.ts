@@ -134,8 +134,11 @@ export class KnownFailing {
         return isRefuted ? { outcome: "unexpectedly-passed", contradiction } : null;
       }
       if (entries.length === 0) return { outcome: crash ? "trouble" : "failed" };
-      if (entries.some((entry) => coversField(entry, standing)))
-        return { outcome: "known-failing" };
+      const covering = entries.filter((entry) => coversField(entry, standing));
+      if (covering.length > 0) {
+        const reasons = covering.map(({ comment }) => comment.replace(/^#+/, "").trim());
+        return { outcome: "known-failing", known_reason: reasons.find(Boolean) };
+      }
       if (crash)
         return {
           outcome: "trouble",
@@ -160,7 +163,8 @@ export class KnownFailing {
       return isOfCase ? contradiction : `${this.programs[program]} is ${contradiction}`;
     });
     const contradiction = [...new Set(contradictions)].join("; ");
-    return { outcome, ...(contradiction !== "" && { contradiction }) };
+    const known_reason = rulings.find((ruling) => ruling?.known_reason)?.known_reason;
+    return { outcome, known_reason, ...(contradiction !== "" && { contradiction }) };
   }
 
   private standingsOf(row: ResultRow, mayGrow = false): CaseStandings {

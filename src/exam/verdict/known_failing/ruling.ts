@@ -5,7 +5,7 @@ import { joinedNotes } from "../decide_case.ts";
 export type ResultRow = readonly (Case | null)[];
 
 /** A case's outcome after the known-failing list is applied. */
-export interface Ruling extends Pick<Case, "outcome"> {
+export interface Ruling extends Pick<Case, "outcome" | "known_reason"> {
   /** Says how the result contradicts the list, if it does. */
   readonly contradiction?: string;
 }
@@ -25,8 +25,9 @@ export function isKnownFailure({ ruling }: RuledCase): boolean {
 /** Merges a result with its ruling, as a report shows them. */
 export function applyRuling({ result, ruling }: RuledCase): Case {
   if (ruling === undefined) return result;
-  const { outcome, contradiction = null } = ruling;
-  if (outcome === "known-failing") return { ...result, outcome, note: KNOWN };
+  const { outcome, known_reason, contradiction = null } = ruling;
+  if (outcome === "known-failing")
+    return { ...result, outcome, note: KNOWN, ...(known_reason && { known_reason }) };
   const note =
     outcome === "unexpectedly-passed" ? contradiction : joinedNotes(result.note, contradiction);
   // With --cross, a known crash must not be shown as the reason why another program fails.

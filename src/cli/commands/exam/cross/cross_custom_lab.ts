@@ -3,7 +3,6 @@ import { shellWord } from "../../../../base/text/shell_word.ts";
 import { printedHashOf } from "../../../../custom_labs/cases/case_output.ts";
 import type { CustomCase } from "../../../../custom_labs/cases/read_cases.ts";
 import { hasGoldenDigests } from "../../../../custom_labs/custom_lab.ts";
-import { shortInputField } from "../../../../custom_labs/inputs/short_input.ts";
 import {
   checkRecorded,
   isQuickMatch,
@@ -11,6 +10,7 @@ import {
   recordedVersions,
 } from "../../../../engine/custom_labs/check_recorded.ts";
 import { ignoresNothing } from "../../../../engine/custom_labs/lab_settings.ts";
+import { placeField } from "../../../../exam/case_sides.ts";
 import { differenceIn, fitsOnlySecond } from "../../../../exam/cross/compare_peers.ts";
 import { firstDifferentStep } from "../../../../exam/cross/decide_cross.ts";
 import { UsageError, warn } from "../../../arguments/usage.ts";
@@ -22,6 +22,7 @@ import {
   type FolderCase,
 } from "../../../lab_folder/lab_context.ts";
 import { detectNondeterminism } from "../../../lab_folder/nondeterminism.ts";
+import { showFailure } from "../../../lab_folder/shown_case.ts";
 import {
   collectCase,
   commandForCase,
@@ -47,7 +48,8 @@ export function folderCrossLab(context: CustomLabContext): CrossLab<FolderCase> 
     stepName: "step",
     hasSpecifiedDigests: false,
     caseOf: ({ customCase }) => customCase,
-    inputFieldOf: ({ customCase }) => shortInputField(lab, customCase),
+    showCase: async ({ customCase }, hasPassed) =>
+      hasPassed ? placeField(customCase) : showFailure(context, customCase),
     commandOf: (program, { customCase }, verdict) => commandForCase(program, customCase)(verdict),
     collect: async (program, { customCase }) =>
       collectCase(program, customCase, {

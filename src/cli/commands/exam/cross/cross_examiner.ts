@@ -302,7 +302,7 @@ export class CrossExaminer<TCase extends NamedCase> implements CrossRunner<TCase
     });
     if (hasOtherDigests) this.withOtherDigests.add(testCase);
     const checked = (await this.checkInvariants?.(testCase, result, peers)) ?? result;
-    const shown = checked.outcome !== "passed" && (await lab.inputFieldOf?.(testCase));
+    const shown = await lab.showCase?.(testCase, checked.outcome === "passed");
     return { ...checked, ...shown, seconds };
   }
 }

@@ -1,5 +1,6 @@
 import type { CustomCase } from "../../../../custom_labs/cases/read_cases.ts";
 import { chooseFileName } from "../../../../custom_labs/printed_files.ts";
+import type { ShownFields } from "../../../../exam/case_sides.ts";
 import type { DecidedPeer, PeerOutputs } from "../../../../exam/cross/decide_cross.ts";
 import type { PairDifference } from "../../../../exam/cross/group_outputs.ts";
 import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../../../exam/exam.ts";
@@ -32,8 +33,8 @@ export interface CrossLab<TCase> extends AbsentCases {
   readonly hasSpecifiedDigests: boolean;
   /** The flags or the input to run a program with. */
   caseOf(testCase: TCase): CustomCase;
-  /** The report field that shows a failing case's input. */
-  inputFieldOf?(testCase: TCase): Promise<Pick<Case, "input">>;
+  /** The report fields that show where a case is and, if it failed, its input. */
+  showCase?(testCase: TCase, hasPassed: boolean): Promise<ShownFields>;
   commandOf(program: UserProgram, testCase: TCase, verdict: CaseVerdict): string;
   collect(program: UserProgram, testCase: TCase, plan: CasePlan): Promise<Collected>;
   decideAll(

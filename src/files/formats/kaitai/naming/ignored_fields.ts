@@ -5,10 +5,14 @@ import type { LayoutFile } from "../layout/read_layout.ts";
  * The fields that the layout lets differ, wholly or in part: `saved_at`, or `unit.x` for a field of
  * the type `unit`.
  */
-export function ignoredNames({ main }: LayoutFile): string[] {
+export function ignoredNames({ main }: LayoutFile, { withTolerance = true } = {}): string[] {
   const namesIn = ({ fields, types }: LayoutType, prefix: string): string[] => [
     ...fields
-      .filter((field) => (field.ignored ?? field.tolerance ?? field.ignoredLeftover) !== null)
+      .filter(
+        (field) =>
+          (field.ignored ?? field.ignoredLeftover ?? (withTolerance ? field.tolerance : null)) !==
+          null,
+      )
       .map(({ id }) => prefix + id),
     ...[...types.values()].flatMap((type) => namesIn(type, `${type.name}.`)),
   ];

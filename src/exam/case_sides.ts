@@ -1,0 +1,43 @@
+import { LIMITS } from "../base/limits.ts";
+import { isText } from "../base/pasted/contents.ts";
+import { losslessText } from "../base/text/lossless_text.ts";
+import type { CustomCase } from "../custom_labs/cases/read_cases.ts";
+import { type CustomLab, readListedFile } from "../custom_labs/custom_lab.ts";
+import type { Case } from "./exam.ts";
+
+/** Builds the report fields that show a case with an input: where it is, and how it failed. */
+
+export type Side = "input" | "expected" | "output";
+export type ShownFields = Pick<Case, Side | "beginnings" | "place" | "must_reject" | "artifact">;
+
+export function placeField({ input, place }: CustomCase): Pick<Case, "place"> {
+  if (input === undefined) return {};
+  return { place: place ?? { path: input.path, line: null, title: "", section: "" } };
+}
+
+/** Reads a side. It may be missing, and a failure to read it only leaves it out. */
+export type SideReader = () => Promise<Uint8Array | null>;
+
+/** Quotes a failing case's input, and whichever of the other sides are passed. */
+export async function quoteSides(
+  { files }: CustomLab,
+  { input, isRejected }: CustomCase,
+  others: Partial<Record<Side, SideReader>> = {},
+): Promise<ShownFields> {
+  if (input === undefined) return {};
+  const readInput = async () =>
+    input.size_bytes > LIMITS.quoted_file_bytes ? null : readListedFile(files, input);
+  const fields: ShownFields = isRejected ? { must_reject: true } : {};
+  for (const [side, read] of Object.entries({ input: readInput, ...others })) {
+    const bytes = await read().catch(() => null);
+    if (bytes === null || !isText(bytes)) continue;
+    if (bytes.length <= LIMITS.shown_side_bytes) fields[side as Side] = losslessText(bytes);
+    else fields.beginnings = { ...fields.beginnings, [side]: beginningOf(bytes) };
+  }
+  return fields;
+}
+
+/** With `stream`, the decoder holds back a character that the limit cuts in two. */
+function beginningOf(bytes: Uint8Array): string {
+  return new TextDecoder().decode(bytes.subarray(0, LIMITS.shown_side_bytes), { stream: true });
+}

@@ -1,0 +1,84 @@
+import type { Answer, CaseRow } from "../answer/answer.ts";
+import type { Case } from "../exam.ts";
+import { type SharedCase, sharedCases } from "../programs_exam.ts";
+import { formatName } from "../text/summary.ts";
+
+/** The scores of one or several programs in a lab of inputs, for the HTML and Markdown formats. */
+
+export interface Comparison {
+  readonly scores: readonly ProgramScore[];
+  /** A row for each section and file, with a cell for each program. Empty if there is only one. */
+  readonly parts: readonly { readonly label: string; readonly cells: readonly string[] }[];
+  /** The cases that some program fails, even if that is known. */
+  readonly failing: readonly SharedCase<CaseRow>[];
+}
+
+export interface ProgramScore {
+  readonly name: string;
+  readonly passed: number;
+  readonly total: number;
+}
+
+/** Returns null unless the programs were checked against a lab of inputs. */
+export function compareAnswers(answers: readonly Answer[]): Comparison | null {
+  const cases = sharedCases(answers.map(({ rows }) => rows));
+  if (cases[0] === undefined || !rowOf(cases[0]).place || rowOf(cases[0]).cross) return null;
+  return {
+    scores: answers.map(({ exam, rows }) => ({
+      name: exam.program_name ?? "program",
+      passed: rows.filter(hasPassed).length,
+      total: rows.length + exam.not_run,
+    })),
+    parts: splitIntoParts(cases).map(([label, own]) => ({
+      label,
+      cells: answers.map((_, i) => {
+        const passed = own.filter(({ results }) => hasPassed(results[i] ?? null)).length;
+        return `${formatPercent(passed, own.length)} (${passed}/${own.length})`;
+      }),
+    })),
+    failing: cases.filter(({ results }) => results.some((row) => row && !hasPassed(row))),
+  };
+}
+
+/** Whether the program got the case right, whatever the known-failing list says. */
+export function hasPassed(testCase: Case | null): boolean {
+  return testCase?.outcome === "passed" || testCase?.outcome === "unexpectedly-passed";
+}
+
+/** Rounds down, so that only a program that passes everything gets 100%. */
+export function formatPercent(passed: number, total: number): string {
+  return `${Math.floor((1000 * passed) / total) / 10}%`;
+}
+
+/** The first result of a case. Every result has the case's place. */
+export function rowOf<TCase>({ results }: SharedCase<TCase>): TCase {
+  return results.find((row) => row !== null) as TCase;
+}
+
+/** The title that the suite gives a case, or else the case's name. */
+export function labelOfCase({ place, name }: Case): string {
+  return formatName(place?.title || name);
+}
+
+type Part = [label: string, cases: SharedCase<CaseRow>[]];
+
+function splitIntoParts(cases: SharedCase<CaseRow>[]): Part[] {
+  const sections = Map.groupBy(cases, (shared) => rowOf(shared).place?.section ?? "");
+  const parts = [...sections].flatMap(([section, own]): Part[] => {
+    const files = groupByPath(own, (shared) => rowOf(shared).place?.path ?? "");
+    const labelled = files.map(([path, some]): Part => [joinLabel(section, path), some]);
+    return section === "" || files.length === 1 ? labelled : [[section, own], ...labelled];
+  });
+  return parts.length > 1 ? parts : [];
+}
+
+function joinLabel(section: string, path: string): string {
+  return formatName([section, path].filter((name) => name !== "").join(": ") || "./");
+}
+
+/** Groups cases by file, or by folder if each file is a single case. */
+function groupByPath(cases: Part[1], pathOf: (shared: SharedCase<CaseRow>) => string): Part[] {
+  const groups = Map.groupBy(cases, pathOf);
+  if (groups.size < cases.length || groups.size === 1) return [...groups];
+  return groupByPath(cases, (shared) => pathOf(shared).replace(/[^/]*\/?$/, ""));
+}

@@ -1,0 +1,114 @@
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { runCli, script, temporaryFolder, write } from "../support.ts";
+import { writeLab } from "./input_lab.ts";
+import { NAIVE, PLURALS, secretLab } from "./suite_lab.ts";
+
+/** Tests how the reports of a lab of inputs show a failing case. */
+
+const FORMATS = ["text", "json", "markdown", "html", "junit", "tap", "github", "sarif"];
+
+/** Runs an exam from the folder that holds the lab, and returns its report in every format. */
+async function examine(lab: string, body: string, more: string[] = [], cwd = dirname(lab)) {
+  const folder = temporaryFolder();
+  const outputs = FORMATS.flatMap((name) => ["--format", name, "--output", join(folder, name)]);
+  const program = script(folder, "program.sh", body);
+  const args = ["exam", "--lab", lab, "--program", program, "--details", ...outputs, ...more];
+  const { stderr } = await runCli(args, { cwd });
+  const read = (name: string) => [name, readFileSync(join(folder, name), "utf8")];
+  return { stderr, ...Object.fromEntries(FORMATS.map(read)) };
+}
+
+test("each kind of failure shows its place, its title and its sides", async () => {
+  const { text, junit, markdown, tap } = await examine(writeLab(...PLURALS), NAIVE);
+  expect(text).toMatch(/^3 of 5 cases failed: [^;]*\n/);
+  const failures = [
+    "  where     odd.json:2\n  title     A vowel changes\n  input     foot\n  expected  feet\n  output    foots\nMISMATCH",
+    "  input     leaf\n  expected  leaves\nrejected: ",
+    "  where     odd.json:5\n  input     r2d2\n  output    r2d2s\naccepted: ",
+  ];
+  for (const report of [text, junit, markdown])
+    for (const lines of failures) expect(report).toContain(lines);
+  expect(text).toContain("  where     odd.json:3\n  title     Ends in <F> & so on\n");
+  expect(tap).toContain('- "  expected  leaves"');
+  expect(text).not.toMatch(/ {2}(besides|actual) /);
+});
+
+test("a side that is long or binary stays out of the log, and the other differences stay in", async () => {
+  const long = JSON.stringify({ a: 1, b: 2, pad: "é".repeat(300) });
+  const files = { "a.in": Uint8Array.of(0, 255), "a.out": long };
+  const lab = writeLab('input: "*.in"\nexpected: "*.out"', files);
+  const { text, html } = await examine(lab, `echo '{"a":0,"b":0}'`);
+  expect(text).toContain('  where     a.in\n  output    {"a":0,"b":0}\nMISMATCH');
+  expect(text).toContain("besides   b is 0, expected 2");
+  expect(html).toMatch(/<pre>\{"a":1,"b":2,"pad":"é{150,200}\.\.\.<\/pre>/);
+});
+
+test.each([
+  ["a wrong value", "ignore: [token]", [], '{"n": 7, "token": "SECRET"}'],
+  ["only", "only: [n]", [], '{"n": 7, "token": "SECRET"}'],
+  ["a flag", "", ["--ignore=token"], '{"n": 7, "token": "SECRET"}'],
+  ["another type", "ignore: [token]", [], '[{"token": "SECRET"}]'],
+  ["invalid JSON", "ignore: [token]", [], '{"token": "SECRET", "n": 7'],
+])("no report quotes a field that isn't compared: %s", async (_, options, flags, output) => {
+  const reports = await examine(writeLab(...secretLab(options)), `echo '${output}'`, flags);
+  expect(reports.text).toContain("0 passed, 3 failed");
+  expect(reports.text).toContain("gave the same output");
+  expect(JSON.stringify(reports)).not.toMatch(/SECRET|534543524554/);
+});
+
+test("ignoring order and spelling, or allowing a tolerance, hides nothing", async () => {
+  const lab = writeLab(...secretLab("ignore: [member order, value spelling]\ntolerance: abs=0.1"));
+  const { text } = await examine(lab, `echo '{"n": 7}'`);
+  expect(text).toContain('  expected  {"n":1,"token":"SECRET"}\n  output    {"n": 7}\n');
+  expect(text).toContain("gave the same output, which begins");
+});
+
+test("alerts point to a case's line only if its file is in the workspace", async () => {
+  const lab = writeLab(...PLURALS);
+  const alertsOf = (sarif: string) => JSON.parse(sarif).runs[0].results;
+  const inside = await examine(lab, NAIVE);
+  expect(inside.github).toMatch(/^::error title=[^\n]*,file=suite\/odd.json,line=2::/);
+  expect(alertsOf(inside.sarif)[2].locations[0].physicalLocation).toMatchObject({
+    artifactLocation: { uri: "suite/odd.json" },
+    region: { startLine: 5, endLine: 5 },
+  });
+  const outside = await examine(lab, NAIVE, [], temporaryFolder());
+  expect(outside.github).not.toContain("file=");
+  expect(alertsOf(outside.sarif)[2].locations[0].physicalLocation.region.startLine).toBe(1);
+});
+
+test("a known failure's comment is its reason", async () => {
+  const list = write(
+    temporaryFolder(),
+    "known.txt",
+    "odd/ends-* # Bug <12>\nodd/a-*\nodd/*-invalid",
+  );
+  const { junit, tap, html } = await examine(writeLab(...PLURALS), NAIVE, [
+    "--known-failing",
+    list,
+  ]);
+  expect(junit).toContain('<skipped message="Bug &lt;12&gt;"/>');
+  expect(junit).toMatch(/<skipped message="mismatch at .*listed as known to fail"\/>/);
+  expect(tap.match(/# TODO .*/g)).toEqual([
+    "# TODO known failing",
+    "# TODO Bug <12>",
+    "# TODO known failing",
+  ]);
+  expect(html).toContain("<b>40%</b>");
+  expect(html).toContain("Bug &lt;12&gt;");
+  expect(html).toContain('class="verdict match"');
+});
+
+test("a cross exam names its cases by title, shows their inputs, and has no scores", async () => {
+  const other = script(temporaryFolder(), "other.sh", 'printf %s "$(cat)"s');
+  const { markdown, html } = await examine(writeLab(...PLURALS), NAIVE, [
+    "--cross",
+    "--program",
+    other,
+  ]);
+  expect(markdown).toContain("| `Ends in <F> & so on` | `leaf` | `failed` |");
+  expect(html).toContain('<th scope="row">Ends in &lt;F&gt; &amp; so on</th><td>leaf</td>');
+  expect(markdown).not.toContain("%");
+});
