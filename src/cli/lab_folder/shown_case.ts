@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
-import { placeField, quoteSides, type ShownFields } from "../../exam/case_sides.ts";
+import { placeField, quoteSides, type ShownFields } from "../../exam/executions/case_sides.ts";
 import { findInWorkspace } from "../output/artifact.ts";
 import type { CustomLabContext } from "./lab_context.ts";
 

@@ -36,7 +36,6 @@ import type { ReferenceDump } from "../../labs/any_lab.ts";
 import { buildHashFields } from "../../report/common_fields.ts";
 import type { Report } from "../../report/schema.ts";
 import { postCommand } from "../../report/text_parts/curl_command.ts";
-import { placeField, quoteSides, type ShownFields } from "../case_sides.ts";
 import type { Case, Exam, OutputName } from "../exam.ts";
 import { buildExam, leftOutOf } from "../exam_of.ts";
 import {
@@ -45,6 +44,7 @@ import {
   planCustomCase,
   stateIn,
 } from "../executions/case_executions.ts";
+import { placeField, quoteSides, type ShownFields } from "../executions/case_sides.ts";
 import { OutputCollector, type PlannedExecution } from "../executions/execution_plan.ts";
 import { type CaseOutputs, hasState, type Output } from "../executions/outputs.ts";
 import { mayBeUninitialised } from "../executions/perturbation.ts";

@@ -17,7 +17,7 @@ import {
   folded,
   htmlDocument,
   table,
-  textRow,
+  tableRow,
 } from "../../report/text_parts/html_document.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { chooseAnswer } from "../answer/choose_answer.ts";
@@ -35,10 +35,10 @@ import {
   withCaseCommands,
 } from "../text/summary.ts";
 import { describeRandomRuns } from "../verdict/random_totals.ts";
-import { compareAnswers } from "./comparison.ts";
-import { renderComparisonHtml } from "./comparison_html.ts";
 import type { ReportFormat } from "./formats.ts";
 import { describeExamined, divergenceCells, headOfCases, titledCrossTable } from "./page_parts.ts";
+import { buildScoreboard } from "./scoreboard.ts";
+import { renderScoreboardHtml } from "./scoreboard_html.ts";
 
 /** Renders reports as HTML. */
 
@@ -78,8 +78,8 @@ function renderHtml(exam: Exam): string {
   if (only !== null) return htmlOfReport(only.report, only.name);
   const title = `${TOOL}: ${formatName(exam.program || joinList(exam.files ?? [exam.lab]))}`;
   const answer = chooseAnswer(exam);
-  const comparison = compareAnswers([answer]);
-  if (comparison !== null) return renderComparisonHtml([answer], comparison);
+  const scoreboard = buildScoreboard([answer]);
+  if (scoreboard !== null) return renderScoreboardHtml([answer], scoreboard);
   return htmlDocument(title, examParts(answer, renderOverview([answer], { isDetailed: true })));
 }
 
@@ -190,7 +190,7 @@ function downloadLink({ name, bytes }: SavedDumps["files"][number]): string {
 
 function differingFields({ fields, more_fields, files }: SavedDumps): string[] {
   if (fields.length === 0) return [];
-  const rows = fields.map(({ field, expected, actual }) => textRow([field, expected, actual]));
+  const rows = fields.map(({ field, expected, actual }) => tableRow([field, expected, actual]));
   const names = files.map(({ name }) => escapeHtml(name));
   const tableOf = (some: readonly string[]) => table(["field", ...names], some);
   const rest = rows.slice(OPEN_FIELDS);
@@ -245,9 +245,9 @@ function verdictLine(verdict: string, sentence: string): string {
 
 function casesTable(exam: Exam, cases: readonly CaseRow[]): string {
   const [crossHead, ...crossRows] = titledCrossTable(cases);
-  if (crossHead && !exam.files) return table(crossHead, crossRows.map(textRow));
+  if (crossHead && !exam.files) return table(crossHead, crossRows.map(tableRow));
   const rows = cases.map((testCase) =>
-    textRow([formatTitle(testCase), describeOutcome(testCase), ...divergenceCells(testCase)]),
+    tableRow([formatTitle(testCase), describeOutcome(testCase), ...divergenceCells(testCase)]),
   );
   return table(headOfCases(exam), rows);
 }

@@ -12,9 +12,9 @@ import { regressionsFirst } from "../text/case_order.ts";
 import { detailedRowLines } from "../text/case_text.ts";
 import { describeOutcome, formatName, formatTitle, TOOL, totalsLine } from "../text/summary.ts";
 import type { ExamFailure } from "../verdict/exam_status.ts";
-import { type Comparison, compareAnswers, formatPercent, labelOfCase } from "./comparison.ts";
 import { describeExamined, divergenceCells, headOfCases, titledCrossTable } from "./page_parts.ts";
 import { programsTable } from "./programs_text.ts";
+import { buildScoreboard, formatPercent, labelOfCase, type Scoreboard } from "./scoreboard.ts";
 
 /**
  * GitHub drops a step summary that exceeds 1 MiB (GitHub Docs, "Workflow commands", step isolation
@@ -35,11 +35,11 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   const isAlone = answers.length === 1;
   const overview = answers.some(repeatsFailure) ? renderRemarks : renderOverview;
   const ordered = regressionsFirst(rows, ({ outcome }) => [outcome]);
-  const comparison = compareAnswers(answers);
-  const listed = comparison ? ordered.filter(({ outcome }) => outcome !== "passed") : ordered;
+  const scoreboard = buildScoreboard(answers);
+  const listed = scoreboard ? ordered.filter(({ outcome }) => outcome !== "passed") : ordered;
   const blocks = [
     `## ${TOOL}: ${heading}`,
-    ...(comparison ? scoreTables(exam, comparison) : []),
+    ...(scoreboard ? scoreTables(exam, scoreboard) : []),
     // The overview has the totals of random runs, which its few cases don't add up to.
     exam.random ? "" : isAlone ? totals : answers.map(totalsItem).join("\n"),
     fencedLines(overview(answers, { hidesDetailsHints: true })),
@@ -55,7 +55,7 @@ export function renderMarkdown(answers: readonly Answer[]): string {
   return `${[...blocks, ...reports, footer].join("\n\n")}\n`;
 }
 
-function scoreTables({ lab }: Exam, { scores, parts }: Comparison): string[] {
+function scoreTables({ lab }: Exam, { scores, parts }: Scoreboard): string[] {
   const scoreRows = scores.map(({ name, passed, total }) => [
     code(name),
     `**${formatPercent(passed, total)}**`,

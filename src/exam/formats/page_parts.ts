@@ -3,7 +3,7 @@ import { crossTable } from "../cross/cross_messages.ts";
 import { describeOffset } from "../divergence/shown_divergence.ts";
 import type { Exam } from "../exam.ts";
 import { formatName } from "../text/summary.ts";
-import { labelOfCase } from "./comparison.ts";
+import { labelOfCase } from "./scoreboard.ts";
 
 /** The parts that the Markdown and HTML formats share. */
 

@@ -12,9 +12,9 @@ import { buildCaseCommand, type SharedCase, sharedCases } from "../programs_exam
 import { renderOverview } from "../text/answer_text.ts";
 import { rowHints } from "../text/case_text.ts";
 import { describeOutcome, formatName, TOOL } from "../text/summary.ts";
-import { compareAnswers } from "./comparison.ts";
-import { renderComparisonHtml } from "./comparison_html.ts";
 import { examParts, statusLine } from "./html.ts";
+import { buildScoreboard } from "./scoreboard.ts";
+import { renderScoreboardHtml } from "./scoreboard_html.ts";
 
 /**
  * On a phone, the table scrolls sideways while the case names stay in view. A checkbox hides
@@ -38,8 +38,8 @@ h2{overflow-wrap:anywhere}`;
  * program. A failed cell expands to show the first wrong field and the rerun command.
  */
 export function renderProgramsHtml(programs: readonly Answer[]): string {
-  const comparison = compareAnswers(programs);
-  if (comparison !== null) return renderComparisonHtml(programs, comparison);
+  const scoreboard = buildScoreboard(programs);
+  if (scoreboard !== null) return renderScoreboardHtml(programs, scoreboard);
   const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;
   const cases = sharedCases(programs.map(({ rows }) => rows));
   const passedCount = cases.filter(allPassed).length;

@@ -17,7 +17,7 @@ import {
   otherCaseLines,
 } from "../text/exam_text.ts";
 import { describeOutcome, formatName, totalsLine } from "../text/summary.ts";
-import { rowOf } from "./comparison.ts";
+import { rowOf } from "./scoreboard.ts";
 
 /** Renders several programs for a CI log: their answers, a table, and finally their totals. */
 export function renderProgramsText(value: ProgramsExam, renderOptions: RenderOptions = {}): string {

@@ -10,7 +10,7 @@ const TITLE_LENGTH = 200;
 
 export function sideBlocks({ place, input, expected, output }: Case): Block[] {
   return [
-    block("where", place && formatPlace(place)),
+    block("where", place && formatCasePlace(place)),
     block("title", place?.title ? shorten(place.title, TITLE_LENGTH) : null),
     block("input", linesOf(input)),
     block("expected", linesOf(expected)),
@@ -18,7 +18,7 @@ export function sideBlocks({ place, input, expected, output }: Case): Block[] {
   ];
 }
 
-export function formatPlace({ path, line }: NonNullable<Case["place"]>): string {
+export function formatCasePlace({ path, line }: NonNullable<Case["place"]>): string {
   return line === null ? path : `${path}:${line}`;
 }
 

@@ -70,7 +70,7 @@ export function folded(summary: string, body: string): string {
 }
 
 /** Builds a table row from plain text. The first cell is its heading. */
-export function textRow([name = "", ...cells]: readonly string[]): string {
+export function tableRow([name = "", ...cells]: readonly string[]): string {
   return `<tr><th scope="row">${escapeHtml(name)}</th>${cells.map((text) => `<td>${escapeHtml(text)}</td>`).join("")}</tr>`;
 }
 

@@ -9,8 +9,8 @@ import {
 } from "../../../engine/custom_labs/check_recorded.ts";
 import { ignoresNothing } from "../../../engine/custom_labs/lab_settings.ts";
 import { changedBetween } from "../../../engine/files/compare_runs.ts";
-import { placeField, type ShownFields } from "../../../exam/case_sides.ts";
 import type { Case } from "../../../exam/exam.ts";
+import { placeField, type ShownFields } from "../../../exam/executions/case_sides.ts";
 import type { CaseOutputs } from "../../../exam/executions/outputs.ts";
 import { failedOutput, givenOutput, withReport } from "../../../exam/executions/outputs.ts";
 import { mayBeUninitialised } from "../../../exam/executions/perturbation.ts";

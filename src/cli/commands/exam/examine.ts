@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../base/limits.ts";
 import type { CaseInput } from "../../../custom_labs/cases/read_cases.ts";
-import type { ShownFields } from "../../../exam/case_sides.ts";
 import type { CaseFindings } from "../../../exam/cause/case_findings.ts";
 import type { Case, Exam } from "../../../exam/exam.ts";
 import type { AbsentCases } from "../../../exam/exam_of.ts";
+import type { ShownFields } from "../../../exam/executions/case_sides.ts";
 import { type CaseOutputs, givenOutput } from "../../../exam/executions/outputs.ts";
 import type { NamedCase } from "../../../exam/plan/case_names.ts";
 import type { CasePlan, SuitePlan } from "../../../exam/plan/plan_suite.ts";

@@ -10,9 +10,9 @@ import {
   recordedVersions,
 } from "../../../../engine/custom_labs/check_recorded.ts";
 import { ignoresNothing } from "../../../../engine/custom_labs/lab_settings.ts";
-import { placeField } from "../../../../exam/case_sides.ts";
 import { differenceIn, fitsOnlySecond } from "../../../../exam/cross/compare_peers.ts";
 import { firstDifferentStep } from "../../../../exam/cross/decide_cross.ts";
+import { placeField } from "../../../../exam/executions/case_sides.ts";
 import { UsageError, warn } from "../../../arguments/usage.ts";
 import type { ExpectedOutput } from "../../../lab_folder/expected_dumps.ts";
 import { checkRecordedDump } from "../../../lab_folder/folder_report.ts";

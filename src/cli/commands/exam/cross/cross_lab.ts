@@ -1,11 +1,11 @@
 import type { CustomCase } from "../../../../custom_labs/cases/read_cases.ts";
 import { chooseFileName } from "../../../../custom_labs/printed_files.ts";
-import type { ShownFields } from "../../../../exam/case_sides.ts";
 import type { DecidedPeer, PeerOutputs } from "../../../../exam/cross/decide_cross.ts";
 import type { PairDifference } from "../../../../exam/cross/group_outputs.ts";
 import type { Case, Cross, Exam, GroupDifference, WrongPort } from "../../../../exam/exam.ts";
 import type { AbsentCases } from "../../../../exam/exam_of.ts";
 import type { Capabilities } from "../../../../exam/executions/capabilities.ts";
+import type { ShownFields } from "../../../../exam/executions/case_sides.ts";
 import type { CaseOutputs } from "../../../../exam/executions/outputs.ts";
 import type { CasePlan } from "../../../../exam/plan/plan_suite.ts";
 import type { CaseVerdict } from "../../../../exam/verdict/decide_case.ts";

@@ -10,7 +10,7 @@ export function ignoredNames({ main }: LayoutFile, { withTolerance = true } = {}
     ...fields
       .filter(
         (field) =>
-          (field.ignored ?? field.ignoredLeftover ?? (withTolerance ? field.tolerance : null)) !==
+          (field.ignored ?? (withTolerance ? field.tolerance : null) ?? field.ignoredLeftover) !==
           null,
       )
       .map(({ id }) => prefix + id),

@@ -9,20 +9,20 @@ import {
   folded,
   htmlDocument,
   table,
-  textRow,
+  tableRow,
 } from "../../report/text_parts/html_document.ts";
 import { UNPAINTED } from "../../report/text_parts/labelled.ts";
 import { shorten } from "../../report/text_parts/visible.ts";
 import type { Answer, CaseRow } from "../answer/answer.ts";
 import { mergeAnswers } from "../answer/merged_answer.ts";
-import type { Side } from "../case_sides.ts";
+import type { Side } from "../executions/case_sides.ts";
 import type { SharedCase } from "../programs_exam.ts";
 import { renderOverview } from "../text/answer_text.ts";
 import { failureLines } from "../text/exam_text.ts";
-import { formatPlace, splitSide } from "../text/side_blocks.ts";
+import { formatCasePlace, splitSide } from "../text/side_blocks.ts";
 import { describeOutcome, formatName, TOOL, totalsLine } from "../text/summary.ts";
-import { type Comparison, formatPercent, hasPassed, labelOfCase, rowOf } from "./comparison.ts";
 import { describeExamined } from "./page_parts.ts";
+import { formatPercent, hasPassed, labelOfCase, rowOf, type Scoreboard } from "./scoreboard.ts";
 
 /**
  * Each case is a `<details>`, so its columns are flex items. On a phone they wrap, and each names
@@ -45,10 +45,10 @@ const STYLE = `
 .cases summary>*{flex:0 1 auto}.cases i{position:static;clip-path:none}}`;
 
 /** Renders a page to publish: the scores, the failing cases, and last the logs. */
-export function renderComparisonHtml(answers: readonly Answer[], comparison: Comparison): string {
+export function renderScoreboardHtml(answers: readonly Answer[], scoreboard: Scoreboard): string {
   const { exam } = answers[0] as Answer;
   const { heading, failures } = mergeAnswers(answers);
-  const { scores, parts, failing } = comparison;
+  const { scores, parts, failing } = scoreboard;
   const names = scores.map(({ name }) => escapeHtml(name));
   const isPass = answers.every(({ status }) => status === "passed");
   const scoreRows = scores.map(({ passed, total }, i) => {
@@ -59,9 +59,9 @@ export function renderComparisonHtml(answers: readonly Answer[], comparison: Com
     ];
     return `<tr><th scope="row">${names[i]}</th><td>${cells.join("</td><td>")}</td></tr>`;
   });
-  const partRows = parts.map(({ label, cells }) => textRow([label, ...cells]));
+  const partRows = parts.map(({ label, cells }) => tableRow([label, ...cells]));
   const commands = answers.map(({ exam: own }, i) =>
-    textRow([scores[i]?.name ?? "", own.program, totalsLine(own)]),
+    tableRow([scores[i]?.name ?? "", own.program, totalsLine(own)]),
   );
   const log = renderOverview(answers, { hidesDetailsHints: true });
   const body = [
@@ -89,7 +89,7 @@ const MIN_QUOTE_LENGTH = 100;
 
 /** Halves the quotes until the list fits its budget. `names` are escaped. */
 function renderCases(
-  cases: Comparison["failing"],
+  cases: Scoreboard["failing"],
   names: readonly string[],
   length: number = LIMITS.shown_side_bytes,
 ): string {
@@ -122,7 +122,7 @@ function renderCase(shared: SharedCase<CaseRow>, names: readonly string[], lengt
     return `<p><b>${names[i]}</b>: ${escapeHtml(shorten(reason, length))}</p>${quoteSide(row, "output")}${stderr && quote(stderr)}`;
   });
   const { place, name } = rowOf(shared);
-  const where = `${place && formatPlace(place)}, ${name}`;
+  const where = `${place && formatCasePlace(place)}, ${name}`;
   return folded(
     `<span>${escapeHtml(labelOfCase(failed[0]))}</span>${cells.join("")}`,
     [

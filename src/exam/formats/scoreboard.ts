@@ -5,7 +5,7 @@ import { formatName } from "../text/summary.ts";
 
 /** The scores of one or several programs in a lab of inputs, for the HTML and Markdown formats. */
 
-export interface Comparison {
+export interface Scoreboard {
   readonly scores: readonly ProgramScore[];
   /** A row for each section and file, with a cell for each program. Empty if there is only one. */
   readonly parts: readonly { readonly label: string; readonly cells: readonly string[] }[];
@@ -20,7 +20,7 @@ export interface ProgramScore {
 }
 
 /** Returns null unless the programs were checked against a lab of inputs. */
-export function compareAnswers(answers: readonly Answer[]): Comparison | null {
+export function buildScoreboard(answers: readonly Answer[]): Scoreboard | null {
   const cases = sharedCases(answers.map(({ rows }) => rows));
   if (cases[0] === undefined || !rowOf(cases[0]).place || rowOf(cases[0]).cross) return null;
   return {

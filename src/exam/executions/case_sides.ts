@@ -1,9 +1,9 @@
-import { LIMITS } from "../base/limits.ts";
-import { isText } from "../base/pasted/contents.ts";
-import { losslessText } from "../base/text/lossless_text.ts";
-import type { CustomCase } from "../custom_labs/cases/read_cases.ts";
-import { type CustomLab, readListedFile } from "../custom_labs/custom_lab.ts";
-import type { Case } from "./exam.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { isText } from "../../base/pasted/contents.ts";
+import { losslessText } from "../../base/text/lossless_text.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { type CustomLab, readListedFile } from "../../custom_labs/custom_lab.ts";
+import type { Case } from "../exam.ts";
 
 /** Builds the report fields that show a case with an input: where it is, and how it failed. */
 
