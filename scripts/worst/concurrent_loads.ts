@@ -29,14 +29,14 @@ const SMALL: readonly RequestRow[] = [
   { name: "", path: "/v1/labs/zab/trace?scenario=C&until=100&events=1" },
   {
     name: "",
-    path: "/v1/labs/zab/verify?scenario=A&diagnosis=0",
+    path: "/v1/labs/zab/verify?scenario=A&diagnosis=0&fail=0",
     body: () => "x",
     headers: DUMP_HEADERS,
   },
   { name: "", path: "/v1/labs/zab/bugs" },
   {
     name: "",
-    path: "/v1/diff",
+    path: "/v1/diff?fail=0",
     body: () => formOf({ expected: "tick 1\n", actual: "tick 2\n" }),
   },
   {
