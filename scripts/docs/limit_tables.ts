@@ -5,7 +5,7 @@ type LimitDescriptions = Partial<Record<keyof typeof LIMITS, string>>;
 
 /**
  * Describes the limits that users are likely to run into, grouped by section of
- * docs/reference/limits.md.
+ * docs/reference/limits.md. A limit that another page explains isn't repeated here.
  */
 const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   Scenarios: {
@@ -20,26 +20,13 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   },
   Requests: {
     body_bytes: "An uploaded dump, after decompression",
-    wrapped_dump_bytes: "A form or JSON body that contains one dump, after decompression",
-    json_body_bytes: "The rest of that JSON body, excluding the base64-encoded dump",
+    json_body_bytes: "A JSON body that contains one dump, excluding that dump",
     kept_submission_bytes:
       "A dump posted to `/v1/verify`. Other routes don't search larger dumps for inserted or missing bytes.",
     recorded_body_bytes: "A dump posted to a custom lab",
-    suite_body_bytes: "The results posted for a suite",
     job_starts: "Runs of your program in one curl job",
-    diffed_dump_bytes: "Each file posted to `/v1/diff`",
     served_layout_steps: "Fields parsed with a layout over HTTP",
-    verified_events: "Lines in an uploaded event log",
-    explain_body_bytes: "The observations posted to `explain`",
-    mcp_body_bytes: "A message sent to `/mcp`",
-    mcp_batch_messages: "Messages in one `/mcp` batch",
     waiting_seconds: "Seconds that a request can be queued before it gets a 429",
-  },
-  Responses: {
-    digest_lines: "Digests per response",
-    event_lines: "Events per response",
-    annotated_dump_bytes: "The largest dump that can be listed field by field",
-    trace_rows: "Rows in a trace",
     mcp_answer_bytes:
       "An `/mcp` response. Assay returns an error instead of truncating a longer one.",
   },
@@ -50,8 +37,6 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     invariant_dump_bytes:
       "The total size of the wrong dumps checked for invariant violations in one curl job",
     compared_log_bytes: "How much of an event log `--cross` compares, from the start",
-    timed_out_cases:
-      "Cases that can time out or write too much before an exam of a built-in lab stops",
     diagnosed_cases: "Failing cases diagnosed per exam",
     listed_differences: "Differing fields listed in a report. The rest are still counted.",
   },
@@ -60,12 +45,10 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     grouped_files: "Files compared with each other at once",
     shown_dump_bytes: "The largest dump that the web UI shows byte by byte",
     asset_bytes: "Each file in a deployed lab",
-    assets: "Files per deployment on the paid plan",
-    free_plan_assets: "Files per deployment on the free plan",
     case_list_bytes: "`cases.tsv`, or a list of input files",
     suite_bytes:
-      "a suite's file as JSON, with aliases expanded, and all of a suite's inputs and answers",
-    suite_cases: "cases in a suite's files, except skipped ones",
+      "A suite's file as JSON, with aliases expanded, and all of a suite's inputs and answers",
+    suite_cases: "Cases in a suite's files, except skipped ones",
     layout_characters: "Characters in a layout",
     binary_values: "Values in a file that has a binary format",
     served_binary_values: "Values in such a file, over HTTP",

@@ -34,7 +34,7 @@ const USUAL_STATUSES = ["200", "304", "422"];
 /** What holds for most routes. A route's section lists only the exceptions. */
 const DEFAULTS =
   "Unless its section says otherwise, a route returns JSON, and `{lab}` may be built-in or custom. " +
-  "The first format listed is the default. Routes that send an `ETag` accept `If-None-Match`, and " +
+  "The first format listed is the default, and numbers are decimal integers. Routes that send an `ETag` accept `If-None-Match`, and " +
   "POST routes other than `/mcp` accept `Content-Encoding` and `Content-Digest`. " +
   `${linkTo(SHARED)} are described once, below.`;
 

@@ -15,7 +15,6 @@ import { listFields } from "./route_fields.ts";
 
 const ALTERNATIVES = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
-/** A description that starts like this needs no list of values. */
 const IS_SWITCH = /^Set to [01] /;
 
 export interface Row {
@@ -36,7 +35,7 @@ export function routeRows({ query, headers = {}, responses }: Endpoint): RouteRo
   return {
     query: parameters.map(([name, { description, type }]) => ({
       name,
-      meaning: IS_SWITCH.test(description)
+      meaning: isSelfExplanatory(description, type)
         ? sentence(description)
         : `${sentence(description)} ${valuesOf(type)}`,
     })),
@@ -104,6 +103,12 @@ function rowsOf(descriptions: Readonly<Record<string, string>>): Row[] {
   return Object.entries(descriptions).map(([name, text]) => ({ name, meaning: sentence(text) }));
 }
 
+/** Whether a list of values would add nothing to a parameter's description. */
+function isSelfExplanatory(description: string, type: ParameterType<unknown>): boolean {
+  if (IS_SWITCH.test(description) || type.expected === "a string") return true;
+  return type.values?.every((value) => description.includes(code(value))) ?? false;
+}
+
 function valuesOf({ values, expected }: ParameterType<unknown>): string {
-  return `Values: ${values?.map(code).join(", ") ?? expected}.`;
+  return `Values: ${values?.map(code).join(", ") ?? expected.replace(/^a decimal integer /, "")}.`;
 }
