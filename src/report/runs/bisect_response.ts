@@ -186,7 +186,6 @@ export function renderBisectResponse(
   const groups = [
     [
       block("run", next?.command),
-      // Don't change this line's format: shell scripts read the step from it.
       block(
         "append",
         next && `${next.step} <the 64 hex digits>  to your lines, and send them all again`,

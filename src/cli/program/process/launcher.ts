@@ -20,7 +20,8 @@ import { killWindowsTree } from "./windows_process.ts";
 
 /**
  * Starts programs from a small helper process, the launcher. Each spawn copies the parent's page
- * tables, which takes ten times as long in a large process like an exam.
+ * tables, and an exam's process is large: without the launcher, an exam of 1,000 cases takes about
+ * 30% more CPU.
  *
  * Requests and exit codes travel over IPC. Programs write directly to named pipes or sockets that
  * this process reads.
