@@ -120,7 +120,7 @@ function idOf(finding: FindingDocument): string {
   return bugOf(finding) ?? brokenRuleId(finding) ?? finding.changes[0]?.id ?? "unnamed";
 }
 
-/** Identifies the broken rule, field or parameter. Older reports have only its description. */
+/** Identifies the broken rule, field or parameter. Older saved reports lack `breaks_id`. */
 function brokenRuleId({ breaks_id, breaks }: FindingDocument): string | null {
   return breaks_id ?? breaks ?? null;
 }
