@@ -1,3 +1,11 @@
+import { LayoutError, refuse } from "../base/yaml/layout_error.ts";
+import {
+  flagOf,
+  readYaml,
+  readYamlMap,
+  readYamlString,
+  type YamlNode,
+} from "../base/yaml/yaml_node.ts";
 import {
   COMPARE_OPTIONS,
   listItems,
@@ -5,14 +13,6 @@ import {
   type OptionValues,
   optionsFrom,
 } from "../files/diff/compare_options.ts";
-import { LayoutError, refuse } from "../files/formats/kaitai/layout/layout_error.ts";
-import {
-  flagOf,
-  readYaml,
-  readYamlMap,
-  readYamlString,
-  type YamlNode,
-} from "../files/formats/kaitai/layout/yaml_node.ts";
 import type { OutputTraits } from "./cases/case_output.ts";
 import { requireNoConflict } from "./golden/merge_conflict.ts";
 import { FilePattern } from "./inputs/file_pattern.ts";

@@ -1,6 +1,7 @@
 import { LIMITS } from "../base/limits.ts";
 import type { Work } from "../base/work.ts";
-import { LayoutError } from "../files/formats/kaitai/layout/layout_error.ts";
+import { LayoutError } from "../base/yaml/layout_error.ts";
+import { readYaml, readYamlString } from "../base/yaml/yaml_node.ts";
 import {
   importsIn,
   type LayoutText,
@@ -12,7 +13,6 @@ import {
   readLayout,
   readLayoutInSlices,
 } from "../files/formats/kaitai/layout/read_layout.ts";
-import { readYaml, readYamlString } from "../files/formats/kaitai/layout/yaml_node.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
 
 /** A lab's layout, and the texts of all its files. */

@@ -1,5 +1,5 @@
-import { refuse } from "../../files/formats/kaitai/layout/layout_error.ts";
-import { readYamlString, type YamlNode } from "../../files/formats/kaitai/layout/yaml_node.ts";
+import { refuse } from "../../base/yaml/layout_error.ts";
+import { readYamlString, type YamlNode } from "../../base/yaml/yaml_node.ts";
 import { type Path, readPath } from "../../trees/path.ts";
 
 /** Parses the values in `lab.yaml` that select parts of a case. */

@@ -1,10 +1,6 @@
 import { didYouMean } from "../../base/text/near_names.ts";
-import { refuse } from "../../files/formats/kaitai/layout/layout_error.ts";
-import {
-  readYamlMap,
-  readYamlString,
-  type YamlNode,
-} from "../../files/formats/kaitai/layout/yaml_node.ts";
+import { refuse } from "../../base/yaml/layout_error.ts";
+import { readYamlMap, readYamlString, type YamlNode } from "../../base/yaml/yaml_node.ts";
 import type { FilePattern } from "../inputs/file_pattern.ts";
 import {
   type CaseContent,

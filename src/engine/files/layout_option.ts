@@ -1,8 +1,8 @@
 import { Problem } from "../../base/errors.ts";
 import type { Work } from "../../base/work.ts";
+import { LayoutError } from "../../base/yaml/layout_error.ts";
 import { LabFileError } from "../../custom_labs/lab_files.ts";
 import { parseLayoutTexts } from "../../custom_labs/load_layout.ts";
-import { LayoutError } from "../../files/formats/kaitai/layout/layout_error.ts";
 import {
   type LayoutFile,
   readLayoutInSlices,

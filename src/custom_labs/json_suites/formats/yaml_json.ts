@@ -8,8 +8,8 @@ import {
   YAMLException,
 } from "js-yaml";
 import { LIMITS } from "../../../base/limits.ts";
-import { explainYamlError } from "../../../base/text/yaml_errors.ts";
 import { utf8Length } from "../../../base/utf8_bytes.ts";
+import { explainYamlError } from "../../../base/yaml/yaml_errors.ts";
 import { LabFileError } from "../../lab_files.ts";
 
 /**

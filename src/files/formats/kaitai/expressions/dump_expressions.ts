@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../base/limits.ts";
+import { LayoutError } from "../../../../base/yaml/layout_error.ts";
 import type { FieldType, LayoutField, LayoutInstance, LayoutType } from "../layout/field_type.ts";
-import { LayoutError } from "../layout/layout_error.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { ParseBudget } from "../walk/parse_budget.ts";
 import {

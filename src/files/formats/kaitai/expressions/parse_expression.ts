@@ -1,6 +1,6 @@
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
-import { refuse, type SourceLocation } from "../layout/layout_error.ts";
-import { wholeNumberOf } from "../layout/yaml_node.ts";
+import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
+import { wholeNumberOf } from "../../../../base/yaml/yaml_node.ts";
 import { parseStringLiteral, type Token, tokenize, unescaped } from "./tokenize.ts";
 
 const MAX_DEPTH = 100;

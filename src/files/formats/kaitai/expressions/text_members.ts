@@ -1,5 +1,5 @@
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
-import { wholeNumberOf } from "../layout/yaml_node.ts";
+import { wholeNumberOf } from "../../../../base/yaml/yaml_node.ts";
 import type { LayoutValue } from "./layout_value.ts";
 
 /** Evaluates a string method such as `length`; undefined if the name is unknown. */

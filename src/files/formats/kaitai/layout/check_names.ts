@@ -1,8 +1,8 @@
 import { plural } from "../../../../base/text/plural.ts";
 import type { Work, YieldCounter } from "../../../../base/work.ts";
+import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
-import { refuse, type SourceLocation } from "./layout_error.ts";
 import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 
 /** The cost of reading or checking one type or field of a layout, in work units. */

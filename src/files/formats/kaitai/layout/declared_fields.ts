@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../base/limits.ts";
+import { LayoutError } from "../../../../base/yaml/layout_error.ts";
 import { type LayoutField, type LayoutType, possibleTypes } from "./field_type.ts";
-import { LayoutError } from "./layout_error.ts";
 import { findType } from "./layout_names.ts";
 import type { LayoutFile } from "./read_layout.ts";
 

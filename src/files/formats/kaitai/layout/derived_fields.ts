@@ -1,7 +1,7 @@
+import { LayoutError } from "../../../../base/yaml/layout_error.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldKind } from "./field_kinds.ts";
 import type { FieldType, LayoutInstance, LayoutType } from "./field_type.ts";
-import { LayoutError } from "./layout_error.ts";
 import { type LayoutFile, typesIn } from "./read_layout.ts";
 
 /** Kaitai Struct can't declare a checksum, so checksums are recognised by name. */

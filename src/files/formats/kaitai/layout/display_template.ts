@@ -1,7 +1,7 @@
+import { LayoutError } from "../../../../base/yaml/layout_error.ts";
+import { readYamlMap, type YamlNode } from "../../../../base/yaml/yaml_node.ts";
 import { parseExpression } from "../expressions/parse_expression.ts";
 import type { LayoutField, TemplatePart } from "./field_type.ts";
-import { LayoutError } from "./layout_error.ts";
-import { readYamlMap, type YamlNode } from "./yaml_node.ts";
 
 /**
  * Parses `-webide-representation: "{value:dec}"`, the template with which Kaitai's tools show a

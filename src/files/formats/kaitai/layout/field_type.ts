@@ -1,6 +1,6 @@
+import type { SourceLocation } from "../../../../base/yaml/layout_error.ts";
 import type { Tolerance } from "../../../../trees/tolerance.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
-import type { SourceLocation } from "./layout_error.ts";
 
 /** Where a string, byte field or structure ends. */
 export interface FieldExtent {

@@ -1,7 +1,7 @@
 import { didYouMean, editDistance } from "../../../../base/text/near_names.ts";
+import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
+import { wholeNumberOf, type YamlNode } from "../../../../base/yaml/yaml_node.ts";
 import { type FieldType, IGNORE_LEFTOVER_KEY } from "./field_type.ts";
-import { refuse, type SourceLocation } from "./layout_error.ts";
-import { wholeNumberOf, type YamlNode } from "./yaml_node.ts";
 
 type Members = ReadonlyMap<string, YamlNode>;
 

@@ -1,6 +1,6 @@
 import { didYouMean } from "../../../../base/text/near_names.ts";
+import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
 import type { LayoutEnum, LayoutType } from "./field_type.ts";
-import { refuse, type SourceLocation } from "./layout_error.ts";
 
 const FOREIGN_NUMBER_TYPE = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
 

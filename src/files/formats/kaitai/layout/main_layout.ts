@@ -1,4 +1,10 @@
-import { itemsOf, readYaml, readYamlMap, readYamlString, type YamlNode } from "./yaml_node.ts";
+import {
+  itemsOf,
+  readYaml,
+  readYamlMap,
+  readYamlString,
+  type YamlNode,
+} from "../../../../base/yaml/yaml_node.ts";
 
 export interface LayoutText {
   readonly file: string;

@@ -1,6 +1,16 @@
 import { LIMITS } from "../../../../base/limits.ts";
 import { toNumberIfSafe } from "../../../../base/safe_integer.ts";
 import { finished, type Work, YieldCounter } from "../../../../base/work.ts";
+import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
+import {
+  itemsOf,
+  readYaml,
+  readYamlMap,
+  readYamlString,
+  wholeNumberOf,
+  type YamlMap,
+  type YamlNode,
+} from "../../../../base/yaml/yaml_node.ts";
 import { parseExpression } from "../expressions/parse_expression.ts";
 import {
   expressionOf,
@@ -19,19 +29,9 @@ import type {
   LayoutParam,
   LayoutType,
 } from "./field_type.ts";
-import { refuse, type SourceLocation } from "./layout_error.ts";
 import { checkFieldKeys, checkKeys, KEYS, type Warn } from "./layout_keys.ts";
 import { LayoutNames } from "./layout_names.ts";
 import { importsIn } from "./main_layout.ts";
-import {
-  itemsOf,
-  readYaml,
-  readYamlMap,
-  readYamlString,
-  wholeNumberOf,
-  type YamlMap,
-  type YamlNode,
-} from "./yaml_node.ts";
 
 /**
  * Reads the layout that an import names. `file` is its name in messages. Returns null if there is

@@ -1,3 +1,10 @@
+import { refuse, type SourceLocation } from "../../../../base/yaml/layout_error.ts";
+import {
+  flagOf,
+  readYamlString,
+  wholeNumberOf,
+  type YamlNode,
+} from "../../../../base/yaml/yaml_node.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../../../../trees/tolerance.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import { parseExpression } from "../expressions/parse_expression.ts";
@@ -10,7 +17,6 @@ import {
   mayHaveLeftover,
   type ValidRule,
 } from "../layout/field_type.ts";
-import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import {
   checkFieldKeys,
   checkKeys,
@@ -18,7 +24,6 @@ import {
   KEYS,
   type Warn,
 } from "../layout/layout_keys.ts";
-import { flagOf, readYamlString, wholeNumberOf, type YamlNode } from "../layout/yaml_node.ts";
 import { encodingNamed } from "./decode_text.ts";
 
 /** The defaults that `meta` gives to all fields below it, and where their warnings go. */

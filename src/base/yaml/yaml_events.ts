@@ -1,6 +1,6 @@
 import { EVENT_ID, type Event, parseEvents, YAMLException } from "js-yaml";
-import { explainYamlError, MAX_YAML_DEPTH } from "../../../../base/text/yaml_errors.ts";
 import { refuse } from "./layout_error.ts";
+import { explainYamlError, MAX_YAML_DEPTH } from "./yaml_errors.ts";
 
 /** The YAML parser's output. The events' offsets refer to `text`. */
 export interface YamlEvents {
@@ -19,7 +19,7 @@ function sanitize(text: string): string {
     .replace(/[^\t\n ].*/g, (line) => line.replaceAll("\t", " "));
 }
 
-/** Parses a layout. Throws a LayoutError that says in plain words what is wrong. */
+/** Parses a file. Throws a LayoutError that says in plain words what is wrong. */
 export function yamlEvents(file: string, text: string, isIndented = false): YamlEvents {
   let events: Event[];
   try {

@@ -1,3 +1,4 @@
+/** A mistake at one line of a YAML file: a layout or a `lab.yaml`. */
 export class LayoutError extends Error {
   constructor(file: string, line: number, message: string) {
     super(`${file}:${line}: ${message}`);

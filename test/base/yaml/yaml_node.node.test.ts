@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { readYaml, type YamlNode } from "../../../../src/files/formats/kaitai/layout/yaml_node.ts";
+import { readYaml, type YamlNode } from "../../../src/base/yaml/yaml_node.ts";
 
 function plain(node: YamlNode): unknown {
   if (node.kind === "text") return node.text;

@@ -8,11 +8,11 @@ import {
   type ScalarEvent,
   type SequenceEvent,
 } from "js-yaml";
-import { MAX_YAML_DEPTH } from "../../../../base/text/yaml_errors.ts";
 import { refuse, type SourceLocation } from "./layout_error.ts";
+import { MAX_YAML_DEPTH } from "./yaml_errors.ts";
 import { type YamlEvents, yamlEvents } from "./yaml_events.ts";
 
-/** How many nodes a layout may have once its aliases are expanded. */
+/** How many nodes a file may have once its aliases are expanded. */
 const MAX_NODES = 200_000;
 
 export interface YamlText extends SourceLocation {
