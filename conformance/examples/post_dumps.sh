@@ -97,6 +97,10 @@ REPORT_FORMS=(
   "<[?]xml $LINE_FORM<testsuites name=\"Assay\" .*</testsuites>[[:space:]]"
 )
 
+# ---- Generated constants: Assay's `npm run docs` writes this section
+
+BUILT_IN_LAB_FORM='^(zab|kv|raft|paxos)$'
+
 # The lines that announce each kind of crash, as patterns for grep.
 SANITIZER_LINES="(ERROR|WARNING|SUMMARY): [A-Za-z]+Sanitizer
 ^==[0-9]+==ABORTING
@@ -114,7 +118,7 @@ thread '.{0,99}' ([(][0-9]+[)] )?panicked at "
 EXCEPTION_LINES="^Traceback [(]most recent call last[)]:
 [^ A-Za-z0-9] Traceback [(]most recent call last[)] [^ A-Za-z0-9]
 ^(Exception in thread |Unhandled [Ee]xception|Fatal error: exception )
-Traceback [(]most recent call last[)]:$
+Traceback [(]most recent call last[)]:\$
 Exception in thread .main. [a-z]+[.]
 ^(terminate called |libc[+][+]abi.*: terminating)
 ^(Node[.]js v[0-9]|Bun v[0-9]|(PHP )?(Fatal )?error: +Uncaught )
@@ -125,12 +129,14 @@ Exception in thread .main. [a-z]+[.]
 ^(In ice-9/|Unhandled [!-~]+ in thread #<)
 ^(Exception: [A-Z][a-z]+_[a-z]|Stack overflow during evaluation )
 ^(Fortran runtime error: |raised [A-Z][A-Z0-9_.]+ : |[A-Za-z0-9_.]+@.*[.]d[(][0-9]+[)]: )
-^(stack traceback:|  context[.]{3}:$|    while executing$|CallStack [(]from HasCall)
+^(stack traceback:|  context[.]{3}:\$|    while executing\$|CallStack [(]from HasCall)
 ^.from .*:[0-9]+:in 
 ^ +<main> at 
-^[Ss]tacktrace:$
-^Full report at:$
+^[Ss]tacktrace:\$
+^Full report at:\$
 ^Crash dump is being written to"
+
+# ---- Messages
 
 say() {
   printf 'post_dumps.sh: %s\n' "${1//[[:cntrl:]]/ }" >&2
@@ -215,10 +221,7 @@ read_settings() {
   [[ $without != *[!a-z,-]* ]] || fail "WITHOUT is $without; expected names, such as dump,outage"
   [[ $max_seconds =~ ^[1-9][0-9]{0,8}$ ]] ||
     fail "TIMEOUT is $max_seconds; expected whole seconds, such as 60"
-  case $lab in
-    zab | raft | paxos | kv) max_mib=64 ;;
-    *) max_mib=256 ;;
-  esac
+  if [[ $lab =~ $BUILT_IN_LAB_FORM ]]; then max_mib=64; else max_mib=256; fi
 }
 
 find_tools() {

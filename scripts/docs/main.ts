@@ -1,6 +1,7 @@
 /**
- * `npm run docs` regenerates the generated parts of the manual, and runs all examples against an
- * oracle to update their output. `npm run docs -- docs/api.md` runs only that page's examples.
+ * `npm run docs` regenerates the generated parts of the manual and post_dumps.sh, and runs all
+ * examples against an oracle to update their output. `npm run docs -- docs/api.md` runs only that
+ * page's examples.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -9,6 +10,7 @@ import { writeWhole } from "../../src/build/write_whole.ts";
 import { PROJECT_ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { documentPaths, withExamples } from "../examples/examples.ts";
 import { generatedDocuments, withGenerated } from "./generated.ts";
+import { JOB_SCRIPT_PATH, withGeneratedConstants } from "./job_script.ts";
 import { LIBRARY_PAGE, updateExampleOutput } from "./library_example.ts";
 
 const named = process.argv.slice(2);
@@ -26,6 +28,9 @@ execFileSync(join(PROJECT_ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 
 const whole = generatedDocuments();
 for (const [path, text] of Object.entries(whole)) writeWhole(join(PROJECT_ROOT, path), text);
+
+const job = join(PROJECT_ROOT, JOB_SCRIPT_PATH);
+writeWhole(job, withGeneratedConstants(readFileSync(job, "utf8")));
 
 const library = join(PROJECT_ROOT, LIBRARY_PAGE);
 writeWhole(library, updateExampleOutput(readFileSync(library, "utf8")));

@@ -6,7 +6,6 @@ import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { isOldReport } from "../../src/cli/output/files/recognise_report.ts";
 import { REPORT_FORMAT_NAMES } from "../../src/exam/formats/media_types.ts";
-import { LABS } from "../../src/labs/index.ts";
 import { standIn } from "./mock_oracle.ts";
 import {
   expectEnded,
@@ -427,9 +426,7 @@ test.each(["curl", "sleep"])("SIGTERM ends the job and its %s while it waits", a
   expect(readdirSync(TMPDIR)).toEqual([]);
 });
 
-test("the script has at most 100 columns, and knows the built-in labs", () => {
+test("the script has at most 100 columns", () => {
   const script = readFileSync(JOB, "utf8");
   expect(script.split("\n").filter((line) => line.length > 100)).toEqual([]);
-  const [, labs] = /^ +(.*)\) max_mib=64/m.exec(script);
-  expect(labs.split(" | ").sort()).toEqual(LABS.map(({ id }) => id).sort());
 });

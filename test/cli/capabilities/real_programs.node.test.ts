@@ -1,8 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { CRASH_LINES } from "../../../src/base/text/error_output.ts";
 import { type MiniflareOracle, startOracle } from "../../../src/cli/oracles/local_oracle.ts";
 import { ErrorExcerpt } from "../../../src/cli/program/error_excerpt.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -172,11 +170,6 @@ describe("a crash report buried in stderr", () => {
     for (let at = 0; at < bytes.length; at += size) excerpt.push(bytes.subarray(at, at + size));
     expect(`${excerpt}`.split(report)).toHaveLength(2);
     expect(`${excerpt}`.length).toBeLessThan(4400);
-  });
-
-  test("is searched for with the same patterns by the job", () => {
-    const text = readFileSync(JOB, "utf8");
-    for (const lines of Object.values(CRASH_LINES)) expect(text).toContain(`"${lines.join("\n")}"`);
   });
 });
 
