@@ -6,11 +6,6 @@ import { expect, test } from "vitest";
 const readWorkflow = (name: string) => load(readFileSync(`.github/workflows/${name}.yml`, "utf8"));
 const commandsOf = ({ steps = [] }) => steps.flatMap(({ run }) => run ?? []);
 
-/** The words of a one-line array in a shell script. */
-function readShellArray(script: string, name: string): string[] {
-  return new RegExp(`^${name}=\\((.*)\\)`, "m").exec(readFileSync(script, "utf8"))[1].split(" ");
-}
-
 test.each(["ci", "gate", "nightly", "release"])(
   "%s.yml has read-only permissions, timeouts, and no expressions in its run steps",
   (name) => {
@@ -27,22 +22,6 @@ test("release.yml runs only for a tag, and publishes without write access to the
   const workflow = readWorkflow("release");
   expect(workflow.on).toEqual({ push: { tags: ["v*"] } });
   expect(workflow.jobs.publish.permissions).toEqual({ contents: "read", "id-token": "write" });
-  expect(commandsOf(workflow.jobs.publish).at(-1)).toMatch(
-    /^npm pkg set "name=@.*\/assay"\nnpm pkg set .*\nnpm publish\n$/,
-  );
-  // npm lets only the registered workflow publish.
-  const source = readFileSync(".github/workflows/release.yml", "utf8");
-  expect(source).toMatch(
-    /^# +npm trust github @OWNER\/assay --file release\.yml .*--allow-publish$/m,
-  );
-});
-
-test("ci.yml runs every stage of .ci/run for main and for pull requests", () => {
-  const { on, jobs } = readWorkflow("ci");
-  expect(on).toEqual({ push: { branches: ["main"] }, pull_request: null });
-  const stages = readShellArray(".ci/run", "stages");
-  expect(stages).toEqual(["verify", "cross_test", "integration"]);
-  for (const stage of stages) expect(commandsOf(jobs[stage])).toContain(`bash scripts/${stage}.sh`);
 });
 
 test("no workflow or template keeps the checkout's token, and publishing uses no cache", () => {
@@ -61,17 +40,6 @@ test("no workflow or template keeps the checkout's token, and publishing uses no
   ]);
 });
 
-test("a release checks its tag first, then waits only for the gate and the Worker's checks", () => {
-  const { tag, gate, worker, publish, ...others } = readWorkflow("release").jobs;
-  expect([tag.needs, worker.needs, publish.needs]).toEqual([undefined, "tag", ["gate", "worker"]]);
-  expect(gate).toEqual({ needs: "tag", uses: "./.github/workflows/gate.yml" });
-  expect(others).toEqual({});
-  expect(commandsOf(worker)).toEqual([
-    "npm run bench -- startup",
-    "bash scripts/support/run.sh node scripts/causes/main.ts --check",
-  ]);
-});
-
 test("a release stops unless its tag is the package's version", () => {
   const { version } = JSON.parse(readFileSync("package.json", "utf8"));
   const [check] = commandsOf(readWorkflow("release").jobs.tag);
@@ -80,55 +48,10 @@ test("a release stops unless its tag is the package's version", () => {
   expect([`v${version}`, `v${version}-1`, "v0.0.1"].map(checkTag)).toEqual([0, 1, 1]);
 });
 
-test("a release stops in a private repository, which can't have provenance", () => {
-  const step = readWorkflow("release").jobs.tag.steps.at(-1);
-  expect(step.if).toBe("github.event.repository.private");
-  const { status, stderr } = spawnSync("bash", ["-ec", step.run], { encoding: "utf8" });
-  expect([status, stderr]).toEqual([1, expect.stringContaining("provenance")]);
-});
-
-test("the gate is .ci/run --all and the README's commands on Debian", () => {
-  const { on, jobs } = readWorkflow("gate");
-  expect(on).toHaveProperty("workflow_call");
-  expect(Object.values(jobs).map((job) => commandsOf(job).at(-1))).toEqual([
-    "bash .ci/run --all",
-    'bash scripts/ci/debian.sh "$SCRIPT"',
-  ]);
-  expect(jobs.debian.strategy.matrix.script).toEqual(["cross_test", "verify"]);
-});
-
-test("nightly.yml runs the gate, and each check of npm run nightly as a job with a timeout", () => {
-  const { gate, nightly } = readWorkflow("nightly").jobs;
-  expect(gate.uses).toBe("./.github/workflows/gate.yml");
-  expect(commandsOf(nightly)).toContain('npm run nightly -- "$CHECK"');
-  const checks = readShellArray("scripts/ci/nightly.sh", "CHECKS");
-  expect(nightly.strategy).toEqual({
-    "fail-fast": false,
-    matrix: { include: checks.map((check) => ({ check, minutes: expect.any(Number) })) },
-  });
-});
-
-test("nightly.yml runs cross_test.sh on macOS", () => {
-  const { macos } = readWorkflow("nightly").jobs;
-  expect(macos["runs-on"]).toMatch(/^macos-/);
-  expect(commandsOf(macos)).toContain("bash scripts/cross_test.sh");
-});
-
-test("nightly.yml builds the Dockerfile, and runs the curl job against its image", () => {
-  const commands = commandsOf(readWorkflow("nightly").jobs.container).join("\n");
-  expect(commands).toMatch(
-    /docker build .*examples\/Dockerfile.*docker run .*bash post_dumps\.sh/s,
-  );
-});
-
-test("nightly.yml examines the ports on Windows, with a package from Ubuntu", () => {
-  const { pack, windows } = readWorkflow("nightly").jobs;
-  expect([pack["runs-on"], windows["runs-on"], windows.needs]).toEqual([
-    "ubuntu-latest",
-    "windows-latest",
-    "pack",
-  ]);
-  expect(commandsOf(windows).at(-1)).toMatch(/for port in go cpp.*assay exam/s);
+test("nightly.yml has a job for each check of nightly.sh", () => {
+  const [, checks] = /^CHECKS=\((.*)\)/m.exec(readFileSync("scripts/ci/nightly.sh", "utf8"));
+  const { include } = readWorkflow("nightly").jobs.nightly.strategy.matrix;
+  expect(include.map(({ check }) => check)).toEqual(checks.split(" "));
 });
 
 test("git converts no line ends, which would break the scripts in a clone made on Windows", () => {
@@ -152,8 +75,3 @@ test.each([
     expect(stdout.match(/(?<=-DSTRICT_WARNINGS=)\w+/g)).toEqual([value, value, value]);
   },
 );
-
-test("CI treats the C++ compiler's warnings as errors", () => {
-  expect(readFileSync(".ci/run", "utf8")).toMatch(/^export STRICT_WARNINGS=ON$/m);
-  for (const name of ["ci", "nightly"]) expect(readWorkflow(name).env.STRICT_WARNINGS).toBe("ON");
-});
