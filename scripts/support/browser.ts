@@ -94,34 +94,7 @@ export async function dropFiles(
   files: Readonly<Record<string, Uint8Array>>,
 ): Promise<void> {
   const transfer = await page.evaluateHandle(
-    (encodedFiles) => {
-      const data = new DataTransfer();
-      const folders = new Map<string, object[]>();
-      for (const [path, content] of encodedFiles) {
-        const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
-        const [, folder, name = path] = /^(\w+)\/(.*)/.exec(path) ?? [];
-        const file = new File([bytes], name);
-        if (folder === undefined) data.items.add(file);
-        else {
-          const entry = { isFile: true, fullPath: `/${path}`, file: (use: Use) => use(file) };
-          folders.set(folder, [...(folders.get(folder) ?? []), entry]);
-        }
-      }
-      // A script can't add a folder to a DataTransfer, so imitate the browser's entries.
-      const folderItems = [...folders].map(([name, entries]) => ({
-        getAsFile: () => null,
-        webkitGetAsEntry: () => ({
-          name,
-          fullPath: `/${name}`,
-          isDirectory: true,
-          createReader: () => ({ readEntries: (use: Use) => use(entries.splice(0)) }),
-        }),
-      }));
-      return Object.defineProperties(data, {
-        items: { value: [...data.items, ...folderItems] },
-        types: { value: ["Files"] },
-      });
-    },
+    buildTransfer,
     Object.entries(files).map(
       ([name, bytes]) => [name, Buffer.from(bytes).toString("base64")] as const,
     ),
@@ -129,6 +102,36 @@ export async function dropFiles(
   for (const type of ["dragover", "drop"]) {
     await page.dispatchEvent("main", type, { dataTransfer: transfer });
   }
+}
+
+/** Builds a drop's data from paths and base64 contents. It runs in the page, so it uses no import. */
+export function buildTransfer(encodedFiles: readonly (readonly [string, string])[]): DataTransfer {
+  const data = new DataTransfer();
+  const folders = new Map<string, object[]>();
+  for (const [path, content] of encodedFiles) {
+    const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
+    const [, folder, name = path] = /^(\w+)\/(.*)/.exec(path) ?? [];
+    const file = new File([bytes], name);
+    if (folder === undefined) data.items.add(file);
+    else {
+      const entry = { isFile: true, fullPath: `/${path}`, file: (use: Use) => use(file) };
+      folders.set(folder, [...(folders.get(folder) ?? []), entry]);
+    }
+  }
+  // A script can't add a folder to a DataTransfer, so imitate the browser's entries.
+  const folderItems = [...folders].map(([name, entries]) => ({
+    getAsFile: () => null,
+    webkitGetAsEntry: () => ({
+      name,
+      fullPath: `/${name}`,
+      isDirectory: true,
+      createReader: () => ({ readEntries: (use: Use) => use(entries.splice(0)) }),
+    }),
+  }));
+  return Object.defineProperties(data, {
+    items: { value: [...data.items, ...folderItems] },
+    types: { value: ["Files"] },
+  });
 }
 
 type Use = (value: unknown) => void;
