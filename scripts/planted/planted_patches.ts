@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import type { Lab } from "../../src/labs/lab.ts";
 
 /** The folder of the planted bugs: `<lab>/<port>/<name>.patch`. */
 export const PLANTED = join(PROJECT_ROOT, "conformance/planted");
@@ -91,10 +90,6 @@ function listOf(value: string | undefined): string[] {
 /** The files that a patch changes, relative to the port's folder. */
 export function filesOf({ diff }: PlantedBug): string[] {
   return [...diff.matchAll(/^\+\+\+ b\/(.+)$/gm)].map(([, file]) => file as string);
-}
-
-export function plantsIn({ id }: Lab, plants: readonly PlantedBug[]): readonly PlantedBug[] {
-  return plants.filter(({ lab }) => lab === id);
 }
 
 /** Combines bugs into one. They must belong to the same lab and port. */

@@ -9,8 +9,6 @@ import { Trial } from "./trial.ts";
 export interface HeldOutOptions {
   readonly count: number;
   readonly seed: number;
-  /** With 1, every mutation runs alone: exact, but slow. */
-  readonly groupSize?: number;
   /** Chooses the targets to try. Default: all. */
   readonly select?: (all: readonly Target[]) => readonly Target[];
 }
@@ -27,7 +25,7 @@ export interface HeldOutResult {
 export async function compareWithRandom(
   lab: Lab,
   suite: readonly Scenario[],
-  { count, seed, groupSize, select = (all) => all }: HeldOutOptions,
+  { count, seed, select = (all) => all }: HeldOutOptions,
 ): Promise<HeldOutResult> {
   const runs = await MutationRuns.of(lab);
   // The suite lists short runs first, so a target that they catch never needs a long run.
@@ -35,7 +33,7 @@ export async function compareWithRandom(
   const { caught = [], left = [] } = Object.groupBy(select(await targetsOf(runs)), (target) =>
     trials.some((trial) => trial.catches(target)) ? "caught" : "left",
   );
-  const open = new OpenTargets(runs, left, groupSize);
+  const open = new OpenTargets(runs, left);
   // Use `hi: 1` to get scenarios that the search, which uses `hi: 0`, never drew.
   const draws = new Draws({ hi: 1, lo: seed });
   const missed = new Map<Target, Scenario[]>();

@@ -13,15 +13,13 @@ const TRIALS_PER_DEAL = 250;
 export class OpenTargets {
   private readonly runs: MutationRuns;
   private readonly open: Set<Target>;
-  private readonly groupSize: number;
   private groups: Set<Target>[] = [];
   private trials = 0;
   private deals = 0;
 
-  constructor(runs: MutationRuns, targets: readonly Target[], groupSize = GROUP_SIZE) {
+  constructor(runs: MutationRuns, targets: readonly Target[]) {
     this.runs = runs;
     this.open = new Set(targets);
-    this.groupSize = groupSize;
   }
 
   close(target: Target): void {
@@ -62,7 +60,7 @@ export class OpenTargets {
    */
   private deal(): void {
     const mutations = [...this.open].filter(({ kind }) => kind === "mutation");
-    const count = Math.ceil(mutations.length / this.groupSize) + (this.deals++ % 3);
+    const count = Math.ceil(mutations.length / GROUP_SIZE) + (this.deals++ % 3);
     this.groups = Array.from({ length: count }, () => new Set());
     for (const [i, target] of mutations.entries()) this.place(target, i % count);
   }

@@ -5,13 +5,11 @@ import type {
 } from "../../../src/diagnose/hypotheses/mutation_runs.ts";
 import { EXPECTED_TIMING, timingId } from "../../../src/labs/cluster/timing.ts";
 
-export const TARGET_KINDS = ["bug variant", "mutation", "misreading", "timer"] as const;
-
 /** A wrong program that the `basic` suite should catch. */
 export interface Target {
   readonly id: string;
   /** Changes of the layout and the parameters count as misreadings. */
-  readonly kind: (typeof TARGET_KINDS)[number];
+  readonly kind: "bug variant" | "mutation" | "misreading" | "timer";
   readonly change: InjectedChange;
 }
 

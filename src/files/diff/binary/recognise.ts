@@ -6,8 +6,10 @@ import { TOP } from "../../formats/binary/node_table.ts";
 import type { DetectedBy, FormatCandidate } from "../../formats/index.ts";
 
 /**
- * The bits of evidence that a format needs without a magic number or file name.
- * scripts/measure/wrong_guesses.ts measures the error rate.
+ * The bits of evidence that a format needs without a magic number or file name. It was checked on
+ * 100,000 generated pairs of each kind, differing in one byte. At most 6 pairs of random bytes, of
+ * fixed-width records or of varint records were misread, but 399 of tag-length-value records, which
+ * resemble protobuf.
  */
 const MIN_BITS_TO_RECOGNISE = 20;
 /** With fewer bits, the format isn't even suggested. */
