@@ -74,5 +74,5 @@ async function serveWebFile(c: AppContext): Promise<Response> {
 }
 
 async function serveManual(c: AppContext): Promise<Response> {
-  return (await manualFile(c)) ?? (wantsWebUi(c) ? missingManualPage() : c.notFound());
+  return (await manualFile(c)) ?? (wantsWebUi(c) ? missingManualPage(c) : c.notFound());
 }

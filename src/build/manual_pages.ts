@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { build } from "rolldown";
+import { MANUAL, MISSING_PAGE } from "../report/links/manual_address.ts";
 import { indexPage } from "./manual_index.ts";
 import { type RenderedPage, renderPage } from "./manual_markup.ts";
 import {
@@ -77,17 +78,25 @@ export async function manualFiles(
       files.set(`${page.stem}.txt`, page.text);
     }
   }
-  return files;
+  const tabs = tabsOf(sections, null);
+  const contents = contentsOf(builtSections[0]?.pages ?? [], null);
+  return files.set(MISSING_PAGE, documentOf(NOT_FOUND, { head, tabs, searchBox, contents }));
 }
+
+const NOT_FOUND = {
+  title: "Page not found",
+  markup: `<h1>Page not found</h1>
+<p>The manual has no such page. Search it, or <a href="${MANUAL}">go to its first page</a>.</p>`,
+};
 
 function hashedAssetPath(type: string, text: string): string {
   const hash = createHash("sha256").update(text).digest("hex").slice(0, 8);
   return `/assets/manual-${hash}.${type}`;
 }
 
-function tabsOf(sections: readonly Section[], current: Section): string {
+function tabsOf(sections: readonly Section[], current: Section | null): string {
   const tabs = sections.map(({ address, title }) => {
-    const mark = address === current.address ? ' aria-current="true"' : "";
+    const mark = address === current?.address ? ' aria-current="true"' : "";
     return `<a href="${address}"${mark}>${title}</a>`;
   });
   return tabs.join("");
@@ -108,8 +117,8 @@ function renderSearchBox(indexPath: string): string {
 }
 
 /** Renders the sidebar: the section's pages, and the current page's headings. */
-function contentsOf(pages: readonly BuiltPage[], current: BuiltPage): string {
-  const headings = current.headings
+function contentsOf(pages: readonly BuiltPage[], current: BuiltPage | null): string {
+  const headings = (current?.headings ?? [])
     .filter(({ depth }) => depth > 1)
     .map(({ depth, id, text }) => `<li class="depth${depth}"><a href="#${id}">${text}</a></li>`);
   const items = pages.flatMap((page) => {
@@ -121,7 +130,7 @@ function contentsOf(pages: readonly BuiltPage[], current: BuiltPage): string {
 }
 
 function documentOf(
-  { title, markup }: RenderedPage,
+  { title, markup }: Pick<RenderedPage, "title" | "markup">,
   {
     head,
     tabs,

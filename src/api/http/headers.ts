@@ -26,7 +26,7 @@ function securityHeaders(contentSecurityPolicy: string, resourcePolicy: string):
 
 export const API_HEADERS = securityHeaders(BASE_CSP, "cross-origin");
 const API_PROTOTYPE = new Headers(API_HEADERS);
-/** For SVG diagrams and the manual's 404 page, which contain an inline style element. */
+/** For SVG diagrams, which contain an inline style element. */
 export const SVG_HEADERS = securityHeaders(
   `${BASE_CSP}; style-src 'unsafe-inline'`,
   "cross-origin",

@@ -1,10 +1,10 @@
 import { Problem } from "../../base/errors.ts";
-import { MANUAL } from "../../report/links/manual_address.ts";
+import { MANUAL, MISSING_PAGE } from "../../report/links/manual_address.ts";
 import { SPECIFICATION } from "../../report/links/specification_address.ts";
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { DOCUMENT_CACHE } from "./conditional.ts";
-import { apiResponse, SVG_HEADERS } from "./headers.ts";
+import { apiResponse } from "./headers.ts";
 
 /** The URL prefix of the web UI's built files, which have content hashes in their names. */
 export const PAGE_FILES = "/assets/";
@@ -22,11 +22,10 @@ export async function manualFile(c: AppContext): Promise<Response | null> {
 }
 
 /** The 404 response for a browser that asks for a page that the manual doesn't have. */
-export async function missingManualPage(): Promise<Response> {
-  const { htmlDocument } = await import("../../report/text_parts/html_document.ts");
-  const advice = `<p>The manual has no such page. <a href="${MANUAL}">Go to its first page</a>.</p>`;
-  const headers = { ...SVG_HEADERS, "Content-Type": "text/html; charset=utf-8", Vary: "Accept" };
-  return apiResponse(htmlDocument("Page not found", [advice]), 404, headers);
+export async function missingManualPage(c: AppContext): Promise<Response> {
+  const html = await pageText(c, MISSING_PAGE);
+  if (html === null) return c.notFound();
+  return apiResponse(html, 404, { "Content-Type": "text/html; charset=utf-8", Vary: "Accept" });
 }
 
 export function hasWebUi(c: AppContext): boolean {

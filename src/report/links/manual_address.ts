@@ -16,3 +16,6 @@ export function linkToManual(page: string, section: string, origin: string | und
 
 /** The target of links to `#api` in the web UI. */
 export const API_PAGE = manualPageOf("api");
+
+/** The built file that is served for a page that the manual doesn't have. */
+export const MISSING_PAGE = `${MANUAL}/404.html`;
