@@ -10,7 +10,7 @@ import { getJobScript, verifySuite } from "./exam/verify_suite.ts";
 import { healthz } from "./health.ts";
 import { getBug, listBugs } from "./labs/bugs.ts";
 import { getAnnotated, getExpected } from "./labs/expected.ts";
-import { getLabFile, readLabFiles } from "./labs/lab_files.ts";
+import { findLabCases, getLabFile, readLabFiles } from "./labs/lab_files.ts";
 import { getLab, getScenario, listLabs, listScenarios } from "./labs/labs.ts";
 import { getSuite, listSuites } from "./labs/suites.ts";
 import { mcp } from "./mcp.ts";
@@ -52,6 +52,7 @@ export const DECLARED_ENDPOINTS: readonly Endpoint[] = [
   getTraceSchema,
   getDiagram,
   getEpisodes,
+  findLabCases,
   getLabFile,
   readLabFiles,
   getJobScript,

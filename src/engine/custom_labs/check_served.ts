@@ -67,7 +67,7 @@ export async function checkServed(
   return report;
 }
 
-function commandsFor(served: ServedCase, size: number): Report["reproduce"] {
+export function commandsFor(served: ServedCase, size: number): Report["reproduce"] {
   const { origin, lab, testCase } = served;
   const named = findNamedFiles([], lab.cases);
   const dump = chooseFileName(DUMP_FILE, named);

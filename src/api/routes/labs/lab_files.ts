@@ -3,11 +3,13 @@ import { Problem } from "../../../base/errors.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { ServedLab } from "../../../custom_labs/lab_files.ts";
 import type { ParameterType } from "../../../labs/parts/parameter_types.ts";
+import { foundCasesSchema } from "../../../report/links/found_cases.ts";
 import { parseJsonBody } from "../../bodies/json_body.ts";
 import { readTextBody } from "../../bodies/whole_body.ts";
 import type { AppContext } from "../../http/app_env.ts";
 import { servedLabs } from "../../http/custom_labs.ts";
 import { FORM_TYPE, JSON_TYPE } from "../../http/media_type.ts";
+import { originOf } from "../../http/origin.ts";
 import { jsonResponse, NO_STORE_HEADERS } from "../../http/respond.ts";
 import { BODY_HEADERS, json, plain } from "../declarations.ts";
 import { defineEndpoint } from "../endpoint.ts";
@@ -84,6 +86,25 @@ export const readLabFiles = defineEndpoint({
     runContext.declareCost(LIMITS.batch_answer_bytes);
     await runContext.begin();
     return jsonResponse({ files: await readSmallFiles(c, served, paths) }, 200, NO_STORE_HEADERS);
+  },
+});
+
+export const findLabCases = defineEndpoint({
+  method: "GET",
+  path: "/v1/lab-cases",
+  operationId: "findLabCases",
+  summary: "Search a custom lab's cases",
+  description: `Returns the first ${LIMITS.found_cases} matches.`,
+  query: { lab: LAB, search: { type: WORD, description: "Words from a case's name or title" } },
+  takes: "nothing",
+  responses: { 200: { description: "The cases", content: json(foundCasesSchema) } },
+  async handle({ c, registry, query: { lab = "", search = "" } }) {
+    const served = await findServedLab(c, lab);
+    const { openLabAdapter, withLabFileProblems } = await import("../../labs/custom_adapter.ts");
+    const { searchCases } = await import("../../labs/search_cases.ts");
+    const opened = await openLabAdapter(c, registry, served);
+    const found = await withLabFileProblems(lab, searchCases(opened, search, originOf(c.req.url)));
+    return jsonResponse(found, 200, NO_STORE_HEADERS);
   },
 });
 

@@ -1,0 +1,52 @@
+import { LIMITS } from "../../base/limits.ts";
+import { textIn } from "../../base/pasted/read_pasted.ts";
+import { requiredOutput } from "../../custom_labs/cases/case_output.ts";
+import type { CustomCase } from "../../custom_labs/cases/read_cases.ts";
+import { expectationOf, readListedFile } from "../../custom_labs/custom_lab.ts";
+import { inputHref } from "../../custom_labs/inputs/input_cases.ts";
+import type { LabWithSource } from "../../diagnose/served/lab_source.ts";
+import { commandsFor } from "../../engine/custom_labs/check_served.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
+import type { FoundCases } from "../../report/links/found_cases.ts";
+
+/** Finds the cases whose name or title has every word of `search`, ignoring case. */
+export async function searchCases(
+  lab: LabWithSource,
+  search: string,
+  origin: string,
+): Promise<FoundCases> {
+  const findNamed = (wanted: string) => lab.cases.find(({ name }) => name === wanted);
+  const named = findNamed(search) ?? findNamed(idInLab(lab, search));
+  const words = idInLab(lab, search).toLowerCase().split(/\s+/);
+  const others = lab.cases.filter((testCase) => {
+    const text = `${testCase.name} ${testCase.place?.title ?? ""}`.toLowerCase();
+    return testCase !== named && words.every((word) => text.includes(word));
+  });
+  const matches = named ? [named, ...others] : others;
+  return {
+    total: matches.length,
+    cases: matches.slice(0, LIMITS.found_cases).map(listCase),
+    named: named ? await describeCase(lab, named, origin) : null,
+  };
+}
+
+function listCase({ name, place, isRejected = false }: CustomCase) {
+  return { name, title: place?.title ?? "", is_rejected: isRejected };
+}
+
+async function describeCase(lab: LabWithSource, testCase: CustomCase, origin: string) {
+  const { input, flags } = testCase;
+  const program = lab.source?.lab.program ?? "PROGRAM";
+  const expected = expectationOf(lab, testCase);
+  const wantsHash = expected?.size_bytes === null && requiredOutput(program, testCase) !== "dump";
+  const isShown = input !== undefined && input.size_bytes <= LIMITS.page_input_bytes;
+  const text = isShown ? textIn(await readListedFile(lab.files, input)) : null;
+  return {
+    ...listCase(testCase),
+    command: wantsHash
+      ? `${program} ${flags}`
+      : (commandsFor({ origin, lab, testCase }, 0).program?.replace(/^PROGRAM/, program) ?? ""),
+    sha256: expected?.sha256 ?? null,
+    input: input ? { href: inputHref(lab.id, input), size_bytes: input.size_bytes, text } : null,
+  };
+}
